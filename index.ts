@@ -5,8 +5,6 @@
  * for operations. `faultline/model` has the types and helpers for authors of systems, nemeses and checkers.
  */
 
-export { defineSystem } from './harness/model/define-system.ts';
-export { UsageError } from './harness/model/errors.ts';
 export type {
 	Checker,
 	Message,
@@ -17,7 +15,9 @@ export type {
 	TestSettings,
 	Verdict,
 } from './harness/model/index.ts';
-export type { SystemDefinition } from './harness/model/system-definition.ts';
+export { UsageError } from './harness/model/support/errors.ts';
+export { defineSystem } from './harness/model/system/define-system.ts';
+export type { SystemDefinition } from './harness/model/system/system-definition.ts';
 export {
 	defineConfig,
 	type FaultlineConfig,

@@ -25,7 +25,8 @@ const config: ViteUserConfig = defineConfig({
 	resolve: {
 		alias: [
 			{ find: /^faultline$/, replacement: here('./index.ts') },
-			{ find: /^faultline\/(generator|model|histories)$/, replacement: here('./harness/$1/index.ts') },
+			{ find: /^faultline\/(generator|histories)$/, replacement: here('./harness/$1/index.ts') },
+			{ find: /^faultline\/model$/, replacement: here('./harness/model/public.ts') },
 			{ find: /^faultline\/containers$/, replacement: here('./library/containers.ts') },
 			{ find: /^faultline\/(systems|nemeses|checkers|reports)$/, replacement: here('./$1/index.ts') },
 		],

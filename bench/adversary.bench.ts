@@ -1,6 +1,6 @@
-import { resolveOptions } from '../harness/controller/resolve-options.ts';
+import { resolveOptions } from '../harness/controller/prepare/resolve-options.ts';
 import { runTest } from '../harness/controller/run-test.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import type { RunRecord, Scenario, TestOptions } from '../harness/model/index.ts';
 import type { Cluster } from '../harness/runtimes/runtime.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';

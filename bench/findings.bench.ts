@@ -1,6 +1,6 @@
 import { planTests } from '../harness/campaign/plan.ts';
 import { runTest } from '../harness/controller/run-test.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import { shapeOf } from '../harness/findings/shape.ts';
 import type { Mutant, System, TestOptions } from '../harness/model/index.ts';
 import { RuntimeError } from '../harness/runtimes/runtime.ts';

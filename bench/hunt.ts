@@ -2,7 +2,7 @@ import { planTests } from '../harness/campaign/plan.ts';
 import { explore } from '../harness/controller/exploration/explore.ts';
 import { type Strategy, strategies } from '../harness/controller/exploration/strategies.ts';
 import { runTest } from '../harness/controller/run-test.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import { findByName, type Mutant, type System, type TestOptions, type Verdict } from '../harness/model/index.ts';
 import { RuntimeError } from '../harness/runtimes/runtime.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';

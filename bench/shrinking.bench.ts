@@ -1,6 +1,6 @@
 import { planTests } from '../harness/campaign/plan.ts';
 import { runTest } from '../harness/controller/run-test.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import type { RunRecord } from '../harness/model/index.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';
 import { formatRepro } from '../harness/shrink/repro.ts';

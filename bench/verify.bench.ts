@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createLocalExecutor } from '../harness/campaign/executor.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import { findingsIn } from '../harness/findings/finding-files.ts';
 import { type Conclusion, verify } from '../harness/findings/verify.ts';
 import { repeat } from '../harness/generator/index.ts';

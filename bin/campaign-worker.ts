@@ -2,7 +2,7 @@ import { parentPort } from 'node:worker_threads';
 import { showThread } from '../harness/campaign/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/run-planned.ts';
 import type { MeasuredTask, WorkerTask } from '../harness/campaign/worker-pool.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import type { Registry } from '../harness/model/index.ts';
 import { withConfig } from '../harness/options/config.ts';
 import { type RepetitionResult, type RepetitionTask, runRepetition } from '../harness/robustness/run-repetition.ts';

@@ -1,4 +1,4 @@
-import { percentile } from '../harness/model/percentile.ts';
+import { percentile } from '../harness/model/support/percentile.ts';
 
 /** Durations in milliseconds: the minimum, the median, and so on; null without values. */
 export type Quantiles = { readonly [quantile: string]: number } | null;

@@ -4,7 +4,7 @@ import { createLocalExecutor } from '../harness/campaign/executor.ts';
 import type { ResolvedCampaign } from '../harness/campaign/resolved-campaign.ts';
 import { openSession } from '../harness/campaign/session.ts';
 import { firstOfEachKind, type ShrunkFailure, shrinkFailures } from '../harness/campaign/shrink-failures.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import { recordCampaign } from '../harness/findings/record-campaign.ts';
 import { type CampaignSummary, campaignExitCode, type TestOptions } from '../harness/model/index.ts';
 import { checkPlan, planFrom } from '../harness/options/campaign-plan.ts';

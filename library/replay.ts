@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
-import { loadRun } from '../harness/controller/load-run.ts';
 import { replayRun } from '../harness/controller/replay.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { loadRun } from '../harness/controller/store/load-run.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import type { RunRecord } from '../harness/model/index.ts';
 import { simulation } from '../harness/runtimes/simulation/index.ts';
 import { findingsOf, sameKind } from '../harness/shrink/kind.ts';

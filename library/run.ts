@@ -1,6 +1,6 @@
 import { resolveDrawn } from '../harness/controller/exploration/resolve-drawn.ts';
 import { type RunEnvironment, runTest } from '../harness/controller/run-test.ts';
-import { drawSeed, versions } from '../harness/controller/versions.ts';
+import { drawSeed, versions } from '../harness/controller/store/versions.ts';
 import {
 	type Checker,
 	findByName,

@@ -1,6 +1,6 @@
 import { writeFileOf } from '../harness/campaign/write-file.ts';
-import { loadRun } from '../harness/controller/load-run.ts';
-import { versions } from '../harness/controller/versions.ts';
+import { loadRun } from '../harness/controller/store/load-run.ts';
+import { versions } from '../harness/controller/store/versions.ts';
 import { type RunRecord, traitsOf } from '../harness/model/index.ts';
 import { parseDurationMs } from '../harness/options/parse.ts';
 import { createRuntime } from '../harness/runtimes/index.ts';

@@ -1,4 +1,4 @@
-export { formatDuration } from '../harness/model/words.ts';
+export { formatDuration } from '../harness/model/support/words.ts';
 
 /** Formats a time of a run in nanoseconds, to the millisecond: `12.345 s`. */
 export function formatSeconds(nanoseconds: number): string {

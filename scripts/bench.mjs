@@ -31,7 +31,7 @@ await build({
 	alias: {
 		faultline: join(root, 'index.ts'),
 		'faultline/generator': join(root, 'harness/generator/index.ts'),
-		'faultline/model': join(root, 'harness/model/index.ts'),
+		'faultline/model': join(root, 'harness/model/public.ts'),
 	},
 	external: ['dockerode', 'esbuild', 'tsx', 'tsx/*', 'piscina', 'playwright-core', 'ioredis', 'pg'],
 	banner: {

@@ -16,8 +16,8 @@ export const pageModule = join(root, 'reports/html/page.generated.ts');
 
 /** The page's imports from outside its folder. */
 const sharedSources = [
-	'harness/model/change-pattern.ts',
-	'harness/model/message.ts',
+	'harness/model/client/change-pattern.ts',
+	'harness/model/system/message.ts',
 	'reports/format.ts',
 	'reports/format-value.ts',
 	'reports/operation-label.ts',
@@ -46,7 +46,8 @@ function hashOfSources() {
 		const { version } = JSON.parse(readFileSync(join(root, 'node_modules', name, 'package.json'), 'utf8'));
 		hash.update(`${name}@${version}\0`);
 	}
-	const own = readdirSync(pageFolder)
+	const own = readdirSync(pageFolder, { recursive: true })
+		.filter((name) => name.includes('.'))
 		.sort()
 		.map((name) => `reports/html/page/${name}`);
 	for (const name of [...own, ...sharedSources]) hash.update(`${name}\0${readFileSync(join(root, name), 'utf8')}\0`);

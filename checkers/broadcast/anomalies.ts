@@ -1,5 +1,5 @@
 import type { Anomaly, Operation } from '../../harness/model/index.ts';
-import { listOf } from '../../harness/model/words.ts';
+import { listOf } from '../../harness/model/support/words.ts';
 import type { LostElement } from './final-reads.ts';
 
 /** @param nodeCount the number of nodes with a final read */

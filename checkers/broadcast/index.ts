@@ -6,7 +6,7 @@ import {
 	type History,
 	UsageError,
 } from '../../harness/model/index.ts';
-import { countOf } from '../../harness/model/words.ts';
+import { countOf } from '../../harness/model/support/words.ts';
 import { Findings } from '../findings.ts';
 import { broadcastForms } from '../forms/built-in-forms.ts';
 import { inFormOf } from '../forms/read-forms.ts';

@@ -5,7 +5,7 @@ import {
 	type Judgement,
 	type Operation,
 } from '../../harness/model/index.ts';
-import { countOf } from '../../harness/model/words.ts';
+import { countOf } from '../../harness/model/support/words.ts';
 import { refuseOptions } from '../refuse-options.ts';
 import { isOtherPair, isOtherTransaction, isSameValue } from './contradictions.ts';
 import { kindOf } from './kinds.ts';

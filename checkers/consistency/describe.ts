@@ -1,4 +1,4 @@
-import { formatDuration, listOf } from '../../harness/model/words.ts';
+import { formatDuration, listOf } from '../../harness/model/support/words.ts';
 import type { Level } from './levels.ts';
 import type { DecidedLevels } from './summary.ts';
 

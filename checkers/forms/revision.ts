@@ -1,4 +1,4 @@
-import type { EventColumns } from '../../harness/model/event-columns.ts';
+import type { EventColumns } from '../../harness/model/history/event-columns.ts';
 import type { History, JsonValue } from '../../harness/model/index.ts';
 
 /** Positions in `eventTypes`. */

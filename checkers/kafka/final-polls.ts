@@ -1,5 +1,5 @@
 import type { History } from '../../harness/model/index.ts';
-import { listOf } from '../../harness/model/words.ts';
+import { listOf } from '../../harness/model/support/words.ts';
 import type { Findings } from '../findings.ts';
 import { pollAt } from './answers.ts';
 import type { Evidence } from './evidence.ts';

@@ -1,5 +1,5 @@
-import { shareAcrossCopies } from '../../harness/model/copies.ts';
 import { type JsonValue, UsageError } from '../../harness/model/index.ts';
+import { shareAcrossCopies } from '../../harness/model/support/copies.ts';
 
 /**
  * An operation as a sequential specification sees it.

@@ -1,6 +1,6 @@
 import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../controller/output-folder.ts';
+import { makeFolder } from '../controller/store/output-folder.ts';
 import { type CampaignReporter, findByName, type Registry, type ReporterOutput } from '../model/index.ts';
 import { writeFileOf } from './write-file.ts';
 

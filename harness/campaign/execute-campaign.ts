@@ -6,7 +6,7 @@ import type {
 	RuntimeName,
 	Thresholds,
 } from '../model/index.ts';
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import type { Executor } from './executor.ts';
 import { countRuns, planRuns, runtimesOf } from './plan.ts';

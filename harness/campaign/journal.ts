@@ -1,6 +1,6 @@
 import { closeSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeFolder } from '../controller/output-folder.ts';
+import { makeFolder } from '../controller/store/output-folder.ts';
 import type { CampaignHeader, CampaignRun, FolderHashes } from '../model/index.ts';
 import type { CampaignRecord } from './read-record.ts';
 import type { CampaignLine, Controller } from './records.ts';

@@ -1,5 +1,5 @@
 import { resolveDrawn } from '../controller/exploration/resolve-drawn.ts';
-import type { PartialTestOptions } from '../controller/resolve-options.ts';
+import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import {
 	type PlannedRun,
 	type Registry,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { PrimaryNode, primary, registry } from '../controller/fixtures/primary-system.ts';
-import { resolveOptions } from '../controller/resolve-options.ts';
+import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import type { Checker, NodeContext, PlannedRun, Registry, System, Validity } from '../model/index.ts';
 import { simulation } from '../runtimes/simulation/index.ts';
 import { runPlanned } from './run-planned.ts';

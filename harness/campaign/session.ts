@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import { type CampaignHeader, type CampaignRun, type PlannedRun, type Registry, UsageError } from '../model/index.ts';
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 import { tellChanges } from '../runtimes/identity/changes.ts';
 import { identify, isAlive, processSpace } from '../runtimes/real/process-identity.ts';
 import { changedBuilds, identifyBuilds, joinChanges, presentBuilds, programKey } from './builds.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadRun } from '../controller/load-run.ts';
-import { versions } from '../controller/versions.ts';
+import { loadRun } from '../controller/store/load-run.ts';
+import { versions } from '../controller/store/versions.ts';
 import { type CampaignRun, type Registry, traitsOf } from '../model/index.ts';
 import { measureProcess, measureTime } from '../runtimes/cpu-time.ts';
 import { createRuntime } from '../runtimes/index.ts';

@@ -1,4 +1,4 @@
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import {
 	type CampaignReporter,
 	type CampaignSummary,

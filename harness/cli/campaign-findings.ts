@@ -1,12 +1,12 @@
 import { createExecutor } from '../campaign/executor.ts';
 import { jobsDefault } from '../campaign/resolved-campaign.ts';
 import { firstOfEachKind, type ShrunkFailure } from '../campaign/shrink-failures.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import { cleanRunsNeeded } from '../findings/clean-runs.ts';
 import type { Finding } from '../findings/finding-files.ts';
 import { recordCampaign } from '../findings/record-campaign.ts';
 import { type CampaignRun, commandLine } from '../model/index.ts';
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 import type { LoadedConfig } from '../options/config.ts';
 import type { CommandEnvironment } from './command.ts';
 import { interruptible } from './interrupt.ts';

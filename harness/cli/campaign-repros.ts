@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { anomaliesOf } from '../campaign/run-planned.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import {
 	type CampaignReporter,
 	type CampaignRun,

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { judgeAnswers } from '../controller/answers/judge-answers.ts';
-import { faultsName, historyName, loadFaults } from '../controller/load-run.ts';
+import { faultsName, historyName, loadFaults } from '../controller/store/load-run.ts';
 import type { CheckerResult, FaultEvent, History } from '../model/index.ts';
 
 /**

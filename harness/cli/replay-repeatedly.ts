@@ -1,5 +1,5 @@
-import { loadRun } from '../controller/load-run.ts';
-import { versions } from '../controller/versions.ts';
+import { loadRun } from '../controller/store/load-run.ts';
+import { versions } from '../controller/store/versions.ts';
 import { type Registry, worst } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import type { Candidate } from '../shrink/candidate.ts';

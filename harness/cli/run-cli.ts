@@ -1,6 +1,6 @@
 import yargs, { type Argv } from 'yargs';
-import { assertWritable } from '../controller/output-folder.ts';
-import { versions } from '../controller/versions.ts';
+import { assertWritable } from '../controller/store/output-folder.ts';
+import { versions } from '../controller/store/versions.ts';
 import { standardInput } from '../histories/text/file-source.ts';
 import { didYouMean, type Registry, UsageError } from '../model/index.ts';
 import { type Command, commonOptions } from './command.ts';

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import type { PartialTestOptions } from '../controller/resolve-options.ts';
+import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import { type ComposePart, type Registry, type System, UsageError, type Validity, worst } from '../model/index.ts';
 import { callCompose } from '../runtimes/compose/compose-command.ts';
 import { exitCodeOf } from './exit-codes.ts';

@@ -1,8 +1,8 @@
 import { resolveDrawn } from '../controller/exploration/resolve-drawn.ts';
-import { type PreparedTest, prepareTest } from '../controller/prepare-test.ts';
-import type { PartialTestOptions } from '../controller/resolve-options.ts';
+import { type PreparedTest, prepareTest } from '../controller/prepare/prepare-test.ts';
+import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runPrepared } from '../controller/run-test.ts';
-import { drawSeed, versions } from '../controller/versions.ts';
+import { drawSeed, versions } from '../controller/store/versions.ts';
 import { optionWords, type Registry, type RunRecord, type TestOptions, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { interruptible } from './interrupt.ts';

@@ -1,7 +1,7 @@
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import type { Finding } from '../findings/finding-files.ts';
 import type { Conclusion, Verification } from '../findings/verify.ts';
-import { countOf, percentOf } from '../model/words.ts';
+import { countOf, percentOf } from '../model/support/words.ts';
 
 const titles: Readonly<Record<Conclusion, string>> = {
 	fixed: '✅ Fixed',

@@ -1,7 +1,7 @@
 import { type History, type RunRecord, traitsOf, UsageError } from '../model/index.ts';
 import { changesSince, tellChanges } from '../runtimes/identity/changes.ts';
-import { loadRun } from './load-run.ts';
 import { type RunEnvironment, runTest } from './run-test.ts';
+import { loadRun } from './store/load-run.ts';
 
 type Environment = Omit<RunEnvironment, 'out'>;
 

@@ -7,10 +7,10 @@ import { type HistoryEvent, type Nemesis, UsageError } from '../model/index.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
 import { createSimulation, simulation } from '../runtimes/simulation/index.ts';
 import { registry } from './fixtures/primary-system.ts';
-import { loadRun, loadTrace } from './load-run.ts';
+import { type PartialTestOptions, resolveOptions } from './prepare/resolve-options.ts';
 import { replay } from './replay.ts';
-import { type PartialTestOptions, resolveOptions } from './resolve-options.ts';
 import { AbortedError, type RunEnvironment, runTest } from './run-test.ts';
+import { loadRun, loadTrace } from './store/load-run.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'faultline-test-'));
 afterAll(() => rmSync(out, { recursive: true }));

@@ -23,17 +23,17 @@ import {
 	type StateObserver,
 } from '../runtimes/runtime.ts';
 import { loadForClients } from '../runtimes/virtual-time/install.ts';
-import { askInRepetition, type Repetition } from './ask-in-repetition.ts';
-import { AbortedError, type Driven, driveTest } from './drive-test.ts';
+import { AbortedError, type Driven, driveTest } from './drive/drive-test.ts';
+import { askInRepetition, type Repetition } from './explain/ask-in-repetition.ts';
 import { explainRun } from './explain/explain-run.ts';
-import { fileNameOf } from './file-name.ts';
-import { judgeHistory } from './judge-history.ts';
-import { judgeInvariants } from './judge-invariants.ts';
-import { judgeProgram, type ProgramFailure, programFailureOf } from './judge-programs.ts';
-import { adviseOtherRuntimes } from './other-runtimes.ts';
-import { type PreparedTest, prepareTest } from './prepare-test.ts';
-import { RunFolder, type TestRecord, type Versions } from './run-folder.ts';
-import { planTest, type TestPlan } from './test-plan.ts';
+import { judgeHistory } from './judge/judge-history.ts';
+import { judgeInvariants } from './judge/judge-invariants.ts';
+import { judgeProgram, type ProgramFailure, programFailureOf } from './judge/judge-programs.ts';
+import { adviseOtherRuntimes } from './prepare/other-runtimes.ts';
+import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
+import { planTest, type TestPlan } from './prepare/test-plan.ts';
+import { fileNameOf } from './store/file-name.ts';
+import { RunFolder, type TestRecord, type Versions } from './store/run-folder.ts';
 
 export { AbortedError };
 

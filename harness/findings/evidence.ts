@@ -1,5 +1,5 @@
-import { check, prepareChecks } from '../controller/check.ts';
-import { partsOf } from '../controller/prepare-test.ts';
+import { check, prepareChecks } from '../controller/judge/check.ts';
+import { partsOf } from '../controller/prepare/prepare-test.ts';
 import { History, type HistoryEvent, type Registry, type RunRecord, type TestOptions } from '../model/index.ts';
 import type { AnomalyKind } from '../shrink/kind.ts';
 

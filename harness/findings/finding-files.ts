@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { writeFileOf } from '../campaign/write-file.ts';
-import { makeFolder } from '../controller/output-folder.ts';
+import { makeFolder } from '../controller/store/output-folder.ts';
 import { didYouMean, UsageError } from '../model/index.ts';
 import type { FindingRecord } from '../shrink/finding-record.ts';
 import { formatRepro, type Repro, readAnyRepro } from '../shrink/repro.ts';

@@ -1,7 +1,7 @@
 import { resolveDrawn } from '../controller/exploration/resolve-drawn.ts';
 import { strategies } from '../controller/exploration/strategies.ts';
 import { swarmName } from '../controller/exploration/swarm.ts';
-import type { PartialTestOptions } from '../controller/resolve-options.ts';
+import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import type { PlannedRun, Registry, RuntimeName, TestOptions } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import type { FindingTest } from '../shrink/finding-record.ts';

@@ -1,6 +1,6 @@
 import { swarmName } from '../controller/exploration/swarm.ts';
 import { type RunEnvironment, runTest } from '../controller/run-test.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import {
 	type Anomaly,
 	type Fault,

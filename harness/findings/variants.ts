@@ -1,5 +1,5 @@
 import { runTest } from '../controller/run-test.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import { type Registry, type TestOptions, traitsOf } from '../model/index.ts';
 import { createSimulation } from '../runtimes/simulation/index.ts';
 import type { Variant } from '../shrink/finding-record.ts';

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { campaign } from '../../library/campaign.ts';
 import { registry as builtIn } from '../../registry.ts';
 import { createLocalExecutor } from '../campaign/executor.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import type { System } from '../model/index.ts';
 import { joinConfig } from '../options/config.ts';
 import { type Finding, findingsIn, readFinding } from './finding-files.ts';

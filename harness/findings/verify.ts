@@ -1,6 +1,6 @@
-import { prepareTest } from '../controller/prepare-test.ts';
+import { prepareTest } from '../controller/prepare/prepare-test.ts';
 import { runTest } from '../controller/run-test.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import { type CampaignRun, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { findingsOf, sameKind } from '../shrink/kind.ts';

@@ -1,4 +1,4 @@
-import type { EventColumns } from '../model/event-columns.ts';
+import type { EventColumns } from '../model/history/event-columns.ts';
 import type { JsonValue } from '../model/index.ts';
 
 /** Numbers from here on identify processes that have no number in the log. They never appear in a history. */

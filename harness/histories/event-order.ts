@@ -1,4 +1,4 @@
-import { EventColumns } from '../model/event-columns.ts';
+import { EventColumns } from '../model/history/event-columns.ts';
 import { INFO, INVOKE, type RawEvents, setAside } from './raw-events.ts';
 import { MalformedText } from './text/malformed-text.ts';
 

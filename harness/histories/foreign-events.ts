@@ -1,4 +1,4 @@
-import { EventColumns, type ExtraFacts } from '../model/event-columns.ts';
+import { EventColumns, type ExtraFacts } from '../model/history/event-columns.ts';
 import {
 	type EventType,
 	eventTypes,

@@ -1,5 +1,5 @@
-import { shareAcrossCopies } from '../model/copies.ts';
 import { UsageError } from '../model/index.ts';
+import { shareAcrossCopies } from '../model/support/copies.ts';
 
 export interface HistoryFileProblem {
 	readonly file: string;

@@ -1,4 +1,4 @@
-import { EventColumns } from '../model/event-columns.ts';
+import { EventColumns } from '../model/history/event-columns.ts';
 import {
 	eventTypes,
 	History,

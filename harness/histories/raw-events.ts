@@ -1,4 +1,4 @@
-import type { EventColumns } from '../model/event-columns.ts';
+import type { EventColumns } from '../model/history/event-columns.ts';
 import { eventTypes } from '../model/index.ts';
 import type { Clients } from './clients.ts';
 import type { Place } from './text/malformed-text.ts';

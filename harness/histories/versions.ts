@@ -1,4 +1,4 @@
-import type { EventColumns } from '../model/event-columns.ts';
+import type { EventColumns } from '../model/history/event-columns.ts';
 import type { JsonValue } from '../model/index.ts';
 import { FAIL, INVOKE, OK, type RawEvents } from './raw-events.ts';
 

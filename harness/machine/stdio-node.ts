@@ -10,8 +10,8 @@ import type {
 	NodeId,
 	NodeProgram,
 } from '../model/index.ts';
-import { quoteLargeIntegers, unquoteLargeIntegers } from '../model/large-integers.ts';
-import { isClient } from '../model/message.ts';
+import { quoteLargeIntegers, unquoteLargeIntegers } from '../model/support/large-integers.ts';
+import { isClient } from '../model/system/message.ts';
 import { DiskError } from '../runtimes/disk-error.ts';
 import { RuntimeError } from '../runtimes/runtime.ts';
 import { ProcessIds } from './process-ids.ts';

@@ -1,4 +1,4 @@
-import type { HistoryEvent, Invocation } from './operation.ts';
+import type { HistoryEvent, Invocation } from './history/operation.ts';
 import type { Random } from './random.ts';
 
 /** A client process, or the single process that injects and heals faults. */

@@ -1,3 +1,25 @@
+export { type CheckerDefinition, defineChecker, timed } from './checker/define-checker.ts';
+export type { CycleEdge, FinalPath, Missed, Moment, Witness } from './checker/evidence.ts';
+export { type EventWatch, historyInvariant } from './checker/history-invariant.ts';
+export type { BrokenInvariant, Invariant, InvariantReport, InvariantWatch } from './checker/invariant.ts';
+export { sizeOf, smallestFirst } from './checker/smallest-first.ts';
+export { type FormProblem, UnknownFormError } from './checker/unknown-form-error.ts';
+export type {
+	Anomaly,
+	AnsweringNode,
+	Checker,
+	CheckerChoice,
+	CheckerInput,
+	CheckerOptions,
+	CheckerParameters,
+	CheckerResult,
+	Judge,
+	Judgement,
+	Usage,
+	Validity,
+	Verdict,
+} from './checker/verdict.ts';
+export { worst } from './checker/verdict.ts';
 export {
 	type ApiChange,
 	type ApiEffect,
@@ -13,38 +35,10 @@ export {
 	learnedResources,
 	lessonsIn,
 	objectIn,
-} from './api-resource.ts';
-export { type AsyncClient, asyncClient } from './async-client.ts';
-export type {
-	CampaignAnomaly,
-	CampaignBaseline,
-	CampaignHeader,
-	CampaignOrigin,
-	CampaignPlan,
-	CampaignReporter,
-	CampaignReporterChoice,
-	CampaignResult,
-	CampaignRun,
-	CampaignSummary,
-	FoundFailure,
-	PlannedRun,
-	ReporterOutput,
-	Shard,
-	Thresholds,
-} from './campaign.ts';
-export type { Shortfall } from './campaign-outcome.ts';
-export {
-	campaignExitCode,
-	closingLine,
-	countResults,
-	defaultThresholds,
-	resultOf,
-	shortfallsOf,
-} from './campaign-outcome.ts';
-export { ChangePattern } from './change-pattern.ts';
-export type { Client, ClientContext, ClientProgram, ClientProgramEvents, CreateClient } from './client.ts';
-export { commandLine, quoted, splitCommandLine } from './command-line.ts';
-export type { ComposePart, ComposeProject, ComposeService } from './compose.ts';
+} from './client/api-resource.ts';
+export { type AsyncClient, asyncClient } from './client/async-client.ts';
+export { ChangePattern } from './client/change-pattern.ts';
+export type { Client, ClientContext, ClientProgram, ClientProgramEvents, CreateClient } from './client/client.ts';
 export {
 	type ByteConnection,
 	ConnectionError,
@@ -52,15 +46,9 @@ export {
 	type HttpOptions,
 	type HttpResponse,
 	type SendRequest,
-} from './connection.ts';
-export { type CheckerDefinition, defineChecker, timed } from './define-checker.ts';
-export { defineSystem } from './define-system.ts';
-export type { Distribution } from './distribution.ts';
-export { textOfError } from './error-text.ts';
-export { didYouMean, findByName, UsageError, unknownOperation } from './errors.ts';
-export { eventTypes } from './event-columns.ts';
-export type { CycleEdge, FinalPath, Missed, Moment, Witness } from './evidence.ts';
-export { defaultWorkloadOf, findSystem } from './executable-system.ts';
+} from './client/connection.ts';
+export { createRpcClient } from './client/rpc-client.ts';
+export type { Distribution } from './fault/distribution.ts';
 export type {
 	ClockFault,
 	ClusterFault,
@@ -78,16 +66,81 @@ export type {
 	ProcessFault,
 	RepeatedFault,
 	TraitorFault,
-} from './fault.ts';
-export { familyOf, faultKinds, faultsBeyondDurability, isClusterFault, needsOf } from './fault.ts';
+} from './fault/fault.ts';
+export { familyOf, faultKinds, faultsBeyondDurability, isClusterFault, needsOf } from './fault/fault.ts';
+export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
+export {
+	chosenNodes,
+	findNemesis,
+	isNodeName,
+	leaderOf,
+	majorityOf,
+	minorityOf,
+	nodeChoiceWords,
+	parseNodeChoice,
+} from './fault/node-choice.ts';
 export type { Generator, GeneratorContext, GeneratorEvent, Next, ProcessId, Scheduled } from './generator.ts';
-export { History, type HistoryColumns, HistoryError } from './history.ts';
-export { type EventWatch, historyInvariant } from './history-invariant.ts';
-export type { BrokenInvariant, Invariant, InvariantReport, InvariantWatch } from './invariant.ts';
-export { canonicalJson, isSameJson, type JsonValue } from './json.ts';
-export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './message.ts';
-export { errorCodes, homeOf, isDefinite, isError, nodeNames } from './message.ts';
-export type { ClusterView, Nemesis, NodeChoice } from './nemesis.ts';
+export { eventTypes } from './history/event-columns.ts';
+export { History, type HistoryColumns, HistoryError } from './history/history.ts';
+export type { Completion, EventType, HistoryEvent, Invocation, Operation } from './history/operation.ts';
+export type { LoggedOperation, OperationReader, Reading } from './history/operation-reader.ts';
+export type { Random } from './random.ts';
+export type { HistoryModel, Registry } from './registry.ts';
+export type {
+	CampaignAnomaly,
+	CampaignBaseline,
+	CampaignHeader,
+	CampaignOrigin,
+	CampaignPlan,
+	CampaignReporter,
+	CampaignReporterChoice,
+	CampaignResult,
+	CampaignRun,
+	CampaignSummary,
+	FoundFailure,
+	PlannedRun,
+	ReporterOutput,
+	Shard,
+	Thresholds,
+} from './run/campaign.ts';
+export type { Shortfall } from './run/campaign-outcome.ts';
+export {
+	campaignExitCode,
+	closingLine,
+	countResults,
+	defaultThresholds,
+	resultOf,
+	shortfallsOf,
+} from './run/campaign-outcome.ts';
+export type { HistorySource, RunRecord, ShrunkRun, TestOptions } from './run/run.ts';
+export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run/run.ts';
+export {
+	durationWord,
+	fieldOf,
+	type KebabCase,
+	type RunOption,
+	type RunOptionFields,
+	type RunOptionName,
+	runOptionEntries,
+	runOptions,
+	type TestSettings,
+	wordOf,
+} from './run/run-options.ts';
+export type { RuntimeName, RuntimeTraits } from './run/runtime-traits.ts';
+export { runtimeNames, traitsOf } from './run/runtime-traits.ts';
+export type { Delays, Scenario, ScenarioFault, ScenarioOperation, SeedBranch, StoryStep } from './run/scenario.ts';
+export type { BenchmarkFault, Figure, FigureKind, FigureName, Scorecard, ScorecardRow } from './run/scorecard.ts';
+export { figureKinds, figureNames } from './run/scorecard.ts';
+export { commandLine, quoted, splitCommandLine } from './support/command-line.ts';
+export { textOfError } from './support/error-text.ts';
+export { didYouMean, findByName, UsageError, unknownOperation } from './support/errors.ts';
+export { canonicalJson, isSameJson, type JsonValue } from './support/json.ts';
+export { startTimer, timerMsMax } from './support/timer.ts';
+export type { ComposePart, ComposeProject, ComposeService } from './system/compose.ts';
+export { defineSystem } from './system/define-system.ts';
+export { defaultWorkloadOf, findSystem } from './system/executable-system.ts';
+export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './system/message.ts';
+export { errorCodes, homeOf, isDefinite, isError, nodeNames } from './system/message.ts';
 export type {
 	CreateNode,
 	DiskRefusal,
@@ -99,19 +152,7 @@ export type {
 	RunningProcess,
 	Storage,
 	SyncOptions,
-} from './node.ts';
-export {
-	chosenNodes,
-	findNemesis,
-	isNodeName,
-	leaderOf,
-	majorityOf,
-	minorityOf,
-	nodeChoiceWords,
-	parseNodeChoice,
-} from './node-choice.ts';
-export type { Completion, EventType, HistoryEvent, Invocation, Operation } from './operation.ts';
-export type { LoggedOperation, OperationReader, Reading } from './operation-reader.ts';
+} from './system/node.ts';
 export type {
 	Address,
 	ComposeProgram,
@@ -124,31 +165,9 @@ export type {
 	ProgramDefinition,
 	ServerProgram,
 	WasiProgram,
-} from './program.ts';
-export { contactsOf, ownNodesOf, programOf } from './program.ts';
-export type { FolderHashes, Hashes, ProgramIdentity } from './program-identity.ts';
-export type { Random } from './random.ts';
-export type { HistoryModel, Registry } from './registry.ts';
-export { createRpcClient } from './rpc-client.ts';
-export type { HistorySource, RunRecord, ShrunkRun, TestOptions } from './run.ts';
-export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run.ts';
-export {
-	durationWord,
-	fieldOf,
-	type KebabCase,
-	type RunOption,
-	type RunOptionFields,
-	type RunOptionName,
-	runOptionEntries,
-	runOptions,
-	type TestSettings,
-	wordOf,
-} from './run-options.ts';
-export type { RuntimeName, RuntimeTraits } from './runtime-traits.ts';
-export { runtimeNames, traitsOf } from './runtime-traits.ts';
-export type { Delays, Scenario, ScenarioFault, ScenarioOperation, SeedBranch, StoryStep } from './scenario.ts';
-export type { BenchmarkFault, Figure, FigureKind, FigureName, Scorecard, ScorecardRow } from './scorecard.ts';
-export { figureKinds, figureNames } from './scorecard.ts';
+} from './system/program.ts';
+export { contactsOf, ownNodesOf, programOf } from './system/program.ts';
+export type { FolderHashes, Hashes, ProgramIdentity } from './system/program-identity.ts';
 export {
 	nameOfServer,
 	parseServerCommand,
@@ -156,8 +175,7 @@ export {
 	type RequestSource,
 	type ServerCommand,
 	served,
-} from './server-command.ts';
-export { sizeOf, smallestFirst } from './smallest-first.ts';
+} from './system/server-command.ts';
 export type {
 	MembershipOperations,
 	Mutant,
@@ -168,24 +186,6 @@ export type {
 	Workload,
 	WorkloadOption,
 	WorkloadOptions,
-} from './system.ts';
-export type { SystemDefinition } from './system-definition.ts';
-export { startTimer, timerMsMax } from './timer.ts';
-export { type FormProblem, UnknownFormError } from './unknown-form-error.ts';
-export type {
-	Anomaly,
-	AnsweringNode,
-	Checker,
-	CheckerChoice,
-	CheckerInput,
-	CheckerOptions,
-	CheckerParameters,
-	CheckerResult,
-	Judge,
-	Judgement,
-	Usage,
-	Validity,
-	Verdict,
-} from './verdict.ts';
-export { worst } from './verdict.ts';
-export { withOptions } from './workload-options.ts';
+} from './system/system.ts';
+export type { SystemDefinition } from './system/system-definition.ts';
+export { withOptions } from './system/workload-options.ts';

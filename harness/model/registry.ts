@@ -1,13 +1,13 @@
-import type { CampaignReporterChoice, CampaignSummary } from './campaign.ts';
-import type { CreateClient } from './client.ts';
-import type { ComposePart, ComposeProject } from './compose.ts';
-import type { Nemesis } from './nemesis.ts';
-import type { OperationReader } from './operation-reader.ts';
-import type { RunRecord } from './run.ts';
-import type { BenchmarkFault, Scorecard } from './scorecard.ts';
-import type { ServerCommand } from './server-command.ts';
-import type { Service, System, Workload } from './system.ts';
-import type { Checker, CheckerChoice } from './verdict.ts';
+import type { Checker, CheckerChoice } from './checker/verdict.ts';
+import type { CreateClient } from './client/client.ts';
+import type { Nemesis } from './fault/nemesis.ts';
+import type { OperationReader } from './history/operation-reader.ts';
+import type { CampaignReporterChoice, CampaignSummary } from './run/campaign.ts';
+import type { RunRecord } from './run/run.ts';
+import type { BenchmarkFault, Scorecard } from './run/scorecard.ts';
+import type { ComposePart, ComposeProject } from './system/compose.ts';
+import type { ServerCommand } from './system/server-command.ts';
+import type { Service, System, Workload } from './system/system.ts';
 
 /**
  * All built-in parts, by name. `registry.ts` in the root folder creates it, so that the harness does not depend on

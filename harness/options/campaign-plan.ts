@@ -2,8 +2,8 @@ import { type CampaignMatrix, planRuns, runtimesOf, type SeedRange } from '../ca
 import { jobsMax, type ResolvedCampaign, runTimeoutMsDefault } from '../campaign/resolved-campaign.ts';
 import { strategies } from '../controller/exploration/strategies.ts';
 import { swarmName } from '../controller/exploration/swarm.ts';
-import { prepareTest } from '../controller/prepare-test.ts';
-import { defaultRuntimeOf, resolveOptions } from '../controller/resolve-options.ts';
+import { prepareTest } from '../controller/prepare/prepare-test.ts';
+import { defaultRuntimeOf, resolveOptions } from '../controller/prepare/resolve-options.ts';
 import {
 	defaultThresholds,
 	findByName,

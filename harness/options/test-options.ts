@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { defaultRuntimeOf, type PartialTestOptions } from '../controller/resolve-options.ts';
+import { defaultRuntimeOf, type PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import {
 	fieldOf,
 	findSystem,

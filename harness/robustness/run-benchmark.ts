@@ -1,5 +1,5 @@
-import { prepareTest } from '../controller/prepare-test.ts';
-import { resolveOptions } from '../controller/resolve-options.ts';
+import { prepareTest } from '../controller/prepare/prepare-test.ts';
+import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import {
 	type BenchmarkFault,
 	commandLine,

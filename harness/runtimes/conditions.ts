@@ -22,7 +22,7 @@ export interface ClockCondition {
 	readonly rate: number;
 }
 
-/** The condition of a disk. Every disk error ends the node: see `disk-full` and similar faults in `model/fault.ts`. */
+/** The condition of a disk. Every disk error ends the node: see `disk-full` and similar faults in `model/fault/fault.ts`. */
 export interface DiskCondition {
 	/** Additional latency of each sync: the sum of a draw from each distribution. */
 	readonly syncDelays: readonly Distribution[];

@@ -1,5 +1,4 @@
 import type { Packet } from '../machine/network/packet.ts';
-import { shareAcrossCopies } from '../model/copies.ts';
 import {
 	type Address,
 	type ClientId,
@@ -33,6 +32,7 @@ import {
 	type Usage,
 	type WasiProgram,
 } from '../model/index.ts';
+import { shareAcrossCopies } from '../model/support/copies.ts';
 import type { NodeFiles, NodeView } from './node-view.ts';
 import type { ClientLoop } from './virtual-time/client-loop.ts';
 

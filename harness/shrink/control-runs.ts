@@ -1,5 +1,5 @@
-import { check, prepareChecks } from '../controller/check.ts';
-import { partsOf } from '../controller/prepare-test.ts';
+import { check, prepareChecks } from '../controller/judge/check.ts';
+import { partsOf } from '../controller/prepare/prepare-test.ts';
 import { type RunEnvironment, runTest } from '../controller/run-test.ts';
 import { History, type RunRecord } from '../model/index.ts';
 import type { Candidate } from './candidate.ts';

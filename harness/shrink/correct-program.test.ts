@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { registry as builtIn } from '../../registry.ts';
-import { resolveOptions } from '../controller/resolve-options.ts';
+import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runTest } from '../controller/run-test.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import type { Registry, System } from '../model/index.ts';
 import { createSimulation } from '../runtimes/simulation/index.ts';
 import { allIsRead, lossyGossip, rightGossip } from './fixtures/gossip.ts';

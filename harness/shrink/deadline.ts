@@ -1,4 +1,4 @@
-import { startTimer } from '../model/timer.ts';
+import { startTimer } from '../model/support/timer.ts';
 import type { Stopwatch } from '../runtimes/cpu-time.ts';
 import { TrialsEnded } from './trials.ts';
 

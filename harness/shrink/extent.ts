@@ -1,4 +1,4 @@
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 import type { Size } from './candidate.ts';
 
 /** How far a run was shrunk: not at all or only partly, because the search ended early; or as far as possible. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { registry } from '../../registry.ts';
-import { versions } from '../controller/versions.ts';
+import { versions } from '../controller/store/versions.ts';
 import { UsageError } from '../model/index.ts';
 import { replayRepro } from './replay-repro.ts';
 import { formatRepro, type Repro, readRepro } from './repro.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
 import { tellStep } from '../controller/explain/tell-story.ts';
-import { partsOf } from '../controller/prepare-test.ts';
+import { partsOf } from '../controller/prepare/prepare-test.ts';
+import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import { branchesSchema, delaysSchema, scenarioSchema } from '../controller/recorded-run/scenario-schema.ts';
-import { resolveOptions } from '../controller/resolve-options.ts';
 import {
 	defaultTestOptions,
 	nodesOf,

@@ -1,4 +1,4 @@
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 
 /** The number of failures among several runs. */
 export interface Share {

@@ -1,6 +1,6 @@
 import type { RunEnvironment } from '../controller/run-test.ts';
 import { type RunRecord, UsageError } from '../model/index.ts';
-import { countOf } from '../model/words.ts';
+import { countOf } from '../model/support/words.ts';
 import { measureTime } from '../runtimes/cpu-time.ts';
 import { changesSince, tellChanges } from '../runtimes/identity/changes.ts';
 import { type Candidate, sizeOf } from './candidate.ts';

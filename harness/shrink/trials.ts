@@ -1,4 +1,4 @@
-import { partsOf } from '../controller/prepare-test.ts';
+import { partsOf } from '../controller/prepare/prepare-test.ts';
 import { AbortedError, type RunEnvironment, runTest } from '../controller/run-test.ts';
 import { type Anomaly, type RunRecord, UsageError } from '../model/index.ts';
 import type { Stopwatch } from '../runtimes/cpu-time.ts';

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildProgram } from '../build/build-program.ts';
-import { ClientNetwork } from '../controller/client-network.ts';
+import { ClientNetwork } from '../controller/drive/client-network.ts';
 import type { ClusterFault, NodeId, ServerProgram } from '../model/index.ts';
 import { createSimulation } from '../runtimes/simulation/index.ts';
 import { hasGo } from './fixtures/toolchains.ts';

@@ -1,5 +1,5 @@
 import type { History } from '../../harness/model/index.ts';
-import { percentile } from '../../harness/model/percentile.ts';
+import { percentile } from '../../harness/model/support/percentile.ts';
 import type { LatencyData, RateData } from './report-data.ts';
 import { outcomes } from './report-data.ts';
 

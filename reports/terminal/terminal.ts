@@ -8,7 +8,7 @@ import {
 	sizeOf,
 	type TestOptions,
 } from '../../harness/model/index.ts';
-import { countOf } from '../../harness/model/words.ts';
+import { countOf } from '../../harness/model/support/words.ts';
 import { explainAnomaly } from '../anomalies.ts';
 import { AnomalyOperations } from '../anomaly-operations.ts';
 import { titledAnomaly } from '../anomaly-title.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { versions } from '../../harness/controller/versions.ts';
+import { versions } from '../../harness/controller/store/versions.ts';
 import { ensureBaseImage } from '../../harness/runtimes/docker/base-image.ts';
 import { tar } from '../../harness/runtimes/docker/tar.ts';
 import { describeWithEngine, engine } from '../../harness/runtimes/fixtures/docker-engine.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { resolveOptions } from '../../harness/controller/resolve-options.ts';
+import { resolveOptions } from '../../harness/controller/prepare/resolve-options.ts';
 import { runTest } from '../../harness/controller/run-test.ts';
-import { versions } from '../../harness/controller/versions.ts';
+import { versions } from '../../harness/controller/store/versions.ts';
 import type { Verdict } from '../../harness/model/index.ts';
 import { createSimulation } from '../../harness/runtimes/simulation/index.ts';
 import { registry } from '../../registry.ts';

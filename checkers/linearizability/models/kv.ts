@@ -3,7 +3,7 @@ import { kvForms } from '../../forms/built-in-forms.ts';
 import { declare } from '../declared.ts';
 import { inconsistent, type Model, ModelError, type SequentialOperation, unknownOperation } from '../model.ts';
 import { stringSteps } from '../native/appended.ts';
-import { kvMonitor } from '../polynomial/kv.ts';
+import { kvMonitor } from '../polynomial/registers/kv.ts';
 import { canonical } from '../table/canonical.ts';
 import type { OperationTable } from '../table/operations.ts';
 import type { Finding, Narrator } from '../witness/finding.ts';

@@ -1,7 +1,7 @@
 import { mutexForms } from '../../forms/built-in-forms.ts';
 import { declare } from '../declared.ts';
 import { inconsistent, type Model, unknownOperation } from '../model.ts';
-import { mutexMonitor } from '../polynomial/mutex.ts';
+import { mutexMonitor } from '../polynomial/locks/mutex.ts';
 
 /** A lock: `acquire` requires that it is free, `release` that it is held. Initially free. */
 export const mutex: Model<boolean> = declare<boolean>(

@@ -2,9 +2,9 @@ import { counterForms, ticketForms, uniqueIdsForms } from '../../forms/built-in-
 import { declare } from '../declared.ts';
 import { inconsistent, type Model, ModelError, unknownOperation } from '../model.ts';
 import { counterSteps, ticketSteps } from '../native/counters.ts';
-import { counterMonitor } from '../polynomial/counter.ts';
-import { ticketMonitor } from '../polynomial/ticket.ts';
-import { uniqueIdsMonitor } from '../polynomial/unique-ids.ts';
+import { counterMonitor } from '../polynomial/counters/counter.ts';
+import { ticketMonitor } from '../polynomial/counters/ticket.ts';
+import { uniqueIdsMonitor } from '../polynomial/counters/unique-ids.ts';
 import { canonical } from '../table/canonical.ts';
 import { diagnoseCounter } from '../witness/counter-diagnosis.ts';
 import { integerOf, returned } from './operations.ts';

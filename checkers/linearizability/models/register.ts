@@ -3,7 +3,7 @@ import { casRegisterForms, registerForms } from '../../forms/built-in-forms.ts';
 import type { ModelForms } from '../../forms/model-forms.ts';
 import { declare } from '../declared.ts';
 import { inconsistent, type Model, type SequentialOperation, unknownOperation } from '../model.ts';
-import { registerMonitor } from '../polynomial/register.ts';
+import { registerMonitor } from '../polynomial/registers/register.ts';
 import { same } from '../table/canonical.ts';
 import { diagnoseRegister } from '../witness/register-diagnosis.ts';
 import { pairOf, returned } from './operations.ts';

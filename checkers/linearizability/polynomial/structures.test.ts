@@ -7,12 +7,12 @@ import type { Model } from '../model.ts';
 import { findModel } from '../models.ts';
 import { larger, smaller } from '../table/branchless.ts';
 import { CRASHED, splitByKey, tabulate } from '../table/operations.ts';
+import { smallestBad } from './containers/quick-xplain.ts';
+import { CoverTree, IntervalTree } from './containers/segment-tree.ts';
 import { randomHistory } from './fuzz/random-history.ts';
-import { smallestBad } from './quick-xplain.ts';
+import { TokenReader } from './registers/token-reader.ts';
 import { RowHeap } from './row-heap.ts';
-import { CoverTree, IntervalTree } from './segment-tree.ts';
 import { eventsOf, timelineOf } from './timeline.ts';
-import { TokenReader } from './token-reader.ts';
 
 describe('smaller and larger', () => {
 	it('return the minimum and the maximum, up to the ends of their range', () => {

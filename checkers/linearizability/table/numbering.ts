@@ -1,4 +1,4 @@
-import { enlarged } from '../../../harness/model/growth.ts';
+import { enlarged } from '../../../harness/model/history/growth.ts';
 
 /**
  * Assigns numbers from 0 to small integers, the *originals*, in the order of their first use. It avoids branches,

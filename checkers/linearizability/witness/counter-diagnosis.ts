@@ -1,4 +1,4 @@
-import { countOf } from '../../../harness/model/words.ts';
+import { countOf } from '../../../harness/model/support/words.ts';
 import { isCrashed, NONE, type OperationTable } from '../table/operations.ts';
 import { candidates } from './candidates.ts';
 import type { Diagnose, Finding, Narrator } from './finding.ts';

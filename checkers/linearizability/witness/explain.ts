@@ -1,5 +1,5 @@
 import type { Anomaly, FinalPath, JsonValue, Operation } from '../../../harness/model/index.ts';
-import { countOf } from '../../../harness/model/words.ts';
+import { countOf } from '../../../harness/model/support/words.ts';
 import type { Part, PlacedOperation } from '../search/parts.ts';
 import { describeOperation, shorten } from './describe-operation.ts';
 import { finalPathsFrom } from './final-paths.ts';

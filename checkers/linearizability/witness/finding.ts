@@ -1,5 +1,5 @@
 import type { Anomaly, History, Operation, Witness } from '../../../harness/model/index.ts';
-import { formatDuration } from '../../../harness/model/words.ts';
+import { formatDuration } from '../../../harness/model/support/words.ts';
 import type { Model } from '../model.ts';
 import type { ObjectTable, OperationTable } from '../table/operations.ts';
 import { describeOperation } from './describe-operation.ts';

@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { groupsOf } from '../history/columns.ts';
 import { INFO } from '../history/recorded.ts';
 import { ABSENT, type Problem } from '../problem.ts';

@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { INFO, NEVER } from '../history/recorded.ts';
 import type { LevelDefinition } from '../levels.ts';
 import { ABSENT, CHOICE, COMMITTED, INITIAL, type Problem } from '../problem.ts';

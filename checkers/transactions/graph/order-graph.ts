@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { type Groups, groupsOf, Integers } from '../history/columns.ts';
 
 /** The reasons for the order of two points. */

@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { type Groups, groupsOf } from '../history/columns.ts';
 import type { Problem } from '../problem.ts';
 

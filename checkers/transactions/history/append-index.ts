@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { type Atom, Integers } from './columns.ts';
 
 const NONE = -1;

@@ -1,4 +1,4 @@
-import { enlarged, zeros } from '../../../harness/model/growth.ts';
+import { enlarged, zeros } from '../../../harness/model/history/growth.ts';
 import { canonicalJson, type JsonValue } from '../../../harness/model/index.ts';
 
 /** A growing typed array of integers. Get `values` again after each `push`. */

@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import type { JsonValue } from '../../../harness/model/index.ts';
 import type { IsolationLevel } from '../levels.ts';
 import { ABSENT, COMMITTED, type Flaw, INITIAL, type Problem } from '../problem.ts';

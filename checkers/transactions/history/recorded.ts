@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import type { History, JsonValue } from '../../../harness/model/index.ts';
 import { type Step, stepsOf } from './steps.ts';
 

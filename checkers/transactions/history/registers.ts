@@ -1,4 +1,4 @@
-import { zeros } from '../../../harness/model/growth.ts';
+import { zeros } from '../../../harness/model/history/growth.ts';
 import { ABSENT, CHOICE, COMMITTED, type Flaw, INITIAL, OPTIONAL, type Problem } from '../problem.ts';
 import { type Atom, atomOf, groupsOf, Integers, textOf } from './columns.ts';
 import { describeRead } from './describe.ts';

@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/resolved-campaign.ts';
 import { createWorkerPool } from '../../campaign/worker-pool.ts';
 import { writeFileOf } from '../../campaign/write-file.ts';
-import { makeFolder } from '../../controller/output-folder.ts';
-import { defaultRuntimeOf } from '../../controller/resolve-options.ts';
-import { versions } from '../../controller/versions.ts';
+import { defaultRuntimeOf } from '../../controller/prepare/resolve-options.ts';
+import { makeFolder } from '../../controller/store/output-folder.ts';
+import { versions } from '../../controller/store/versions.ts';
 import {
 	defaultWorkloadOf,
 	figureKinds,

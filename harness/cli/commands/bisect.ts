@@ -3,7 +3,7 @@ import { type Bisection, bisect as bisectFinding } from '../../findings/bisect/b
 import { changedFiles } from '../../findings/code-version.ts';
 import { defaultFolder, type Finding, readFinding } from '../../findings/finding-files.ts';
 import { findSystem, UsageError } from '../../model/index.ts';
-import { countOf, listOf } from '../../model/words.ts';
+import { countOf, listOf } from '../../model/support/words.ts';
 import { withConfig } from '../../options/config.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';

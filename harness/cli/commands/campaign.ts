@@ -5,7 +5,7 @@ import { createExecutor } from '../../campaign/executor.ts';
 import { readBaseline } from '../../campaign/read-baseline.ts';
 import { jobsOf, type ResolvedCampaign } from '../../campaign/resolved-campaign.ts';
 import { type CampaignSession, openSession } from '../../campaign/session.ts';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import {
 	type CampaignBaseline,
 	type CampaignReporter,

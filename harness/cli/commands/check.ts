@@ -1,5 +1,5 @@
 import { writeFileOf } from '../../campaign/write-file.ts';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { historyFormats } from '../../histories/read-history.ts';
 import {
 	commandLine,

@@ -1,8 +1,8 @@
 import { tellStep } from '../../controller/explain/tell-story.ts';
-import { loadRun, loadTest } from '../../controller/load-run.ts';
 import { replay as replayRun } from '../../controller/replay.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { versions } from '../../controller/versions.ts';
+import { loadRun, loadTest } from '../../controller/store/load-run.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { type Registry, type RunRecord, resultOf, type TestOptions, traitsOf, UsageError } from '../../model/index.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseCount } from '../../options/parse.ts';

@@ -1,8 +1,8 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { writeFileOf } from '../../campaign/write-file.ts';
-import { loadRun } from '../../controller/load-run.ts';
-import { versions } from '../../controller/versions.ts';
+import { loadRun } from '../../controller/store/load-run.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { type ShrunkRun, UsageError } from '../../model/index.ts';
 import { readRepro, shrunkRunOf } from '../../shrink/repro.ts';
 import { type Command, defineCommand } from '../command.ts';

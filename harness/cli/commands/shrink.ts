@@ -1,11 +1,11 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeFileOf } from '../../campaign/write-file.ts';
-import { assertFolder, loadRun } from '../../controller/load-run.ts';
-import { makeFolder } from '../../controller/output-folder.ts';
-import { versions } from '../../controller/versions.ts';
+import { assertFolder, loadRun } from '../../controller/store/load-run.ts';
+import { makeFolder } from '../../controller/store/output-folder.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { commandLine, type RunRecord, traitsOf } from '../../model/index.ts';
-import { countOf } from '../../model/words.ts';
+import { countOf } from '../../model/support/words.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseDurationMs } from '../../options/parse.ts';
 import { createRuntime } from '../../runtimes/index.ts';

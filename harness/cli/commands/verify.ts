@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { availableParallelism } from 'node:os';
 import { createExecutor } from '../../campaign/executor.ts';
 import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/resolved-campaign.ts';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { codeVersion } from '../../findings/code-version.ts';
 import { defaultFolder, type Finding, findingsIn, readFinding, replaceFinding } from '../../findings/finding-files.ts';
 import { type Conclusion, shows, type Verification, verify as verifyFinding } from '../../findings/verify.ts';

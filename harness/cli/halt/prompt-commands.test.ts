@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
-import { resolveOptions } from '../../controller/resolve-options.ts';
+import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { simulation } from '../../runtimes/simulation/index.ts';
 import type { Output } from '../output.ts';
 import { type PromptEnvironment, perform } from './prompt-commands.ts';

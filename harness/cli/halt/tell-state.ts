@@ -2,7 +2,7 @@ import { tellFault } from '../../controller/explain/tell-fault.ts';
 import { tellOpen, tellValue } from '../../controller/explain/tell-operation.ts';
 import type { HaltState } from '../../controller/halt/halt-state.ts';
 import type { FaultEvent, Inspection, NodeId, OpenSocket, Operation, RunningProcess } from '../../model/index.ts';
-import { countOf } from '../../model/words.ts';
+import { countOf } from '../../model/support/words.ts';
 import type { NodeView } from '../../runtimes/node-view.ts';
 
 const fieldsMax = 6;

@@ -1,6 +1,6 @@
+import { isWrongAnswer } from '../../model/client/rpc-client.ts';
 import type { History } from '../../model/index.ts';
-import { isWrongAnswer } from '../../model/rpc-client.ts';
-import { countOf } from '../../model/words.ts';
+import { countOf } from '../../model/support/words.ts';
 
 /** The maximum number of errors in a reason. */
 const errorsMax = 3;

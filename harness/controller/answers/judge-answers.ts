@@ -1,6 +1,6 @@
+import { isNotUnderstood, isWrongAnswer } from '../../model/client/rpc-client.ts';
 import type { CheckerResult, NodeId, Workload } from '../../model/index.ts';
-import { isNotUnderstood, isWrongAnswer } from '../../model/rpc-client.ts';
-import { countOf } from '../../model/words.ts';
+import { countOf } from '../../model/support/words.ts';
 import { type Attempts, attemptsOf } from './attempts.ts';
 import { errorOf, frequentErrors } from './frequent-errors.ts';
 import { type Disturbances, isHealthy } from './healthy-time.ts';

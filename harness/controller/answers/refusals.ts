@@ -1,5 +1,5 @@
+import { isNotUnderstood } from '../../model/client/rpc-client.ts';
 import { errorCodes, type Workload } from '../../model/index.ts';
-import { isNotUnderstood } from '../../model/rpc-client.ts';
 
 /** Functions without a precondition: a working system has no reason to refuse them. */
 const alwaysPossible: readonly string[] = [

@@ -1,5 +1,5 @@
 import { eventTypes, type History, homeOf, type NodeId } from '../../model/index.ts';
-import { listOf } from '../../model/words.ts';
+import { listOf } from '../../model/support/words.ts';
 import { frequentErrors } from './frequent-errors.ts';
 import { type Disturbances, isHealthy } from './healthy-time.ts';
 

@@ -1,4 +1,4 @@
-import { percentOf } from '../../model/words.ts';
+import { percentOf } from '../../model/support/words.ts';
 import type { Attempts, Outcome } from './attempts.ts';
 import { type Disturbances, isDisturbed, isHealthy } from './healthy-time.ts';
 

@@ -1,5 +1,5 @@
 import type { StoryStep } from '../../model/index.ts';
-import { countOf } from '../../model/words.ts';
+import { countOf } from '../../model/support/words.ts';
 
 /** The maximum number of steps, unless more of them decide. */
 const stepsMax = 30;

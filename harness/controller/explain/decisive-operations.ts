@@ -1,4 +1,4 @@
-import { changedValue } from '../../model/change-pattern.ts';
+import { changedValue } from '../../model/client/change-pattern.ts';
 import { type Anomaly, type History, isSameJson, type JsonValue, type Operation } from '../../model/index.ts';
 
 /** The maximum number of operations of one anomaly. Some checkers name thousands. */

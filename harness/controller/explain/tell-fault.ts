@@ -1,6 +1,6 @@
-import { describeLinks } from '../../model/describe-links.ts';
+import { describeLinks } from '../../model/fault/describe-links.ts';
 import type { Conduct, Distribution, Fault, FaultEvent, Link, NodeId } from '../../model/index.ts';
-import { countOf, listOf, percentOf } from '../../model/words.ts';
+import { countOf, listOf, percentOf } from '../../model/support/words.ts';
 
 /** Describes the start or end of a fault as an event: `n1 is cut off`, `n2 and n3 restart`. */
 export function tellFault({ type, fault }: FaultEvent, nodes: readonly NodeId[]): string {

@@ -1,4 +1,4 @@
-import { changedValue } from '../../model/change-pattern.ts';
+import { changedValue } from '../../model/client/change-pattern.ts';
 import {
 	type History,
 	isRequest,

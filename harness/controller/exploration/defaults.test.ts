@@ -6,7 +6,7 @@ import type { ProgramDefinition } from '../../model/index.ts';
 import { dockerRuntime } from '../../runtimes/docker/index.ts';
 import { processRuntime } from '../../runtimes/process/index.ts';
 import { simulation } from '../../runtimes/simulation/index.ts';
-import { prepareTest } from '../prepare-test.ts';
+import { prepareTest } from '../prepare/prepare-test.ts';
 import { resolveDrawn } from './resolve-drawn.ts';
 import { strategies } from './strategies.ts';
 

@@ -1,7 +1,7 @@
 import { findByName, type Registry, type TestOptions, traitsOf, UsageError } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
-import { partsOf } from '../prepare-test.ts';
-import { type PartialTestOptions, resolveOptions } from '../resolve-options.ts';
+import { partsOf } from '../prepare/prepare-test.ts';
+import { type PartialTestOptions, resolveOptions } from '../prepare/resolve-options.ts';
 import { type Strategy, strategies } from './strategies.ts';
 import { swarmName } from './swarm.ts';
 

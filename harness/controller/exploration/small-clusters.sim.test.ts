@@ -6,7 +6,7 @@ import { repeat } from '../../generator/index.ts';
 import { defineSystem } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/simulation/index.ts';
 import { runTest } from '../run-test.ts';
-import { versions } from '../versions.ts';
+import { versions } from '../store/versions.ts';
 import { findsTarget } from './finds-target.ts';
 
 /**

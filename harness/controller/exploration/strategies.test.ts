@@ -5,7 +5,7 @@ import { planTests } from '../../campaign/plan.ts';
 import type { TestOptions } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/simulation/index.ts';
 import { runTest } from '../run-test.ts';
-import { versions } from '../versions.ts';
+import { versions } from '../store/versions.ts';
 import { explore, runsOfASession } from './explore.ts';
 import { strategies } from './strategies.ts';
 

@@ -6,7 +6,7 @@ import {
 	type TestOptions,
 	UsageError,
 } from '../../model/index.ts';
-import { prepareTest } from '../prepare-test.ts';
+import { prepareTest } from '../prepare/prepare-test.ts';
 import type { RunEnvironment } from '../run-test.ts';
 import { parseSchedule } from '../schedule/parse-schedule.ts';
 import type { Halt } from './halted-run.ts';

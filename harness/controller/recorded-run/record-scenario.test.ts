@@ -3,10 +3,10 @@ import { registry } from '../../../registry.ts';
 import type { RunRecord } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/simulation/index.ts';
 import { allIsRead, lossyGossip } from '../../shrink/fixtures/gossip.ts';
-import type { PartialTestOptions } from '../resolve-options.ts';
-import { resolveOptions } from '../resolve-options.ts';
+import type { PartialTestOptions } from '../prepare/resolve-options.ts';
+import { resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
-import { versions } from '../versions.ts';
+import { versions } from '../store/versions.ts';
 import { recordScenario } from './record-scenario.ts';
 
 function runOf(given: PartialTestOptions): Promise<RunRecord> {

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
 import type { RunRecord, Scenario } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/simulation/index.ts';
-import { resolveOptions } from '../resolve-options.ts';
+import { resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
-import { versions } from '../versions.ts';
+import { versions } from '../store/versions.ts';
 
 const nothing: Scenario = { operations: [], finalOperations: [], faults: [], endMs: 0 };
 

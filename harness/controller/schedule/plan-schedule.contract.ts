@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Registry, RunRecord, System } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
-import { resolveOptions } from '../resolve-options.ts';
+import { resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
 
 const ms = 1e6;

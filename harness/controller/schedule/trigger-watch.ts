@@ -1,6 +1,6 @@
 import type { Inspection, NodeId } from '../../model/index.ts';
 import type { Cluster, ClusterObserver } from '../../runtimes/runtime.ts';
-import type { NemesisOutcome, NemesisProcess } from '../nemesis-process.ts';
+import type { NemesisOutcome, NemesisProcess } from '../faults/nemesis-process.ts';
 import type { EventPattern } from './fault-schedule.ts';
 import type { FaultTrigger, Participants } from './plan-schedule.ts';
 

@@ -13,7 +13,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execaSync } from 'execa';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import { defaultTestOptions, UsageError } from '../../model/index.ts';
 import type { Finding } from '../finding-files.ts';
 import { type BisectOptions, bisect } from './bisect.ts';

@@ -1,5 +1,5 @@
 import { runTest } from '../../controller/run-test.ts';
-import { versions } from '../../controller/versions.ts';
+import { versions } from '../../controller/store/versions.ts';
 import type { Registry, TestOptions } from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import type { FindingTest } from '../../shrink/finding-record.ts';

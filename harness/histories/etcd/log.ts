@@ -1,4 +1,4 @@
-import type { ExtraFacts } from '../../model/event-columns.ts';
+import type { ExtraFacts } from '../../model/history/event-columns.ts';
 import type { JsonValue } from '../../model/index.ts';
 import type { ForeignOperation } from '../foreign-events.ts';
 import type { OperationRecord } from '../operation-record.ts';

@@ -1,6 +1,6 @@
 import { connect } from 'node:net';
 import { type Address, ConnectionError, type ConnectionErrorCode, type NodeId } from '../../model/index.ts';
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import type { Dialer, Stream, StreamEvents } from './stream.ts';
 
 const knownCodes: readonly string[] = [

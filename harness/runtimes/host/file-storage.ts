@@ -3,7 +3,7 @@ import { type FileHandle, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { DiskRefusal, JsonValue, Random, Storage, SyncOptions } from '../../model/index.ts';
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import { type DiskCondition, healthyDisk } from '../conditions.ts';
 import { drawMs } from '../distribution.ts';
 import { decodeRecord, encodeRecord, readWholeLines } from './record-line.ts';

@@ -1,6 +1,6 @@
 import { constants } from 'node:os';
 import type { CreateNode, Message, MessageBody, NodeId, NodeProgram } from '../../model/index.ts';
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import { isLoyal, type Treason } from '../conditions.ts';
 import { NodeClock } from '../node-clock.ts';
 import { createRandom } from '../random.ts';

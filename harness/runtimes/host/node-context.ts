@@ -1,5 +1,5 @@
 import type { Message, MessageBody, NodeContext, NodeId, Storage } from '../../model/index.ts';
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import type { NodeClock } from '../node-clock.ts';
 import { createRandom } from '../random.ts';
 import { logLine } from './exit.ts';

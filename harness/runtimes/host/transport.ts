@@ -1,5 +1,5 @@
 import type { Message } from '../../model/index.ts';
-import { quoteLargeIntegers } from '../../model/large-integers.ts';
+import { quoteLargeIntegers } from '../../model/support/large-integers.ts';
 import type { SilenceToleranceMs } from './control.ts';
 
 /** Carries the messages of a host. Like a network, it may lose and delay them. */

@@ -1,6 +1,6 @@
 import { basename, isAbsolute } from 'node:path';
 import type { Hashes, ProgramIdentity, Registry } from '../../model/index.ts';
-import { listOf } from '../../model/words.ts';
+import { listOf } from '../../model/support/words.ts';
 import { flatten, presentFiles } from './computer-files.ts';
 import { changedNames } from './hashes.ts';
 import { identifyProgram, type ProgramChoice } from './program-identity.ts';

@@ -1,5 +1,5 @@
 import type { Completion, JsonValue } from '../../model/index.ts';
-import { quoteLargeIntegers } from '../../model/large-integers.ts';
+import { quoteLargeIntegers } from '../../model/support/large-integers.ts';
 
 /**
  * Reads the answer of a client program: the operation's `id`, `type`, and `value` or `error`. Other fields are ignored, so that a client can

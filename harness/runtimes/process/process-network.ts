@@ -1,5 +1,5 @@
 import type { Distribution, Link, Message, NodeId, Random } from '../../model/index.ts';
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import { healthyLink, type LinkCondition } from '../conditions.ts';
 import { drawMs } from '../distribution.ts';
 import { byteLength, LinkQueue } from '../link-queue.ts';

@@ -1,4 +1,4 @@
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 
 /** Returns the promise's result, or rejects with `error()` after `timeoutMs`. */
 export async function within<T>(timeoutMs: number, promise: Promise<T>, error: () => Error): Promise<T> {

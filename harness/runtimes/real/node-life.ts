@@ -1,5 +1,5 @@
 import type { Message, MessageBody, NodeId } from '../../model/index.ts';
-import { isClient } from '../../model/message.ts';
+import { isClient } from '../../model/system/message.ts';
 import type { HostFaults } from '../host/control.ts';
 import { controllerId, type InitBody } from '../host/host.ts';
 import { parseMessage } from '../host/transport.ts';

@@ -1,4 +1,4 @@
-import { startTimer } from '../../model/timer.ts';
+import { startTimer } from '../../model/support/timer.ts';
 import type { Clock } from '../runtime.ts';
 import { clockSpeed } from './cpu-starvation.ts';
 

@@ -10,7 +10,7 @@ import {
 	type Service,
 	traitsOf,
 } from '../../model/index.ts';
-import { isClient } from '../../model/message.ts';
+import { isClient } from '../../model/system/message.ts';
 import type { Change } from '../conditions.ts';
 import { FaultLedger } from '../fault-ledger.ts';
 import { controllerId } from '../host/host.ts';

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import type { NodeId } from '../../model/index.ts';
-import { isClient } from '../../model/message.ts';
+import { isClient } from '../../model/system/message.ts';
 import { RuntimeError } from '../runtime.ts';
 import type { TraceLabel } from './trace-label.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadRun } from '../../../harness/controller/load-run.ts';
+import { loadRun } from '../../../harness/controller/store/load-run.ts';
 import type { ClusterFault, FaultEvent, RunRecord } from '../../../harness/model/index.ts';
 import { FaultLedger } from '../../../harness/runtimes/fault-ledger.ts';
 import { NodeClock } from '../../../harness/runtimes/node-clock.ts';

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { formatDuration, formatSeconds } from '../../format.ts';
 import type { FaultData, ReportData } from '../report-data.ts';
-import { Pager } from './pager.tsx';
+import { Pager } from './elements/pager.tsx';
 
 /** With some thousands of rows, a browser needs seconds for the layout. */
 const rowsMax = 200;

@@ -1,7 +1,7 @@
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount, formatDuration, formatMoment } from '../../format.ts';
 import { type OperationRow, outcomes } from '../report-data.ts';
-import { Pager } from './pager.tsx';
+import { Pager } from './elements/pager.tsx';
 import { Operations } from './use-operations.ts';
 
 const rowsMax = 100;

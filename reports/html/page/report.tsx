@@ -1,16 +1,16 @@
 import { formatCount, formatDuration } from '../../format.ts';
 import type { ReportData } from '../report-data.ts';
-import { Checkers } from './checkers.tsx';
-import { CopyCommand } from './copy-command.tsx';
+import { Checkers } from './anomalies/checkers.tsx';
+import { Story } from './anomalies/story.tsx';
+import { RunOverTime } from './charts/run-over-time.tsx';
+import { CopyCommand } from './elements/copy-command.tsx';
+import { MessageParts } from './elements/moment-link.tsx';
+import { Text } from './elements/text.tsx';
 import { FaultTable } from './fault-table.tsx';
 import { Faults } from './faults-context.ts';
-import { MessageParts } from './moment-link.tsx';
+import { SequencePanel } from './messages/sequence-panel.tsx';
 import { OperationTable } from './operation-table.tsx';
 import { mainAnomaly, usePlace } from './place.ts';
-import { RunOverTime } from './run-over-time.tsx';
-import { SequencePanel } from './sequence-panel.tsx';
-import { Story } from './story.tsx';
-import { Text } from './text.tsx';
 import { Operations, useOperations } from './use-operations.ts';
 
 /** The whole page, from the verdict to the details. */

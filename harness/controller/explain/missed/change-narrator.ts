@@ -1,6 +1,6 @@
-import { changedValue } from '../../../model/change-pattern.ts';
+import { changedValue } from '../../../model/client/change-pattern.ts';
 import type { Anomaly, NodeId, Operation } from '../../../model/index.ts';
-import { listOf } from '../../../model/words.ts';
+import { listOf } from '../../../model/support/words.ts';
 import { tellOpen, tellOperation, tellValue } from '../tell-operation.ts';
 import type { Loss } from './whereabouts.ts';
 

@@ -1,5 +1,5 @@
 import type { Anomaly, FaultEvent, Missed, NodeId, Operation, StoryStep } from '../../../model/index.ts';
-import { listOf } from '../../../model/words.ts';
+import { listOf } from '../../../model/support/words.ts';
 import { withOmitted } from '../choose-steps.ts';
 import { decisiveOperations } from '../decisive-operations.ts';
 import type { NodeStates, StateChange } from '../node-states.ts';

@@ -1,5 +1,5 @@
 import type { FaultEvent, Link, NodeId, Operation } from '../../../model/index.ts';
-import { listOf } from '../../../model/words.ts';
+import { listOf } from '../../../model/support/words.ts';
 
 /** The faults of a run, and the two nodes that a missed change is about. */
 export interface Involved {

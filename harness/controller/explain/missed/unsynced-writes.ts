@@ -1,6 +1,6 @@
-import { changedValue } from '../../../model/change-pattern.ts';
+import { changedValue } from '../../../model/client/change-pattern.ts';
 import type { JsonValue, NodeId, Operation, StoryStep } from '../../../model/index.ts';
-import { countOf } from '../../../model/words.ts';
+import { countOf } from '../../../model/support/words.ts';
 import { tellDuration } from '../tell-duration.ts';
 import { tellValue } from '../tell-operation.ts';
 import type { TraceRow } from './whereabouts.ts';

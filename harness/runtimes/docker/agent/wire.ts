@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Random } from '../../../model/index.ts';
-import { startTimer } from '../../../model/timer.ts';
+import { startTimer } from '../../../model/support/timer.ts';
 import type { LinkCondition } from '../../conditions.ts';
 import { drawMs } from '../../distribution.ts';
 

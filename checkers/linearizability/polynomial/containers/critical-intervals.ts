@@ -1,0 +1,100 @@
+import { type Evidence, NONE } from '../monitor.ts';
+import type { Timeline } from '../timeline.ts';
+import { type MovedValues, rowsOf } from './moved-values.ts';
+
+/**
+ * The gaps in which each value was certainly present: `from[value]` to `to[value]`, none if `to < from`. In every
+ * order, the value was added before and removed after these gaps.
+ */
+export interface CriticalIntervals {
+	readonly from: Int32Array;
+	readonly to: Int32Array;
+}
+
+/**
+ * Values without a known removal stay until the end. Crashed removals may have taken them after the position
+ * `takenFrom`.
+ */
+export function criticalIntervals(
+	{ count, inFrom, outFrom, takeRow }: MovedValues,
+	{ invoked, end }: Timeline,
+	lastSeen: (value: number) => number,
+	takenFrom?: number,
+): CriticalIntervals {
+	const to = new Int32Array(count);
+	for (let value = 0; value < count; value++) {
+		if (takeRow[value] !== NONE) to[value] = (outFrom[value] as number) - 1;
+		else if (takenFrom === undefined) to[value] = end;
+		else to[value] = Math.max(takenFrom, invoked[lastSeen(value)] as number) - 1;
+	}
+	return { from: inFrom, to };
+}
+
+/** The last row on a value in invocation order. */
+export function lastRowOf({ putRow, takeRow, lastPeek }: MovedValues, value: number): number {
+	return Math.max(putRow[value] as number, takeRow[value] as number, lastPeek[value] as number);
+}
+
+/** The gaps in which an operation on a value can have taken effect, given the other operations on this value. */
+export function gapsOf(
+	row: number,
+	value: number,
+	{ putRow, takeRow, inFrom, outFrom }: MovedValues,
+	{ invoked, completed }: Timeline,
+): readonly [from: number, to: number] {
+	const began = invoked[row] as number;
+	if (row === putRow[value]) return [began, (inFrom[value] as number) - 1];
+	const returned = completed[row] as number;
+	if (row === takeRow[value]) return [Math.max(began, outFrom[value] as number), returned - 1];
+	const put = invoked[putRow[value] as number] as number;
+	const take = takeRow[value] as number;
+	return [Math.max(began, put), Math.min(returned, take === NONE ? returned : (completed[take] as number)) - 1];
+}
+
+/** By gap: the number of values that were certainly present. */
+export function coverage(values: Iterable<number>, { from, to }: CriticalIntervals, end: number): Int32Array {
+	const covers = new Int32Array(end + 2);
+	for (const value of values) {
+		const [first, after] = [from[value] as number, (to[value] as number) + 1];
+		if (first >= after) continue;
+		covers[first] = (covers[first] as number) + 1;
+		covers[after] = (covers[after] as number) - 1;
+	}
+	for (let gap = 1; gap < covers.length; gap++) covers[gap] = (covers[gap] as number) + (covers[gap - 1] as number);
+	return covers;
+}
+
+/**
+ * The smallest number of these values that together cover all gaps from `first` to `last`: at each step the value
+ * that stays longest. They must cover the range.
+ */
+export function coveringValues(
+	values: readonly number[],
+	{ from, to }: CriticalIntervals,
+	first: number,
+	last: number,
+): number[] {
+	const chosen: number[] = [];
+	for (let gap = first; gap <= last; ) {
+		let best = NONE;
+		for (const value of values) {
+			if ((from[value] as number) > gap || (to[value] as number) < gap) continue;
+			if (best === NONE || (to[value] as number) > (to[best] as number)) best = value;
+		}
+		if (best === NONE) throw new Error(`Expected something to cover gap ${gap} of ${first} to ${last}`);
+		chosen.push(best);
+		gap = (to[best] as number) + 1;
+	}
+	return chosen;
+}
+
+/** The rows that prove that a value was present. Excludes crashed removals, which may have taken it, and peeks. */
+export function showing(
+	values: MovedValues,
+	chosen: readonly number[],
+	{ invoked }: Timeline,
+	until: number,
+): Evidence['rows'] {
+	const rows = chosen.flatMap((value) => rowsOf(values, value));
+	return [...rows, ...values.crashedTakes.filter((row) => (invoked[row] as number) < until)];
+}

@@ -1,0 +1,173 @@
+import { NetworkStack } from '../../machine/network/network-stack.ts';
+import { isPacket, type Packet } from '../../machine/network/packet.ts';
+import {
+	type Address,
+	type ByteConnection,
+	type ClientContext,
+	type ClientId,
+	type Message,
+	type NodeId,
+	type SendRequest,
+	UsageError,
+} from '../../model/index.ts';
+import { openConnection } from '../../runtimes/connections/byte-connection.ts';
+import { requestsOver } from '../../runtimes/connections/http-request.ts';
+import { KeptConnections } from '../../runtimes/connections/kept-connections.ts';
+import { RealDialer } from '../../runtimes/connections/real-dialer.ts';
+import { SimulatedDialer } from '../../runtimes/connections/simulated-dialer.ts';
+import type { Dialer } from '../../runtimes/connections/stream.ts';
+import type { Cluster, Connection } from '../../runtimes/runtime.ts';
+import type { ClientLoop } from '../../runtimes/virtual-time/client-loop.ts';
+import { SimulatedWorld } from '../../runtimes/virtual-time/simulated-world.ts';
+import { outside } from '../../runtimes/virtual-time/world.ts';
+
+export interface ClientNetworkOptions {
+	readonly id: ClientId;
+	readonly cluster: Cluster;
+	readonly messages: Connection;
+	stopRun(error: Error): void;
+}
+
+/** The connections of one client to servers: over the simulation's network, or over that of this machine. */
+export class ClientNetwork {
+	readonly #options: ClientNetworkOptions;
+	/** In the simulation, where a new connection for each request would be most of a server's work. */
+	readonly #kept = new KeptConnections(() => this.#dialerOf());
+	readonly http: SendRequest;
+	/** What the functions of Node.js do for the client in virtual time; undefined in real time. */
+	readonly world: SimulatedWorld | undefined;
+	/** Made when the client uses it: other clients send messages. */
+	#stack: NetworkStack | undefined;
+	#dialer: RealDialer | SimulatedDialer | undefined;
+	#program: ReturnType<NonNullable<Cluster['startProgram']>> | undefined;
+
+	constructor(options: ClientNetworkOptions) {
+		this.#options = options;
+		const { clientLoop } = options.cluster;
+		this.world = clientLoop && this.#createWorld(clientLoop);
+		this.http = requestsOver(
+			() => this.#dialerOf(),
+			(node) => this.address(node).port,
+			undefined,
+			this.world && this.#kept,
+		);
+	}
+
+	address(node: NodeId): Address {
+		const address = this.#options.cluster.address?.(node);
+		if (address !== undefined) return address;
+		throw new UsageError(
+			`Expected a server with an address, got \`${node}\`. Only a system whose program has an \`image\` or a \`wasi\` module has addresses; send messages to other nodes`,
+		);
+	}
+
+	connect(node: NodeId, port: number = this.address(node).port): Promise<ByteConnection> {
+		return openConnection(this.#dialerOf(), node, port);
+	}
+
+	sleep(ms: number): Promise<void> {
+		const { world } = this;
+		return new Promise((resolve) => {
+			if (world === undefined) this.#options.cluster.clock.setTimer(ms * 1e6, resolve);
+			else {
+				world.setTimer(ms, () => {
+					resolve();
+					world.loop.touch();
+				});
+			}
+		});
+	}
+
+	/** Absent in real time. See `ClientContext`. */
+	get startProgram(): ClientContext['startProgram'] {
+		const { id, cluster, messages } = this.#options;
+		const { world } = this;
+		if (cluster.startProgram === undefined || world === undefined) return undefined;
+		return (command, events) => {
+			// Each event may resolve a promise of the client.
+			const touching = <Value>(event: (value: Value) => void) => {
+				return (value: Value): void => {
+					world.loop.touch();
+					event(value);
+				};
+			};
+			const told = {
+				output: touching((line: string) => events.output(line)),
+				log: touching((line: string) => events.log(line)),
+				ended: touching((how: string) => events.ended(how)),
+			};
+			const program = outside(() => cluster.startProgram?.(id, messages, command, told));
+			if (program === undefined) throw new Error('Expected the simulation to start programs');
+			this.#program = program;
+			return { send: (message) => outside(() => program.send(message)), close: () => outside(() => program.close()) };
+		};
+	}
+
+	/** Takes a message if it belongs to a connection. */
+	receive({ src, body }: Message): boolean {
+		if (!isPacket(body)) return false;
+		this.#stack?.receive(src, body);
+		this.#program?.receive(src, body);
+		return true;
+	}
+
+	/** Whether the simulation can still wake the client. */
+	get isWaiting(): boolean {
+		return this.world?.hasTimers === true || this.#hasRequests || this.#program !== undefined;
+	}
+
+	get #hasRequests(): boolean {
+		return this.#dialer instanceof SimulatedDialer && this.#dialer.openCount > this.#kept.idleCount;
+	}
+
+	close(): void {
+		this.world?.close();
+		this.#dialer?.close();
+	}
+
+	#dialerOf(): Dialer {
+		this.#dialer ??=
+			this.world === undefined ? new RealDialer((node) => this.address(node)) : this.#createDialer(this.world);
+		return this.#dialer;
+	}
+
+	#createWorld(loop: ClientLoop): SimulatedWorld {
+		const { id, cluster, stopRun } = this.#options;
+		const { clock, nodes } = cluster;
+		return new SimulatedWorld({
+			loop,
+			nodes,
+			random: () => cluster.random(`globals:${id}`),
+			monotonicMs: () => clock.now() / 1e6,
+			setTimer: (delayMs, then) => clock.setTimer(delayMs * 1e6, then),
+			dialer: () => this.#dialerOf(),
+			stopRun,
+		});
+	}
+
+	#createDialer(world: SimulatedWorld): SimulatedDialer {
+		const { id, cluster, messages } = this.#options;
+		const { clock, nodes } = cluster;
+		const timers = new Map<string, () => void>();
+		const stack = new NetworkStack(
+			{
+				name: id,
+				nodes,
+				random: cluster.random(`ports:${id}`),
+				now: () => clock.now() / 1e6,
+				send: (node, packet: Packet) => messages.send(node, packet),
+				setTimer(name, delayMs, then) {
+					timers.get(name)?.();
+					timers.set(name, clock.setTimer(delayMs * 1e6, then));
+				},
+			},
+			() => dialer.pump(),
+		);
+		this.#stack = stack;
+		const dialer = new SimulatedDialer(() => stack, {
+			setTimer: (delayMs, then) => world.setTimer(delayMs, then),
+			promisesResolved: () => world.loop.touch(),
+		});
+		return dialer;
+	}
+}

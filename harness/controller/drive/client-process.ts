@@ -1,0 +1,165 @@
+import {
+	type Client,
+	type ClientContext,
+	type Completion,
+	type CreateClient,
+	homeOf,
+	type Invocation,
+	type Message,
+	type NodeId,
+} from '../../model/index.ts';
+import type { Clock, Cluster } from '../../runtimes/runtime.ts';
+import { outside } from '../../runtimes/virtual-time/world.ts';
+import { ClientNetwork } from './client-network.ts';
+import type { Load } from './load.ts';
+
+const waitsForRealTime =
+	'A client waits for something that does not happen in the simulation: no answer of a node, no timer, and nothing that Node.js does. If it is outside the simulation, use `--runtime docker`';
+
+export interface ClientEnvironment {
+	readonly cluster: Cluster;
+	readonly create: CreateClient;
+	readonly operationTimeoutMs: number;
+	readonly concurrency: number;
+	readonly load: Load;
+	/** The nodes that clients contact. Default: all. */
+	readonly contacts?: readonly NodeId[];
+	/** Ends the run, because the client itself does not work. */
+	failed(error: Error): void;
+}
+
+/** One process of the history: a client of the system, with a timeout for its operations. */
+export class ClientProcess {
+	readonly #client: Client;
+	readonly #process: number;
+	readonly #environment: ClientEnvironment;
+	readonly #timers: Timers;
+	readonly #disconnect: () => void;
+	readonly #network: ClientNetwork;
+	/** Ends the pending operation. */
+	#giveUp: (error: string) => void = () => {};
+	#closed = false;
+
+	/** @param home the node to contact first; default: `homeOf` */
+	constructor(process: number, environment: ClientEnvironment, home?: NodeId) {
+		const { cluster, concurrency, operationTimeoutMs, contacts = cluster.nodes } = environment;
+		this.#environment = environment;
+		this.#process = process;
+		this.#timers = new Timers(cluster.clock);
+		const id = `c${process}`;
+		const connection = cluster.connect(id, (message) => this.#hear(message, process));
+		this.#disconnect = () => connection.close();
+		const stopRun = (error: Error): void => environment.failed(error);
+		const network = new ClientNetwork({ id, cluster, messages: connection, stopRun });
+		this.#network = network;
+		const { startProgram } = network;
+		const context: ClientContext = {
+			id,
+			process,
+			nodes: cluster.nodes,
+			home: home ?? homeOf(process, concurrency, contacts),
+			random: cluster.random(`client:${process}`),
+			operationTimeoutMs,
+			http: network.http,
+			connect: (node, port) => network.connect(node, port),
+			sleep: (ms) => network.sleep(ms),
+			address: (node) => network.address(node),
+			send: (dest, body) => connection.send(dest, body),
+			setTimer: (name, delayMs, then) => this.#timers.set(name, delayMs * 1e6, then),
+			cancelTimer: (name) => this.#timers.cancel(name),
+			now: () => cluster.clock.now() / 1e6,
+			stopRun,
+			...(startProgram && { startProgram }),
+		};
+		this.#client = this.#enter(() => environment.create(context));
+	}
+
+	/** Ends the client. Its pending operation ends in `info`. */
+	crash(): void {
+		this.#giveUp('the client crashed');
+	}
+
+	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */
+	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
+		const { cluster, create, operationTimeoutMs } = this.#environment;
+		let open = true;
+		const finish = (completion: Completion): void => {
+			if (!open) return;
+			open = false;
+			cancelLimit();
+			complete(completion);
+		};
+		const answer = (completion: Completion): void => {
+			const delay = this.#answerDelay();
+			if (delay === 0) finish(completion);
+			else cluster.clock.setTimer(delay, () => finish(completion));
+		};
+		const cancelLimit = cluster.clock.setTimer(operationTimeoutMs * 1e6, () =>
+			this.#giveUp(`no answer within ${operationTimeoutMs} ms`),
+		);
+		this.#giveUp = (error) => finish({ type: 'info', error });
+		this.#enter(() => this.#client.invoke(invocation, (completion) => outside(() => answer(completion))));
+		if (create.needsRealTime === undefined) return;
+		cluster.clientLoop?.expect({
+			isMet: () => !open || this.#closed || this.#network.isWaiting,
+			otherwise: waitsForRealTime,
+		});
+	}
+
+	close(): void {
+		this.#closed = true;
+		this.#timers.clear();
+		this.#enter(() => this.#client.close?.());
+		this.#network.close();
+		this.#disconnect();
+	}
+
+	/** Runs code of the client in virtual time, unless it uses messages alone. */
+	#enter<Result>(task: () => Result): Result {
+		const { world } = this.#network;
+		return world === undefined || this.#environment.create.needsRealTime === undefined ? task() : world.enter(task);
+	}
+
+	/** Only messages of the client itself are delayed here. */
+	#answerDelay(): number {
+		const { create, load, concurrency } = this.#environment;
+		return create.needsRealTime === undefined ? 0 : load.answerDelay(this.#process % concurrency);
+	}
+
+	/** Delivers a message to a slow client later. */
+	#hear(message: Message, process: number): void {
+		const { load, concurrency, cluster } = this.#environment;
+		if (this.#network.receive(message)) return;
+		const delay = load.answerDelay(process % concurrency);
+		if (delay === 0) this.#client.receive(message);
+		else cluster.clock.setTimer(delay, () => !this.#closed && this.#client.receive(message));
+	}
+}
+
+/** Named timers over a clock. */
+class Timers {
+	readonly #clock: Clock;
+	readonly #cancels = new Map<string, () => void>();
+
+	constructor(clock: Clock) {
+		this.#clock = clock;
+	}
+
+	set(name: string, delayNanos: number, then: () => void): void {
+		this.cancel(name);
+		const cancel = this.#clock.setTimer(delayNanos, () => {
+			this.#cancels.delete(name);
+			then();
+		});
+		this.#cancels.set(name, cancel);
+	}
+
+	cancel(name: string): void {
+		this.#cancels.get(name)?.();
+		this.#cancels.delete(name);
+	}
+
+	clear(): void {
+		for (const name of [...this.#cancels.keys()]) this.cancel(name);
+	}
+}

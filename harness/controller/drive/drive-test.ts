@@ -1,0 +1,200 @@
+import {
+	contactsOf,
+	type FaultEvent,
+	familyOf,
+	type HistoryEvent,
+	type Nemesis,
+	type TestOptions,
+	type Usage,
+} from '../../model/index.ts';
+import { type Cluster, RuntimeError } from '../../runtimes/runtime.ts';
+import { Failover } from '../faults/failover.ts';
+import { FaultInjector } from '../faults/fault-injector.ts';
+import { MembershipChanges } from '../faults/membership-changes.ts';
+import { NemesisProcess } from '../faults/nemesis-process.ts';
+import { Recovery } from '../faults/recovery.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import type { TestPlan } from '../prepare/test-plan.ts';
+import { TriggerWatch } from '../schedule/trigger-watch.ts';
+import { Driver } from './driver.ts';
+import { Load } from './load.ts';
+
+export interface DriveEnvironment {
+	readonly recordEvent: (event: Omit<HistoryEvent, 'index'>) => void;
+	readonly recordFault: (event: FaultEvent) => void;
+	readonly signal: AbortSignal | undefined;
+	/** Called with the cluster before the first operation. */
+	readonly onDeployed: ((cluster: Cluster) => void) | undefined;
+}
+
+/** The run was interrupted: exit code 130. */
+export class AbortedError extends Error {
+	override readonly name = 'AbortedError';
+}
+
+/** The data of a run after its last operation. */
+export interface Driven {
+	/** Names of nemeses that never saw a target. */
+	readonly idle: readonly string[];
+	readonly usageAfterHealing: Usage | undefined;
+	readonly messagesBetweenNodes: number | null;
+	/** Nanoseconds; only if no more than a quorum is healed. */
+	readonly quorumHealedAt: number | undefined;
+}
+
+/** Runs the operations and faults of a test plan until all are done. */
+export async function driveTest(
+	{ options, system, program, nodes, createClient }: PreparedTest,
+	{ nemeses, generator, triggers, waiting }: TestPlan,
+	cluster: Cluster,
+	{ recordEvent, recordFault, signal, onDeployed }: DriveEnvironment,
+): Promise<Driven> {
+	const { concurrency, operationTimeoutMs } = options;
+	let othersStruck = false;
+	const load = new Load(cluster.random('load'));
+	let fail: (error: Error) => void = () => {};
+	const failed = (error: Error): void => fail(error);
+	const membership =
+		system.membership &&
+		new MembershipChanges({ cluster, create: createClient, operations: system.membership, load, failed });
+	const injector = new FaultInjector({ cluster, load, membership, failed });
+	const traitorsMax = Math.max(1, system.traitorsMax?.(cluster.nodes.length) ?? 0);
+	const recovery = new Recovery({ nemeses: waiting, timeMs: options.timeMs, random: cluster.random('recovery') });
+	const failover = new Failover({
+		nemeses: waiting,
+		nodeCount: cluster.nodes.length,
+		timeMs: options.timeMs,
+		operationTimeoutMs,
+		random: cluster.random('failover'),
+	});
+	const nemesisProcess = new NemesisProcess(cluster, injector, nemeses, traitorsMax, recovery, failover, (event) => {
+		othersStruck = true;
+		recovery.changed(event.fault, event.time);
+		recordFault(event);
+	});
+	const usage = new UsageMeter(cluster, nemeses.length === 0);
+	onDeployed?.(cluster);
+	let quorumHealedAt: number | undefined;
+	const abort = (): void => fail(new AbortedError('Interrupted'));
+	using _aborting = onAbort(signal, abort);
+	await cluster.drive((finish) => {
+		const driver = new Driver(
+			generator,
+			{
+				clock: cluster.clock,
+				concurrency,
+				random: cluster.random('generator'),
+				clients: {
+					cluster,
+					create: createClient,
+					operationTimeoutMs,
+					concurrency,
+					load,
+					contacts: contactsOf(program, nodes),
+					failed,
+				},
+				nemesisProcess,
+				load,
+				healed() {
+					quorumHealedAt ??= cluster.clock.now();
+					usage.begin();
+				},
+				record(event) {
+					recovery.hear(event);
+					failover.hear(event);
+					recordEvent(event);
+				},
+			},
+			finish,
+		);
+		fail = (error) => driver.stop(error);
+		if (triggers.length > 0) {
+			new TriggerWatch(triggers, cluster, nemesisProcess, (error) => driver.stop(error)).begin();
+		}
+		if (signal?.aborted) abort();
+		driver.start();
+	});
+	await awaitMembers(membership, cluster, 2 * operationTimeoutMs);
+	return {
+		idle: withoutTarget(nemesisProcess.idle(), othersStruck, options),
+		messagesBetweenNodes: cluster.messagesBetweenNodes(),
+		// An incomplete cluster works more, and clients search for missing nodes, so the usage is not meaningful.
+		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),
+		quorumHealedAt: options.heal === 'quorum' ? quorumHealedAt : undefined,
+	};
+}
+
+/** At the end of a run, every removed node must be a member again. After a short recovery this can take a little longer. */
+async function awaitMembers(
+	membership: MembershipChanges | undefined,
+	cluster: Cluster,
+	timeoutMs: number,
+): Promise<void> {
+	const { clock } = cluster;
+	const deadline = clock.now() + timeoutMs * 1e6;
+	const missing = (): readonly string[] => membership?.missing ?? [];
+	while (missing().length > 0 && clock.now() < deadline) {
+		await cluster.drive((finish) => void clock.setTimer(100e6, finish));
+	}
+	if (missing().length === 0) return;
+	throw new RuntimeError(
+		'fault-not-healed',
+		`The system was asked to add ${missing().join(', ')} again, but had not done so by the end of the run. Increase --recovery, or omit the nemeses that change the membership`,
+	);
+}
+
+/** Measures the resources of the healed cluster; from the start if there are no faults. */
+class UsageMeter {
+	readonly #cluster: Cluster;
+	#before: Usage | undefined;
+
+	constructor(cluster: Cluster, nothingIsBroken: boolean) {
+		this.#cluster = cluster;
+		if (nothingIsBroken) this.begin();
+	}
+
+	begin(): void {
+		this.#before = this.#cluster.usage() ?? undefined;
+	}
+
+	sinceBegin(): Usage | undefined {
+		const now = this.#cluster.usage();
+		if (now === null || this.#before === undefined) return undefined;
+		return { messages: now.messages - this.#before.messages, syncs: now.syncs - this.#before.syncs };
+	}
+}
+
+/**
+ * Nemeses without a target because other faults left no leader and no majority; the verdict names them. Any other
+ * requested nemesis without a target is an error, unless the seed drew it.
+ */
+function withoutTarget(
+	idle: readonly Nemesis[],
+	othersStruck: boolean,
+	{ timeMs, nemeses, idleNemeses }: TestOptions,
+): readonly string[] {
+	if (idleNemeses === 'allowed') return idle.map(({ name }) => name);
+	const registeredNames = new Set(nemeses);
+	const missed = idle.find((nemesis) => !othersStruck || !dependsOnOthers(nemesis));
+	if (missed === undefined) return idle.map(({ name }) => name);
+	const what = registeredNames.has(missed.name)
+		? `The nemesis \`${missed.name}\``
+		: `The statement \`${missed.name}\` of the schedule`;
+	throw new RuntimeError(
+		'fault-not-injected',
+		`${what} found no target within ${timeMs} ms. Increase --time, or omit it`,
+	);
+}
+
+function dependsOnOthers({ aim, kinds }: Nemesis): boolean {
+	return aim === 'leader' || kinds.every((kind) => familyOf(kind) === 'membership');
+}
+
+/**
+ * The listener is removed at the end of the scope, because a signal may outlive many runs and must not keep their
+ * clusters in memory.
+ */
+function onAbort(signal: AbortSignal | undefined, abort: () => void): Disposable {
+	signal?.addEventListener('abort', abort);
+	return { [Symbol.dispose]: () => signal?.removeEventListener('abort', abort) };
+}

@@ -1,0 +1,9 @@
+import { raft } from '../../../systems/raft/index.ts';
+import { processRuntime as runtime } from '../../runtimes/process/index.ts';
+import { describeLoadFaults } from '../drive/load.contract.ts';
+import { describeRepeatedFaults } from './fault-injector.contract.ts';
+import { describeMembershipFaults } from './membership.contract.ts';
+
+describeRepeatedFaults(runtime);
+describeLoadFaults(runtime);
+describeMembershipFaults(runtime, raft);

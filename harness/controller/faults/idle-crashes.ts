@@ -1,0 +1,41 @@
+import { clients, nemesis, once, phases, sequence, sleepMs } from '../../generator/index.ts';
+import type { Generator, Nemesis } from '../../model/index.ts';
+
+/** Kills all nodes while no client works. */
+const idleKill: Nemesis = {
+	name: 'idle-kill',
+	description: 'kills all nodes while no client works',
+	kinds: ['crash'],
+	choose: ({ nodes }) => ({ kind: 'crash', nodes }),
+};
+
+/** Cuts the power of all nodes while no client works. */
+const idlePowerFailure: Nemesis = {
+	name: 'idle-power-failure',
+	description: 'cuts the power of all nodes while no client works',
+	kinds: ['crash'],
+	cutsPower: true,
+	choose: ({ nodes }) => ({ kind: 'crash', nodes, unsynced: 'lost' }),
+};
+
+/** Longer than the second after which many servers write what they have in memory. */
+const idleMs = 2000;
+const downMs = 50;
+
+/** The crashes of an idle system that belong to the nemeses of a run: what survives these may be expected to survive the others. */
+export function idleCrashesOf(nemeses: readonly Nemesis[]): readonly Nemesis[] {
+	if (!nemeses.some(({ kinds }) => kinds.includes('crash') || kinds.includes('crash-loop'))) return [];
+	const cutPower = nemeses.some((nemesis) => nemesis.cutsPower ?? nemesis.withoutPowerFailures !== undefined);
+	return cutPower ? [idleKill, idlePowerFailure] : [idleKill];
+}
+
+/** Injects each crash once. `after` gives the operations that follow each of them. */
+export function idleCrashes(crashes: readonly Nemesis[], after: () => Generator): Generator {
+	return phases(
+		sleepMs(crashes.length === 0 ? 0 : idleMs),
+		...crashes.flatMap(({ name }) => [
+			nemesis(sequence([once({ f: 'inject', value: name }), sleepMs(downMs), once({ f: 'heal', value: name })])),
+			clients(after()),
+		]),
+	);
+}

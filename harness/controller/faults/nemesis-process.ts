@@ -1,0 +1,205 @@
+import {
+	type ClusterView,
+	type Fault,
+	type FaultEvent,
+	findByName,
+	type JsonValue,
+	leaderOf,
+	type Nemesis,
+	type NodeId,
+	type Random,
+} from '../../model/index.ts';
+import type { Cluster } from '../../runtimes/runtime.ts';
+import type { Failover } from './failover.ts';
+import type { FaultInjector } from './fault-injector.ts';
+import type { Recovery } from './recovery.ts';
+
+/** The outcome of an operation that injects or heals faults. A fault that is `still-needed` is not healed yet. */
+export type NemesisOutcome = 'done' | 'nothing-to-do' | 'still-needed' | Error;
+
+interface ActiveFault {
+	readonly id: number;
+	/** The name of the nemesis. */
+	readonly name: string;
+	readonly fault: Fault;
+}
+
+/**
+ * Executes the operations of the nemesis process: `inject` asks a nemesis for a fault and injects it, `heal` heals
+ * the active fault of this nemesis, `heal-all` heals every fault, and `heal-others` heals all faults of other
+ * nemeses. It records the faults as they took effect.
+ */
+export class NemesisProcess {
+	readonly #cluster: Cluster;
+	readonly #injector: FaultInjector;
+	readonly #nemeses: readonly Nemesis[];
+	readonly #random: Random;
+	readonly #traitorsMax: number;
+	readonly #recovery: Recovery;
+	readonly #failover: Failover;
+	#traitors: readonly NodeId[] | undefined;
+	readonly #record: (event: FaultEvent) => void;
+	readonly #active = new Map<string, ActiveFault>();
+	readonly #injected = new Set<string>();
+	readonly #notes = new Map<string, Map<string, JsonValue>>();
+	/** Keys of faults whose injection or healing is in progress. */
+	readonly #underWay = new Set<string>();
+	#whenSettled: (() => void) | undefined;
+	#ended = false;
+	#nextId = 0;
+
+	/** @param traitorsMax the number of nodes that may become traitors in this run */
+	constructor(
+		cluster: Cluster,
+		injector: FaultInjector,
+		nemeses: readonly Nemesis[],
+		traitorsMax: number,
+		recovery: Recovery,
+		failover: Failover,
+		record: (event: FaultEvent) => void,
+	) {
+		this.#cluster = cluster;
+		this.#injector = injector;
+		this.#nemeses = nemeses;
+		this.#random = cluster.random('nemesis');
+		this.#traitorsMax = traitorsMax;
+		this.#recovery = recovery;
+		this.#failover = failover;
+		this.#record = record;
+	}
+
+	/** Nemeses that have not injected any fault so far. */
+	idle(): readonly Nemesis[] {
+		return this.#nemeses.filter((nemesis) => !this.#injected.has(nemesis.name));
+	}
+
+	/**
+	 * @param f `inject`, `heal`, `heal-all` or `heal-others`
+	 * @param names names of nemeses, one a line
+	 * @param key distinguishes faults of one nemesis. Each key has at most one active fault; `heal` may use the key
+	 *   alone
+	 */
+	perform(f: string, names: string, done: (outcome: NemesisOutcome) => void, key: string = names): void {
+		if (f === 'inject') this.#inject(names, key, done);
+		else if (f === 'heal' && !this.#failover.permitsHealing(names, this.#cluster.clock.now())) done('still-needed');
+		else if (f === 'heal') this.#heal(names.split('\n'), done);
+		else if (f === 'heal-all') this.#healAll(done);
+		else if (f === 'heal-others') this.#healAll(done, key);
+		else done(new Error(`Expected the operations inject, heal, heal-all or heal-others, got \`${f}\``));
+	}
+
+	#inject(name: string, key: string, done: (outcome: NemesisOutcome) => void): void {
+		const nemesis = findByName(this.#nemeses, name, 'nemesis of this run');
+		const isFree = !this.#ended && !this.#active.has(key) && !this.#underWay.has(key);
+		const mayStrike =
+			isFree && this.#failover.permits(nemesis) && this.#recovery.permits(nemesis, this.#cluster.clock.now());
+		const view = this.#viewFor(nemesis);
+		const fault = mayStrike ? nemesis.choose(view) : undefined;
+		if (fault === undefined) {
+			done('nothing-to-do');
+			return;
+		}
+		this.#underWay.add(key);
+		const leader = leaderOf(view);
+		this.#injector.inject(fault, (error) => {
+			this.#underWay.delete(key);
+			if (error === undefined) this.#injectedNow(name, key, fault, leader);
+			done(error === undefined ? 'done' : error === 'not-now' ? 'nothing-to-do' : error);
+			this.#settled();
+		});
+	}
+
+	#injectedNow(name: string, key: string, fault: Fault, leader: NodeId | undefined): void {
+		const id = this.#nextId++;
+		const others = [...this.#active.values()].map((active) => active.fault);
+		this.#active.set(key, { id, name, fault });
+		this.#injected.add(name);
+		this.#recovery.struck(name);
+		const time = this.#cluster.clock.now();
+		this.#failover.injected(name, fault, others, time);
+		this.#record({ time, type: 'inject', id, nemesis: name, fault, ...(leader !== undefined && { leader }) });
+	}
+
+	#viewFor(nemesis: Nemesis): ClusterView {
+		const traitors = (): readonly NodeId[] => this.#traitorsOfRun();
+		return {
+			nodes: this.#cluster.nodes,
+			random: this.#random,
+			now: this.#cluster.clock.now() / 1e6,
+			get traitors() {
+				return traitors();
+			},
+			notes: this.#notesOf(nemesis),
+			inspect: (node) => this.#cluster.inspect(node),
+		};
+	}
+
+	/** Chosen when a nemesis first needs them. Half of the time the leader is one of them, because it can do the most damage. */
+	#traitorsOfRun(): readonly NodeId[] {
+		if (this.#traitors !== undefined) return this.#traitors;
+		const { nodes } = this.#cluster;
+		const random = this.#cluster.random('traitors');
+		const leader = nodes.find((node) => this.#cluster.inspect(node)?.['role'] === 'leader');
+		const drawn = random.shuffle(nodes);
+		const order =
+			leader !== undefined && random.chance(0.5) ? [leader, ...drawn.filter((node) => node !== leader)] : drawn;
+		this.#traitors = order.slice(0, this.#traitorsMax);
+		return this.#traitors;
+	}
+
+	#notesOf({ name }: Nemesis): Map<string, JsonValue> {
+		let notes = this.#notes.get(name);
+		if (notes === undefined) {
+			notes = new Map();
+			this.#notes.set(name, notes);
+		}
+		return notes;
+	}
+
+	/**
+	 * Heals all faults, except those of one nemesis if it is given. No further fault is injected afterwards. Waits
+	 * for injections by triggers that are in progress.
+	 */
+	#healAll(done: (outcome: NemesisOutcome) => void, except?: string): void {
+		this.#ended = true;
+		const healRest = (): void =>
+			this.#heal(
+				[...this.#active.keys()].filter((key) => key !== except),
+				(outcome) => done(outcome === 'nothing-to-do' ? 'done' : outcome),
+			);
+		if (this.#underWay.size === 0) healRest();
+		else this.#whenSettled = healRest;
+	}
+
+	#settled(): void {
+		if (this.#underWay.size > 0) return;
+		const then = this.#whenSettled;
+		this.#whenSettled = undefined;
+		then?.();
+	}
+
+	/** Heals the active faults one after the other, the oldest first. */
+	#heal(
+		names: readonly string[],
+		done: (outcome: NemesisOutcome) => void,
+		outcome: NemesisOutcome = 'nothing-to-do',
+	): void {
+		const [key, active] =
+			[...this.#active].find(([key, { name }]) => names.includes(key) || names.includes(name)) ?? [];
+		if (key === undefined || active === undefined) {
+			done(outcome);
+			return;
+		}
+		this.#active.delete(key);
+		this.#underWay.add(key);
+		const { id, name, fault } = active;
+		this.#injector.heal(fault, (error) => {
+			this.#underWay.delete(key);
+			if (error === undefined) {
+				this.#record({ time: this.#cluster.clock.now(), type: 'heal', id, nemesis: name, fault });
+				this.#heal(names, done, 'done');
+			} else done(error);
+			this.#settled();
+		});
+	}
+}

@@ -1,0 +1,78 @@
+import {
+	type CheckerInput,
+	type CheckerResult,
+	contactsOf,
+	type FaultEvent,
+	type History,
+	type Registry,
+} from '../../model/index.ts';
+import { judgeAnswers } from '../answers/judge-answers.ts';
+import type { Driven } from '../drive/drive-test.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { check } from './check.ts';
+import { judgeOwnClient } from './judge-own-client.ts';
+
+interface Recorded {
+	readonly history: History;
+	readonly faults: readonly FaultEvent[];
+}
+
+interface Judges {
+	readonly registry: Registry;
+	/** The names of the checkers to run. Default: all of the workload. */
+	readonly checkers?: readonly string[];
+}
+
+/**
+ * Checks a history: whether enough operations succeeded, whether the client did what it was asked, and then with the checkers of
+ * the workload.
+ */
+export async function judgeHistory(
+	driven: Driven,
+	test: PreparedTest,
+	recorded: Recorded,
+	{ registry, checkers: wanted }: Judges,
+): Promise<Record<string, CheckerResult>> {
+	const input = inputOf(driven, test, recorded);
+	const chosen = test.checks.filter(({ name }) => wanted?.includes(name) ?? true);
+	if (wanted !== undefined && chosen.length === 0) return {};
+	const answers = judgeAnswers(answersOf(test, recorded));
+	const contradictions = await judgeOwnClient(input, test, registry);
+	const isUsable = Object.keys(contradictions).length === 0;
+	const results = isUsable ? await check(input, chosen, test.options.checkTimeoutMs) : contradictions;
+	return { ...answers, ...results };
+}
+
+function inputOf(
+	{ usageAfterHealing, messagesBetweenNodes, quorumHealedAt }: Driven,
+	{ options: { delays } }: PreparedTest,
+	{ history, faults }: Recorded,
+): CheckerInput {
+	return {
+		history,
+		faults,
+		...(usageAfterHealing && { usageAfterHealing }),
+		...(messagesBetweenNodes !== null && { messagesBetweenNodes }),
+		...(quorumHealedAt !== undefined && { quorumHealedAt }),
+		...(delays?.kind === 'adversary' && { adversaryUntil: nanosUntil(delays.untilMs) }),
+	};
+}
+
+function answersOf(
+	{ options, workload, program, nodes }: PreparedTest,
+	recorded: Recorded,
+): Parameters<typeof judgeAnswers>[0] {
+	const { concurrency, delays, successMin = workload.successMin, scenario } = options;
+	return {
+		...recorded,
+		workload,
+		successMin,
+		contacted: { nodes: contactsOf(program, nodes), concurrency },
+		delayedUntil: delays === undefined || delays.kind === 'constant' ? 0 : nanosUntil(delays.untilMs),
+		isScenario: scenario !== undefined,
+	};
+}
+
+function nanosUntil(untilMs = Number.POSITIVE_INFINITY): number {
+	return untilMs * 1e6;
+}

@@ -1,0 +1,53 @@
+import type { CheckerResult, FaultEvent, NodeId } from '../../model/index.ts';
+import { RuntimeError, type RuntimeErrorReason } from '../../runtimes/runtime.ts';
+
+/** An error of a node program that ended the run. */
+export interface ProgramFailure {
+	readonly error: RuntimeError;
+	readonly node: NodeId;
+	/** Nanoseconds since the start of the run. */
+	readonly time: number;
+}
+
+const types: Partial<Record<RuntimeErrorReason, string>> = {
+	'program-failed': 'node-crashed',
+	'node-exited': 'node-crashed',
+	'event-storm': 'event-storm',
+	'endless-loop': 'endless-loop',
+};
+
+/** Returns nothing if the run failed for another reason than a node program. */
+export function programFailureOf(error: unknown, time: number): ProgramFailure | undefined {
+	if (!(error instanceof RuntimeError) || error.node === undefined || types[error.reason] === undefined)
+		return undefined;
+	return { error, node: error.node, time };
+}
+
+/**
+ * Reports a node program that crashed, flooded the cluster or never finished an event, as the checker `programs` of
+ * the verdict. No injected fault does this, so it is an anomaly. The message names the last fault before it.
+ */
+export function judgeProgram({ error, node, time }: ProgramFailure, faults: readonly FaultEvent[]): CheckerResult {
+	const type = types[error.reason] as string;
+	const last = faults.at(-1);
+	const after =
+		last === undefined
+			? 'There was no fault before it.'
+			: `The last fault before it: \`${last.fault.kind}\` (${last.type}) at ${seconds(last.time)}.`;
+	return {
+		valid: false,
+		anomalies: [
+			{
+				type,
+				message: `${error.message}\nIt happened at ${seconds(time)}. ${after}`,
+				operations: [],
+				at: { timeNanos: time, node },
+			},
+		],
+		millis: 0,
+	};
+}
+
+function seconds(nanos: number): string {
+	return `${(nanos / 1e9).toFixed(3)} s`;
+}

@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import type { ServerProgram } from '../../model/index.ts';
+import { whyNotNative } from '../../native/index.ts';
+import { simulation } from '../../runtimes/simulation/index.ts';
+import { mayHaveEngine } from './other-runtimes.ts';
+import { defaultRuntimeOf } from './resolve-options.ts';
+
+const server: ServerProgram = { kind: 'server', image: 'server:1', port: 80, command: () => ['sh'] };
+const installed: ServerProgram = { ...server, executables: { sh: 'dash' } };
+const missing: ServerProgram = { ...server, executables: { '/nowhere/storage-server': 'storage-server' } };
+
+describe.skipIf(whyNotNative() !== undefined)('the default runtime of a server', () => {
+	it('is the simulation if this computer has its executables', () => {
+		expect(defaultRuntimeOf(installed)).toBe('sim');
+	});
+
+	it('is `docker` for an image, and for a server that does not name its executables', () => {
+		expect(defaultRuntimeOf(installed, 'server:2')).toBe('docker');
+		expect(defaultRuntimeOf(server)).toBe('docker');
+	});
+
+	it('is `docker` if they are missing. Without an engine, the simulation says what to install', () => {
+		expect(defaultRuntimeOf(missing)).toBe(mayHaveEngine() ? 'docker' : 'sim');
+		expect(simulation.runs(missing)).toEqual({
+			supported: false,
+			reason: expect.stringMatching(/^`storage-server` is not installed .* storage-server`$/),
+		});
+	});
+});

@@ -1,0 +1,38 @@
+import { existsSync } from 'node:fs';
+import { type RuntimeName, runtimeNames, type System } from '../../model/index.ts';
+import { createRuntime } from '../../runtimes/index.ts';
+import { type DeployedProgram, type Support, serverNeedsContainer } from '../../runtimes/runtime.ts';
+
+/**
+ * Advice after a runtime has refused a system: the other runtimes that run it on this machine or, if there are none, the reason of
+ * each.
+ */
+export function adviseOtherRuntimes(
+	system: Pick<System, 'name'>,
+	program: DeployedProgram,
+	refused: RuntimeName,
+	builtIn: readonly Pick<System, 'name'>[],
+): string {
+	const needsModule =
+		program.kind === 'node' && program.module === undefined && !builtIn.some(({ name }) => name === system.name);
+	const others = runtimeNames
+		.filter((name) => name !== refused && !(needsModule && name !== 'sim'))
+		.map((name) => [name, runsHere(name, program)] as const);
+	const able = others.filter(([, { supported }]) => supported).map(([name]) => `\`--runtime ${name}\``);
+	if (able.length > 0) return ` Use ${able.join(' or ')}.`;
+	const reasons = others.map(([name, support]) => `${name}: ${support.supported ? '' : support.reason}`);
+	const image = program.kind === 'server' && program.image === undefined ? ' Give its program an `image`.' : '';
+	return ` No other runtime runs it here either (${reasons.join('; ')}).${image}`;
+}
+
+function runsHere(runtime: RuntimeName, program: DeployedProgram): Support {
+	const support = createRuntime({ runtime }).runs(program);
+	if (!support.supported || runtime !== 'docker' || mayHaveEngine()) return support;
+	return { supported: false, reason: `${serverNeedsContainer}, and this machine has no Docker engine` };
+}
+
+/** Whether this machine may have a Docker engine. Whether it answers is known only when it is asked. */
+export function mayHaveEngine(): boolean {
+	const { DOCKER_HOST: host = 'unix:///var/run/docker.sock' } = process.env;
+	return !host.startsWith('unix://') || existsSync(host.slice('unix://'.length));
+}

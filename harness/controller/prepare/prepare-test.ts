@@ -1,0 +1,163 @@
+import {
+	type CreateClient,
+	familyOf,
+	findByName,
+	findNemesis,
+	findSystem,
+	type Nemesis,
+	type NodeId,
+	nodesOf,
+	type Registry,
+	type System,
+	type TestOptions,
+	UsageError,
+	type Workload,
+	withOptions,
+} from '../../model/index.ts';
+import { type DeployedProgram, deployedProgram, type Runtime, supportOf } from '../../runtimes/runtime.ts';
+import { type PreparedCheck, prepareChecks } from '../judge/check.ts';
+import { parseSchedule } from '../schedule/parse-schedule.ts';
+import { type PlannedSchedule, planSchedule } from '../schedule/plan-schedule.ts';
+import { adviseOtherRuntimes } from './other-runtimes.ts';
+
+/** A test with all names resolved and all parts validated. */
+export interface PreparedTest {
+	readonly options: TestOptions;
+	readonly system: System;
+	/** The program of the system, or of the selected mutant. */
+	readonly program: DeployedProgram;
+	readonly nodes: readonly NodeId[];
+	readonly workload: Workload;
+	readonly createClient: CreateClient;
+	/** The selected nemeses, without those of the schedule. */
+	readonly nemeses: readonly Nemesis[];
+	readonly schedule: PlannedSchedule | undefined;
+	readonly checks: readonly PreparedCheck[];
+}
+
+/**
+ * Resolves a test for a runtime. Throws a `UsageError` for a wrong name or option, and for everything that the
+ * runtime does not support.
+ */
+export function prepareTest(options: TestOptions, registry: Registry, runtime: Runtime): PreparedTest {
+	const { system, workload } = partsOf(options, registry);
+	const mutant =
+		options.mutant === null ? undefined : findByName(system.mutants, options.mutant, `mutant of ${system.name}`);
+	const program = deployedProgram(system, mutant);
+	assertRuns(system, program, registry, runtime);
+	const test: PreparedTest = {
+		options,
+		system,
+		program,
+		nodes: nodesOf(options),
+		workload,
+		createClient: workload.createClient ?? system.createClient,
+		nemeses: options.nemeses
+			.map((name) => findNemesis(registry.nemeses, name, nodesOf(options)))
+			.map((nemesis) => servedPart(nemesis, program, runtime)),
+		schedule: scheduleOf(options, registry, (nemesis) => servedPart(nemesis, program, runtime)),
+		checks: prepareChecks(workload.checkers, registry),
+	};
+	assertTime(test, runtime, registry);
+	if (test.schedule !== undefined) assertSeen(test.schedule, program, runtime);
+	for (const nemesis of [...test.nemeses, ...(test.schedule?.nemeses ?? [])]) assertServed(nemesis, test, runtime);
+	return test;
+}
+
+/** The parts of the registry that a test uses. */
+export function partsOf(options: TestOptions, registry: Registry): { system: System; workload: Workload } {
+	const system = findSystem(registry, options.system);
+	const workload = findByName(system.workloads, options.workload, `workload of ${system.name}`);
+	return { system, workload: withOptions(workload, options.workloadOptions) };
+}
+
+function scheduleOf(
+	options: TestOptions,
+	registry: Registry,
+	servedPartOf: (nemesis: Nemesis) => Nemesis,
+): PlannedSchedule | undefined {
+	const { schedule, scenario, timeMs } = options;
+	if (schedule === undefined || scenario !== undefined) return undefined;
+	const names = registry.nemeses.map(({ name }) => name);
+	return planSchedule(parseSchedule(schedule, nodesOf(options), names), registry.nemeses.map(servedPartOf), timeMs);
+}
+
+/** `crash` kills nodes whose power cannot fail. */
+function servedPart(nemesis: Nemesis, program: DeployedProgram, runtime: Runtime): Nemesis {
+	const { withoutPowerFailures } = nemesis;
+	if (withoutPowerFailures === undefined || runtime.supportsPowerFailure?.(program).supported !== false) return nemesis;
+	return withoutPowerFailures;
+}
+
+function assertRuns({ name }: System, program: DeployedProgram, { builtIn }: Registry, runtime: Runtime): void {
+	const support = runtime.runs(program);
+	if (!support.supported) {
+		const advice = adviseOtherRuntimes({ name }, program, runtime.name, builtIn);
+		throw new UsageError(
+			`The runtime \`${runtime.name}\` cannot run the system \`${name}\`: ${support.reason}.${advice}`,
+		);
+	}
+	if (runtime.traits.deterministic || program.kind !== 'node' || program.module !== undefined) return;
+	if (builtIn.some((system) => system.name === name)) return;
+	throw new UsageError(
+		`Expected the system \`${name}\` to name its \`module\`, because the nodes of the runtime \`${runtime.name}\` are separate processes that import it. Add \`module: import.meta.url\` to the system, or use \`--runtime sim\``,
+	);
+}
+
+function assertTime(
+	{ createClient, system, program }: PreparedTest,
+	{ name, traits }: Runtime,
+	{ builtIn }: Registry,
+): void {
+	if (
+		!traits.deterministic ||
+		program.kind === 'server' ||
+		program.kind === 'compose' ||
+		createClient.needsRealTime === undefined
+	)
+		return;
+	throw new UsageError(
+		`The runtime \`${name}\` cannot run the system \`${system.name}\`: ${createClient.needsRealTime}.${adviseOtherRuntimes(system, program, name, builtIn)}`,
+	);
+}
+
+function assertSeen({ triggers }: PlannedSchedule, program: DeployedProgram, runtime: Runtime): void {
+	const unseen = triggers.find(({ statement: { timing } }) => {
+		const event = timing.kind === 'when' ? timing.event.kind : undefined;
+		return event === 'sent' || event === 'arrives';
+	});
+	const isServerElsewhere = program.kind === 'server' && !runtime.traits.deterministic;
+	if (unseen === undefined || (runtime.traits.seesMessages && !isServerElsewhere)) return;
+	throw new UsageError(
+		`The schedule waits for a message (\`${unseen.statement.text}\`, ${unseen.statement.position}), but the runtime \`${runtime.name}\` does not see messages between ${program.kind === 'server' ? 'servers' : 'nodes'}. It sees the states of nodes, as in \`when a node becomes leader: …\`. ${program.kind === 'server' ? 'The simulation sees' : 'The runtimes sim and process see'} messages`,
+	);
+}
+
+function assertServed(nemesis: Nemesis, { nodes, system, program }: PreparedTest, runtime: Runtime): void {
+	const { name, kinds } = nemesis;
+	const stranger = nemesis.nodes?.find((node) => !nodes.includes(node));
+	if (stranger !== undefined) {
+		throw new UsageError(
+			`Expected the nodes of \`${name}\` to be among ${nodes[0]} to ${nodes.at(-1)}, got \`${stranger}\``,
+		);
+	}
+	if (system.membership === undefined && kinds.some((kind) => familyOf(kind) === 'membership')) {
+		throw new UsageError(
+			`The nemesis \`${name}\` changes the members of the cluster, but the system \`${system.name}\` has no operations for this`,
+		);
+	}
+	for (const kind of kinds) {
+		const support = supportOf(runtime, kind, program);
+		if (support.supported) continue;
+		throw new UsageError(
+			`The nemesis \`${name}\` needs the fault \`${kind}\`, which the runtime \`${runtime.name}\` cannot inject: ${support.reason}. ` +
+				'`npx faultline doctor` shows what each runtime can do.',
+		);
+	}
+	const power = nemesis.cutsPower ? runtime.supportsPowerFailure?.(program) : undefined;
+	if (power?.supported === false) {
+		throw new UsageError(
+			`The nemesis \`${name}\` needs a power failure, which the runtime \`${runtime.name}\` cannot inject: ${power.reason}`,
+		);
+	}
+}

@@ -1,0 +1,182 @@
+import {
+	type Delays,
+	defaultTestOptions,
+	defaultWorkloadOf,
+	fieldOf,
+	findByName,
+	findNemesis,
+	findSystem,
+	ownNodesOf,
+	type Program,
+	programOf,
+	type Registry,
+	type RunOptionFields,
+	type RuntimeName,
+	runOptionEntries,
+	type ServerProgram,
+	type System,
+	type TestOptions,
+	traitsOf,
+	UsageError,
+	withOptions,
+	wordOf,
+} from '../../model/index.ts';
+import { simulation } from '../../runtimes/simulation/index.ts';
+import { mayHaveEngine } from './other-runtimes.ts';
+
+/** `TestOptions` with optional fields for callers. */
+export type PartialTestOptions = Pick<TestOptions, 'system'> & {
+	readonly [Option in keyof Omit<TestOptions, 'system' | 'firstNode'>]?: TestOptions[Option] | undefined;
+} & {
+	/** The number in the first node's name. */
+	readonly firstNode?: 0 | 1 | undefined;
+};
+
+/**
+ * Fills in every default, and validates every name and number. Throws a `UsageError`.
+ *
+ * @param drawSeed called if no seed is given
+ */
+export function resolveOptions(given: PartialTestOptions, registry: Registry, drawSeed: () => string): TestOptions {
+	const system = findSystem(registry, given.system);
+	const mutant =
+		given.mutant == null ? undefined : findByName(system.mutants, given.mutant, `mutant of ${system.name}`);
+	const workloadName = given.workload ?? mutant?.workload ?? defaultWorkloadOf(system);
+	const workload = withOptions(
+		findByName(system.workloads, workloadName, `workload of ${system.name}`),
+		given.workloadOptions,
+	);
+	const program = programOf(system);
+	const nodes = nodesOfProgram(program, given);
+	const runtime = given.runtime ?? defaultRuntimeOf(program, given.image);
+	const nemeses = given.nemeses ?? (given.schedule === undefined ? (workload.nemeses ?? system.nemeses) : []);
+	for (const name of nemeses) findNemesis(registry.nemeses, name, nodes);
+	assertSimulation({ ...given, runtime });
+	const common = resolveRunOptions(given, { ...defaultTestOptions, ...system.defaults, ...workload.defaults });
+	return {
+		system: system.name,
+		workload: workload.name,
+		runtime,
+		...(runtime === 'sim' && mayRunElsewhere(program) && { choosesSimulation: true as const }),
+		nemeses: [...new Set(nemeses)],
+		mutant: mutant?.name ?? null,
+		nodeCount: nodes?.length ?? checkNodeCount(given.nodeCount ?? system.nodeCount, system),
+		...(nodes !== undefined && { nodeNames: nodes }),
+		...((given.firstNode ?? system.firstNode) === 0 && { firstNode: 0 as const }),
+		...common,
+		seed: checkSeed(given.seed ?? drawSeed()),
+		...(given.scenario !== undefined && { scenario: given.scenario }),
+		...(given.delays !== undefined && { delays: endingWith(given.delays, common.timeMs) }),
+		...(given.branches !== undefined && { branches: given.branches }),
+		...(given.config !== undefined && { config: given.config }),
+	};
+}
+
+/** The fields that `runOptions` declares. Throws a `UsageError` for a number below its minimum. */
+function resolveRunOptions(given: PartialTestOptions, defaults: Partial<TestOptions>): RunOptionFields {
+	const fields = runOptionEntries().flatMap(([name, option]) => {
+		const field = fieldOf(name, option) as keyof RunOptionFields;
+		const value = given[field] ?? defaults[field];
+		if (value === undefined) return [];
+		if (!('min' in option)) return [[field, typeof value === 'string' ? value.trim() : value]];
+		const unit = option.type === 'duration' ? ' (in milliseconds)' : '';
+		const what = `${wordOf(name).replace('-', ' ')}${unit}`;
+		const isCount = option.type === 'clients';
+		return [
+			[
+				field,
+				isCount
+					? countWithin(option.min, concurrencyMax, Number(value), what)
+					: atLeast(option.min, Number(value), what),
+			],
+		];
+	});
+	return Object.fromEntries(fields);
+}
+
+/**
+ * The runtime `sim`, for every program that it supports. A server runs there if it names its executables, and this computer has them.
+ *
+ * @param image the container image, if the caller names one
+ */
+export function defaultRuntimeOf(program: Program, image?: string): RuntimeName {
+	if (program.kind === 'executable') return 'process';
+	if (!mayRunElsewhere(program)) return defaultTestOptions.runtime;
+	if (program.kind === 'compose') return program.isOwnCopy && simulation.runs(program).supported ? 'sim' : 'docker';
+	return image === undefined && program.kind === 'server' && prefersSimulation(program) ? 'sim' : 'docker';
+}
+
+/** Whether `sim` is not the default everywhere. */
+function mayRunElsewhere(program: Program): boolean {
+	return (
+		program.kind !== 'node' && program.kind !== 'wasi' && !(program.kind === 'server' && program.image === undefined)
+	);
+}
+
+/** Without an engine for containers, the simulation says what to install. */
+function prefersSimulation(program: ServerProgram): boolean {
+	return program.executables !== undefined && (simulation.runs(program).supported || !mayHaveEngine());
+}
+
+/** The services of a Compose project; nothing for other programs, whose nodes are numbered. */
+function nodesOfProgram(
+	program: Program,
+	{ compose, nodeCount, system }: PartialTestOptions,
+): readonly string[] | undefined {
+	const names = ownNodesOf(program);
+	if (names !== undefined) {
+		if (names.length === 0)
+			throw new UsageError(`Expected the program of \`${system}\` to name its \`services\`, got none`);
+		if (nodeCount === undefined || nodeCount === names.length) return names;
+		throw new UsageError(`Expected no \`--nodes\`: the nodes of \`${system}\` are the services ${names.join(', ')}`);
+	}
+	if (compose === undefined) return undefined;
+	throw new UsageError(
+		`Expected a system whose program names \`services\` with \`--compose ${compose}\`, got \`${system}\`. docs/real-systems.md shows one`,
+	);
+}
+
+/** Throws a `UsageError` for options that other runtimes do not support. */
+function assertSimulation({ runtime = defaultTestOptions.runtime, delays, branches }: PartialTestOptions): void {
+	const { deterministic, setsDelays } = traitsOf(runtime);
+	const isRefused = delays !== undefined && !(setsDelays && delays.kind === 'drawn');
+	const what = [isRefused && 'these delays', branches && 'branches'].find(Boolean);
+	if (deterministic || what === undefined) return;
+	throw new UsageError(`Expected ${what} only with the runtime \`sim\`, got \`${runtime}\``);
+}
+
+/** Delays set by the caller end with the faults, unless the caller sets an end. */
+function endingWith(delays: Delays, timeMs: number): Delays {
+	return delays.kind === 'constant' ? delays : { untilMs: timeMs, ...delays };
+}
+
+const seedMax = 2n ** 64n - 1n;
+
+/** A seed as its decimal digits, without leading zeroes. Throws a `UsageError`. */
+function checkSeed(seed: string): string {
+	if (!/^\d+$/.test(seed) || BigInt(seed) > seedMax) {
+		throw new UsageError(`Expected a seed to be a whole number from 0 to ${seedMax}, got \`${seed}\``);
+	}
+	return String(BigInt(seed));
+}
+
+function checkNodeCount(count: number, { name, nodeCountMin = 1, nodeCountMax = nodesMax }: System): number {
+	return countWithin(nodeCountMin, nodeCountMax, count, 'nodes', ` for \`${name}\``);
+}
+
+/** More would need more memory than machines have. */
+const nodesMax = 10_000;
+const concurrencyMax = 1_000_000;
+
+function countWithin(min: number, max: number, value: number, what: string, where = ''): number {
+	if (value > max) throw new UsageError(`Expected ${what} to be at most ${max}${where}, got \`${value}\``);
+	return atLeast(min, value, what, true);
+}
+
+function atLeast(min: number, value: number, what: string, whole = false): number {
+	const kind = whole ? 'a whole number' : 'a number';
+	if (!Number.isFinite(value) || value < min || (whole && !Number.isInteger(value))) {
+		throw new UsageError(`Expected ${what} to be ${kind} of at least ${min}, got \`${value}\``);
+	}
+	return value;
+}

@@ -1,0 +1,125 @@
+import {
+	any,
+	beside,
+	clients,
+	followedBy,
+	nemesisSchedule,
+	nothing,
+	phases,
+	sequence,
+	staggerMs,
+	timeLimitMs,
+} from '../../generator/index.ts';
+import {
+	type Generator,
+	type GeneratorEvent,
+	type Nemesis,
+	type Preparation,
+	type Random,
+	type TestOptions,
+	UsageError,
+	type Workload,
+} from '../../model/index.ts';
+import { createRandom } from '../../runtimes/random.ts';
+import { healing } from '../faults/heal-quorum.ts';
+import { idleCrashes, idleCrashesOf } from '../faults/idle-crashes.ts';
+import { silenceUntilMs } from '../schedule/orders.ts';
+import type { PlannedSchedule } from '../schedule/plan-schedule.ts';
+
+/**
+ * The phases of a run. For `timeMs` clients work while nemeses inject and heal faults. Then everything is healed, and
+ * clients continue for `recoveryMs`. The final operations follow when no operation is pending. A workload with a preparation uses the
+ * beginning of `timeMs` for it.
+ */
+export function testGenerator(
+	options: TestOptions,
+	workload: Workload,
+	nemeses: readonly Nemesis[],
+	planned: PlannedSchedule | undefined,
+	given?: Generator,
+): Generator {
+	const main = (events: readonly GeneratorEvent[], beganMs: number): Generator => {
+		const schedule = given ?? wholeSchedule(options, nemeses, planned, beganMs);
+		const hasFaults = nemeses.length > 0 || planned !== undefined || options.heal !== undefined;
+		const operations = generatorOf('operations', workload.operations(options, events));
+		return mainPhase(options, operations, hasFaults ? schedule : undefined, beganMs);
+	};
+	const final = (events: readonly GeneratorEvent[]): Generator | undefined => {
+		const operations = workload.finalOperations?.(options, events);
+		return operations && clients(generatorOf('finalOperations', operations));
+	};
+	if (workload.preparation !== undefined) {
+		const crashes = idleCrashesOf([...nemeses, ...(planned?.nemeses ?? [])]);
+		const prepared = preparationPhase(options, workload.preparation, crashes);
+		const whole = followedBy(prepared, (events, time) => main(events, time / 1e6));
+		return followedBy(whole, (events) => final(events) ?? nothing);
+	}
+	const last = final([]);
+	return last === undefined ? main([], 0) : phases(main([], 0), last);
+}
+
+function preparationPhase(options: TestOptions, preparation: Preparation, crashes: readonly Nemesis[]): Generator {
+	const operations = clients(timeLimitMs(options.timeMs / 2, preparation.operations(options)));
+	return followedBy(operations, (events) => idleCrashes(crashes, () => preparation.afterCrash(options, events)));
+}
+
+function mainPhase(
+	options: TestOptions,
+	given: Generator,
+	schedule: Generator | undefined,
+	beganMs: number,
+): Generator {
+	const { timeMs, recoveryMs, rate } = options;
+	const endMs = timeMs + recoveryMs;
+	// The cluster gets its time to recover even if the workload has only a few operations.
+	const lasting = schedule === undefined ? given : sequence([given, silenceUntilMs(endMs)]);
+	const operations = timeLimitMs(Math.max(0, endMs - beganMs), staggerMs(1000 / rate, lasting));
+	return schedule === undefined ? clients(operations) : beside(operations, sequence([schedule, healing(options)]));
+}
+
+/** Throws a `UsageError` if the function of a workload returned something else, such as a single operation. */
+function generatorOf(name: string, returned: Generator): Generator {
+	if (typeof returned?.next === 'function') return returned;
+	throw new UsageError(
+		`Expected \`${name}\` to return a generator like \`repeat({ f: 'read', value: null })\`, got \`${JSON.stringify(returned)}\``,
+	);
+}
+
+function wholeSchedule(
+	options: TestOptions,
+	nemeses: readonly Nemesis[],
+	planned: PlannedSchedule | undefined,
+	beganMs: number,
+): Generator {
+	if (nemeses.length === 0 && planned === undefined) return silenceUntilMs(options.timeMs);
+	const parts = nemeses.length === 0 ? [] : [drawnSchedule(options, nemeses, beganMs)];
+	if (planned?.schedule !== undefined) parts.push(planned.schedule);
+	// Faults that wait for an event may start until the end of this phase, and are healed then.
+	return planned === undefined ? any(...parts) : any(...parts, silenceUntilMs(options.timeMs));
+}
+
+/**
+ * Each nemesis has its own schedule, so that faults of different kinds overlap. Each also draws its own pace from the
+ * seed: some bugs need a long fault, others a second fault before the cluster has recovered.
+ */
+function drawnSchedule({ timeMs, seed }: TestOptions, nemeses: readonly Nemesis[], beganMs: number): Generator {
+	const leftMs = Math.max(0, timeMs - beganMs);
+	const schedules = nemeses.map(({ name, retryMs }) => {
+		const random = createRandom(seed, `pace:${name}`);
+		return nemesisSchedule({
+			name,
+			intervalMs: drawPace(random, leftMs),
+			durationMs: drawPace(random, leftMs),
+			retryMs,
+		});
+	});
+	return timeLimitMs(leftMs, any(...schedules));
+}
+
+/** The minimum and maximum time between two changes, in milliseconds; short enough for several faults in every run. */
+function drawPace(random: Random, timeMs: number): readonly [number, number] {
+	const maxMs = Math.min(random.pick(pacesMs), timeMs / 5);
+	return [maxMs / 20, maxMs];
+}
+
+const pacesMs = [8000, 2000, 500] as const;

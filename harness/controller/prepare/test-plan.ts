@@ -1,0 +1,45 @@
+import type { Generator, Nemesis } from '../../model/index.ts';
+import { minority } from '../faults/heal-quorum.ts';
+import { idleCrashesOf } from '../faults/idle-crashes.ts';
+import { scenarioGenerator, scenarioNemeses } from '../recorded-run/scenario-generator.ts';
+import type { FaultTrigger } from '../schedule/plan-schedule.ts';
+import type { PreparedTest } from './prepare-test.ts';
+import { testGenerator } from './test-generator.ts';
+
+export interface TestPlan {
+	readonly nemeses: readonly Nemesis[];
+	readonly generator: Generator;
+	/** Faults that start at an event instead of a time. */
+	readonly triggers: readonly FaultTrigger[];
+	/** Those whose faults wait for the system: kills until it works, the end of pauses and partitions until others have taken over. */
+	readonly waiting: readonly Nemesis[];
+}
+
+/** Creates the operations and faults of a run, from its scenario or from its workload and nemeses. */
+export function planTest(
+	{ options, workload, nemeses, program, schedule: planned }: PreparedTest,
+	schedule: Generator | undefined,
+): TestPlan {
+	const { scenario, recoveryMs } = options;
+	if (scenario !== undefined) {
+		return {
+			nemeses: scenarioNemeses(scenario),
+			generator: scenarioGenerator(scenario, recoveryMs),
+			triggers: [],
+			waiting: [],
+		};
+	}
+	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
+	// A program written against `NodeContext` starts at once. A given schedule has its own times.
+	const areWaiting = program.kind !== 'node' && schedule === undefined;
+	return {
+		nemeses: [
+			...chosen,
+			...(options.heal === 'quorum' ? [minority] : []),
+			...(workload.preparation === undefined ? [] : idleCrashesOf(chosen)),
+		],
+		generator: testGenerator(options, workload, nemeses, planned, schedule),
+		triggers: planned?.triggers ?? [],
+		waiting: areWaiting ? nemeses : [],
+	};
+}

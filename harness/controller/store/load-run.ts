@@ -1,0 +1,131 @@
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import * as z from 'zod';
+import { readHistory } from '../../histories/read-history.ts';
+import {
+	type FaultEvent,
+	fieldOf,
+	type RunOption,
+	type RunOptionFields,
+	type RunRecord,
+	runOptionEntries,
+	runtimeNames,
+	UsageError,
+	type Verdict,
+} from '../../model/index.ts';
+import { identitySchema } from '../../runtimes/identity/identity-schema.ts';
+import { branchesSchema, delaysSchema, scenarioSchema } from '../recorded-run/scenario-schema.ts';
+import { readVerdict } from './read-verdict.ts';
+import type { TestRecord } from './run-folder.ts';
+
+const testFile = z.object({
+	options: z.object({
+		system: z.string(),
+		workload: z.string(),
+		runtime: z.enum(runtimeNames),
+		choosesSimulation: z.literal(true).optional(),
+		nemeses: z.array(z.string()),
+		mutant: z.string().nullable(),
+		nodeCount: z.number().int(),
+		firstNode: z.literal(0).optional(),
+		seed: z.string(),
+		scenario: scenarioSchema.optional(),
+		delays: delaysSchema.optional(),
+		branches: branchesSchema.optional(),
+		nodeNames: z.array(z.string()).optional(),
+		config: z.string().optional(),
+		...runOptionSchemas(),
+	}),
+	versions: z.object({ faultline: z.string(), node: z.string() }),
+	build: identitySchema.optional(),
+});
+
+/** The fields that `runOptions` declares. */
+function runOptionSchemas(): { readonly [Field in keyof RunOptionFields]-?: z.ZodType<RunOptionFields[Field]> } {
+	const schemas = Object.fromEntries(
+		runOptionEntries()
+			.filter(([, { type }]) => type !== 'nodes')
+			.map(([name, option]) => [fieldOf(name, option), schemaOf(option)]),
+	);
+	return schemas as ReturnType<typeof runOptionSchemas>;
+}
+
+function schemaOf(option: RunOption): z.ZodType {
+	if ('default' in option) return z.number();
+	if (option.type === 'choice') return z.literal(option.choices[1]).optional();
+	if (option.type === 'values') return z.record(z.string(), z.json()).optional();
+	return (option.type === 'share' ? z.number() : z.string()).optional();
+}
+
+/** Reads the options of a run from its `test.json`. Throws a `UsageError` if the file is missing or malformed. */
+export function loadTest(directory: string): TestRecord {
+	assertFolder(directory);
+	const parsed = testFile.safeParse(parseJson(join(directory, 'test.json')));
+	if (!parsed.success) {
+		throw new UsageError(`${join(directory, 'test.json')} does not describe a run:\n${z.prettifyError(parsed.error)}`);
+	}
+	return parsed.data as TestRecord;
+}
+
+/** Throws a `UsageError` unless the path of a run is a folder. */
+export function assertFolder(path: string): void {
+	const found = statSync(path, { throwIfNoEntry: false });
+	if (found?.isDirectory() === true) return;
+	const reason = found === undefined ? 'the folder does not exist' : 'it is a file';
+	throw new UsageError(`Expected a run's folder, got \`${path}\`: ${reason}`);
+}
+
+/** Loads a finished run from its folder. Throws a `UsageError` if a file is missing or damaged. */
+export function loadRun(directory: string): RunRecord {
+	const { options, versions, build } = loadTest(directory);
+	return {
+		options,
+		versions,
+		...(build && { build }),
+		verdict: readVerdict(parseJson(join(directory, 'verdict.json')) as Verdict),
+		history: readHistory(join(directory, historyName), 'jsonl'),
+		faults: loadFaults(directory),
+		...(existsSync(join(directory, traceName)) && { trace: () => loadTrace(directory) }),
+		directory,
+	};
+}
+
+export const historyName = 'history.jsonl';
+export const faultsName = 'faults.jsonl';
+const traceName = 'trace.jsonl.gz';
+
+/** The faults of a run. Throws a `UsageError` if their file is missing. */
+export function loadFaults(directory: string): readonly FaultEvent[] {
+	return readLines(join(directory, faultsName)).map((line) => JSON.parse(line) as FaultEvent);
+}
+
+/** The lines of a run's trace. */
+export function loadTrace(directory: string): string[] {
+	const path = join(directory, traceName);
+	return gunzipSync(read(path)).toString().split('\n').slice(0, -1);
+}
+
+function readLines(path: string): string[] {
+	return read(path)
+		.toString()
+		.split('\n')
+		.filter((line) => line !== '');
+}
+
+function parseJson(path: string): unknown {
+	const text = read(path).toString();
+	try {
+		return JSON.parse(text);
+	} catch (error) {
+		throw new UsageError(`${path} is not JSON: ${(error as Error).message}`);
+	}
+}
+
+function read(path: string): Buffer {
+	try {
+		return readFileSync(path);
+	} catch (error) {
+		throw new UsageError(`Cannot read ${path}: ${(error as Error).message}. Did the run end?`);
+	}
+}

@@ -1,0 +1,40 @@
+import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, rmdirSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { UsageError } from '../../model/index.ts';
+
+/**
+ * Creates a folder and its parents. `mkdirSync` with `recursive` tries for ever where the file system refuses with ENOENT, as
+ * `/proc` does.
+ */
+export function makeFolder(path: string): void {
+	if (existsSync(path)) return;
+	makeFolder(dirname(resolve(path)));
+	try {
+		mkdirSync(path);
+	} catch (error) {
+		if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+	}
+}
+
+/**
+ * Throws a `UsageError` if nothing can be written there. Creates nothing that stays.
+ *
+ * @param option names the path: `--out`
+ */
+export function assertWritable(option: string, path: string, kind: 'file' | 'folder'): void {
+	const wanted = resolve(path);
+	try {
+		if (kind === 'file' && existsSync(wanted)) accessSync(wanted, constants.W_OK);
+		else rmdirSync(mkdtempSync(join(existingParent(kind === 'file' ? dirname(wanted) : wanted), '.faultline-')));
+	} catch (cause) {
+		const { message } = cause as Error;
+		throw new UsageError(`Expected \`${option}\` to be a ${kind} that can be written, got \`${path}\`: ${message}`, {
+			cause,
+		});
+	}
+}
+
+/** The folder itself, or the nearest parent that exists. */
+function existingParent(path: string): string {
+	return existsSync(path) ? path : existingParent(dirname(path));
+}

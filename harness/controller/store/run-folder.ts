@@ -1,0 +1,207 @@
+import {
+	appendFileSync,
+	closeSync,
+	ftruncateSync,
+	mkdirSync,
+	openSync,
+	readlinkSync,
+	rmSync,
+	symlinkSync,
+	writeFileSync,
+	writeSync,
+} from 'node:fs';
+import { basename, join, resolve } from 'node:path';
+import type { FaultEvent, HistoryEvent, ProgramIdentity, TestOptions, Verdict } from '../../model/index.ts';
+import type { ServerImage } from '../../runtimes/runtime.ts';
+import { fileNameOf } from './file-name.ts';
+import { gzipPieces } from './gzip-pieces.ts';
+import { makeFolder } from './output-folder.ts';
+
+/** The run's folder cannot be written, for example because the disk is full. Exit code 255; existing files stay. */
+export class RunFolderError extends Error {
+	override readonly name = 'RunFolderError';
+}
+
+export interface Versions {
+	readonly faultline: string;
+	readonly node: string;
+}
+
+/** The content of `test.json`. */
+export interface TestRecord {
+	readonly options: TestOptions;
+	readonly versions: Versions;
+	/** Absent for a built-in system, which belongs to the version of Faultline. */
+	readonly build?: ProgramIdentity;
+	/** Known only after the servers have started. */
+	readonly image?: ServerImage;
+}
+
+/**
+ * The folder of a running test. `history.jsonl` and `faults.jsonl` grow line by line. Each line reaches the operating
+ * system before the run continues, so a killed controller loses nothing.
+ */
+export class RunFolder {
+	readonly path: string;
+	readonly #history: number;
+	readonly #faults: number;
+	/** Lines that wait for `flush`, if lines need not be written one by one. */
+	readonly #waiting: string[] = [];
+	readonly #lineByLine: boolean;
+	#closed = false;
+
+	/** @param lineByLine false if an interrupted run can be repeated exactly, as in the simulation */
+	static create(out: string, test: TestRecord, lineByLine: boolean): RunFolder {
+		const { options } = test;
+		const stamp = new Date().toISOString().replace(/[:.]/g, '-');
+		const wanted = resolve(out, `${fileNameOf(options.system)}-${options.workload}-${options.seed}-${stamp}`);
+		return guard(wanted, () => {
+			makeFolder(resolve(out));
+			const path = makeOwnFolder(wanted);
+			mkdirSync(join(path, 'nodes'));
+			const folder = new RunFolder(path, lineByLine);
+			folder.writeTest(test);
+			return folder;
+		});
+	}
+
+	private constructor(path: string, lineByLine: boolean) {
+		this.path = path;
+		this.#lineByLine = lineByLine;
+		this.#history = openSync(join(path, 'history.jsonl'), 'a');
+		this.#faults = openSync(join(path, 'faults.jsonl'), 'a');
+	}
+
+	writeTest(test: TestRecord): void {
+		guard(this.path, () => writeFileSync(join(this.path, 'test.json'), `${JSON.stringify(test, null, 2)}\n`));
+	}
+
+	appendEvent(event: HistoryEvent): void {
+		this.#waiting.push(JSON.stringify(event));
+		if (this.#lineByLine || this.#waiting.length >= 1000) this.flush();
+	}
+
+	appendFault(event: FaultEvent): void {
+		guard(this.path, () => writeWhole(this.#faults, `${JSON.stringify(event)}\n`));
+	}
+
+	flush(): void {
+		if (this.#waiting.length === 0) return;
+		const text = `${this.#waiting.join('\n')}\n`;
+		this.#waiting.length = 0;
+		guard(this.path, () => writeWhole(this.#history, text));
+	}
+
+	/** Writes in pieces, because a trace may be too large for memory. */
+	writeTrace(lines: Iterable<string>): void {
+		const path = join(this.path, 'trace.jsonl.gz');
+		for (const bytes of gzipPieces(piecesOf(lines))) guard(this.path, () => appendFileSync(path, bytes));
+	}
+
+	writeNodeLog(node: string, lines: readonly string[]): void {
+		this.writeFile(join('nodes', `${node}.log`), lines.map((line) => `${line}\n`).join(''));
+	}
+
+	writeVerdict(verdict: Verdict): void {
+		this.writeFile('verdict.json', `${JSON.stringify(verdict, null, 2)}\n`);
+	}
+
+	writeFile(name: string, content: string | Buffer): void {
+		guard(this.path, () => writeFileSync(join(this.path, name), content));
+	}
+
+	/** Removes the recording, because the run begins again. */
+	restart(): void {
+		this.#waiting.length = 0;
+		guard(this.path, () => {
+			for (const file of [this.#history, this.#faults]) ftruncateSync(file);
+			rmSync(join(this.path, 'trace.jsonl.gz'), { force: true });
+		});
+	}
+
+	/** Flushes and points `<out>/latest` here. Safe to call twice. */
+	close(): void {
+		if (this.#closed) return;
+		this.#closed = true;
+		try {
+			this.flush();
+			pointLatest(this.path);
+		} finally {
+			closeSync(this.#history);
+			closeSync(this.#faults);
+		}
+	}
+}
+
+function* piecesOf(lines: Iterable<string>): Generator<string> {
+	let piece: string[] = [];
+	for (const line of lines) {
+		piece.push(`${line}\n`);
+		if (piece.length < 10_000) continue;
+		yield piece.join('');
+		piece = [];
+	}
+	yield piece.join('');
+}
+
+/**
+ * Two runs of a campaign may start in the same millisecond with the same seed and different mutants. Each needs its
+ * own folder.
+ */
+function makeOwnFolder(wanted: string): string {
+	for (let number = 1; ; number++) {
+		const path = number === 1 ? wanted : `${wanted}-${number}`;
+		try {
+			mkdirSync(path);
+			return path;
+		} catch (error) {
+			if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+		}
+	}
+}
+
+/** `write` may write only a part of the text, for example if the disk is nearly full. */
+function writeWhole(descriptor: number, text: string): void {
+	const bytes = Buffer.from(text);
+	for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
+}
+
+/** The link is optional: some file systems do not support it. */
+function pointLatest(path: string): void {
+	const link = join(path, '..', 'latest');
+	try {
+		if (isLink(link)) rmSync(link);
+		symlinkSync(basename(path), link);
+	} catch (error) {
+		const { code } = error as NodeJS.ErrnoException;
+		if (code !== 'EEXIST' && code !== 'EPERM' && code !== 'ENOENT') throw error;
+	}
+}
+
+function isLink(path: string): boolean {
+	try {
+		readlinkSync(path);
+		return true;
+	} catch {
+		return false;
+	}
+}
+
+function guard<T>(path: string, task: () => T): T {
+	try {
+		return task();
+	} catch (error) {
+		const { code, message } = error as NodeJS.ErrnoException;
+		if (code === undefined) throw error;
+		const hint =
+			code === 'ENOSPC'
+				? 'The disk is full: make room, or choose another place with --out'
+				: 'Choose another place with --out';
+		throw new RunFolderError(
+			`Cannot write the run's folder ${path}: ${message}. ${hint}. Everything recorded before is still there.`,
+			{
+				cause: error,
+			},
+		);
+	}
+}

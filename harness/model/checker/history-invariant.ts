@@ -1,0 +1,47 @@
+import type { NodeId } from '../system/message.ts';
+import type { Inspection } from '../system/node.ts';
+import type { Invariant } from './invariant.ts';
+
+/**
+ * Checks one event. `nodes` is the number of nodes seen so far, which includes all nodes as soon as the first message
+ * was sent. `life` counts the starts of this node; each restart continues from the data on its disk.
+ */
+export type EventWatch<Event> = (node: NodeId, event: Event, nodes: number, life: number) => string | undefined;
+
+/**
+ * An invariant over the actions of nodes, in order. The system records these actions in a list, and the invariant
+ * checks each of them once in every life of a node.
+ *
+ * @param historyOf the events of a node's current life, a list that only grows; undefined if the node has none
+ * @param begin starts to watch a run
+ */
+export function historyInvariant<Internals, Event>(
+	name: string,
+	description: string,
+	historyOf: (internals: Internals) => readonly Event[] | undefined,
+	begin: () => EventWatch<Event>,
+): Invariant<Internals> {
+	return {
+		name,
+		description,
+		watch() {
+			const watch = begin();
+			const lives = new Map<NodeId, { readonly internals: Internals; readonly number: number; seen: number }>();
+			return {
+				afterEvent(node: NodeId, _: Inspection, internals: Internals) {
+					let life = lives.get(node);
+					if (life?.internals !== internals) {
+						life = { internals, number: (life?.number ?? 0) + 1, seen: 0 };
+						lives.set(node, life);
+					}
+					const history = historyOf(internals) ?? [];
+					while (life.seen < history.length) {
+						const broken = watch(node, history[life.seen++] as Event, lives.size, life.number);
+						if (broken !== undefined) return broken;
+					}
+					return undefined;
+				},
+			};
+		},
+	};
+}

@@ -1,0 +1,154 @@
+import type { FaultEvent } from '../fault/fault.ts';
+import type { History } from '../history/history.ts';
+import type { StoryStep } from '../run/scenario.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { CycleEdge, Missed, Moment, Witness } from './evidence.ts';
+
+/** `unknown`: the checker ran out of time or memory. It never means valid. */
+export type Validity = true | false | 'unknown';
+
+/** A result that no correct system can produce, with its proof. */
+export interface Anomaly {
+	/** The usual name in the literature: `nonlinearizable`, `lost-update`, `G-single`, … */
+	readonly type: string;
+	/** A more precise type, if proven: `stale-read` for a `nonlinearizable` history. */
+	readonly kind?: string;
+	/** A description for readers who do not know the system's code. */
+	readonly message: string;
+	/** The operations that prove it: indices of their `invoke` events, in order, as few as possible. */
+	readonly operations: readonly number[];
+	/** The time and place, if the operations do not determine them. */
+	readonly at?: Moment;
+	/** The proof that no order explains the operations. */
+	readonly witness?: Witness;
+	/** A cycle of transactions: each edge leads to the next one, the last to the first. */
+	readonly cycle?: readonly CycleEdge[];
+	/** The change that was lost or seen too late, if the anomaly is about one. */
+	readonly missed?: Missed;
+	/** What happened from that change until it was missed. Absent without a trace. */
+	readonly story?: readonly StoryStep[];
+	/** Further facts, which reports list unchanged. */
+	readonly details?: { readonly [field: string]: JsonValue };
+	/** The node that answered each operation, by the index of its `invoke`. Absent if no trace contains it. */
+	readonly answeredBy?: { readonly [operation: string]: AnsweringNode };
+}
+
+/** The node that answered an operation. */
+export interface AnsweringNode {
+	readonly node: string;
+	/** Its role and its term, ballot or epoch at that moment: `leader, term 40`. Absent if the node reports neither. */
+	readonly part?: string;
+}
+
+/** The result of a checker. */
+export interface CheckerResult {
+	readonly valid: Validity;
+	/** The anomalies, or the first of them. */
+	readonly anomalies: readonly Anomaly[];
+	/** The number of anomalies, if there are more than the listed ones. */
+	readonly anomalyCount?: number;
+	/** The duration of the check. */
+	readonly millis: number;
+	/** The reason for the result `unknown`. */
+	readonly reason?: string;
+	/** An additional remark on the result: a sentence, or several lines. */
+	readonly remark?: string;
+	/** Further figures of the checker. */
+	readonly statistics?: { readonly [field: string]: JsonValue };
+}
+
+/** The input of a checker. Most need only the history; checks of recovery also use the faults. */
+export interface CheckerInput {
+	readonly history: History;
+	readonly faults: readonly FaultEvent[];
+	/** The resources that the cluster used after everything was healed, if the runtime measures them. */
+	readonly usageAfterHealing?: Usage;
+	/** The number of messages that nodes sent to other nodes in the whole run, if the runtime records messages. */
+	readonly messagesBetweenNodes?: number;
+	/** The time at which a quorum was healed, in nanoseconds, if the rest was healed only at the end. */
+	readonly quorumHealedAt?: number;
+	/** Until when an adversary decided how long messages took, in nanoseconds; absent if there was none. */
+	readonly adversaryUntil?: number;
+}
+
+/** Resources that a cluster used. */
+export interface Usage {
+	/** Messages sent by nodes and clients, delivered or not. */
+	readonly messages: number;
+	/** Calls of `storage.sync`. */
+	readonly syncs: number;
+}
+
+/** A checker's own options, as a workload gives them: `{ model: 'kv' }`. */
+export type CheckerParameters = { readonly [option: string]: JsonValue };
+
+/** The options of a checker. */
+export interface CheckerOptions {
+	/** After this time the result is `unknown`. */
+	readonly timeoutMs: number;
+	/** The checker's own options, as a workload gives them: `{ model: 'kv' }`. */
+	readonly [option: string]: JsonValue;
+}
+
+/** The result of a checker, without its duration. */
+export type Judgement = Omit<CheckerResult, 'millis'>;
+
+/** Checks a history. After `timeoutMs` the result is `unknown`. */
+export type Judge = (input: CheckerInput, timeoutMs: number) => Judgement | Promise<Judgement>;
+
+/**
+ * Checks a history without changing it. The result for the same history is always the same, unless the time limit is
+ * exceeded.
+ */
+export interface Checker {
+	readonly name: string;
+	readonly description: string;
+	/** Required input in addition to the history. If it is missing, the verdict omits this checker. */
+	readonly needs?: 'usageAfterHealing';
+	/**
+	 * Checks the options before the run, and returns the function that checks the history. Checkers from
+	 * `defineChecker` have this method. Without it, the options are checked only after the run.
+	 */
+	prepare?(options: CheckerParameters): Judge;
+	check(input: CheckerInput, options: CheckerOptions): Promise<CheckerResult>;
+}
+
+/** A checker by name with its options. */
+export interface CheckerChoice {
+	readonly checker: string;
+	readonly options?: { readonly [option: string]: JsonValue };
+}
+
+/** `verdict.json`. */
+export interface Verdict {
+	readonly valid: Validity;
+	readonly system: string;
+	readonly workload: string;
+	readonly runtime: string;
+	readonly nemeses: readonly string[];
+	readonly mutant: string | null;
+	/** A number, or a string of digits when it is above 2^53. */
+	readonly seed: number | string;
+	/** 16 hexadecimal digits; null if the runtime is not deterministic. */
+	readonly traceHash: string | null;
+	/** Nemeses that found no target, for example because there was no leader; absent if there are none. */
+	readonly nemesesWithoutTarget?: readonly string[];
+	readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
+	readonly checkers: { readonly [name: string]: CheckerResult };
+	/** The steps to the anomaly, for runs of a scenario. */
+	readonly story?: readonly StoryStep[];
+	readonly millis: number;
+}
+
+/**
+ * The worst result of several: `false`, then `unknown`, then `true`. `unknown` for an empty list, because nothing was
+ * checked.
+ */
+export function worst(validities: Iterable<Validity>): Validity {
+	let result: Validity | undefined;
+	for (const validity of validities) {
+		if (validity === false) return false;
+		if (validity === 'unknown' || result === undefined) result = validity;
+	}
+	return result ?? 'unknown';
+}

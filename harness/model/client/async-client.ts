@@ -1,0 +1,91 @@
+import type { Completion, Invocation } from '../history/operation.ts';
+import { textOfError } from '../support/error-text.ts';
+import { UsageError } from '../support/errors.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { ClientContext, CreateClient } from './client.ts';
+
+/** A client that uses promises, as client libraries do. It gets one operation at a time. */
+export interface AsyncClient {
+	/**
+	 * Executes one operation. Resolve with `fail` only if it is certain that the operation had no effect and never
+	 * will. A rejection means `info`: the operation may have taken effect, or may still do so. A rejection with a
+	 * `UsageError` ends the run: the client cannot work, for example because its library is missing.
+	 *
+	 * @param signal aborts when the client is closed, for example after a timeout
+	 */
+	invoke(invocation: Invocation, signal: AbortSignal): Promise<Completion>;
+	/**
+	 * Called once: after a timeout, a crash of the client or an `info`, or at the end of the run. Must close every
+	 * connection, even during an operation.
+	 */
+	close?(): Promise<void> | void;
+}
+
+/**
+ * Creates a client for a server, whose methods return promises. It may use `fetch`, timers and client libraries: in the simulation they run in virtual time. `open` is called before the first operation of each process.
+ *
+ * Turn off every retry, queue and reconnect of the client library: a hidden second attempt falsifies the history.
+ *
+ * ```ts
+ * createClient: asyncClient(({ home, http }) => ({
+ * 	async invoke({ value }) {
+ * 		const { status } = await http(home, 'POST', `/add/${value}`);
+ * 		return status === 200 ? { type: 'ok', value } : { type: 'info', error: `status ${status}` };
+ * 	},
+ * }))
+ * ```
+ */
+export function asyncClient(open: (context: ClientContext) => AsyncClient): CreateClient {
+	const create: CreateClient = (context) => {
+		const client = open(context);
+		const closing = new AbortController();
+		return {
+			invoke(invocation, complete) {
+				void settle(client, context, invocation, closing.signal).then(complete);
+			},
+			receive() {},
+			close() {
+				closing.abort();
+				// The run does not depend on the result of closing the connection.
+				Promise.resolve(client.close?.()).catch(() => {});
+			},
+		};
+	};
+	return Object.assign(create, {
+		needsRealTime: 'its client opens connections, and the program of the system has none',
+	});
+}
+
+async function settle(
+	client: AsyncClient,
+	context: Pick<ClientContext, 'stopRun'>,
+	invocation: Invocation,
+	signal: AbortSignal,
+): Promise<Completion> {
+	try {
+		const completion = withText(await client.invoke(invocation, signal));
+		const wrong = 'value' in completion ? findUnrepresentable(completion.value) : undefined;
+		if (wrong === undefined) return completion;
+		throw new UsageError(`Expected the client to return JSON data for \`${invocation.f}\`, got ${wrong}`);
+	} catch (error) {
+		if (error instanceof UsageError) context.stopRun(error);
+		return { type: 'info', error: textOfError(error) };
+	}
+}
+
+/** Clients in JavaScript also return the caught error itself. */
+function withText(completion: Completion): Completion {
+	if (!('error' in completion) || typeof completion.error === 'string') return completion;
+	return { ...completion, error: textOfError(completion.error) };
+}
+
+/** A number that JSON does not have, such as `NaN`: the history would show `null`. */
+function findUnrepresentable(value: JsonValue | undefined): number | undefined {
+	if (typeof value === 'number') return Number.isFinite(value) ? undefined : value;
+	if (typeof value !== 'object' || value === null) return undefined;
+	for (const part of Object.values(value)) {
+		const found = findUnrepresentable(part);
+		if (found !== undefined) return found;
+	}
+	return undefined;
+}

@@ -1,0 +1,81 @@
+import type { Completion, Invocation } from '../history/operation.ts';
+import type { Random } from '../random.ts';
+import type { ClientId, Message, MessageBody, NodeId } from '../system/message.ts';
+import type { Address } from '../system/program.ts';
+import type { ByteConnection, SendRequest } from './connection.ts';
+
+/**
+ * The client of a system, one for each process. It turns invocations into messages and replies into completions. It
+ * gets one operation at a time and calls `complete` exactly once for each. It may retry only if the system makes
+ * retries harmless; otherwise the operation ends in `info`.
+ *
+ * The controller has its own time limit for each operation. When it expires, the operation is `info`, the controller
+ * closes the client, and retires its process.
+ */
+export interface Client {
+	invoke(invocation: Invocation, complete: (completion: Completion) => void): void;
+	receive(message: Message): void;
+	/** Called once when the client is no longer needed. */
+	close?(): void;
+}
+
+/** Creates the client of one process, before its first operation. */
+export interface CreateClient {
+	(context: ClientContext): Client;
+	/** The reason why the client does not work with messages in the simulation; absent if it does. */
+	readonly needsRealTime?: string;
+	/** True if the client sends what it is asked, and returns what a node replies. Then a wrong answer is the system's. */
+	readonly repeatsReplies?: true;
+}
+
+/** A program that is a part of a client. */
+export interface ClientProgram {
+	/** Writes a line of JSON to its stdin. */
+	send(message: object): void;
+	/** Ends it. */
+	close(): void;
+}
+
+/** Called when a client's program prints a line or ends. */
+export interface ClientProgramEvents {
+	/** A line on stdout. */
+	output(line: string): void;
+	/** A line on stderr. */
+	log(line: string): void;
+	/** @param how `exited with code 1` */
+	ended(how: string): void;
+}
+
+/** Everything that a client can use. No call blocks; each callback runs as a separate event. */
+export interface ClientContext {
+	readonly id: ClientId;
+	readonly process: number;
+	readonly nodes: readonly NodeId[];
+	/** The node that this process contacts first. Processes are spread evenly over the nodes. */
+	readonly home: NodeId;
+	readonly random: Random;
+	/** The controller's limit on one operation, in milliseconds. */
+	readonly operationTimeoutMs: number;
+	/** Sends an HTTP request to a server (`ServerProgram`), in the simulation and in containers alike. */
+	readonly http: SendRequest;
+	/** Opens a TCP connection to a server, in the simulation and in containers alike. */
+	connect(node: NodeId, port?: number): Promise<ByteConnection>;
+	/** Resolves after a time on the controller's clock. */
+	sleep(ms: number): Promise<void>;
+	/**
+	 * The address at which a node serves clients, for client libraries. Throws a `UsageError` if the nodes are not servers (`ServerProgram`).
+	 */
+	address(node: NodeId): Address;
+	/**
+	 * Starts a program of this computer in virtual time. Absent in real time, where a client starts processes itself:
+	 * `executableClient` does both.
+	 */
+	readonly startProgram?: (command: readonly [string, ...string[]], events: ClientProgramEvents) => ClientProgram;
+	send<Body extends MessageBody>(dest: NodeId, body: Body): void;
+	setTimer(name: string, delayMs: number, then: () => void): void;
+	cancelTimer(name: string): void;
+	/** The controller's clock in milliseconds: virtual in the simulation. */
+	now(): number;
+	/** Ends the run with an error, because the client itself does not work. The unknown outcome of an operation is an `info` instead. */
+	stopRun(error: Error): void;
+}

@@ -1,0 +1,265 @@
+import type { NodeId } from '../system/message.ts';
+import type { Distribution } from './distribution.ts';
+
+/** One direction of the network between two nodes. */
+export interface Link {
+	readonly from: NodeId;
+	readonly to: NodeId;
+}
+
+/** Network faults. */
+export type LinkFault =
+	/** All messages on these links are lost. */
+	| { readonly kind: 'cut'; readonly links: readonly Link[] }
+	/** Each message is lost with this probability, 0 to 1. */
+	| { readonly kind: 'loss'; readonly links: readonly Link[]; readonly probability: number }
+	/** Each message arrives twice with this probability, 0 to 1. */
+	| { readonly kind: 'duplicate'; readonly links: readonly Link[]; readonly probability: number }
+	/** Each message is delayed by an additional time, drawn separately, so that messages overtake each other. */
+	| { readonly kind: 'delay'; readonly links: readonly Link[]; readonly delay: Distribution }
+	/** Each message is delayed by `holdMs` with this probability, 0 to 1. Later messages overtake it. */
+	| {
+			readonly kind: 'reorder';
+			readonly links: readonly Link[];
+			readonly probability: number;
+			readonly holdMs: number;
+	  }
+	/**
+	 * Each link transmits this many bytes per second, one message after the other. Faster senders fill a queue. A
+	 * message that would wait for more than a second is lost, as in the full queue of a router.
+	 */
+	| { readonly kind: 'bandwidth'; readonly links: readonly Link[]; readonly bytesPerSecond: number };
+
+/** Process faults. */
+export type ProcessFault =
+	/**
+	 * SIGKILL. Healing restarts the node. Writes that were not synced are all lost (`lost`), or a prefix of each
+	 * file's writes survives and may end within an append (`torn`). Without `unsynced` the runtime chooses.
+	 */
+	| { readonly kind: 'crash'; readonly nodes: readonly NodeId[]; readonly unsynced?: 'lost' | 'torn' }
+	/** SIGSTOP. Healing resumes the node, which then receives all messages that arrived meanwhile. */
+	| { readonly kind: 'pause'; readonly nodes: readonly NodeId[] };
+
+/** Clock faults. */
+export type ClockFault =
+	/** The wall clock jumps by this time, forwards or backwards, and stays wrong until the fault is healed. */
+	| { readonly kind: 'clock-step'; readonly nodes: readonly NodeId[]; readonly offsetMs: number }
+	/** Every wall clock is wrong by a different time: `offsetsMs[i]` is that of `nodes[i]`. */
+	| { readonly kind: 'clock-skew'; readonly nodes: readonly NodeId[]; readonly offsetsMs: readonly number[] }
+	/** The clock and all timers run at `rate` times the true speed: 1.05 gains three seconds a minute. */
+	| { readonly kind: 'clock-drift'; readonly nodes: readonly NodeId[]; readonly rate: number };
+
+/**
+ * Disk faults. **A disk error ends the node**, as in PostgreSQL, etcd and TiKV, because the node cannot know what is
+ * durable. The node stays down until the fault is healed.
+ */
+export type DiskFault =
+	/** Each sync takes this additional time. */
+	| { readonly kind: 'disk-slow'; readonly nodes: readonly NodeId[]; readonly delay: Distribution }
+	/**
+	 * No further write fits (ENOSPC): the next sync of a write ends the node. On a real disk this is the next write
+	 * that needs a new block, because a few records may still fit into the last block of their file.
+	 */
+	| { readonly kind: 'disk-full'; readonly nodes: readonly NodeId[] }
+	/** Each sync fails with this probability, 0 to 1 (EIO), and ends the node. */
+	| { readonly kind: 'disk-write-error'; readonly nodes: readonly NodeId[]; readonly probability: number }
+	/** Restarts the nodes with an unreadable disk (EIO): the first read of a file ends them. */
+	| { readonly kind: 'disk-read-error'; readonly nodes: readonly NodeId[] }
+	/**
+	 * Restarts the nodes after flipping this many bits in synced data. The checksum detects the flip and ends the
+	 * node; healing repairs the disk. The last record of a file is spared, because there a flip looks like a torn
+	 * write.
+	 */
+	| { readonly kind: 'disk-bit-flip'; readonly nodes: readonly NodeId[]; readonly bits: number }
+	/**
+	 * The nodes restart without the last records of each of their files, whether these were synced or not. No error
+	 * reports the loss.
+	 */
+	| { readonly kind: 'disk-truncate'; readonly nodes: readonly NodeId[]; readonly records: number }
+	/** The nodes restart with an empty disk, like a new machine with the old name. */
+	| { readonly kind: 'disk-wipe'; readonly nodes: readonly NodeId[] }
+	/**
+	 * Syncs report success but do nothing. A crash during the fault loses all writes since the injection. Healing is
+	 * a power failure: it loses them too, and restarts the nodes with a correct disk.
+	 */
+	| { readonly kind: 'disk-lost-sync'; readonly nodes: readonly NodeId[] };
+
+/**
+ * A node that betrays the others (Lamport, Shostak and Pease 1982). Its own state stays correct, but what it sends is
+ * wrong. A traitor cannot send in the name of another node. Clients are always among those that it deceives.
+ */
+export type TraitorFault =
+	/** The nodes deceive these peers, each with this share of its messages to them, 0 to 1. */
+	| {
+			readonly kind: 'traitor';
+			readonly nodes: readonly NodeId[];
+			readonly conduct: Conduct;
+			readonly peers: readonly NodeId[];
+			readonly share: number;
+	  }
+	/**
+	 * Each node has a twin with the same name and a copy of its disk (Bano and others 2020). The twins talk to `peers`
+	 * and to every second client, the originals to the others. Twins and originals each know their own kind.
+	 */
+	| { readonly kind: 'twins'; readonly nodes: readonly NodeId[]; readonly peers: readonly NodeId[] };
+
+/**
+ * What a traitor does with a message: it sends nothing; sends a well-formed message with other values, the same to all
+ * that it deceives; sends both, one shortly after the other, in random order; sends an old message again as
+ * well; sends the message up to half a second late.
+ */
+export type Conduct = 'silent' | 'lie' | 'contradict' | 'replay' | 'delay';
+
+/** Faults that a runtime injects itself. The faults below are composed of these, or do not affect the cluster. */
+export type ClusterFault = LinkFault | ProcessFault | ClockFault | DiskFault | TraitorFault;
+
+/** A fault that repeats until it is healed. */
+export type RepeatedFault =
+	/**
+	 * The nodes crash, restart after `downMs`, and crash again after a time drawn from `up`, possibly while they are
+	 * still recovering. After healing they stay up.
+	 */
+	| {
+			readonly kind: 'crash-loop';
+			readonly nodes: readonly NodeId[];
+			readonly downMs: number;
+			readonly up: Distribution;
+	  }
+	/** The wall clocks jump forwards and back every `periodMs`. */
+	| {
+			readonly kind: 'clock-strobe';
+			readonly nodes: readonly NodeId[];
+			readonly offsetMs: number;
+			readonly periodMs: number;
+	  };
+
+/** A change of the cluster's members, with the operations of the system under test (`System.membership`). */
+export type MembershipFault =
+	/** The nodes are removed from the cluster and stopped. Healing starts them and adds them again. */
+	| { readonly kind: 'member-remove'; readonly nodes: readonly NodeId[] }
+	/**
+	 * The nodes are removed from the cluster, lose their disks, and are added again as new members. Healing does
+	 * nothing more.
+	 */
+	| { readonly kind: 'member-replace'; readonly nodes: readonly NodeId[] };
+
+/** Faults of clients. */
+export type LoadFault =
+	/** Clients start operations `factor` times as fast. */
+	| { readonly kind: 'burst'; readonly factor: number }
+	/** This share of the clients, 0 to 1, receives every reply with this additional delay. */
+	| { readonly kind: 'client-slow'; readonly share: number; readonly delay: Distribution }
+	/**
+	 * This share of the clients, 0 to 1, crashes. Clients with an open operation crash first, and their operation
+	 * ends in `info`.
+	 */
+	| { readonly kind: 'client-crash'; readonly share: number };
+
+/**
+ * A fault lasts until it is healed. Faults can overlap: each is injected and healed separately, and a node that two
+ * faults have stopped restarts when both are healed.
+ */
+export type Fault = ClusterFault | RepeatedFault | MembershipFault | LoadFault;
+
+/** The kinds of faults. Nemeses declare the kinds that they inject, and runtimes the kinds that they support. */
+export type FaultKind = Fault['kind'];
+/** A kind of fault that a runtime injects into its cluster. */
+export type ClusterFaultKind = ClusterFault['kind'];
+
+/** The families of faults. */
+export type FaultFamily = 'network' | 'process' | 'clock' | 'disk' | 'traitor' | 'membership' | 'load';
+
+/** Every kind of fault with its family. The compiler checks that the list is complete. */
+const families = {
+	cut: 'network',
+	loss: 'network',
+	duplicate: 'network',
+	delay: 'network',
+	reorder: 'network',
+	bandwidth: 'network',
+	crash: 'process',
+	'crash-loop': 'process',
+	pause: 'process',
+	'clock-step': 'clock',
+	'clock-skew': 'clock',
+	'clock-drift': 'clock',
+	'clock-strobe': 'clock',
+	'disk-slow': 'disk',
+	'disk-full': 'disk',
+	'disk-write-error': 'disk',
+	'disk-read-error': 'disk',
+	'disk-bit-flip': 'disk',
+	'disk-truncate': 'disk',
+	'disk-wipe': 'disk',
+	'disk-lost-sync': 'disk',
+	traitor: 'traitor',
+	twins: 'traitor',
+	'member-remove': 'membership',
+	'member-replace': 'membership',
+	burst: 'load',
+	'client-slow': 'load',
+	'client-crash': 'load',
+} as const satisfies Record<FaultKind, FaultFamily>;
+
+/** Every kind of fault. */
+export const faultKinds: readonly FaultKind[] = Object.keys(families) as FaultKind[];
+
+/** The family of a kind of fault: network, process, clock, disk, traitor, membership or load. */
+export function familyOf(kind: FaultKind): FaultFamily {
+	return families[kind];
+}
+
+/**
+ * Whether the runtime injects a fault of this kind. Other faults are composed of such faults, or do not affect the
+ * cluster.
+ */
+export function isClusterFault(fault: Fault): fault is ClusterFault {
+	return !(fault.kind in partsOfComposite);
+}
+
+/** The primitive faults behind each composed fault. */
+const partsOfComposite = {
+	'crash-loop': ['crash'],
+	'clock-strobe': ['clock-step'],
+	'member-remove': ['crash'],
+	'member-replace': ['disk-wipe'],
+	burst: [],
+	'client-slow': [],
+	'client-crash': [],
+} as const satisfies Record<Exclude<FaultKind, ClusterFaultKind>, readonly ClusterFaultKind[]>;
+
+/** The primitive faults that a runtime must support for this kind: often only the kind itself. */
+export function needsOf(kind: FaultKind): readonly ClusterFaultKind[] {
+	return kind in partsOfComposite
+		? partsOfComposite[kind as keyof typeof partsOfComposite]
+		: [kind as ClusterFaultKind];
+}
+
+/**
+ * Faults that violate the guarantees of a disk: synced data is lost without an error. Replacing a node under its old
+ * name is one of them: the new node has forgotten its vote, and nodes that do not know of the change still count that
+ * vote. Real systems therefore give new nodes new names. A swarm draws these faults only for systems that list them
+ * in `tolerates`.
+ */
+export const faultsBeyondDurability: readonly FaultKind[] = [
+	'disk-truncate',
+	'disk-wipe',
+	'disk-lost-sync',
+	'member-replace',
+];
+
+/**
+ * One line of `faults.jsonl`. `time` is the moment at which the injection or healing was complete, in nanoseconds
+ * since the start of the run.
+ */
+export interface FaultEvent {
+	readonly time: number;
+	readonly type: 'inject' | 'heal';
+	/** Connects a `heal` with its `inject`. */
+	readonly id: number;
+	/** The name of the nemesis that chose the fault. */
+	readonly nemesis: string;
+	readonly fault: Fault;
+	/** For an `inject`: the leader at that moment, if any. */
+	readonly leader?: NodeId;
+}

@@ -1,0 +1,57 @@
+import type { Random } from '../random.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { NodeId } from '../system/message.ts';
+import type { Inspection } from '../system/node.ts';
+import type { Fault, FaultKind } from './fault.ts';
+
+/** The nodes that a nemesis hits: a number of random nodes, or a list. `primary` is the current leader. */
+export type NodeChoice = 'one' | 'minority' | 'majority' | 'primary' | 'all' | readonly NodeId[];
+
+/** Chooses the next fault. The schedule decides when it is injected and healed, and the runtime how. */
+export interface Nemesis {
+	readonly name: string;
+	readonly description: string;
+	/**
+	 * Every kind of fault that the nemesis may choose. A runtime that does not support one of them rejects the
+	 * nemesis before the run.
+	 */
+	readonly kinds: readonly FaultKind[];
+	/**
+	 * Returns the next fault, or undefined if there is no suitable target, for example no leader. The schedule then
+	 * tries again later.
+	 */
+	choose(view: ClusterView): Fault | undefined;
+	/** The same for explicitly chosen nodes; absent if the nemesis does not target nodes. */
+	aimedAt?(choice: NodeChoice): Nemesis;
+	/** Its crashes are power failures, which take what was not synced. */
+	readonly cutsPower?: true;
+	/** Where only some of its faults are power failures: the same nemesis with the others alone. */
+	readonly withoutPowerFailures?: Nemesis;
+	/** The nodes that were chosen by name. */
+	readonly nodes?: readonly NodeId[];
+	/** The nemesis targets the leader. A swarm combines such nemeses. */
+	readonly aim?: 'leader';
+	/** Its faults belong to another family, but are chosen to help traitors. */
+	readonly helpsTraitors?: true;
+	/**
+	 * The delay before the next attempt after no target was found, in milliseconds. By default the schedule decides.
+	 */
+	readonly retryMs?: number;
+}
+
+/** The state of the cluster that a nemesis can see. */
+export interface ClusterView {
+	readonly nodes: readonly NodeId[];
+	readonly random: Random;
+	/** Milliseconds since the start of the run. */
+	readonly now: number;
+	/**
+	 * The nodes that may become traitors in this run: as many as the system tolerates, and at least one. They are the
+	 * same for every nemesis, because a protocol tolerates few traitors in its whole life.
+	 */
+	readonly traitors: readonly NodeId[];
+	/** The notes of this nemesis from earlier calls in this run; empty at first. */
+	readonly notes: Map<string, JsonValue>;
+	/** The last known state of a node; undefined if it is down or reports nothing. */
+	inspect(node: NodeId): Inspection | undefined;
+}

@@ -1,0 +1,35 @@
+/**
+ * `faultline/model`: the types and helpers for authors of systems, clients, nemeses and checkers.
+ *
+ * @module
+ */
+
+// Checkers
+export { defineChecker } from './checker/define-checker.ts';
+export { historyInvariant } from './checker/history-invariant.ts';
+export type { Invariant } from './checker/invariant.ts';
+export type { Anomaly, Checker, CheckerInput, CheckerParameters, Judgement, Verdict } from './checker/verdict.ts';
+
+// Clients
+export { type AsyncClient, asyncClient } from './client/async-client.ts';
+export type { Client, ClientContext, CreateClient } from './client/client.ts';
+export { type ByteConnection, ConnectionError, type HttpOptions, type HttpResponse } from './client/connection.ts';
+export { createRpcClient } from './client/rpc-client.ts';
+
+// Nemeses
+export type { Fault, FaultEvent, FaultKind, Link } from './fault/fault.ts';
+export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
+export { chosenNodes, leaderOf, majorityOf, minorityOf } from './fault/node-choice.ts';
+
+// Operations and histories
+export type { Generator, GeneratorContext } from './generator.ts';
+export { History } from './history/history.ts';
+export type { Completion, HistoryEvent, Invocation, Operation } from './history/operation.ts';
+export type { Random } from './random.ts';
+export type { JsonValue } from './support/json.ts';
+
+// Systems
+export { type ErrorBody, errorCodes, isError, type Message, type MessageBody, type NodeId } from './system/message.ts';
+export type { CreateNode, Inspection, NodeContext, NodeProgram, Storage } from './system/node.ts';
+export type { Address, Login, Place, ServerProgram } from './system/program.ts';
+export type { Mutant, System, Workload, WorkloadOptions } from './system/system.ts';

@@ -1,0 +1,180 @@
+import type { ProgramIdentity } from '../system/program-identity.ts';
+import type { TestOptions } from './run.ts';
+import type { RuntimeName } from './runtime-traits.ts';
+
+/** One of several parts of a campaign that run on different machines: `--shard 2/3`. */
+export interface Shard {
+	/** From 1 to `of`. */
+	readonly index: number;
+	readonly of: number;
+}
+
+/**
+ * Limits that a campaign must meet. Shares are from 0 to 1. No limit permits an anomaly or a simulation that is not
+ * deterministic.
+ */
+export interface Thresholds {
+	/** The maximum share of unknown runs. Above it the exit code is 2. */
+	readonly unknownShareMax: number;
+	/** The maximum share of runs that ended with an error. Above it the exit code is 255. */
+	readonly errorShareMax: number;
+	/** The minimum number of runs. Below it the exit code is 2. */
+	readonly runsMin: number;
+	/**
+	 * The minimum share of successful operations. Below it the exit code is 2. It detects a cluster that rejects most
+	 * operations.
+	 */
+	readonly okShareMin: number;
+}
+
+/** The options and versions of a campaign: the first line of its journal and of its blob. */
+export interface CampaignHeader {
+	/** The version of the journal's format. */
+	readonly format: 1;
+	/**
+	 * A hash of the matrix and of Faultline's version. Two campaigns with the same hash have the same runs, but may test
+	 * different builds.
+	 */
+	readonly plan: string;
+	/** The builds of the tested programs, by program. Absent if all systems are built in. */
+	readonly builds?: { readonly [program: string]: ProgramIdentity };
+	readonly versions: { readonly faultline: string; readonly node: string };
+	/** `null` for the whole campaign. */
+	readonly shard: Shard | null;
+	readonly thresholds: Thresholds;
+	/** The runs of a campaign that repeats recorded runs instead of a matrix, for example with `--last-failed`. */
+	readonly only: readonly PlannedRun[] | null;
+}
+
+/** A run of a campaign's plan. */
+export interface PlannedRun {
+	readonly options: TestOptions;
+	/** The name of its project in the config. */
+	readonly project: string | null;
+	/**
+	 * The mix of nemeses as requested: `swarm`, `none`, `partition,crash`. For a swarm, `options` has the drawn mix.
+	 */
+	readonly mix: string;
+	/** The strategy `coverage`: further runs of this seed branch off where it reached a new state. */
+	readonly explore?: true;
+	/** The run is executed twice and compared, even if its verdict is valid. */
+	readonly repeat: boolean;
+}
+
+/** The plan of a campaign, for reporters, before the first run. */
+export interface CampaignPlan {
+	/** The number of planned runs; `null` if only the budget limits it. */
+	readonly runs: number | null;
+	/** The number of runs at a time. */
+	readonly jobs: number;
+	/** Wall time after which no run is started; `null` for no limit. */
+	readonly budgetMs: number | null;
+	readonly header: CampaignHeader;
+}
+
+/** One run of a campaign, for reporters. It is plain JSON data, because workers send it and blob files store it. */
+export interface CampaignRun extends Omit<PlannedRun, 'repeat'> {
+	readonly system: string;
+	readonly workload: string;
+	/** Names of nemeses; empty for none. */
+	readonly nemeses: readonly string[];
+	readonly mutant: string | null;
+	readonly runtime: RuntimeName;
+	/** A string of decimal digits. */
+	readonly seed: string;
+	/** `error`: the test could not run, so nothing was judged. */
+	readonly result: CampaignResult;
+	/** The same seed gave two different results, so the error is one of determinism. */
+	readonly nondeterministic?: true;
+	/** The reason for the result `error` or `unknown`; `null` otherwise. */
+	readonly reason: string | null;
+	readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
+	/** Wall time of the whole run. */
+	readonly millis: number;
+	/** `null` if the runtime is not deterministic, or if there is no verdict. */
+	readonly traceHash: string | null;
+	readonly anomalies: readonly CampaignAnomaly[];
+	/** The run's folder; `null` if it was not stored. */
+	readonly directory: string | null;
+	/** The command that repeats the run. */
+	readonly replay: string;
+	/** The terminal report of the run, without colours; `null` for a valid run. */
+	readonly text: string | null;
+}
+
+/** A failure of a simulation that has just shown itself. The campaign now repeats the run to record it. */
+export interface FoundFailure extends Pick<CampaignRun, 'anomalies'> {
+	readonly planned: PlannedRun;
+}
+
+/** The result of a run: its verdict, or `error` if the test could not run. */
+export type CampaignResult = 'valid' | 'invalid' | 'unknown' | 'error';
+
+/** An anomaly of a run in short form. The run's folder has the operations that prove it. */
+export interface CampaignAnomaly {
+	readonly checker: string;
+	readonly type: string;
+	/** A more precise type, for example `stale-read` for a `nonlinearizable` history. */
+	readonly kind?: string;
+	readonly message: string;
+}
+
+/** A campaign that has ended. */
+export interface CampaignSummary {
+	/** In order of completion. */
+	readonly runs: readonly CampaignRun[];
+	/** Wall time of the campaign. */
+	readonly millis: number;
+	readonly thresholds: Thresholds;
+	/** Missing parts, as text, for example a shard without a blob. Empty if the campaign is complete. */
+	readonly missing: readonly string[];
+	/** The earlier campaign of `--compare`. */
+	readonly baseline?: CampaignBaseline;
+	/** The origin of the reports, if known. */
+	readonly origin?: CampaignOrigin;
+}
+
+/** The command that created the reports of a campaign. */
+export interface CampaignOrigin {
+	readonly command: string;
+	/** The end of the campaign, as ISO 8601. */
+	readonly endedAt: string;
+	readonly versions: { readonly faultline: string; readonly node: string };
+}
+
+/** An earlier campaign. */
+export interface CampaignBaseline {
+	/** The folder of the campaign. */
+	readonly name: string;
+	readonly runs: readonly CampaignRun[];
+	/** Wall time of the campaign. */
+	readonly millis: number;
+}
+
+/** Receives the progress of a campaign. Each reporter has a file in `reports/`. */
+export interface CampaignReporter {
+	onBegin?(plan: CampaignPlan): void;
+	onRunBegin?(run: PlannedRun): void;
+	/** Called before `onRunEnd`, as soon as a simulation has failed. */
+	onFound?(failure: FoundFailure): void;
+	onRunEnd?(run: CampaignRun): void;
+	onEnd?(summary: CampaignSummary): void;
+}
+
+/** A reporter with its name for `--reporter`. */
+export interface CampaignReporterChoice {
+	readonly name: string;
+	readonly description: string;
+	create(output: ReporterOutput): CampaignReporter;
+}
+
+/** The output of a reporter. */
+export interface ReporterOutput {
+	readonly color: boolean;
+	/** Prints whole lines for people, or for the CI job that reads the log. Adds the last line break. */
+	write(text: string): void;
+	/** Writes a file to the campaign's output folder and prints its path. */
+	writeFile(name: string, content: string): void;
+	/** Appends Markdown to the summary page of the CI job, if there is one. */
+	appendSummary(markdown: string): void;
+}

@@ -1,0 +1,202 @@
+import type { JsonValue } from '../support/json.ts';
+
+/** How an option is written, and which values it may have. */
+export type RunOption = {
+	/** For `--help`. */
+	readonly help: string;
+	/** The field of `TestOptions`, if the name of the option does not decide it. */
+	readonly field?: string;
+	/** Not printed before a run, nor in its command, while it has its default. */
+	readonly isQuiet?: true;
+} & (
+	| RequiredNumber<'duration' | 'number' | 'clients'>
+	| { readonly type: 'share' | 'text' | 'schedule' | 'values' | 'nodes' }
+	| Choice
+);
+
+/** A duration is in milliseconds. */
+interface RequiredNumber<Type extends string> {
+	readonly type: Type;
+	readonly min: number;
+	readonly default: number;
+	/** Systems and workloads may have another default. */
+	readonly hasOwnDefault?: true;
+}
+
+/** The first choice is the default, and absent in `TestOptions`. */
+interface Choice {
+	readonly type: 'choice';
+	readonly choices: readonly [string, string];
+}
+
+/**
+ * The options of a run that apply to any system and any fault, declared once. The command line, configs, `run()`, `replay`, `test.json` and the
+ * printed commands follow from here: `operationTimeout` is `--operation-timeout`, and `operationTimeoutMs` in `TestOptions`.
+ */
+export const runOptions = {
+	/** Options of the workload: `{ level: 'snapshot-isolation' }`. `npx faultline list workloads` names them. */
+	options: {
+		type: 'values',
+		field: 'workloadOptions',
+		help: 'Options of the workload, as JSON: \'{"level":"snapshot-isolation"}\'. `npx faultline list workloads` names them',
+	},
+	/** Whether a nemesis that finds no target is an error. A swarm allows it by default. */
+	idleNemeses: {
+		type: 'choice',
+		choices: ['error', 'allowed'],
+		help: 'A nemesis without a target: error or allowed [default: error; allowed in a swarm]',
+	},
+	/** A schedule of faults, or its file: `'at 5s crash primary for 2s'`. */
+	schedule: {
+		type: 'schedule',
+		help: 'A schedule of faults, or its file: "at 5s cut n1 from n2,n3; at 9s heal"',
+	},
+	/** The number of nodes, or their names: `5`, `'n0..n4'`. */
+	nodes: {
+		type: 'nodes',
+		help: "Number of nodes, or their names: 5, n0..n4 [default: the system's own]",
+	},
+	/** The number of clients that run at the same time. `'3n'` means three for each node. */
+	concurrency: {
+		type: 'clients',
+		min: 1,
+		default: 10,
+		hasOwnDefault: true,
+		help: 'Number of concurrent clients; 3n: three per node',
+	},
+	/** How long clients work while faults are injected. Virtual time in the simulation. */
+	time: {
+		type: 'duration',
+		min: 1,
+		default: 60_000,
+		hasOwnDefault: true,
+		help: 'Duration of operations and faults, virtual in sim',
+	},
+	/** How long clients continue after all faults are healed, before the final operations. */
+	recovery: {
+		type: 'duration',
+		min: 0,
+		default: 10_000,
+		hasOwnDefault: true,
+		help: 'Time for which clients continue after everything is healed',
+	},
+	/** Operations per second, over all clients. */
+	rate: {
+		type: 'number',
+		min: 0.001,
+		default: 100,
+		hasOwnDefault: true,
+		help: 'Operations per second, over all clients',
+	},
+	/** An operation that takes longer ends as `info`: its outcome is unknown. */
+	operationTimeout: {
+		type: 'duration',
+		min: 1,
+		default: 5000,
+		hasOwnDefault: true,
+		help: 'Time limit of an operation, which then ends in info',
+	},
+	/** A checker that takes longer returns `unknown`. */
+	checkTimeout: {
+		type: 'duration',
+		min: 1,
+		default: 60_000,
+		isQuiet: true,
+		help: 'Time limit of a checker, whose verdict is then unknown',
+	},
+	/**
+	 * The share of operations of each kind that must succeed after the last fault, `'50%'` by default. With fewer, the
+	 * run is `unknown`.
+	 */
+	successMin: {
+		type: 'share',
+		help: "Share of operations of each kind that must succeed after the last fault; otherwise the verdict is unknown [default: 50%, or the workload's own]",
+	},
+	/** What is healed when the faults end. With `quorum`, the rest is healed after the recovery time. */
+	heal: {
+		type: 'choice',
+		choices: ['all', 'quorum'],
+		help: 'Nodes to heal when the faults end: all, or quorum (the rest after the recovery time) [default: all]',
+	},
+	/** Whether the simulation checks the white-box invariants of the system. */
+	invariants: {
+		type: 'choice',
+		choices: ['on', 'off'],
+		help: 'Check white-box invariants in sim: on or off [default: on]',
+	},
+	/** The container image, for the runtime `docker`. */
+	image: { type: 'text', help: 'The container image, for --runtime docker' },
+	/** The Compose file, for a system whose nodes are services. */
+	compose: { type: 'text', help: 'The Compose file, for a system whose nodes are services' },
+} as const;
+
+type RunOptions = typeof runOptions;
+/** The name of an option in a config and in calls of the library. */
+export type RunOptionName = keyof RunOptions;
+
+/**
+ * The options of a test. `run()`, a config and the command line share them: `operationTimeout` is
+ * `--operation-timeout`. A duration has a unit: `'500ms'`, `'60s'`, `'10m'`. The system or its workload may define
+ * defaults.
+ */
+export type TestSettings = { readonly [Name in RunOptionName]?: SettingOf<RunOptions[Name]> };
+
+type SettingOf<Option> = Option extends { readonly choices: readonly (infer Word)[] }
+	? Word
+	: Option extends { readonly type: 'values' }
+		? { readonly [option: string]: JsonValue }
+		: Option extends { readonly type: 'duration' | 'text' | 'schedule' }
+			? string
+			: number | string;
+
+/** The part of `TestOptions` that `runOptions` declares. What has a default is always there. */
+export type RunOptionFields = {
+	readonly [Name in RunOptionName as RunOptions[Name] extends WithDefault ? FieldOf<Name> : never]: number;
+} & {
+	readonly [Name in RunOptionName as RunOptions[Name] extends WithDefault | { readonly type: 'nodes' }
+		? never
+		: FieldOf<Name>]?: ValueOf<RunOptions[Name]>;
+};
+
+interface WithDefault {
+	readonly default: number;
+}
+
+type FieldOf<Name extends RunOptionName> = RunOptions[Name] extends { readonly field: infer Field extends string }
+	? Field
+	: RunOptions[Name] extends { readonly type: 'duration' }
+		? `${Name}Ms`
+		: Name;
+
+type ValueOf<Option> = Option extends { readonly choices: readonly [string, infer Word] }
+	? Word
+	: Option extends { readonly type: 'values' }
+		? { readonly [option: string]: JsonValue }
+		: Option extends { readonly type: 'share' }
+			? number
+			: string;
+
+/** All options, with their names. */
+export function runOptionEntries(): readonly (readonly [name: RunOptionName, option: RunOption])[] {
+	return Object.entries(runOptions) as unknown as readonly (readonly [RunOptionName, RunOption])[];
+}
+
+/** The field of `TestOptions`: `timeMs` for `time`. */
+export function fieldOf(name: RunOptionName, { type, field }: RunOption): string {
+	return field ?? (type === 'duration' ? `${name}Ms` : name);
+}
+
+/** The name on the command line: `operation-timeout` for `operationTimeout`. */
+export function wordOf<Name extends string>(name: Name): KebabCase<Name> {
+	return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`) as KebabCase<Name>;
+}
+
+/** `operation-timeout` for `operationTimeout`. */
+export type KebabCase<Name extends string> = Name extends `${infer First}${infer Rest}`
+	? `${First extends Lowercase<First> ? First : `-${Lowercase<First>}`}${KebabCase<Rest>}`
+	: Name;
+
+/** `60s`, `1500ms`. */
+export function durationWord(millis: number): string {
+	return millis % 1000 === 0 ? `${millis / 1000}s` : `${millis}ms`;
+}

@@ -1,0 +1,177 @@
+import type { Verdict } from '../checker/verdict.ts';
+import type { FaultEvent } from '../fault/fault.ts';
+import type { History } from '../history/history.ts';
+import { commandLine } from '../support/command-line.ts';
+import { type NodeId, nodeNames } from '../system/message.ts';
+import type { ProgramIdentity } from '../system/program-identity.ts';
+import {
+	durationWord,
+	fieldOf,
+	type RunOption,
+	type RunOptionFields,
+	type RunOptionName,
+	runOptionEntries,
+	runOptions,
+	wordOf,
+} from './run-options.ts';
+import type { RuntimeName } from './runtime-traits.ts';
+import type { Delays, Scenario, SeedBranch } from './scenario.ts';
+
+/**
+ * Everything that determines a run, with every default filled in. It is printed before the run and stored in
+ * `test.json`. `runOptions` declares most fields.
+ */
+export interface TestOptions extends RunOptionFields {
+	readonly system: string;
+	readonly workload: string;
+	readonly runtime: RuntimeName;
+	/** Set if the runtime is the simulation, and the system's default is another one here or on other computers. */
+	readonly choosesSimulation?: true;
+	/** Names of nemeses; empty for none. */
+	readonly nemeses: readonly string[];
+	/** A known bug built into the system, by name. */
+	readonly mutant: string | null;
+	readonly nodeCount: number;
+	/** 0 if the nodes are `n0`, `n1`, …; absent if they start at `n1`. */
+	readonly firstNode?: 0;
+	/** Absent where the nodes are numbered. */
+	readonly nodeNames?: readonly NodeId[];
+	/** A string of decimal digits, below 2^64. */
+	readonly seed: string;
+	/**
+	 * The operations and faults of the run, if they do not come from the workload and the nemeses. Then `nemeses` is
+	 * empty.
+	 */
+	readonly scenario?: Scenario;
+	readonly delays?: Delays;
+	readonly branches?: readonly SeedBranch[];
+	/** The config file that defines systems, nemeses or checkers of this run, if the command named one. */
+	readonly config?: string;
+}
+
+/** A finished run, for reports. */
+export interface RunRecord {
+	readonly options: TestOptions;
+	readonly versions: { readonly faultline: string; readonly node: string };
+	/** The build of the program, if the run was stored and its system is not built in. */
+	readonly build?: ProgramIdentity;
+	/** Files of the computer that programs in the simulation used, if the run has just ended. Some may not exist. */
+	readonly usedFiles?: readonly string[];
+	readonly verdict: Verdict;
+	readonly history: History;
+	readonly faults: readonly FaultEvent[];
+	/** The lines of its trace, in order; absent if none was recorded. */
+	readonly trace?: () => Iterable<string>;
+	/** The run's folder, if it was stored. */
+	readonly directory?: string;
+	/** The `repro.json` that the run repeats, if any. */
+	readonly repro?: string;
+	/** The smallest run that fails in the same way, if known. */
+	readonly shrunk?: ShrunkRun;
+	/** The call that repeats the run, if only the calling program has its system, a nemesis or a checker. */
+	readonly call?: string;
+	/** The origin of a history that another tool recorded. Most options are empty then. */
+	readonly source?: HistorySource;
+}
+
+/** The result of `faultline shrink` for a run. */
+export interface ShrunkRun {
+	/** Set if the search ended early, so that a smaller run may exist. */
+	readonly isPartial?: boolean;
+	/** The steps to the anomaly, one line each: `   0.250 s  n1 is cut off`. */
+	readonly story: readonly string[];
+	/** The repro for `faultline replay`. */
+	readonly file: string;
+}
+
+/** A history that another tool recorded, for `faultline check`. */
+export interface HistorySource {
+	readonly file: string;
+	readonly model: string;
+	/** The command that checks it again. */
+	readonly command: string;
+}
+
+/** Defaults for options that neither the system nor the caller sets. */
+export const defaultTestOptions: Pick<
+	TestOptions,
+	'runtime' | 'concurrency' | 'timeMs' | 'recoveryMs' | 'rate' | 'operationTimeoutMs' | 'checkTimeoutMs'
+> = {
+	runtime: 'sim',
+	concurrency: runOptions.concurrency.default,
+	timeMs: runOptions.time.default,
+	recoveryMs: runOptions.recovery.default,
+	rate: runOptions.rate.default,
+	operationTimeoutMs: runOptions.operationTimeout.default,
+	checkTimeoutMs: runOptions.checkTimeout.default,
+};
+
+/** The command that reproduces this verdict, or the call of the library. */
+export function commandOf(run: RunRecord): string {
+	const { source, call, repro, directory, options } = run;
+	if (source !== undefined) return source.command;
+	if (call !== undefined) return call;
+	const file = repro ?? (isForRun(options) ? undefined : directory);
+	return file === undefined ? replayCommand(options) : commandLine('replay', file);
+}
+
+/** Whether options of `faultline run` can express this test. Scenarios and shrunk delays need a file. */
+function isForRun({ scenario, delays }: TestOptions): boolean {
+	return scenario === undefined && delays?.kind !== 'constant';
+}
+
+/** The command that repeats the test. In the simulation the run is identical. */
+export function replayCommand(options: TestOptions): string {
+	const words = optionWords(options).flatMap(([name, value]) => [`--${name}`, value]);
+	return commandLine('run', options.system, ...words);
+}
+
+/** The options of a test with the names and values of the command line. */
+export function optionWords(options: TestOptions): readonly (readonly [name: string, value: string])[] {
+	const { delays, branches } = options;
+	const isDefaultRuntime = options.runtime === defaultTestOptions.runtime && !options.choosesSimulation;
+	const words: readonly (readonly [string, string | number | null | undefined])[] = [
+		['runtime', isDefaultRuntime ? undefined : options.runtime],
+		['workload', options.workload],
+		['nemesis', options.nemeses.join() || 'none'],
+		...runOptionEntries().map(([name, option]) => [wordOf(name), valueWord(name, option, options)] as const),
+		['config', options.config],
+		['mutant', options.mutant],
+		['delays', delays && delaysWord(delays)],
+		['branches', branches?.map(({ atMs, seed }) => `${atMs}ms:${seed}`).join()],
+		['seed', options.seed],
+	];
+	return words.flatMap(([name, value]) => ((value ?? '') === '' ? [] : [[name, String(value)] as const]));
+}
+
+function valueWord(name: RunOptionName, option: RunOption, options: TestOptions): string | number | undefined {
+	const value = options[fieldOf(name, option) as keyof TestOptions];
+	if (option.type === 'nodes') return nodesWord(options);
+	if (value === undefined || (option.isQuiet && 'default' in option && value === option.default)) return undefined;
+	if (option.type === 'duration') return durationWord(value as number);
+	if (option.type === 'schedule') return onOneLine(value as string);
+	return typeof value === 'object' ? JSON.stringify(value) : (value as string | number);
+}
+
+/** The nodes of a run. */
+export function nodesOf(options: Pick<TestOptions, 'nodeCount' | 'firstNode' | 'nodeNames'>): readonly NodeId[] {
+	return options.nodeNames ?? nodeNames(options.nodeCount, options.firstNode);
+}
+
+/** The value of `--nodes`. It includes the names if they do not start at the system's default. */
+function nodesWord({ nodeCount, firstNode, nodeNames: names }: TestOptions): string | number | undefined {
+	if (names !== undefined) return undefined;
+	return firstNode === undefined ? nodeCount : `n0..n${nodeCount - 1}`;
+}
+
+/** Joins a schedule's lines without its comments, because many terminals and reports lose line breaks in a command. */
+function onOneLine(schedule: string): string {
+	const lines = schedule.split('\n').map((line) => line.replace(/#.*/, '').trim().replace(/;$/, ''));
+	return lines.filter((line) => line !== '').join('; ');
+}
+
+/** The value of `--delays`. */
+function delaysWord(delays: Delays): string | undefined {
+	if (delays.kind === 'constant') return undefined;
+	return delays.kind === 'drawn' ? `${delays.meanMs}ms` : delays.kind;
+}

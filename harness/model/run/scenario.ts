@@ -1,0 +1,78 @@
+import type { Fault, Link } from '../fault/fault.ts';
+import type { Invocation } from '../history/operation.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { NodeId } from '../system/message.ts';
+
+/**
+ * The operations and faults of a run, which replace a workload's generator and nemeses. Shrinking works on scenarios,
+ * and `repro.json` contains one. Times are milliseconds since the start of the run, exact to the nanosecond.
+ */
+export interface Scenario {
+	/** In order of time. */
+	readonly operations: readonly ScenarioOperation[];
+	/**
+	 * They run after all operations have ended, all faults are healed, and the recovery time is over. Their times are
+	 * relative to that moment.
+	 */
+	readonly finalOperations: readonly ScenarioOperation[];
+	/** In order of time. */
+	readonly faults: readonly ScenarioFault[];
+	/** The earliest end of the run. */
+	readonly endMs: number;
+}
+
+/** An operation of a client. It starts at its time, or as soon as the client is free. */
+export interface ScenarioOperation extends Invocation {
+	readonly atMs: number;
+	/**
+	 * A number from 0 to below the concurrency. It identifies a thread of client processes: after an `info`, the next
+	 * process of the thread takes over.
+	 */
+	readonly client: number;
+}
+
+/** A fault of a scenario, with the times at which it begins and ends. */
+export interface ScenarioFault {
+	readonly atMs: number;
+	/** The time of healing. Default: after all operations have ended. */
+	readonly untilMs?: number;
+	readonly fault: Fault;
+	/**
+	 * The leader at the injection. If another node leads in a repetition, the two nodes are swapped in the fault.
+	 * Only outside the simulation, where elections have different results each time.
+	 */
+	readonly leader?: NodeId;
+}
+
+/**
+ * Message delays on a healthy network, in the simulation only. Without it, and from `untilMs` on, the runtime's
+ * defaults apply, so that the healed cluster can recover.
+ */
+export type Delays =
+	/** Random delays with this mean. */
+	| { readonly kind: 'drawn'; readonly meanMs: number; readonly untilMs?: number }
+	/**
+	 * Delays by the priority of links, with few changes: probabilistic concurrency testing (`docs/exploration.md`).
+	 */
+	| { readonly kind: 'priorities'; readonly untilMs?: number }
+	/** The order in which a deterministic consensus does not decide (`docs/exploration.md`). */
+	| { readonly kind: 'adversary'; readonly untilMs?: number }
+	/** A constant delay, except on these links, where it is random. A sync takes the same time. */
+	| { readonly kind: 'constant'; readonly ms: number; readonly except?: readonly Link[] };
+
+/** From this moment on, another seed decides all random draws. Simulation only. */
+export interface SeedBranch {
+	readonly atMs: number;
+	/** A string of decimal digits, below 2^64. */
+	readonly seed: string;
+}
+
+/** One step to the anomaly, as a sentence. */
+export interface StoryStep {
+	/** Nanoseconds since the start of the run. */
+	readonly time: number;
+	readonly kind: 'fault' | 'state' | 'operation' | 'anomaly';
+	/** A node, or the number of a client process. */
+	readonly subject: JsonValue;
+	readonly text: string;
+}

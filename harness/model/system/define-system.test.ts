@@ -1,0 +1,51 @@
+import { describe, expect, it } from 'vitest';
+import { limit, repeat } from '../../generator/index.ts';
+import { defineSystem } from './define-system.ts';
+import type { NodeContext } from './node.ts';
+import type { WorkloadOptions } from './system.ts';
+
+/** The replies have additional fields without a cast: this test also checks the types. */
+const createNode = (node: NodeContext) => ({
+	start() {},
+	receive: (message: Parameters<NodeContext['reply']>[0]) => node.reply(message, { type: 'read_ok', value: 1 }),
+	inspect: () => ({}),
+});
+const operations = () => repeat({ f: 'add', value: 1 });
+const finalOperations = () => limit(3, repeat({ f: 'read', value: null }));
+const check = [{ checker: 'linearizability', options: { model: 'counter' } }];
+
+describe('defineSystem', () => {
+	it('has final operations, and a swarm by default', () => {
+		const system = defineSystem({ name: 'a', createNode, operations, finalOperations, mayAlwaysFail: ['add'], check });
+		const [workload] = system.workloads;
+		expect(workload).toMatchObject({ name: 'default', checkers: check, mayAlwaysFail: ['add'] });
+		expect(workload?.finalOperations?.({} as WorkloadOptions)).toBeDefined();
+		expect(system.nemeses).toEqual(['swarm']);
+		expect(defineSystem({ name: 'a', createNode, operations, check, nemeses: [] }).nemeses).toEqual([]);
+	});
+
+	it('rejects operations together with workloads', () => {
+		const workload = { name: 'adds', description: '', operations, checkers: check };
+		expect(defineSystem({ name: 'b', createNode, workloads: [workload] })).toMatchObject({
+			workloads: [workload],
+			defaultWorkload: 'adds',
+		});
+	});
+
+	it.each([
+		[{ checks: check }, 'Expected a field of a system, got `checks`. Did you mean `check`?'],
+		[
+			{ program: { image: 'a', port: 1, file: 'b' } },
+			'Expected a field of `program`, got `file`. Did you mean `files`?',
+		],
+		[{ program: { comand: ['a'] } }, 'Expected a field of `program`, got `comand`. Did you mean `command`?'],
+		[
+			{ mutants: [{ name: 'm', createNode, seen: 'a' }] },
+			'Expected a field of the mutant `m`, got `seen`. Did you mean `seenIn`?',
+		],
+		[{ mutants: [{ name: 'm', program: { command: ['a'], evn: {} } }] }, 'Expected a field of `program`, got `evn`'],
+	])('rejects unknown fields: %j', (fields, message) => {
+		const definition = { name: 'c', operations, check, ...fields } as unknown as Parameters<typeof defineSystem>[0];
+		expect(() => defineSystem(definition)).toThrow(message);
+	});
+});

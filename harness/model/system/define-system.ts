@@ -1,0 +1,83 @@
+import { createRpcClient } from '../client/rpc-client.ts';
+import { assertMutantFields, assertProgramFields, assertSystemFields } from './known-fields.ts';
+import type { CreateNode, NodeContext, NodeProgram } from './node.ts';
+import { type HasProgram, ownNodesOf, programOf } from './program.ts';
+import type { System, Workload } from './system.ts';
+import type { SimpleNode, SystemDefinition } from './system-definition.ts';
+
+/**
+ * Defines a system by its node program and its operations.
+ *
+ * The defaults: three nodes; a client for Maelstrom's protocol (`createRpcClient`); and a swarm, which draws a new
+ * mix of faults for each seed. These fields configure the faults:
+ *
+ * - `tolerates` lists the kinds of faults that the system must tolerate. By default a swarm draws every kind, except
+ *   disk faults that silently lose synced data.
+ * - `hasLeader: false` leaves out the nemeses that target a leader. A leader is a node whose `inspect()` returns
+ *   `role: 'leader'`. By default a swarm draws both kinds of nemeses.
+ * - `nemeses` sets a fixed mix instead, for `run` and for campaigns; `[]` injects no faults.
+ *
+ * `finalOperations` run after every fault is healed and the recovery time is over. Checkers use these last reads to
+ * find out which earlier writes survived.
+ *
+ * ```ts
+ * defineSystem({
+ * 	name: 'counter',
+ * 	createNode,
+ * 	operations: () => repeat({ f: 'increment', value: null }),
+ * 	finalOperations: () => limit(3, repeat({ f: 'read', value: null })),
+ * 	check: [{ checker: 'linearizability', options: { model: 'counter' } }],
+ * });
+ * ```
+ */
+export function defineSystem(definition: SystemDefinition): System {
+	assertSystemFields(definition);
+	if ('program' in definition) assertProgramFields(programOf({ name: definition.name, program: definition.program }));
+	for (const mutant of definition.mutants ?? []) {
+		assertMutantFields(mutant);
+		assertProgramFields(programOf(mutant));
+	}
+	const { operations, finalOperations, mayAlwaysFail, successMin, check, ...given } = definition;
+	const rest = 'createNode' in given ? { ...given, createNode: withDefaults(given.createNode) } : given;
+	const workloads = rest.workloads ?? [
+		{
+			name: 'default',
+			description: "The operations of the system's definition.",
+			// The type requires these fields if there are no `workloads`.
+			operations: operations as Workload['operations'],
+			checkers: check as Workload['checkers'],
+			...(finalOperations && { finalOperations }),
+			...(mayAlwaysFail && { mayAlwaysFail }),
+			...(successMin !== undefined && { successMin }),
+		},
+	];
+	return {
+		description: rest.name,
+		nodeCount: 3,
+		createClient: createRpcClient,
+		defaultWorkload: workloads[0]?.name ?? 'default',
+		nemeses: ['swarm'],
+		mutants: [],
+		...rest,
+		...ownSizeOf(rest),
+		workloads,
+	};
+}
+
+function ownSizeOf(system: HasProgram & { readonly name: string }): Partial<Pick<System, 'nodeCount'>> {
+	const nodes = ownNodesOf(programOf(system));
+	return nodes === undefined ? {} : { nodeCount: nodes.length };
+}
+
+function withDefaults(create: (node: NodeContext) => SimpleNode): CreateNode {
+	return (node) => {
+		const program = create(node);
+		if (typeof program === 'function') return { start() {}, receive: program, inspect: () => ({}) };
+		const { start, inspect } = program;
+		if (start !== undefined && inspect !== undefined) return program as NodeProgram;
+		// The node may be an instance of a class, so its methods are called on the object itself.
+		program.start ??= () => {};
+		program.inspect ??= () => ({});
+		return program as NodeProgram;
+	};
+}

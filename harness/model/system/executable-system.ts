@@ -1,0 +1,71 @@
+import { createRpcClient } from '../client/rpc-client.ts';
+import type { FaultKind } from '../fault/fault.ts';
+import type { Registry } from '../registry.ts';
+import { splitCommandLine } from '../support/command-line.ts';
+import { didYouMean, UsageError } from '../support/errors.ts';
+import { parseServerCommand } from './server-command.ts';
+import type { System, Workload } from './system.ts';
+
+/**
+ * Returns the system with this name. If the name is a path or a command line (`./node.py`, `go run ./cmd/kv`), the
+ * system is that program, which must speak Maelstrom's protocol, or is a server if it has a port and a client. Throws a `UsageError` that suggests the most similar
+ * name.
+ */
+export function findSystem(
+	{
+		systems,
+		servers = [],
+		protocol,
+		commandServer,
+		client,
+	}: Pick<Registry, 'systems' | 'servers' | 'protocol' | 'commandServer' | 'client'>,
+	name: string,
+): System {
+	const known = [...systems, ...servers];
+	const found = known.find((system) => system.name === name);
+	if (found !== undefined) return found;
+	const server = parseServerCommand(name);
+	if (server !== undefined && commandServer !== undefined) return commandServer(server, client);
+	if (/[\s/\\]/.test(name)) return executableSystem(name, protocol);
+	const names = known.map((system) => system.name);
+	throw new UsageError(
+		`Expected a system, got \`${name}\`.${didYouMean(name, names)} To test an executable, give its path: \`./${name}\`.`,
+	);
+}
+
+/**
+ * The faults that an executable tolerates by default. Crashes are not among them: most programs keep everything in
+ * memory and would lose acknowledged data.
+ */
+const tolerated: readonly FaultKind[] = ['cut', 'delay', 'reorder', 'pause', 'burst', 'client-slow', 'client-crash'];
+
+function executableSystem(commandLine: string, { workloads, services }: Registry['protocol']): System {
+	const [file, ...parameters] = splitCommandLine(commandLine);
+	if (file === undefined) throw new UsageError(`Expected a command, got \`${commandLine}\``);
+	return {
+		name: commandLine,
+		description: "A program that speaks Maelstrom's protocol",
+		program: file.endsWith('.wasm') ? { file, args: parameters } : { command: [file, ...parameters] },
+		nodeCount: 5,
+		firstNode: 0,
+		createClient: createRpcClient,
+		workloads,
+		nemeses: ['partition'],
+		mutants: [],
+		// Executables run in real time.
+		defaults: { timeMs: 10_000 },
+		tolerates: tolerated,
+		hasLeader: false,
+		services,
+	};
+}
+
+/** The workload of a run that names none. Throws a `UsageError` if the system has no default. */
+export function defaultWorkloadOf({ name, defaultWorkload, workloads }: System): string {
+	if (defaultWorkload !== undefined) return defaultWorkload;
+	throw new UsageError(`Expected \`--workload\` with ${name}: ${namesOf(workloads)}`);
+}
+
+function namesOf(workloads: readonly Workload[]): string {
+	return workloads.map(({ name }) => name).join(', ');
+}

@@ -1,0 +1,98 @@
+import { didYouMean, UsageError } from '../support/errors.ts';
+import type { Program } from './program.ts';
+import type { Mutant } from './system.ts';
+import type { SystemDefinition } from './system-definition.ts';
+
+/** The fields of any member of a union. */
+type FieldOf<Union> = Union extends unknown ? keyof Union : never;
+type Fields<Union> = Readonly<Record<FieldOf<Union>, true>>;
+
+const system: Fields<SystemDefinition> = {
+	name: true,
+	description: true,
+	nodeCount: true,
+	nodeCountMin: true,
+	nodeCountMax: true,
+	module: true,
+	program: true,
+	createNode: true,
+	createClient: true,
+	loadClient: true,
+	workloads: true,
+	defaultWorkload: true,
+	operations: true,
+	finalOperations: true,
+	mayAlwaysFail: true,
+	successMin: true,
+	check: true,
+	nemeses: true,
+	mutants: true,
+	invariants: true,
+	describeChange: true,
+	defaults: true,
+	hasLeader: true,
+	tolerates: true,
+	traitorsMax: true,
+	membership: true,
+	swarmNodeCounts: true,
+	firstNode: true,
+	services: true,
+};
+
+const mutant: Fields<Mutant> = {
+	name: true,
+	description: true,
+	seenIn: true,
+	breaks: true,
+	workload: true,
+	program: true,
+	createNode: true,
+};
+
+const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { readonly kind: Kind }>> } = {
+	node: { kind: true, createNode: true },
+	executable: { kind: true, command: true, env: true },
+	wasi: { kind: true, file: true, args: true, env: true },
+	server: {
+		kind: true,
+		wasi: true,
+		wasiEnv: true,
+		image: true,
+		packages: true,
+		executables: true,
+		debianRelease: true,
+		port: true,
+		forwardsPort: true,
+		dataFolder: true,
+		command: true,
+		setup: true,
+		env: true,
+		files: true,
+		isReady: true,
+		inspect: true,
+	},
+	compose: { kind: true, compose: true, isOwnCopy: true, services: true, isReady: true, inspect: true },
+};
+
+/** Throws a `UsageError` for a field that does not exist: many systems are written without a type checker. */
+export function assertSystemFields(definition: object): void {
+	assertFields(definition, system, 'a system');
+}
+
+/** See `assertSystemFields`. */
+export function assertMutantFields(given: Mutant): void {
+	assertFields(given, mutant, `the mutant \`${given.name}\``);
+}
+
+/** See `assertSystemFields`. */
+export function assertProgramFields(program: Program): void {
+	assertFields(program, programs[program.kind], '`program`');
+}
+
+function assertFields(given: object, known: object, of: string): void {
+	const names = Object.keys(known).filter((name) => name !== 'kind');
+	const unknown = Object.keys(given).find((name) => !Object.hasOwn(known, name));
+	if (unknown !== undefined) {
+		throw new UsageError(`Expected a field of ${of}, got \`${unknown}\`.${didYouMean(unknown, names)}`);
+	}
+}

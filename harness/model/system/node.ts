@@ -1,0 +1,156 @@
+import type { Random } from '../random.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { Message, MessageBody, NodeId } from './message.ts';
+
+/**
+ * A node of a system: an event-driven state machine without direct I/O. The same program runs in the simulation, as a
+ * process and in a container, and uses only its `NodeContext`.
+ *
+ * A runtime calls one method at a time and never again after a crash: a restarted node is a new program with the
+ * storage that survived.
+ */
+export interface NodeProgram<Body extends MessageBody = MessageBody> {
+	/** Called once, before all other methods. Reads the storage and sets the first timers. */
+	start(): void;
+	receive(message: Message<Body>): void;
+	/**
+	 * The visible state of a node (role, term, commit index, …). Keep it flat and cheap: it is read after every
+	 * event.
+	 */
+	inspect(): Inspection;
+	/**
+	 * Only for a program whose `inspect` returns the result of an earlier question: asks now, and calls `then` with the
+	 * answer. The question is part of the run, and changes what comes after it.
+	 */
+	askNow?(then: (state: Inspection) => void): void;
+	/** What runs on the node's simulated machine, for programs that have one. */
+	machine?(): MachineView;
+	/**
+	 * The live data that the system's invariants read, in addition to `inspect`. It is not copied, traced or changed.
+	 * Return the same object at every call.
+	 */
+	internals?(): object;
+	/**
+	 * Signs a message that this node sends although it is a lie. A traitor changes the values of a message; without its
+	 * signature others would not believe it. Needed only where messages are signed.
+	 */
+	sign?(body: Body): Body;
+	/**
+	 * The process was killed, and its machine goes on: it may tell others, and keeps all writes. Called before `dispose`.
+	 * Returns what the machine does with messages until the next start; without a result they are lost. A program without
+	 * this function loses writes that were not synced, as in a power failure.
+	 */
+	killed?(): ((message: Message) => void) | undefined;
+	/** Frees resources outside the program's own data. Called once, after a crash or at the end of a run. */
+	dispose?(): void;
+}
+
+/** The processes and sockets of a simulated machine. */
+export interface MachineView {
+	/** Absent for a program that is no process of this computer. */
+	readonly processes?: readonly RunningProcess[];
+	/** Absent for a program without a network of its own. */
+	readonly sockets?: readonly OpenSocket[];
+}
+
+/** A process of a program. */
+export interface RunningProcess {
+	/** Its number on its own machine. */
+	readonly pid: number;
+	/** Undefined for the first one. */
+	readonly parent: number | undefined;
+	readonly command: readonly string[];
+}
+
+/** A socket of a program. */
+export interface OpenSocket {
+	readonly protocol: 'tcp' | 'udp';
+	readonly state: 'listening' | 'connecting' | 'open' | 'closing';
+	/** `10.0.0.1:6379` */
+	readonly local: string;
+	readonly remote?: string;
+	/** The name of the machine at the other end: `n2`, or `c7` for a client. */
+	readonly peer?: string;
+}
+
+/**
+ * Some names have a meaning. Nemeses target nodes whose `role` is `leader` or `coordinator`; `term`, `ballot` or
+ * `epoch` distinguishes successive leaderships. A coordinator that distributes work may report the number of `tasks`
+ * and of `attempts` in its term: scorecards count repeated work with them.
+ */
+export type Inspection = Readonly<Record<string, JsonValue>>;
+
+/** Creates a node's program. Called at every start of the node, with the storage that survived. */
+export type CreateNode = (context: NodeContext) => NodeProgram;
+
+/** Everything that a node can use. No call blocks; each callback runs as a separate event. */
+export interface NodeContext {
+	readonly id: NodeId;
+	/** The other nodes of the deployment, without this one, in order. */
+	readonly peers: readonly NodeId[];
+	/** This node's random stream; a restart begins a new one. */
+	readonly random: Random;
+	readonly storage: Storage;
+	/** Sends a message without waiting. The message may be lost, delayed, duplicated or overtaken. */
+	send<Body extends MessageBody>(dest: string, body: Body): void;
+	/** Replies to the sender of `request`, with `in_reply_to` set to its `msg_id`. */
+	reply<Body extends MessageBody>(request: Message, body: Body): void;
+	/**
+	 * Calls `then` once, after `delayMs` of this node's clock. A new timer replaces an earlier one with the same
+	 * name.
+	 */
+	setTimer(name: string, delayMs: number, then: () => void): void;
+	cancelTimer(name: string): void;
+	/** This node's wall clock in milliseconds. It may be wrong, drift, and jump in either direction. */
+	now(): number;
+	/**
+	 * This node's monotonic clock in milliseconds, like `CLOCK_MONOTONIC` on Linux: it may drift, but never jumps or
+	 * goes back. Only differences have a meaning.
+	 */
+	monotonic(): number;
+	/** Writes a line to the node's log. */
+	log(line: string): void;
+}
+
+/** Options of `storage.sync`. */
+export interface SyncOptions {
+	/** Syncs only writes to these files; all by default. */
+	readonly files?: readonly string[];
+	/**
+	 * Called instead if the disk is full or a write fails. Without it such an error ends the node. The writes stay
+	 * visible, but a crash loses them, as after a failed `fsync`.
+	 */
+	refused?(reason: DiskRefusal): void;
+}
+
+/** The disk is full, or a write failed. */
+export type DiskRefusal = 'ENOSPC' | 'EIO';
+
+/**
+ * The disk of a node: named files of records. `read` sees every write at once, but a write is **durable only after a
+ * later `sync` has called back**. After a crash, each file keeps a prefix of its unsynced writes, independently of
+ * other files: writes may be lost, an append of several records may be torn between two of them, and a later write to
+ * one file may survive an earlier one to another.
+ *
+ * Records are plain JSON and are copied on write and on read. A program that changes an object must write it again.
+ *
+ * There are no errors to handle. Each record has a checksum. **A disk error ends the node**: if a synced write does
+ * not fit or fails, a file cannot be read, or a checksum is wrong, no callback comes and the program ends. It could
+ * not know what is durable, and databases that continued after such errors have lost data.
+ */
+export interface Storage {
+	/** The records of a file in order; empty if the file does not exist. */
+	read(file: string): readonly JsonValue[];
+	append(file: string, ...records: readonly JsonValue[]): void;
+	/** Replaces the whole content of a file atomically: after a crash it is either the old or the new content. */
+	replace(file: string, records: readonly JsonValue[]): void;
+	remove(file: string): void;
+	/** Names of the files that exist, sorted. */
+	list(): readonly string[];
+	/** How often writes were lost or damaged, where the runtime simulates the disk. */
+	readonly losses?: number;
+	/**
+	 * Calls back once all writes made before this call are durable. Callbacks come in the order of the calls.
+	 */
+	sync(then: () => void, options?: SyncOptions): void;
+}

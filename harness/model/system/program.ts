@@ -1,0 +1,184 @@
+import type { ByteConnection, SendRequest } from '../client/connection.ts';
+import { UsageError } from '../support/errors.ts';
+import type { NodeId } from './message.ts';
+import type { CreateNode, Inspection } from './node.ts';
+
+/**
+ * The program on the nodes of a system. A runtime decides which programs it runs (`Runtime.runs`) and which faults it
+ * can inject into them (`Runtime.supports`).
+ */
+export type Program = ContextProgram | ExecutableProgram | WasiProgram | ServerProgram | ComposeProgram;
+
+/** A program that uses `NodeContext`. It runs in every runtime and supports every fault. */
+export interface ContextProgram {
+	readonly kind: 'node';
+	readonly createNode: CreateNode;
+}
+
+/**
+ * An executable file in any language that speaks Maelstrom's protocol: one JSON message per line on stdin and stdout,
+ * its log on stderr. Each node has its own working directory, which survives a crash.
+ */
+export interface ExecutableProgram {
+	readonly kind: 'executable';
+	/** The file and its arguments. A relative path starts at Faultline's current folder. */
+	readonly command: readonly [string, ...string[]];
+	/** Variables to add to the controller's environment. */
+	readonly env?: Readonly<Record<string, string>>;
+}
+
+/**
+ * A program in any language that was compiled for WASI preview 1 and speaks Maelstrom's protocol. It runs in virtual
+ * time, and power failures can lose its unsynced writes.
+ */
+export interface WasiProgram {
+	readonly kind: 'wasi';
+	/** The `.wasm` file. A relative path starts at Faultline's current folder. */
+	readonly file: string;
+	readonly args?: readonly string[];
+	readonly env?: Readonly<Record<string, string>>;
+}
+
+/**
+ * A server with a protocol of its own, such as a database. Containers need its `image`; the simulation and processes need a `command` whose
+ * program is on this computer. On other computers, the simulation runs its `wasi` module. Clients reach it over the network with `ClientContext.http`, `connect` or `address`.
+ */
+export interface ServerProgram {
+	readonly kind: 'server';
+	/** The `.wasm` file that `faultline build` has made. A relative path starts at the folder in which Faultline runs. */
+	readonly wasi?: string;
+	/** Variables that only `wasi` gets, in addition to `env`. */
+	readonly wasiEnv?: Readonly<Record<string, string>>;
+	/** The official image: `redis:7`. It keeps its entry point, which may change file owners and drop privileges. */
+	readonly image?: string;
+	/**
+	 * Debian packages that contain the same server. Where no registry has `image`, an image is built from them. It has no entry point,
+	 * and a user `server` with the id 999, which official images use as well.
+	 */
+	readonly packages?: readonly string[];
+	/** The Debian release that `packages` come from: `trixie`. Default: the package sources of this machine. */
+	readonly debianRelease?: string;
+	/** The port for clients. */
+	readonly port: number;
+	/** In the simulation, clients also reach a server that listens only for its own computer (127.0.0.1), as development servers do. */
+	readonly forwardsPort?: true;
+	/** The folder whose synced files survive a power failure. Without it, power failures are not supported. */
+	readonly dataFolder?: string;
+	/** The command line, which begins with the name of the program. Without it a container runs its image's own command. */
+	command?(place: Place): readonly string[];
+	/**
+	 * The programs that `command` starts, each with its Debian package: `{ 'redis-server': 'redis-server' }`. A program outside of PATH
+	 * has its absolute path, in which `*` stands for the newest version; one with the same name in PATH goes before it. The simulation is the default runtime of a server that names
+	 * them, where they are installed.
+	 */
+	readonly executables?: Readonly<Record<string, string>>;
+	readonly env?: Readonly<Record<string, string>>;
+	/**
+	 * A command that makes the first files of a node; nothing for a node that begins without any. The simulation runs it once, with fixed random
+	 * numbers and times, and keeps the files for later runs, so they may not depend on addresses or on other nodes. Other runtimes do not run it:
+	 * `command` must also work without these files, as after the loss of a disk.
+	 */
+	setup?(place: Pick<Place, 'node' | 'nodes'>): readonly string[] | undefined;
+	/** Texts that the server finds at its start, by absolute path: its configuration. They are outside of `dataFolder`, and not for writing. */
+	files?(place: Place): Readonly<Record<string, string>>;
+	/**
+	 * Returns whether the node can serve clients. Called repeatedly during deployment, but not later: a node that restarts during a partition is up, though not ready. A rejection means no. Without this function, a server is ready when it accepts a connection.
+	 */
+	isReady?(place: Place, signal: AbortSignal): Promise<boolean>;
+	/**
+	 * Returns the node's state; called twice a second. `role: 'leader'` lets nemeses target a leader. After a
+	 * rejection the last state remains.
+	 */
+	inspect?(place: Place, signal: AbortSignal): Promise<Inspection>;
+}
+
+/**
+ * Services of a Docker Compose project. If the project is already running, the test injects and heals faults, and leaves the project running. Otherwise the project is started for the test and removed afterwards.
+ */
+export interface ComposeProgram {
+	readonly kind: 'compose';
+	/** The Compose file. `--compose` names another one. */
+	readonly compose?: string;
+	/** Whether each run gets a project of its own, with volumes of its own, and never one that is running. */
+	readonly isOwnCopy?: boolean;
+	/**
+	 * The services that are the nodes, by name, with the port for clients; `null` for a service without clients. Replicas of a service are
+	 * `api-1`, `api-2`, …
+	 */
+	readonly services: Readonly<Record<NodeId, number | null>>;
+	/** See `ServerProgram`. Without it, a service is ready when it accepts a connection. */
+	isReady?(place: Place, signal: AbortSignal): Promise<boolean>;
+	/** See `ServerProgram`. */
+	inspect?(place: Place, signal: AbortSignal): Promise<Inspection>;
+}
+
+/** One node of a server's cluster, and the addresses of all. */
+export interface Place {
+	readonly node: NodeId;
+	readonly nodes: readonly NodeId[];
+	address(node: NodeId): Address;
+	readonly http: SendRequest;
+	/** Opens a TCP connection to a node, by default to its port for clients. In containers it closes after two seconds. */
+	connect(node: NodeId, port?: number): Promise<ByteConnection>;
+}
+
+/** The address at which a server accepts clients. */
+export interface Address {
+	/** An IPv4 address. */
+	readonly host: string;
+	readonly port: number;
+	/** Where the server asks who they are. */
+	readonly login?: Login;
+}
+
+/** How clients of a server identify themselves. */
+export interface Login {
+	readonly user?: string;
+	readonly password?: string;
+}
+
+/** A program as its author defines it. Its fields determine its kind. */
+export type ProgramDefinition =
+	| Program
+	| Omit<ContextProgram, 'kind'>
+	| Omit<ExecutableProgram, 'kind'>
+	| Omit<WasiProgram, 'kind'>
+	| Omit<ServerProgram, 'kind'>
+	| Omit<ComposeProgram, 'kind'>;
+
+/** Systems and mutants have a `program`, or `createNode` as a short form of `program: { createNode }`. */
+export interface HasProgram {
+	readonly program?: ProgramDefinition;
+	readonly createNode?: CreateNode;
+}
+
+/**
+ * Returns the program of a system or a mutant, with its kind. Throws a `UsageError` unless there is exactly one
+ * program.
+ */
+export function programOf({ name, program, createNode }: HasProgram & { readonly name: string }): Program {
+	if ((program === undefined) === (createNode === undefined)) {
+		const got = program === undefined ? 'neither' : 'both';
+		throw new UsageError(`Expected \`${name}\` to have either \`program\` or \`createNode\`, got ${got}`);
+	}
+	if (createNode !== undefined) return { kind: 'node', createNode };
+	return withKind(program as ProgramDefinition);
+}
+
+/** The names of the nodes, if the program decides them. Then the cluster has no other size. */
+export function ownNodesOf(program: Program): readonly NodeId[] | undefined {
+	return program.kind === 'compose' ? Object.keys(program.services) : undefined;
+}
+
+/** The nodes that clients contact: services without a port for clients only serve others. */
+export function contactsOf(program: Program, nodes: readonly NodeId[]): readonly NodeId[] {
+	return program.kind === 'compose' ? nodes.filter((node) => program.services[node] != null) : nodes;
+}
+
+function withKind(program: ProgramDefinition): Program {
+	if ('kind' in program) return program;
+	if ('createNode' in program) return { kind: 'node', ...program };
+	if ('services' in program) return { kind: 'compose', ...program };
+	if ('port' in program) return { kind: 'server', ...program };
+	return 'file' in program ? { kind: 'wasi', ...program } : { kind: 'executable', ...program };
+}

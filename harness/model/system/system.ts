@@ -1,0 +1,183 @@
+import type { Invariant } from '../checker/invariant.ts';
+import type { CheckerChoice } from '../checker/verdict.ts';
+import type { CreateClient } from '../client/client.ts';
+import type { FaultKind } from '../fault/fault.ts';
+import type { Generator, GeneratorEvent } from '../generator.ts';
+import type { Invocation } from '../history/operation.ts';
+import type { TestOptions } from '../run/run.ts';
+import type { JsonValue } from '../support/json.ts';
+import type { MessageBody, NodeId } from './message.ts';
+import type { CreateNode, Inspection } from './node.ts';
+import type { HasProgram } from './program.ts';
+
+/** A system under test: its node program, its workloads, and everything else that the harness needs. */
+export interface System extends HasProgram {
+	readonly name: string;
+	/** One sentence. */
+	readonly description: string;
+	readonly nodeCount: number;
+	/** The smallest supported cluster; default 1. */
+	readonly nodeCountMin?: number;
+	/** The largest supported cluster; no limit by default. */
+	readonly nodeCountMax?: number;
+	/**
+	 * The module that exports the system, as `import.meta.url`. Processes and containers load the system from it. The
+	 * simulation and built-in systems do not need it.
+	 */
+	readonly module?: string;
+	/** The client of every workload that does not define its own. */
+	readonly createClient: CreateClient;
+	/** Loads the packages that clients need. Called before anything is started, so that a missing package ends the run at once. */
+	loadClient?(): Promise<unknown>;
+	readonly workloads: readonly Workload[];
+	/** The workload of a run that names none. Without it, a run must name one. */
+	readonly defaultWorkload?: string;
+	/** The default mix of nemeses, by name; `['swarm']` draws one from each seed. */
+	readonly nemeses: readonly string[];
+	readonly mutants: readonly Mutant[];
+	/** White-box properties, which the simulation checks after every event. */
+	readonly invariants?: readonly Invariant[];
+	/**
+	 * Describes a change of a node's state for the story of a failure, such as `n2 becomes leader of term 3`;
+	 * undefined if it is not relevant. Without this function the story describes only changes of leaders. After a
+	 * start `before` is empty.
+	 */
+	describeChange?(node: NodeId, before: Inspection, after: Inspection): string | undefined;
+	/** Defaults of this system. For example, a MapReduce job takes longer than a read of a register. */
+	readonly defaults?: TestDefaults;
+	/**
+	 * False if the system has no leader: a swarm then leaves out the nemeses that target a leader. By default a swarm
+	 * draws both.
+	 */
+	readonly hasLeader?: boolean;
+	/**
+	 * The kinds of faults that the system must tolerate; all by default. A swarm draws no others. Other kinds can
+	 * still be requested by name, for example to show why the system does not tolerate them.
+	 */
+	readonly tolerates?: readonly FaultKind[];
+	/**
+	 * The number of traitors that a cluster of this size tolerates; none by default. A swarm makes traitors only of
+	 * nodes of systems that tolerate some.
+	 */
+	traitorsMax?(nodeCount: number): number;
+	/** Operations that change the cluster's members. Without them, membership nemeses are not supported. */
+	readonly membership?: MembershipOperations;
+	/** The cluster sizes from which a swarm draws; default: three and `nodeCount`. */
+	readonly swarmNodeCounts?: readonly number[];
+	/** The number in the first node's name: 0 for `n0`, `n1`, …; default 1. */
+	readonly firstNode?: 0 | 1;
+	/** Services that nodes can call, in addition to their peers. */
+	readonly services?: readonly Service[];
+}
+
+/**
+ * A service that the nodes can call over the network, such as Maelstrom's `lin-kv`. Nodes and clients send messages
+ * to its name. No fault affects it, and it starts once per run. It is written as a node program and works in every
+ * runtime.
+ */
+export interface Service {
+	readonly name: string;
+	readonly createNode: CreateNode;
+}
+
+/**
+ * Operations of the system's clients that remove and add nodes. They must be idempotent: a change that is already
+ * done succeeds.
+ */
+export interface MembershipOperations {
+	remove(node: NodeId): Invocation;
+	add(node: NodeId): Invocation;
+}
+
+/** The options of a test for which a system may define its own defaults. */
+export type TestDefaults = Partial<
+	Pick<TestOptions, 'concurrency' | 'timeMs' | 'recoveryMs' | 'rate' | 'operationTimeoutMs'>
+>;
+
+/** The operations of the clients, and the checks after the run. */
+export interface Workload {
+	readonly name: string;
+	readonly description: string;
+	/** What happens before the first fault, if later operations depend on it. It is a part of the run's time. */
+	readonly preparation?: Preparation;
+	/**
+	 * The clients' operations, without end: the run sets the rate and the end.
+	 *
+	 * @param earlier the events of the `preparation`
+	 */
+	operations(options: WorkloadOptions, earlier?: readonly GeneratorEvent[]): Generator;
+	/**
+	 * The last reads, after everything is healed and the recovery time is over. Must be finite.
+	 *
+	 * @param earlier all events so far, in a workload with a `preparation`
+	 */
+	finalOperations?(options: WorkloadOptions, earlier?: readonly GeneratorEvent[]): Generator;
+	/**
+	 * A request that every node must answer after each start, before it receives anything else: Maelstrom's
+	 * `topology`.
+	 */
+	setup?(nodes: readonly NodeId[]): MessageBody;
+	readonly checkers: readonly CheckerChoice[];
+	/** Options of its own, which a run sets with `--options '{"level":"serializable"}'`. */
+	readonly options?: readonly WorkloadOption[];
+	/** The client of this workload, if it cannot use that of the system. */
+	readonly createClient?: CreateClient;
+	/** Defaults of this workload. They override those of its system. */
+	readonly defaults?: TestDefaults;
+	/** The default mix of nemeses for this workload, by name, if it differs from that of the system. */
+	readonly nemeses?: readonly string[];
+	/**
+	 * Functions that a correct system may reject every time, such as a `cas` whose expected value is rarely correct.
+	 * Without this field, a run that rejected all of 100 operations of a function is `unknown`.
+	 */
+	readonly mayAlwaysFail?: readonly string[];
+	/**
+	 * The share of operations of each kind that must succeed after the last fault, from 0 to 1; default 0.5. With fewer,
+	 * the run is `unknown`. An ordinary refusal, such as a `cas` that found another value, counts as a success. 0 only
+	 * requires that each kind succeeded once.
+	 */
+	readonly successMin?: number;
+}
+
+/**
+ * Quiet operations, which show how the system behaves without faults. If the run has crashes, each kind of them first hits the idle
+ * system: `afterCrash` then shows what survives.
+ */
+export interface Preparation {
+	/** Must be finite. At half of the run's time, no further operation starts. */
+	operations(options: WorkloadOptions): Generator;
+	/** Must be finite. */
+	afterCrash(options: WorkloadOptions, earlier: readonly GeneratorEvent[]): Generator;
+}
+
+/** An option of a workload, such as the isolation level that it checks. */
+export interface WorkloadOption {
+	readonly name: string;
+	/** Its values and its default. */
+	readonly description: string;
+	/** The workload with this value. Throws a `UsageError` for a wrong one, or leaves that to the workload's checkers. */
+	apply(workload: Workload, value: JsonValue): Workload;
+}
+
+/** Properties of the run that a workload can use. */
+export interface WorkloadOptions {
+	readonly nodeCount: number;
+	/** 0 if the nodes are `n0`, `n1`, …; absent if they start at `n1`. */
+	readonly firstNode?: 0;
+	readonly concurrency: number;
+	/** Operations per second, over all clients. */
+	readonly rate: number;
+}
+
+/** A known bug built into a correct system, to test the harness itself. */
+export interface Mutant extends HasProgram {
+	readonly name: string;
+	/** The bug, and the property that it violates. */
+	readonly description: string;
+	/** Real systems that had this bug. */
+	readonly seenIn: string;
+	/** The kind of property that it violates; `safety` by default. */
+	readonly breaks?: 'safety' | 'liveness' | 'cost';
+	/** The workload that detects the bug, if it is not the default one. */
+	readonly workload?: string;
+}

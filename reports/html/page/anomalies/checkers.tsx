@@ -1,0 +1,136 @@
+import { useContext } from 'preact/hooks';
+import { formatDuration } from '../../../format.ts';
+import type { AnomalyData, CheckerData, ReportData } from '../../report-data.ts';
+import { isIn } from '../../trace/select-parts.ts';
+import { MessageParts, MomentLink } from '../elements/moment-link.tsx';
+import { Text } from '../elements/text.tsx';
+import { CycleView } from './cycle-view.tsx';
+import { StorySteps } from './story.tsx';
+import { WitnessView } from './witness-view.tsx';
+
+export function Checkers({ data }: { data: ReportData }) {
+	return (
+		<section aria-labelledby="checked">
+			<h2 id="checked">Checks</h2>
+			{data.checkers.length === 0 && <p>This run has no checker, so its verdict means nothing.</p>}
+			{data.checkers.map((checker) => (
+				<Checker key={checker.name} checker={checker} />
+			))}
+		</section>
+	);
+}
+
+function Checker({ checker }: { checker: CheckerData }) {
+	const { name, validity, millis, reason, remark, anomalies, anomalyCount } = checker;
+	return (
+		<article class="checker">
+			<h3>
+				<span class={`dot ${validity}`} aria-hidden="true" />
+				{name}
+				<small>
+					{validity === 'invalid' ? `${anomalyCount} ${anomalyCount === 1 ? 'anomaly' : 'anomalies'}` : validity}
+					{millis === 0 ? ' · checked during the run' : ` · checked in ${formatDuration(millis * 1e6)}`}
+				</small>
+			</h3>
+			{[reason, remark].map(
+				(text) =>
+					text !== null && (
+						<p key={text}>
+							<Text text={text} />
+						</p>
+					),
+			)}
+			{anomalies.map((anomaly, index) =>
+				isFirstOfType(anomalies, index) ? (
+					<Anomaly key={index} anomaly={anomaly} isFirst />
+				) : (
+					<details key={index} class="further-anomaly">
+						<summary>
+							<b>{anomaly.title}:</b> <Text text={firstLineOf(anomaly)} />
+							{anomaly.code !== null && <small> {anomaly.code}</small>}
+						</summary>
+						<Anomaly
+							anomaly={{ ...anomaly, message: anomaly.message?.slice(firstLineOf(anomaly).length + 1) || null }}
+						/>
+					</details>
+				),
+			)}
+			{anomalyCount > anomalies.length && (
+				<p class="note">
+					{anomalies.length} of {anomalyCount} anomalies are shown.
+				</p>
+			)}
+			{checker.statistics.length > 0 && (
+				<details class="statistics">
+					<summary>Statistics of this checker</summary>
+					<dl class="named-facts">
+						{checker.statistics.map(([field, value]) => (
+							<div key={field}>
+								<dt>{field}</dt>
+								<dd>{value}</dd>
+							</div>
+						))}
+					</dl>
+				</details>
+			)}
+		</article>
+	);
+}
+
+/** The first anomaly of each type is open, and explains the type. */
+function isFirstOfType(anomalies: readonly AnomalyData[], index: number): boolean {
+	return anomalies.findIndex(({ type }) => type === anomalies[index]?.type) === index;
+}
+
+function firstLineOf({ message }: AnomalyData): string {
+	return message?.split('\n', 1)[0] ?? '';
+}
+
+/** Only the first anomaly of a type has a title and explains the type: others have a summary above them. */
+function Anomaly({ anomaly, isFirst = false }: { anomaly: AnomalyData; isFirst?: boolean }) {
+	const parts = useContext(MessageParts);
+	const hasMessages = anomaly.moment !== null && parts !== null && isIn(parts, anomaly.moment);
+	return (
+		<div class="anomaly">
+			{isFirst && (
+				<h4>
+					{anomaly.title}
+					{anomaly.code !== null && <small> {anomaly.code}</small>}
+				</h4>
+			)}
+			{anomaly.message !== null && (
+				<p class="message">
+					<Text text={anomaly.message} />
+				</p>
+			)}
+			{anomaly.story !== null && (
+				<div class="what-happened">
+					<h5>What happened</h5>
+					<StorySteps steps={anomaly.story} />
+				</div>
+			)}
+			{anomaly.cycle !== null && <CycleView cycle={anomaly.cycle} />}
+			{anomaly.moment !== null && hasMessages && (
+				<p>
+					<MomentLink time={anomaly.moment}>Show messages at this time</MomentLink>
+				</p>
+			)}
+			{anomaly.witness !== null && <WitnessView witness={anomaly.witness} />}
+			{anomaly.facts.length > 0 && (
+				<dl class="named-facts anomaly-facts">
+					{anomaly.facts.map(([name, value]) => (
+						<div key={name}>
+							<dt>{name}</dt>
+							<dd>{value}</dd>
+						</div>
+					))}
+				</dl>
+			)}
+			{isFirst && anomaly.explanation !== null && (
+				<p class="explanation">
+					<Text text={anomaly.explanation} />
+				</p>
+			)}
+		</div>
+	);
+}

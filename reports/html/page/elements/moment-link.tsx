@@ -1,0 +1,18 @@
+import { type ComponentChildren, createContext } from 'preact';
+import { useContext } from 'preact/hooks';
+import { isIn } from '../../trace/select-parts.ts';
+import type { Part } from '../../trace/trace-data.ts';
+
+/** The parts of the run whose messages are in the page; `null` if it has none. */
+export const MessageParts = createContext<readonly Part[] | null>(null);
+
+/** A link to the messages at a time, in nanoseconds; only its content if the page has no messages at that time. */
+export function MomentLink({ time, children }: { time: number; children: ComponentChildren }) {
+	const parts = useContext(MessageParts);
+	if (parts === null || !isIn(parts, time)) return <>{children}</>;
+	return (
+		<a href={`#t=${time / 1e9}s`} title="The messages at this time">
+			{children}
+		</a>
+	);
+}
