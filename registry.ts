@@ -8,7 +8,15 @@ import {
 } from './harness/model/index.ts';
 import { type ClientCommand, executableClient } from './harness/runtimes/process/executable-client.ts';
 import { benchmarkFaults, nemeses } from './nemeses/index.ts';
-import { campaignJson, campaignReporters, html, scorecardHtml, scorecardText, terminal } from './reports/index.ts';
+import {
+	campaignJson,
+	campaignReporters,
+	html,
+	outcome,
+	scorecardHtml,
+	scorecardText,
+	terminal,
+} from './reports/index.ts';
 import {
 	commandServer,
 	maelstromServices,
@@ -34,6 +42,7 @@ export const registry: Registry = {
 	reports: {
 		html,
 		terminal,
+		outcome,
 		campaign: campaignReporters,
 		campaignJson,
 		scorecard: { html: scorecardHtml, text: scorecardText },

@@ -38,6 +38,8 @@ const config: ViteUserConfig = defineConfig({
 			{ extends: true, test: { name: 'shared', isolate: false, include: shared, exclude: nowhere } },
 			{ extends: true, test: { name: 'other', include: ['**/*.test.ts'], exclude: [...nowhere, ...quick, ...shared] } },
 		],
+		// Tests expect the output for people, also in the shell of a coding agent.
+		env: { FAULTLINE_OUTPUT: 'full' },
 		globalSetup: ['scripts/vitest-setup.ts'],
 		reporters: ['default', './scripts/closing-line.ts'],
 		// Many tests wait for containers and processes: three files at a time even on two cores.

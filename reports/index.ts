@@ -10,6 +10,7 @@ export { type CampaignFailure, type CampaignJson, campaignJson } from './campaig
 export { junitXml } from './campaign/junit.ts';
 export { campaignPage } from './campaign/page/page.ts';
 export { html } from './html/html.ts';
+export { outcome } from './outcome.ts';
 export { scorecardHtml } from './scorecard/html.ts';
 export { scorecardText } from './scorecard/terminal.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';

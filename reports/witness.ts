@@ -1,4 +1,13 @@
-import type { Anomaly, FinalPath, History, JsonValue, Operation, Witness } from '../harness/model/index.ts';
+import {
+	type Anomaly,
+	type FinalPath,
+	type History,
+	type JsonValue,
+	type Operation,
+	type RunRecord,
+	sizeOf,
+	type Witness,
+} from '../harness/model/index.ts';
 
 /** The operations that prove an anomaly, with the evidence of its checker. */
 export interface DrawnWitness extends Pick<Witness, 'before' | 'states'> {
@@ -14,6 +23,24 @@ export interface DrawnWitness extends Pick<Witness, 'before' | 'states'> {
 	readonly paths: readonly FinalPath[];
 	/** False if time ran out before the witness was minimal. */
 	readonly minimized: boolean;
+}
+
+/** An anomaly, and the name of the checker that found it. */
+export interface Found {
+	readonly checker: string;
+	readonly anomaly: Anomaly;
+}
+
+/** The anomaly with the fewest operations. One without operations is chosen only if there is no other. */
+export function smallestAnomaly({ verdict }: RunRecord): (Found & { readonly others: readonly Found[] }) | undefined {
+	const all = Object.entries(verdict.checkers).flatMap(([checker, result]) =>
+		result.anomalies.map((anomaly) => ({ checker, anomaly })),
+	);
+	const smallest = all.reduce<Found | undefined>(
+		(best, next) => (best === undefined || sizeOf(next.anomaly) < sizeOf(best.anomaly) ? next : best),
+		undefined,
+	);
+	return smallest && { ...smallest, others: all.filter((one) => one !== smallest) };
 }
 
 export function witnessOf({ operations: indices, witness, details }: Anomaly, history: History): DrawnWitness {

@@ -7,6 +7,8 @@ import { writeFileOf } from './write-file.ts';
 /** The output of the reporters' lines: an `Output` of the command line, or the console. */
 export interface ReportedLines {
 	readonly color: boolean;
+	/** The caller prints a short result at the end, instead of the default reporter. */
+	readonly short?: boolean;
 	line(text: string): void;
 }
 
@@ -24,7 +26,8 @@ export function chooseReporters(
 	const { campaign } = registry.reports;
 	const chosen =
 		names.length === 0 ? campaign.slice(0, 1) : names.map((name) => findByName(campaign, name, 'reporter'));
-	return chosen.map((choice) => choice.create(outputFor(out, output)));
+	const wanted = chosen.filter((choice) => !output.short || choice !== campaign[0]);
+	return wanted.map((choice) => choice.create(outputFor(out, output)));
 }
 
 function outputFor(out: string, output: ReportedLines): ReporterOutput {

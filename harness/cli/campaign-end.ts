@@ -8,6 +8,8 @@ import {
 	type Registry,
 	shortfallsOf,
 } from '../model/index.ts';
+import { type Aftermath, campaignOutcomes } from './agents/campaign-outcomes.ts';
+import { shortText } from './agents/short-text.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
 import type { Output } from './output.ts';
 import { printError } from './print-error.ts';
@@ -18,6 +20,7 @@ export interface CampaignEndOptions {
 	readonly output: Output;
 	readonly json: boolean;
 	readonly debug: boolean;
+	readonly after?: Aftermath;
 }
 
 /**
@@ -40,7 +43,10 @@ export function endCampaign(summary: CampaignSummary, options: CampaignEndOption
 			isReported = false;
 		}
 	}
-	if (options.json) output.json(registry.reports.campaignJson(summary));
+	const { json, after = { shrunk: [] } } = options;
+	const outcomes = json || output.short ? campaignOutcomes(summary, after, registry) : [];
+	if (json) output.json({ ...registry.reports.campaignJson(summary), outcomes });
+	for (const outcome of outcomes) output.line(`${shortText(outcome)}\n`);
 	for (const { message, obvious = false } of shortfallsOf(summary)) if (!obvious) output.note(`${message}.`);
 	output.line(closingLine(summary.runs));
 	return isReported ? campaignExitCode(summary) : exitCodes.failed;

@@ -8,6 +8,7 @@ import { recordCampaign } from '../findings/record-campaign.ts';
 import { type CampaignRun, commandLine } from '../model/index.ts';
 import { countOf } from '../model/support/words.ts';
 import type { LoadedConfig } from '../options/config.ts';
+import type { Aftermath } from './agents/campaign-outcomes.ts';
 import type { CommandEnvironment } from './command.ts';
 import { interruptible } from './interrupt.ts';
 import type { Output } from './output.ts';
@@ -26,7 +27,7 @@ export async function recordAndTell(
 	runs: readonly CampaignRun[],
 	failures: readonly ShrunkFailure[],
 	{ loaded, folder, jobs, runTimeoutMs, output, workerFile }: RecordingEnvironment,
-): Promise<void> {
+): Promise<Aftermath['findings']> {
 	const { registry, file } = loaded;
 	const left = firstOfEachKind(runs).length - failures.length;
 	if (left > 0) output.note(`${countOf(left, 'kind')} of failures not recorded in ${folder}: increase --shrink-budget`);
@@ -37,7 +38,8 @@ export async function recordAndTell(
 			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobs ?? jobsDefault(runtime) }),
 		});
 	});
-	tellFindings(changed, folder, output);
+	if (!output.short) tellFindings(changed, folder, output);
+	return { folder, changed };
 }
 
 /** Prints the findings that a campaign has changed, and what to do about a new one. */

@@ -35,6 +35,7 @@ export async function shrinkAndPrint(
 }
 
 function print({ run, shrunk, file }: ShrunkFailure, output: Output): void {
+	if (output.short) return;
 	const { repro, share } = shrunk;
 	output.line();
 	output.line(`${run.system}, seed ${run.seed}: ${repro.found.type}, ${tellExtent(shrunk)}`);

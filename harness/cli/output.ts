@@ -1,5 +1,7 @@
 import { Chalk, type ChalkInstance } from 'chalk';
 import { createLogUpdate } from 'log-update';
+import { isAgent } from 'std-env';
+import { UsageError } from '../model/index.ts';
 
 /** The output of a command. With `--json`, standard output carries only JSON. */
 export interface Output {
@@ -18,6 +20,8 @@ export interface Output {
 	readonly chalk: ChalkInstance;
 	/** The output is an interactive terminal, not a CI job. */
 	readonly live: boolean;
+	/** The reader is a coding agent: it gets verdict, cause and next command, and no progress. */
+	readonly short: boolean;
 	/** The width of the terminal; 100 without one. */
 	readonly columns: number;
 }
@@ -31,7 +35,8 @@ export interface OutputOptions {
 /** `NO_COLOR` (https://no-color.org) and `CI` turn colours off, unless `--color` is set. */
 export function createOutput({ json, color: wanted }: OutputOptions): Output {
 	const { NO_COLOR, CI } = process.env;
-	const terminal = process.stdout.isTTY === true;
+	const short = isShort();
+	const terminal = process.stdout.isTTY === true && !short;
 	const color = wanted ?? (terminal && !isSet(NO_COLOR) && !isSet(CI));
 	const window = createLogUpdate(process.stdout);
 	let below: string | undefined;
@@ -60,11 +65,19 @@ export function createOutput({ json, color: wanted }: OutputOptions): Output {
 		note: (text) => above(() => process.stderr.write(`${text}\n`)),
 		color,
 		chalk: new Chalk({ level: color ? 1 : 0 }),
+		short,
 		live: terminal && !json && !isSet(CI),
 		get columns() {
 			return process.stdout.columns ?? 100;
 		},
 	};
+}
+
+function isShort(): boolean {
+	const wanted = process.env['FAULTLINE_OUTPUT'] ?? '';
+	if (wanted === '') return isAgent;
+	if (wanted === 'short' || wanted === 'full') return wanted === 'short';
+	throw new UsageError(`Expected FAULTLINE_OUTPUT to be short or full, got \`${wanted}\``);
 }
 
 /** Ignores closed pipes (`faultline list | head -1`). A run continues, so that it can heal and remove everything. */

@@ -1,4 +1,3 @@
-import { isAgent } from 'std-env';
 import type { Output } from './output.ts';
 
 /** The progress display of a long task. */
@@ -12,7 +11,7 @@ const appendMs = 10_000;
 
 /** On a terminal, redraws in place; elsewhere, prints a line every ten seconds. Prints nothing with `--json`, and nothing for a coding agent. */
 export function startProgress(output: Output, describe: () => string): Progress {
-	if (isAgent) return { stop() {} };
+	if (output.short) return { stop() {} };
 	if (!output.live) {
 		const timer = setInterval(() => output.line(describe()), appendMs);
 		return { stop: () => clearInterval(timer) };

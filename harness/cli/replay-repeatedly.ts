@@ -1,12 +1,13 @@
 import { loadRun } from '../controller/store/load-run.ts';
 import { versions } from '../controller/store/versions.ts';
-import { type Registry, worst } from '../model/index.ts';
+import { outcomeWith, type Registry, worst } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import type { Candidate } from '../shrink/candidate.ts';
 import { type AnomalyKind, findingsOf } from '../shrink/kind.ts';
 import { candidateOf, type Repetition, repeat, shareOf } from '../shrink/repeat.ts';
 import { assertRunnable, optionsOf, readRepro } from '../shrink/repro.ts';
 import { type Share, tellShare, wilsonInterval } from '../shrink/share.ts';
+import { tellRun } from './agents/tell-run.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.ts';
 import { untilInterrupted } from './interrupt.ts';
 import { isFile } from './newest.ts';
@@ -74,9 +75,16 @@ function tell(
 ): void {
 	const share = shareOf(repetitions);
 	const shown = repetitions.find(({ shows }) => shows)?.run;
-	if (shown !== undefined) output.line(registry.reports.terminal({ ...shown, repro: path }, { color: output.color }));
+	if (shown !== undefined) tellRun({ ...shown, repro: path }, { registry, output });
 	if (shown !== undefined) output.line();
 	output.line(`${kind === undefined ? 'an anomaly' : kind.type}: ${tellShare(share)}`);
 	const results = repetitions.map(({ run, shows }) => ({ valid: run.verdict.valid, shows }));
-	if (json) output.json({ ...share, confidence: wilsonInterval(share), found: kind ?? null, results });
+	if (!json) return;
+	const valid = worst(repetitions.map(validityOf));
+	const deciding = shown ?? repetitions.find((one) => validityOf(one) === valid)?.run;
+	const outcome =
+		deciding === undefined
+			? outcomeWith({ verdict: 'unknown', reason: 'No run ended.' })
+			: registry.reports.outcome({ ...deciding, repro: path });
+	output.json({ ...share, confidence: wilsonInterval(share), found: kind ?? null, results, outcomes: [outcome] });
 }

@@ -2,7 +2,7 @@ import yargs, { type Argv } from 'yargs';
 import { assertWritable } from '../controller/store/output-folder.ts';
 import { versions } from '../controller/store/versions.ts';
 import { standardInput } from '../histories/text/file-source.ts';
-import { didYouMean, type Registry, UsageError } from '../model/index.ts';
+import { didYouMean, outcomeWith, type Registry, textOfError, UsageError } from '../model/index.ts';
 import { type Command, commonOptions } from './command.ts';
 import { commands } from './commands/index.ts';
 import { exitCodeOfError, exitCodes } from './exit-codes.ts';
@@ -37,8 +37,14 @@ export async function runCli(words: readonly string[], registry: Registry, worke
 	} catch (cause) {
 		const error = isCallRight ? cause : explainWrongCall(cause, argv);
 		printError(error, { debug: argv.includes('--debug') });
+		if (argv.includes('--json')) printAsJson(error);
 		return exitCodeOfError(error);
 	}
+}
+
+function printAsJson(error: unknown): void {
+	const reason = error instanceof Error ? error.message : textOfError(error);
+	process.stdout.write(`${JSON.stringify({ outcomes: [outcomeWith({ verdict: 'error', reason })] })}\n`);
 }
 
 /** `faultline` and `faultline help` print the general help, `faultline help run` that of a command. */

@@ -1,7 +1,17 @@
 import { existsSync } from 'node:fs';
 import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
-import { type ComposePart, type Registry, type System, UsageError, type Validity, worst } from '../model/index.ts';
+import {
+	type ComposePart,
+	commandLine,
+	type Outcome,
+	type Registry,
+	type System,
+	UsageError,
+	type Validity,
+	worst,
+} from '../model/index.ts';
 import { callCompose } from '../runtimes/compose/compose-command.ts';
+import { tellRun } from './agents/tell-run.ts';
 import { exitCodeOf } from './exit-codes.ts';
 import type { Output } from './output.ts';
 import { type RunTestOptions, runTest } from './run-test.ts';
@@ -40,6 +50,7 @@ interface ProjectRun {
 	readonly seed: number | string;
 	readonly valid: Validity;
 	readonly directory: string | null;
+	readonly outcome: Outcome;
 }
 
 /**
@@ -78,7 +89,9 @@ export async function runProject(
 		throw refusal ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`);
 	const valid = worst(runs.map((run) => run.valid));
 	if (valid !== false) output.line(`\n${summaryOf(valid, runs.length)} More seeds: npx faultline campaign ${file}`);
-	if (json) output.json({ valid, runs });
+	const deciding = runs.find((run) => run.valid === valid) as ProjectRun;
+	const outcome = { ...deciding.outcome, ...(valid === true && { next: commandLine('campaign', file) }) };
+	if (json) output.json({ valid, runs: runs.map(({ outcome: _, ...run }) => run), outcomes: [outcome] });
 	return exitCodeOf(valid);
 }
 
@@ -94,8 +107,9 @@ async function runAndTell(given: PartialTestOptions, options: RunProjectOptions)
 		unknown: `unknown${reason === undefined ? '' : `: ${reason}`}`,
 	};
 	output.line(`  ${system} · ${nemeses.join() || (schedule ?? 'no faults')} · seed ${seed}: ${results[`${valid}`]}`);
-	if (valid === false) output.line(`\n${registry.reports.terminal(record, { color: output.color })}`);
-	return { system, nemeses, seed, valid, directory: record.directory ?? null };
+	if (valid === false) output.line();
+	const outcome = valid === false ? tellRun(record, options) : registry.reports.outcome(record);
+	return { system, nemeses, seed, valid, directory: record.directory ?? null, outcome };
 }
 
 /** The user's choice, or one kind of fault at a time. */

@@ -36,6 +36,7 @@ export async function runTest(
 function announcer(output: Output): (options: TestOptions) => void {
 	const { chalk } = output;
 	return (options) => {
+		if (output.short) return;
 		output.line(`${chalk.bold(options.system)} · seed ${chalk.bold(options.seed)} · ${options.runtime}`);
 		const others = optionWords(options).filter(([name]) => name !== 'seed' && name !== 'runtime');
 		output.line(chalk.dim(others.map((words) => words.join(' ')).join(' · ')));

@@ -112,6 +112,7 @@ export {
 	resultOf,
 	shortfallsOf,
 } from './run/campaign-outcome.ts';
+export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export type { HistorySource, RunRecord, ShrunkRun, TestOptions } from './run/run.ts';
 export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run/run.ts';
 export {

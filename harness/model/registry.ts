@@ -3,6 +3,7 @@ import type { CreateClient } from './client/client.ts';
 import type { Nemesis } from './fault/nemesis.ts';
 import type { OperationReader } from './history/operation-reader.ts';
 import type { CampaignReporterChoice, CampaignSummary } from './run/campaign.ts';
+import type { Outcome } from './run/outcome.ts';
 import type { RunRecord } from './run/run.ts';
 import type { BenchmarkFault, Scorecard } from './run/scorecard.ts';
 import type { ComposePart, ComposeProject } from './system/compose.ts';
@@ -46,6 +47,8 @@ export interface Registry {
 		 * repeats the run.
 		 */
 		terminal(run: RunRecord, options: { readonly color: boolean }): string;
+		/** Returns the result for coding agents and scripts. */
+		outcome(run: RunRecord): Outcome;
 		/** Reporters of campaigns. The first is the default. */
 		readonly campaign: readonly CampaignReporterChoice[];
 		/** Returns a campaign as data for `--json`. */

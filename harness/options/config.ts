@@ -13,7 +13,8 @@ import { checkConfig } from './check-config.ts';
 import type { FaultlineConfig, MatrixConfig } from './define-config.ts';
 import { importModule } from './import-module.ts';
 
-const defaultFiles: readonly string[] = [
+/** The names of the config in the current folder, in the order of precedence. */
+export const configFiles: readonly string[] = [
 	'faultline.config.ts',
 	'faultline.config.mts',
 	'faultline.config.js',
@@ -40,7 +41,7 @@ export async function withConfig(
 	named: string | undefined,
 	what: 'config' | 'client' | 'system' = 'config',
 ): Promise<LoadedConfig> {
-	const file = named ?? defaultFiles.find((name) => existsSync(name));
+	const file = named ?? configFiles.find((name) => existsSync(name));
 	if (file === undefined) return { config: {}, registry, file: null };
 	if (isComposeFile(file)) return withProject(registry, file);
 	const exported = await importModule(file, what);
@@ -102,7 +103,7 @@ export function assertSystemsNamed(named: string | undefined, { config, file }: 
 	const matrices: readonly MatrixConfig[] = [config, ...(config.projects ?? [])];
 	const isNamed = named ?? matrices.find(({ systems }) => systems !== undefined);
 	if (isNamed !== undefined || isFaultline(process.cwd())) return;
-	const where = file === null ? `there is no ${defaultFiles[0]} in ${process.cwd()}` : `${file} names no \`systems\``;
+	const where = file === null ? `there is no ${configFiles[0]} in ${process.cwd()}` : `${file} names no \`systems\``;
 	throw new UsageError(
 		`Expected a system to test: ${where}. Write \`export default defineConfig({ systems: [yourSystem] })\` there, or name a built-in system, as in \`--system raft\``,
 	);

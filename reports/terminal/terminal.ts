@@ -5,7 +5,6 @@ import {
 	commandOf,
 	type Operation,
 	type RunRecord,
-	sizeOf,
 	type TestOptions,
 } from '../../harness/model/index.ts';
 import { countOf } from '../../harness/model/support/words.ts';
@@ -16,7 +15,7 @@ import { explainVerdict, verdictWord } from '../explain.ts';
 import { formatDuration, formatSeconds } from '../format.ts';
 import { escapeControl, formatValue, legible } from '../format-value.ts';
 import { operationLabel } from '../operation-label.ts';
-import { type DrawnWitness, witnessOf } from '../witness.ts';
+import { type DrawnWitness, type Found, smallestAnomaly, witnessOf } from '../witness.ts';
 import { asciiHistory } from './ascii-history.ts';
 
 /** The properties of the terminal. */
@@ -131,23 +130,6 @@ function storyLines({ story }: Anomaly, width: number): string[] {
 		);
 	});
 	return ['', 'What happened:', ...steps];
-}
-
-/** The anomaly with the fewest operations. One without operations is chosen only if there is no other. */
-function smallestAnomaly({ verdict }: RunRecord) {
-	const all = Object.entries(verdict.checkers).flatMap(([checker, result]) =>
-		result.anomalies.map((anomaly) => ({ checker, anomaly })),
-	);
-	const smallest = all.reduce<(typeof all)[number] | undefined>(
-		(best, next) => (best === undefined || sizeOf(next.anomaly) < sizeOf(best.anomaly) ? next : best),
-		undefined,
-	);
-	return smallest && { ...smallest, others: all.filter((one) => one !== smallest) };
-}
-
-interface Found {
-	readonly checker: string;
-	readonly anomaly: Anomaly;
 }
 
 /** Other findings: a line for each other checker that found an anomaly, and the total number of anomalies. */

@@ -138,13 +138,15 @@ export const campaign: Command = defineCommand({
 		// Repeated failures say nothing about how often a finding shows itself.
 		const folder = again === null ? (args.findings ?? loaded.config.findings) : undefined;
 		if (folder !== undefined && isPart) output.note(`\`faultline merge-reports\` updates ${folder} after all shards.`);
-		if (folder !== undefined && !isPart) {
-			await recordAndTell(summary.runs, failures, { ...environment, loaded, folder, ...resolved });
-		}
+		const findings =
+			folder === undefined || isPart
+				? undefined
+				: await recordAndTell(summary.runs, failures, { ...environment, loaded, folder, ...resolved });
 		if (program !== undefined && against !== undefined)
 			for (const line of tellDifferences(summary.runs, program, against)) output.line(line);
 		const compared = { ...summary, ...(baseline && { baseline }) };
-		return endCampaign(compared, { reporters, registry: loaded.registry, output, json: args.json, debug: args.debug });
+		const after = { shrunk: failures, findings };
+		return endCampaign(compared, { ...args, reporters, registry: loaded.registry, output, after });
 	},
 });
 

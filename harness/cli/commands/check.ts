@@ -11,6 +11,7 @@ import {
 	worst,
 } from '../../model/index.ts';
 import { parseChoice, parseDurationMs, parseMegabytes, parseShare } from '../../options/parse.ts';
+import { tellRun } from '../agents/tell-run.ts';
 import { type CheckedFile, checkFile } from '../check-file.ts';
 import { chooseJudge, type Judge } from '../choose-judge.ts';
 import {
@@ -70,7 +71,7 @@ export const check: Command = defineCommand({
 			try {
 				const checked = await checkFile(file, format, judge, timeoutMs, successMin);
 				validities.push(checked.result.valid);
-				if (args.json) environment.output.json(summarize(checked));
+				if (args.json) environment.output.json(summarize(checked, environment));
 				describe(checked, environment);
 				if (args.html !== undefined) {
 					writeFileOf('the report', args.html, environment.registry.reports.html(recordOf(checked)));
@@ -100,7 +101,8 @@ function withMemory(judge: Judge, memory: string | undefined): Judge {
 	return { ...judge, options: { ...judge.options, memoryMb }, words: `${judge.words} --memory ${quoted(memory)}` };
 }
 
-function summarize({ file, history, result, readMillis }: CheckedFile): object {
+function summarize(checked: CheckedFile, { registry }: CommandEnvironment): object {
+	const { file, history, result, readMillis } = checked;
 	const { valid, reason, anomalies, millis } = result;
 	return {
 		file,
@@ -110,6 +112,7 @@ function summarize({ file, history, result, readMillis }: CheckedFile): object {
 		readMillis,
 		millis: Math.round(millis),
 		anomalies,
+		outcomes: [registry.reports.outcome(recordOf(checked))],
 	};
 }
 
@@ -119,7 +122,7 @@ function describe(checked: CheckedFile, { output, registry }: CommandEnvironment
 		`${title(file, result.valid, output)}, ${countOperations(history)} operations, ${Math.round(result.millis)} ms`,
 	);
 	if (result.reason !== undefined) output.line(result.reason);
-	if (result.valid !== true) output.line(registry.reports.terminal(recordOf(checked), { color: output.color }));
+	if (result.valid !== true) tellRun(recordOf(checked), { registry, output });
 }
 
 function title(file: string, valid: Validity, { chalk }: Output): string {

@@ -15,8 +15,8 @@ export const docs: Command = defineCommand({
 	async run({ query, count, json }, { output }) {
 		const words = [query].flat().join(' ');
 		const found = searchDocs(words, parseCount('--count', count));
-		if (json) output.json(found);
 		if (found.length === 0) throw new UsageError(`Expected words of the documentation, found nothing for \`${words}\``);
+		if (json) output.json(found);
 		const { bold } = output.chalk;
 		output.line(found.map(({ file, heading, text }) => `${bold(`${file}: ${heading}`)}\n\n${text}`).join('\n\n'));
 		return exitCodes.valid;

@@ -8,6 +8,7 @@ import { docs } from './docs.ts';
 import { doctor } from './doctor.ts';
 import { init } from './init.ts';
 import { list } from './list.ts';
+import { mcp } from './mcp.ts';
 import { mergeReports } from './merge-reports.ts';
 import { replay } from './replay.ts';
 import { report } from './report.ts';
@@ -33,5 +34,6 @@ export const commands: readonly Command[] = [
 	list,
 	init,
 	docs,
+	mcp,
 	doctor,
 ];

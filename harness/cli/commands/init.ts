@@ -1,49 +1,50 @@
-import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline/promises';
-import { type Command, defineCommand, flag, text } from '../command.ts';
+import { writeFileOf } from '../../campaign/write-file.ts';
+import { quoted } from '../../model/index.ts';
+import { type Command, defineCommand, flag, type TextOption } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
-import { exampleFile, filesFor, type NewFile } from '../init/files.ts';
-import { hasFaultline, type Target, targetOfCompose, targetOfService } from '../init/project.ts';
-import { skillIn } from '../init/skill.ts';
+import { exampleFile, filesFor, skillsFor } from '../init/files.ts';
+import type { NewFile } from '../init/new-file.ts';
+import { dependsOn, findRepository, type Repository } from '../init/repository.ts';
+import { findTargets, type Target } from '../init/targets.ts';
+import { workflowFor } from '../init/workflow.ts';
 import type { Output } from '../output.ts';
-import { findCompose } from '../run-project.ts';
-import { findStart } from '../start/find-start.ts';
 
 export const init: Command = defineCommand({
 	usage: 'init',
 	description: 'Prepare a project: a config, an example with a bug, and a workflow for CI',
 	options: {
-		yes: flag('Ask no questions'),
-		agent: text('Write only a skill for coding agents to this folder, such as .agents/skills'),
+		yes: { ...flag('Ask no questions'), alias: 'y' },
+		// The value is optional.
+		agent: {
+			type: 'string',
+			describe: 'Write only a skill for coding agents, optionally to this folder [default: .agents/skills]',
+		} as TextOption,
 	},
 	examples: [
-		['$0 init', 'in the folder of your project'],
-		['$0 init --agent .agents/skills', 'teaches coding agents the workflow'],
+		['$0 init', 'in the folder of a service, or in the root of a monorepo'],
+		['$0 init --agent', 'teaches coding agents the workflow'],
 	],
 	async run({ yes, agent }, { output }) {
+		const repository = findRepository();
 		if (agent !== undefined) {
-			write([skillIn(agent)], output);
+			write(skillsFor(agent || undefined, repository), output);
 			return exitCodes.valid;
 		}
-		const found = await findTarget(output);
+		const found = await findTargets(output);
 		const asks = !yes && process.stdin.isTTY === true && output.live;
-		const target = found !== undefined && (!asks || (await agrees(`Test ${found.found}?`))) ? found : undefined;
-		const files = filesFor(target);
+		for (const { folder, found: what } of found) output.line(`found ${folder === '.' ? '' : `in ${folder}: `}${what}`);
+		const question = found.length === 1 ? 'Test it?' : 'Test them?';
+		const targets = found.length > 0 && (!asks || (await agrees(question))) ? found : [];
 		const wantsWorkflow = !asks || (await agrees('Write a workflow for GitHub Actions?'));
-		write(wantsWorkflow ? files : files.filter(({ path }) => !path.startsWith('.github')), output);
+		write([...filesFor(targets, repository), ...(wantsWorkflow ? [workflowFor(targets, repository)] : [])], output);
 		ignoreRuns(output);
-		output.line(nextSteps(target));
+		output.line(nextSteps(targets, repository));
 		return exitCodes.valid;
 	},
 });
-
-async function findTarget(output: Output): Promise<Target | undefined> {
-	const compose = await findCompose(output);
-	if (compose !== undefined) return targetOfCompose(compose);
-	const start = await findStart();
-	return start && targetOfService(start);
-}
 
 async function agrees(question: string): Promise<boolean> {
 	const terminal = createInterface({ input: process.stdin, output: process.stdout });
@@ -54,14 +55,15 @@ async function agrees(question: string): Promise<boolean> {
 	}
 }
 
-/** Never replaces a file. */
+/** Never replaces a file, and follows no link. */
 function write(files: readonly NewFile[], output: Output): void {
-	for (const { path, text: content, purpose } of files) {
-		const exists = existsSync(path);
-		output.line(`${exists ? 'kept ' : 'wrote'} ${path}: ${exists ? 'it exists' : purpose}`);
-		if (exists) continue;
-		mkdirSync(dirname(path), { recursive: true });
-		writeFileSync(path, content);
+	for (const { path, text, purpose } of files) {
+		if (lstatSync(path, { throwIfNoEntry: false }) !== undefined) {
+			output.line(`kept  ${path}: it exists`);
+			continue;
+		}
+		writeFileOf('a new file', path, text, () => mkdirSync(dirname(path), { recursive: true }));
+		output.line(`wrote ${path}: ${purpose}`);
 	}
 }
 
@@ -72,11 +74,15 @@ function ignoreRuns(output: Output): void {
 	output.line('wrote .gitignore: runs/ has the results');
 }
 
-function nextSteps(target: Target | undefined): string {
-	const install = hasFaultline()
+function nextSteps(targets: readonly Target[], repository: Repository): string {
+	const install = dependsOn('faultline', repository)
 		? []
-		: ['Install Faultline here: package.json does not name it, and the config and CI need it'];
-	const own =
-		target === undefined ? [] : [...target.setup.filter((step) => step.startsWith('go build')), 'npx faultline run'];
-	return ['\nNext:', ...install, `npx faultline run ./${exampleFile}   # finds a bug`, ...own].join('\n  ');
+		: [`${repository.manager.add} faultline   # the config and CI need it`];
+	const own = targets.map(({ folder, setup }) => {
+		const builds = setup.filter((step) => step.startsWith('go build'));
+		const steps = [...builds, 'npx faultline run'].join(' && ');
+		return `${folder === '.' ? steps : `(cd ${quoted(folder)} && ${steps})`}   # tests your own code`;
+	});
+	const guide = 'npx faultline docs getting started   # how to test your own code';
+	return ['\nNext:', ...install, `npx faultline run ./${exampleFile}   # finds a bug`, ...own, guide].join('\n  ');
 }

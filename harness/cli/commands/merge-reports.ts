@@ -50,11 +50,10 @@ export const mergeReports: Command = defineCommand({
 		const budgetMs = parseDurationMs('--shrink-budget', args['shrink-budget'] ?? config.shrinkBudget ?? '60s');
 		const failures = await shrinkAndPrint(summary.runs, { budgetMs, registry, output });
 		const folder = args.findings ?? config.findings;
-		if (folder !== undefined) {
-			const recording = { ...environment, loaded, folder, jobs: null, runTimeoutMs: runTimeoutMsDefault };
-			await recordAndTell(summary.runs, failures, recording);
-		}
-		return endCampaign(summary, { reporters, registry, output, json: args.json, debug: args.debug });
+		const recording = { ...environment, loaded, jobs: null, runTimeoutMs: runTimeoutMsDefault };
+		const findings =
+			folder === undefined ? undefined : await recordAndTell(summary.runs, failures, { ...recording, folder });
+		return endCampaign(summary, { ...args, reporters, registry, output, after: { shrunk: failures, findings } });
 	},
 });
 

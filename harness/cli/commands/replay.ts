@@ -3,7 +3,15 @@ import { replay as replayRun } from '../../controller/replay.ts';
 import { runTest } from '../../controller/run-test.ts';
 import { loadRun, loadTest } from '../../controller/store/load-run.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type Registry, type RunRecord, resultOf, type TestOptions, traitsOf, UsageError } from '../../model/index.ts';
+import {
+	outcomeWith,
+	type Registry,
+	type RunRecord,
+	resultOf,
+	type TestOptions,
+	traitsOf,
+	UsageError,
+} from '../../model/index.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseCount } from '../../options/parse.ts';
 import { changesSince, tellChanges } from '../../runtimes/identity/changes.ts';
@@ -11,6 +19,7 @@ import type { Cluster } from '../../runtimes/runtime.ts';
 import { simulation } from '../../runtimes/simulation/index.ts';
 import { replayRepro } from '../../shrink/replay-repro.ts';
 import { optionsOf, readRepro } from '../../shrink/repro.ts';
+import { tellRun } from '../agents/tell-run.ts';
 import { type Command, configOption, defineCommand, flag, jsonOption, text } from '../command.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
 import { replayAt } from '../halt/replay-at.ts';
@@ -81,14 +90,16 @@ export const replay: Command = defineCommand({
 			replayRun(chosen, { registry, runtime: simulation, versions, signal }),
 		);
 		const { valid, traceHash } = replayed.verdict;
-		if (args.json) {
-			output.json({ identical, difference, valid, traceHash, recordedTraceHash: recorded.verdict.traceHash });
-		}
+		const reason = `The replay differs from the original run. ${difference}`;
+		const outcome = identical
+			? tellRun({ ...replayed, ...(output.short && { directory: chosen }) }, { registry, output })
+			: outcomeWith({ verdict: 'error', reason, system: options.system, seed: options.seed });
+		const recordedTraceHash = recorded.verdict.traceHash;
+		if (args.json) output.json({ identical, difference, valid, traceHash, recordedTraceHash, outcomes: [outcome] });
 		if (!identical) {
-			output.note(`The replay differs from the original run. ${difference}`);
+			output.note(reason);
 			return exitCodes.failed;
 		}
-		output.line(registry.reports.terminal(replayed, { color: output.color }));
 		output.line(`Identical: ${replayed.history.length} events, trace hash ${traceHash}`);
 		if (valid === false) output.line(lookHint);
 		return exitCodeOf(valid);
@@ -126,7 +137,10 @@ async function replayOfRepro(file: string, registry: Registry, json: boolean, ou
 	const { valid, traceHash, story = [] } = run.verdict;
 	const changes = identical ? undefined : tellChanges(await changesSince(repro.build, run.options, registry));
 	const reason = changes && `Since the file was written, ${changes}.`;
-	if (json) output.json({ reproduced, identical, valid, traceHash, recordedTraceHash: repro.traceHash, story });
+	const { id = null, state = null } = repro.finding ?? {};
+	const outcomes = [{ ...registry.reports.outcome(run), finding: id, state }];
+	if (json)
+		output.json({ reproduced, identical, valid, traceHash, recordedTraceHash: repro.traceHash, story, outcomes });
 	const { type, checker } = repro.found;
 	if (!reproduced) {
 		output.line(`Not reproduced: ${checker} does not find \`${type}\` any more. Its verdict is ${resultOf(valid)}.`);

@@ -1,6 +1,8 @@
 import { UsageError } from '../../model/index.ts';
 import { type LoadedConfig, ownSystems, withConfig } from '../../options/config.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
+import { moreSeeds } from '../agents/more-seeds.ts';
+import { tellRun } from '../agents/tell-run.ts';
 import { type Command, configOption, defineCommand, flag, jsonOption, text } from '../command.ts';
 import { exitCodeOf } from '../exit-codes.ts';
 import { clientModuleOf, isSystemModule, systemNameOf } from '../program-name.ts';
@@ -58,8 +60,8 @@ export const run: Command = defineCommand({
 		if (module !== undefined && loaded.parts !== undefined)
 			return runProject(module, loaded.parts, testOf, { ...args, registry, output });
 		const record = await runTest(testOf(named ?? onlySystemOf(loaded)), { out: args.out, registry, output });
-		if (args.json) output.json({ ...record.verdict, directory: record.directory ?? null });
-		output.line(registry.reports.terminal(record, { color: output.color }));
+		const outcome = tellRun(record, { registry, output }, moreSeeds(named ?? command, args));
+		if (args.json) output.json({ ...record.verdict, directory: record.directory ?? null, outcomes: [outcome] });
 		return exitCodeOf(record.verdict.valid);
 	},
 });

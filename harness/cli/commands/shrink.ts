@@ -13,6 +13,7 @@ import type { Size } from '../../shrink/candidate.ts';
 import { formatRepro, shrunkRunOf } from '../../shrink/repro.ts';
 import { tellShare } from '../../shrink/share.ts';
 import { type ShrinkProgress, type Shrunk, shrink as shrinkRun } from '../../shrink/shrink.ts';
+import { shortText } from '../agents/short-text.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
 import { untilInterrupted } from '../interrupt.ts';
@@ -63,8 +64,15 @@ export const shrink: Command = defineCommand({
 			const page = registry.reports.html({ ...run, ...(smaller && { shrunk: smaller }) });
 			writeFileOf('the report', join(folder, 'report.html'), page);
 		}
-		if (args.json) output.json(summaryOf(shrunk, file));
-		tell(shrunk, file, output);
+		const outcome = registry.reports.outcome({ ...shrunk.run, repro: file });
+		if (args.json) output.json({ ...summaryOf(shrunk, file), outcomes: [outcome] });
+		if (output.short) output.line(shortText(outcome));
+		else tell(shrunk, file, output);
+		if (shrunk.correctFails) {
+			output.note(
+				`${run.options.system} fails in the same run without its mutant: check the workload and the checker first.`,
+			);
+		}
 		if (!isNew) output.note(`${file} was overwritten`);
 		return interrupted ? exitCodes.interrupted : exitCodes.invalid;
 	},
@@ -75,11 +83,7 @@ function withConfigOf({ config }: { readonly config?: string | undefined }, run:
 	return config === undefined ? run : { ...run, options: { ...run.options, config } };
 }
 
-function tell(
-	{ repro, before, after, candidates, ended, extent, share, correctFails }: Shrunk,
-	file: string,
-	output: Output,
-): void {
+function tell({ repro, before, after, candidates, ended, extent, share }: Shrunk, file: string, output: Output): void {
 	const { chalk } = output;
 	const { checker, type } = repro.found;
 	output.line(`${chalk.bold(type)} found by ${checker}, ${extent === 'not' ? notShrunk : howSmall[ended]}:`);
@@ -90,11 +94,6 @@ function tell(
 	output.line(`after   ${sizeInWords(after)}; ${candidates} candidates tried`);
 	if (share !== undefined) output.line(`sure    ${tellShare(share)}`);
 	output.line(`replay  ${chalk.cyan(commandLine('replay', file))}`);
-	if (correctFails) {
-		output.note(
-			`${repro.options.system} fails in the same run without its mutant: check the workload and the checker first.`,
-		);
-	}
 }
 
 const notShrunk = 'not shrunk: the search ended too early (a larger --budget may help)';

@@ -6,9 +6,10 @@ import { versions } from '../../controller/store/versions.ts';
 import { codeVersion } from '../../findings/code-version.ts';
 import { defaultFolder, type Finding, findingsIn, readFinding, replaceFinding } from '../../findings/finding-files.ts';
 import { type Conclusion, shows, type Verification, verify as verifyFinding } from '../../findings/verify.ts';
-import type { CampaignRun } from '../../model/index.ts';
+import { type CampaignRun, commandLine, type Outcome, outcomeWith } from '../../model/index.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseCount, parseDurationMs } from '../../options/parse.ts';
+import { shortText } from '../agents/short-text.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
 import { interruptible } from '../interrupt.ts';
@@ -68,11 +69,25 @@ export const verify: Command = defineCommand({
 			}),
 		);
 		await keep(finding, file, result);
-		if (args.json) output.json({ finding: finding.finding.id, ...result });
-		else output.line(verificationMarkdown(finding, result));
+		const outcome = outcomeOf(readFinding(file, folder).finding, file, result);
+		if (args.json) output.json({ finding: finding.finding.id, ...result, outcomes: [outcome] });
+		output.line(output.short ? shortText(outcome) : verificationMarkdown(finding, result));
 		return exitCodeOf[result.conclusion];
 	},
 });
+
+function outcomeOf({ finding, found, options }: Finding, file: string, result: Verification): Outcome {
+	const { conclusion, reasons, fresh } = result;
+	const [shown] = fresh.shown;
+	const replay = conclusion === 'present' ? (shown?.replay ?? commandLine('replay', file)) : null;
+	const fixed = `Fixed: ${fresh.clean} new runs do not show the finding.`;
+	return outcomeWith({
+		verdict: ({ fixed: 'valid', present: 'invalid', weaker: 'unknown', unclear: 'unknown' } as const)[conclusion],
+		reason: conclusion === 'fixed' ? fixed : reasons.join(' '),
+		...{ system: options.system, anomaly: finding.kind ?? found.type, finding: finding.id, state: finding.state },
+		...{ seed: shown?.seed ?? null, replay, next: replay },
+	});
+}
 
 /** Records that a finding is fixed, or that it is back. */
 async function keep(finding: Finding, file: string, { conclusion, fresh }: Verification): Promise<void> {

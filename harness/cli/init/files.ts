@@ -1,40 +1,52 @@
-import type { Target } from './project.ts';
+import { existsSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { agent } from 'std-env';
+import { configFiles } from '../../options/config.ts';
+import { skill } from '../agents/skill.ts';
+import type { NewFile } from './new-file.ts';
+import { pathFrom, type Repository } from './repository.ts';
+import { runnerTestOf } from './runner-test.ts';
+import type { Target } from './targets.ts';
 
-/** A file that `init` writes, unless it exists. */
-export interface NewFile {
-	readonly path: string;
-	readonly text: string;
-	/** What it is for. */
-	readonly purpose: string;
-}
-
+/** The system with a planted bug. */
 export const exampleFile = 'lazy-register.faultline.ts';
 
-/** The files for a project. */
-export function filesFor(target: Target | undefined): readonly NewFile[] {
+/** A config beside each service, and the example with its test. A Compose file needs no config. */
+export function filesFor(targets: readonly Target[], repository: Repository): readonly NewFile[] {
+	const services = targets.filter(({ system }) => system !== undefined);
+	const test = runnerTestOf(exampleFile, repository);
 	return [
-		...(target?.argument === undefined
-			? [{ path: 'faultline.config.ts', text: configOf(target), purpose: 'what a campaign tests' }]
-			: []),
+		...(targets.length === 0
+			? [configIn('.', undefined)]
+			: services.map(({ folder, system }) => configIn(folder, system))),
 		{ path: exampleFile, text: example, purpose: 'a system with a bug, to see a finding' },
-		{
-			path: '.github/workflows/faultline.yml',
-			text: workflowOf(target),
-			purpose: 'tests each change, and more each night',
-		},
+		...(test === undefined ? [] : [test]),
 	];
 }
 
-function configOf(target: Target | undefined): string {
-	const system = target?.system;
+/** The skill for coding agents: in `folder`, or where agents look for it in the root of the repository. */
+export function skillsFor(folder: string | undefined, { root }: Repository): readonly NewFile[] {
+	// Most agents read `.agents`. Claude Code reads only its own folder.
+	const hasOwn = agent === 'claude' || ['.claude', 'CLAUDE.md'].some((name) => existsSync(join(root, name)));
+	const usual = ['.agents', ...(hasOwn ? ['.claude'] : [])].map((name) => pathFrom('.', join(root, name, 'skills')));
+	return (folder === undefined ? usual : [folder]).map((one) => ({
+		path: posix.join(one, 'faultline', 'SKILL.md'),
+		text: skill,
+		purpose: 'the workflow, for coding agents',
+	}));
+}
+
+function configIn(folder: string, system: string | undefined): NewFile {
 	const [first, systems] =
 		system === undefined
 			? [
 					`import register from './${exampleFile}';\n`,
-					'[register], // Has a bug. Replace it by your own system: docs/test-your-service.md',
+					'[register], // Has a bug. Replace it by your own system: npx faultline docs getting started',
 				]
 			: ['', `[${quote(system)}],`];
-	return `import { defineConfig, type FaultlineConfig } from 'faultline';
+	// A new config in TypeScript would hide an existing one in JavaScript.
+	const paths = configFiles.map((name) => posix.join(folder, name));
+	const text = `import { defineConfig, type FaultlineConfig } from 'faultline';
 ${first}
 const config: FaultlineConfig = defineConfig({
 	systems: ${systems}
@@ -44,6 +56,11 @@ const config: FaultlineConfig = defineConfig({
 
 export default config;
 `;
+	return {
+		path: paths.find((path) => existsSync(path)) ?? (paths[0] as string),
+		text,
+		purpose: 'what a campaign tests',
+	};
 }
 
 function quote(text: string): string {
@@ -72,37 +89,3 @@ const register: System = defineSystem({
 
 export default register;
 `;
-
-function workflowOf(target: Target | undefined): string {
-	const campaign = ['npx faultline campaign', target?.argument].filter((word) => word !== undefined).join(' ');
-	const steps = [
-		'npm ci',
-		...(target?.setup ?? []),
-		'sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0 # The simulation of Linux programs needs it.',
-	];
-	return `name: faultline
-on:
-  pull_request:
-  push: { branches: [main] }
-  schedule: [{ cron: '17 1 * * *' }]
-
-permissions: { contents: read }
-
-jobs:
-  test:
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
-        with: { node-version: 22 }
-${steps.map((step) => `      - run: ${step}\n`).join('')}      - if: github.event_name != 'schedule'
-        run: ${campaign} --seeds 1..20 --budget 10m --reporter list,html,junit,github
-      # The run number gives each night new seeds.
-      - if: github.event_name == 'schedule'
-        run: ${campaign} --seeds \${{ github.run_number }}00000.. --budget 45m --reporter list,html,junit,github
-      - uses: actions/upload-artifact@v4
-        if: always()
-        with: { name: faultline, path: runs, retention-days: 14 }
-`;
-}

@@ -1,9 +1,9 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { registry } from '../../registry.ts';
-import { runCli } from './run-cli.ts';
+import { registry } from '../../../registry.ts';
+import { runCli } from '../run-cli.ts';
 
 const before = process.cwd();
 let folder: string;
@@ -56,6 +56,43 @@ it('writes only the skill for coding agents', async () => {
 	expect(await call('init', '--agent', 'skills')).toBe(0);
 	expect(read('skills/faultline/SKILL.md')).toMatch(/^---\nname: faultline\ndescription: /);
 	expect(existsSync('faultline.config.ts')).toBe(false);
+});
+
+function write(files: Readonly<Record<string, string>>): void {
+	for (const [path, text] of Object.entries(files)) {
+		mkdirSync(dirname(path), { recursive: true });
+		writeFileSync(path, text);
+	}
+}
+
+const monorepo = {
+	'.git/HEAD': '',
+	'package.json': '{ "scripts": { "start": "turbo start" }, "devDependencies": { "vitest": "4" } }',
+	'pnpm-lock.yaml': '',
+	'pnpm-workspace.yaml': '',
+	'services/orders/main.py': 'app = FastAPI()',
+	'services/users/package.json': '{ "scripts": { "start": "node users.js" } }',
+	'services/users/faultline.config.mjs': 'mine',
+};
+
+it('prepares each service of a monorepo', async () => {
+	write(monorepo);
+	expect(await call('init', '--yes')).toBe(0);
+	expect(read('services/orders/faultline.config.ts')).toContain('uvicorn main:app');
+	expect(existsSync('services/users/faultline.config.ts')).toBe(false);
+	expect(read('lazy-register.test.ts')).toContain("from 'vitest'");
+	const workflow = read('.github/workflows/faultline.yml');
+	expect(workflow.match(/^ {2}test[\w-]*:/gm)).toEqual(['  test-services-orders:', '  test-services-users:']);
+	expect(workflow).toContain('pnpm install --frozen-lockfile\n        working-directory: "."');
+});
+
+it('writes the workflow and the skill to the root of the repository', async () => {
+	write(monorepo);
+	process.chdir('services/orders');
+	expect([await call('init', '--yes'), await call('init', '--agent')]).toEqual([0, 0]);
+	process.chdir(folder);
+	expect(read('.github/workflows/faultline-services-orders.yml')).toContain('working-directory: "services/orders"');
+	expect(existsSync('.agents/skills/faultline/SKILL.md')).toBe(true);
 });
 
 it('searches the documentation', async () => {

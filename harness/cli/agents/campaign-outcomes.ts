@@ -1,0 +1,89 @@
+import { existsSync } from 'node:fs';
+import { firstOfEachKind, mainAnomaly, type ShrunkFailure } from '../../campaign/shrink-failures.ts';
+import { loadRun } from '../../controller/store/load-run.ts';
+import type { Finding } from '../../findings/finding-files.ts';
+import {
+	type CampaignRun,
+	type CampaignSummary,
+	closingLine,
+	commandLine,
+	type Outcome,
+	outcomeWith,
+	type Registry,
+	shortfallsOf,
+} from '../../model/index.ts';
+
+/** What a campaign did with its failures after the last run. */
+export interface Aftermath {
+	readonly shrunk: readonly ShrunkFailure[];
+	/** The findings that have changed, and their folder. */
+	readonly findings?: { readonly folder: string; readonly changed: readonly Finding[] } | undefined;
+}
+
+/** One outcome for each kind of failure, anomalies first. A campaign without failures has one outcome. */
+export function campaignOutcomes(summary: CampaignSummary, after: Aftermath, registry: Registry): readonly Outcome[] {
+	const { runs } = summary;
+	const stored = firstOfEachKind(runs);
+	const others = runs.filter(({ result, directory }) => result !== 'valid' && !isStoredAnomaly(result, directory));
+	const failures = [
+		...stored.map((run) => outcomeOfAnomaly(run, after, registry)),
+		...firstOfEachResult(others).map(outcomeOfOther),
+	];
+	const fixed = (after.findings?.changed ?? []).filter(({ finding }) => finding.state === 'fixed');
+	return [...(failures.length > 0 ? failures : [outcomeOfAll(summary)]), ...fixed.map(outcomeOfFixed)];
+}
+
+function isStoredAnomaly(result: CampaignRun['result'], directory: string | null): boolean {
+	return result === 'invalid' && directory !== null && existsSync(directory);
+}
+
+function firstOfEachResult(runs: readonly CampaignRun[]): readonly CampaignRun[] {
+	const keyOf = (run: CampaignRun): string => JSON.stringify([run.system, run.result, mainAnomaly(run)?.type]);
+	const seen = new Set<string>();
+	return runs.filter((run) => !seen.has(keyOf(run)) && seen.add(keyOf(run)));
+}
+
+function outcomeOfAnomaly(run: CampaignRun, { shrunk, findings }: Aftermath, { reports }: Registry): Outcome {
+	const failure = shrunk.find((one) => one.run === run);
+	if (failure === undefined) return reports.outcome(loadRun(run.directory as string));
+	const outcome = reports.outcome({ ...failure.shrunk.run, repro: failure.file });
+	const { options, found } = failure.shrunk.repro;
+	const same = findings?.changed.find(
+		(other) =>
+			other.finding.last.seed === run.seed &&
+			other.options.system === options.system &&
+			other.options.mutant === options.mutant &&
+			other.found.type === found.type,
+	);
+	if (same === undefined || findings === undefined) return outcome;
+	const { id, state } = same.finding;
+	const inFolder = findings.folder === 'findings' ? [] : ['--findings', findings.folder];
+	return { ...outcome, finding: id, state, next: commandLine('verify', id, ...inFolder) };
+}
+
+function outcomeOfOther(run: CampaignRun): Outcome {
+	const { result: verdict, system, seed, replay } = run;
+	const anomaly = mainAnomaly(run);
+	return outcomeWith({
+		...{ verdict, system, seed, replay },
+		reason: anomaly?.message ?? run.reason ?? 'No checker decided.',
+		anomaly: anomaly?.kind ?? anomaly?.type ?? null,
+		next: verdict === 'error' ? `${replay} --debug` : replay,
+	});
+}
+
+function outcomeOfAll(summary: CampaignSummary): Outcome {
+	const shortfalls = shortfallsOf(summary);
+	if (shortfalls.length > 0) {
+		const verdict = shortfalls.some(({ exitCode }) => exitCode === 255) ? 'error' : 'unknown';
+		return outcomeWith({ verdict, reason: shortfalls.map(({ message }) => `${message}.`).join(' ') });
+	}
+	const faults = [...new Set(summary.runs.flatMap(({ nemeses }) => nemeses))].sort().join(', ');
+	const reason = `No checker found an anomaly: ${closingLine(summary.runs)}. Nemeses: ${faults || 'none'}.`;
+	return outcomeWith({ verdict: 'valid', reason });
+}
+
+function outcomeOfFixed({ finding: { id, cleanRuns }, options: { system } }: Finding): Outcome {
+	const reason = `The last ${cleanRuns} runs did not show the finding.`;
+	return outcomeWith({ verdict: 'valid', reason, system, finding: id, state: 'fixed' });
+}

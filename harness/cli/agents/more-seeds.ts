@@ -1,0 +1,18 @@
+import { commandLine } from '../../model/index.ts';
+import { clientModuleOf, isSystemModule } from '../program-name.ts';
+import { testOptions } from '../test-options.ts';
+
+/**
+ * The campaign that repeats a call of `run` with more seeds.
+ *
+ * @param system the name of the system, or its module
+ */
+export function moreSeeds(system: string, args: Readonly<Record<string, unknown>>): string {
+	const { config } = args;
+	const needsConfig = typeof config === 'string' && !isSystemModule(system) && clientModuleOf(system) === undefined;
+	const target = needsConfig ? [config, '--system', system] : [system];
+	const options = Object.keys(testOptions).flatMap((name) =>
+		args[name] === undefined ? [] : [`--${name}`, String(args[name])],
+	);
+	return commandLine('campaign', ...target, ...options, '--seeds', '1..20', '--budget', '2m', '--bail');
+}

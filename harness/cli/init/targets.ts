@@ -1,0 +1,89 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { basename } from 'node:path';
+
+import type { Output } from '../output.ts';
+import { systemNameOf } from '../program-name.ts';
+import { findCompose } from '../run-project.ts';
+import { findStart } from '../start/find-start.ts';
+import type { FoundStart } from '../start/found-start.ts';
+import { manifestIn } from './repository.ts';
+
+/** A service or a Compose project that a campaign can test. */
+export interface Target {
+	/** From the current folder; `.` for the folder itself. */
+	readonly folder: string;
+	/** For people. */
+	readonly found: string;
+	/** The system in the config, as on the command line; none for a Compose project. */
+	readonly system?: string;
+	/** The argument of `faultline campaign`, if the config does not name the system. */
+	readonly argument?: string;
+	/** The commands with which CI prepares the service. */
+	readonly setup: readonly string[];
+}
+
+/** Folders without services of their own. */
+const skipped = /^(\.|(node_modules|vendor|venv|target|build|dist|runs|docs?|tests?|examples?)$)/;
+/** As in `services/orders`. */
+const depthMax = 2;
+
+/** The target in the current folder. Without one, as in the root of a monorepo, those in its subfolders. */
+export async function findTargets(output: Output, folder = '.', depth = 0): Promise<readonly Target[]> {
+	const own = await targetIn(folder, output);
+	if (own !== undefined) return [own];
+	if (depth === depthMax) return [];
+	const found: Target[] = [];
+	for (const name of subfoldersOf(folder))
+		found.push(...(await findTargets(output, folder === '.' ? name : `${folder}/${name}`, depth + 1)));
+	return found;
+}
+
+function subfoldersOf(folder: string): readonly string[] {
+	const entries = readdirSync(folder, { withFileTypes: true });
+	return entries.flatMap((entry) => (entry.isDirectory() && !skipped.test(entry.name) ? [entry.name] : [])).sort();
+}
+
+/** Looks as `faultline run` would in that folder. */
+async function targetIn(folder: string, output: Output): Promise<Target | undefined> {
+	const before = process.cwd();
+	try {
+		process.chdir(folder);
+		const compose = await findCompose(output);
+		if (compose !== undefined) return { folder, found: `the services of ${compose}`, argument: compose, setup: [] };
+		// The `start` script of a workspace's root starts its packages.
+		const start = isWorkspaceRoot() ? undefined : await findStart();
+		return start && targetOfService(folder, start);
+	} catch (error) {
+		if (!(error instanceof Error)) throw error;
+		output.note(`${folder}: skipped. ${error.message}`);
+		return undefined;
+	} finally {
+		process.chdir(before);
+	}
+}
+
+function isWorkspaceRoot(): boolean {
+	return existsSync('pnpm-workspace.yaml') || 'workspaces' in manifestIn('.');
+}
+
+function targetOfService(folder: string, start: FoundStart): Target {
+	const { file, folder: main, openapi, port } = start;
+	const setup = setups.filter(([name]) => existsSync(name)).map(([, command]) => command);
+	const program = main === undefined ? undefined : `./${basename(start.command)}`;
+	return {
+		folder,
+		found: `${file}: ${program ?? start.command}`,
+		system: systemNameOf(program ?? start.command, [], { port, openapi }),
+		setup: [...setup, ...(program === undefined ? [] : [`go build -o ${program} ./${main}`])],
+	};
+}
+
+/** By the file that names the dependencies. */
+const setups = [
+	['requirements.txt', 'pip install -r requirements.txt'],
+	['pom.xml', 'mvn --batch-mode --quiet -DskipTests package'],
+	['build.gradle', './gradlew bootJar'],
+	['build.gradle.kts', './gradlew bootJar'],
+	['Gemfile', 'bundle install'],
+	['composer.json', 'composer install'],
+] as const;

@@ -1,0 +1,97 @@
+import {
+	type Anomaly,
+	commandLine,
+	commandOf,
+	type Operation,
+	type Outcome,
+	outcomeWith,
+	type RunRecord,
+	type ScheduledFault,
+} from '../harness/model/index.ts';
+import { AnomalyOperations } from './anomaly-operations.ts';
+import { titledAnomaly } from './anomaly-title.ts';
+import { describeFault, nodesOfRun } from './describe-fault.ts';
+import { explainVerdict, verdictWord } from './explain.ts';
+import { faultSpans } from './fault-spans.ts';
+import { formatSeconds } from './format.ts';
+import { legible } from './format-value.ts';
+import { smallestAnomaly, witnessOf } from './witness.ts';
+
+const operationsMax = 12;
+/** In characters. */
+const [reasonMax, lineMax] = [1_000, 240];
+
+/** A run for coding agents and scripts: verdict, cause, the operations that prove it, and the next command. */
+export function outcome(run: RunRecord): Outcome {
+	const { verdict, options, source } = run;
+	const common = {
+		verdict: verdictWord(verdict.valid),
+		system: options.system,
+		seed: source === undefined ? options.seed : null,
+		replay: commandOf(run),
+		next: nextAfter(run),
+	};
+	const found = smallestAnomaly(run);
+	if (found === undefined) return outcomeWith({ ...common, reason: reasonWithoutAnomaly(run) });
+	const { anomaly } = found;
+	const { title, text } = titledAnomaly(anomaly);
+	const { operations } = witnessOf(anomaly, run.history);
+	return outcomeWith({
+		...common,
+		anomaly: anomaly.kind ?? anomaly.type,
+		reason: legible(`${title}: ${text.replaceAll('\n', ' ')}`, reasonMax),
+		operations: operationLines(anomaly, operations),
+		story: (verdict.story ?? anomaly.story ?? []).map((step) =>
+			legible(`${formatSeconds(step.time)}  ${step.text}`, lineMax),
+		),
+		schedule: faultsBefore(endOf(anomaly, operations), run),
+	});
+}
+
+function reasonWithoutAnomaly(run: RunRecord): string {
+	const details = Object.entries(run.verdict.checkers).flatMap(([name, { reason, remark }]) => [
+		...(reason === undefined ? [] : [`${name}: ${reason}`]),
+		...(remark?.split('\n') ?? []),
+	]);
+	const idle = (run.verdict.nemesesWithoutTarget ?? []).map((name) => `${name} found no target.`);
+	return [explainVerdict(run), ...idle, ...details.map((line) => legible(line, reasonMax))].join('\n');
+}
+
+function nextAfter({ verdict, directory, options, repro }: RunRecord): string | null {
+	if (verdict.valid === true) return null;
+	if (verdict.valid === 'unknown') return commandLine('docs', 'too', 'little', 'was', 'tested');
+	if (repro !== undefined && options.runtime === 'sim') return commandLine('replay', repro, '--at', 'anomaly');
+	return directory === undefined ? null : commandLine('shrink', directory);
+}
+
+function operationLines(anomaly: Anomaly, operations: readonly Operation[]): readonly string[] {
+	const shown = operations.slice(0, operationsMax);
+	const labels = new AnomalyOperations(anomaly, shown);
+	const lines = shown.map((operation) => {
+		const { invokedAt, completedAt, process } = operation;
+		const end = Number.isFinite(completedAt) ? formatSeconds(completedAt) : 'no answer';
+		return legible(`${formatSeconds(invokedAt)} to ${end}  client ${process}  ${labels.lineOf(operation)}`, lineMax);
+	});
+	const hidden = operations.length - shown.length;
+	return hidden === 0 ? lines : [...lines, `… and ${hidden} more`];
+}
+
+/** In nanoseconds; infinite if the anomaly has no time. */
+function endOf({ at }: Anomaly, operations: readonly Operation[]): number {
+	const times = operations.flatMap(({ invokedAt, completedAt }) => [invokedAt, completedAt]).filter(Number.isFinite);
+	if (at !== undefined) times.push(at.toNanos ?? at.timeNanos);
+	return times.length === 0 ? Number.POSITIVE_INFINITY : times.reduce((a, b) => Math.max(a, b));
+}
+
+function faultsBefore(end: number, { faults, options }: RunRecord): readonly ScheduledFault[] {
+	const spans = faultSpans(faults).filter(({ from }) => from <= end);
+	const nodes = nodesOfRun(
+		options,
+		spans.map(({ fault }) => fault),
+	);
+	return spans.map(({ fault, from, to }) => {
+		const { targets, parameters } = describeFault(fault, nodes);
+		const words = `${fault.kind} ${targets}${parameters === '' ? '' : `: ${parameters}`}`;
+		return { atMs: from / 1e6, untilMs: to === null ? null : to / 1e6, fault: words };
+	});
+}
