@@ -1,5 +1,5 @@
-import { chmodSync, readdirSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 
 const isRoot = process.getuid?.() === 0;
 const everyMode = 0o7777;
@@ -15,6 +15,22 @@ export function withAccess<Result>(path: string, then: () => Result): Result {
 	} finally {
 		if (statSync(path, { throwIfNoEntry: false })?.ino === facts.ino) chmodSync(path, facts.mode & everyMode);
 	}
+}
+
+/** Makes a folder and its missing parents. Each user of a machine may enter them, whatever the `umask` of this process. */
+export function makeFolder(path: string): void {
+	if (existsSync(path)) return;
+	makeFolder(dirname(path));
+	mkdirSync(path);
+	chmodSync(path, 0o755);
+}
+
+/** Writes a file that each user of a machine may read, and makes its folders. A file that exists keeps its mode. */
+export function writeReadable(path: string, content: string | Uint8Array): void {
+	const isNew = !existsSync(path);
+	makeFolder(dirname(path));
+	writeFileSync(path, content);
+	if (isNew) chmodSync(path, 0o644);
 }
 
 /** Removes a folder with all files of programs in it. */

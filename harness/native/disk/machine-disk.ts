@@ -1,7 +1,7 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import type { FileSystem } from '../../machine/files/file-system.ts';
 import type { ProgramHost } from '../../machine/program.ts';
+import { writeReadable } from './access.ts';
 import { DiskMirror } from './disk-mirror.ts';
 import { type FirstFiles, firstFilesOf } from './first-files.ts';
 import { Ownerships } from './ownership.ts';
@@ -47,11 +47,7 @@ export class MachineDisk {
 	load(host: ProgramHost): void {
 		const files = host.openDisk({ journalsNames: true }, this.#files);
 		this.restoreIn(this.#folder, files);
-		for (const [path, content] of host.provided ?? []) {
-			const file = join(this.#folder, path);
-			mkdirSync(dirname(file), { recursive: true });
-			writeFileSync(file, content);
-		}
+		for (const [path, content] of host.provided ?? []) writeReadable(join(this.#folder, path), content);
 		this.#files = files;
 		this.#mirror?.dispose();
 		this.#mirror = new DiskMirror(files, this.#ownerships);

@@ -3,7 +3,6 @@ import {
 	existsSync,
 	linkSync,
 	lstatSync,
-	mkdirSync,
 	readlinkSync,
 	rmdirSync,
 	rmSync,
@@ -14,7 +13,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Directory, Inode, RegularFile } from '../../machine/files/inode.ts';
-import { withAccess } from './access.ts';
+import { makeFolder, withAccess } from './access.ts';
 import type { Ownerships } from './ownership.ts';
 
 export interface Restored {
@@ -40,7 +39,7 @@ export function restore(folder: string, disk: Directory, { before, ownerships }:
 			const exists = lstatSync(at, { throwIfNoEntry: false }) !== undefined;
 			if (inode.kind === 'file') restoreFile(at, inode, paths.get(inode));
 			else if (inode.kind === 'symlink') restoreLink(at, inode.target);
-			else if (!exists) mkdirSync(at, { recursive: true });
+			else if (!exists) makeFolder(at);
 			if (inode.kind === 'file') paths.set(inode, at);
 			if (earlier?.id !== inode.id && !ownerships.apply(inode.id, at) && !exists) ownAsFolder(at);
 			if (inode.kind !== 'directory') continue;

@@ -1,8 +1,9 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { call } from '../call-numbers.ts';
 import { syscallInstruction } from '../clock/vdso.ts';
 import { kill, waitpid } from '../libc.ts';
 import { Tracee } from '../tracee.ts';
+import { resetInherited } from './inherited.ts';
 import { expectDone } from './machine-error.ts';
 import { type Disks, type ImageFiles, mountFiles, type User } from './mounts.ts';
 import { startStub } from './stub.ts';
@@ -11,7 +12,6 @@ import { mapUsers, userNamespace } from './user-namespace.ts';
 /** mount, uts, ipc, pid, net */
 const namespaces = 0x20000 | 0x04000000 | 0x08000000 | 0x20000000 | 0x40000000;
 const noRandomAddresses = 0x40000;
-const openFilesMax = 65_536;
 const allThreads = 0x40000000;
 const textsSize = 262_144;
 const lastPidFile = '/proc/sys/kernel/ns_last_pid';
@@ -95,6 +95,7 @@ export class Holder {
 		this.#outer = startStub();
 		try {
 			this.#instruction = syscallInstruction(vdsoOf(this.#outer.tid), this.#outer);
+			this.#closeInherited();
 			this.isOrdinary = this.#separate();
 			this.hasOneUser = this.isOrdinary && process.getuid?.() !== 0;
 			this.#init = this.#fork(this.#outer);
@@ -119,10 +120,7 @@ export class Holder {
 		);
 		this.#run('sethostname', call.sethostname, hostname, hostname.length);
 		this.#run('personality', call.personality, noRandomAddresses);
-		const limit = Buffer.alloc(16);
-		const openFiles = Math.min(openFilesMax, hardLimitOfOpenFiles());
-		for (const at of [0, 8]) limit.writeBigUInt64LE(BigInt(openFiles), at);
-		this.#run('setrlimit', call.setrlimit, 7, limit);
+		resetInherited((what, number, ...args) => this.#run(what, number, ...args));
 		this.lastPid = firstPid - 1;
 		this.#installFilter(filter);
 	}
@@ -214,6 +212,12 @@ export class Holder {
 		}
 	}
 
+	/** Programs would find the descriptors that the caller of Faultline left open. */
+	#closeInherited(): void {
+		const inherited = readdirSync(`/proc/${this.#outer.tid}/fd`).map(Number);
+		for (const fd of inherited.filter((one) => one > 2)) this.#outer.inject(this.#instruction, call.close, fd);
+	}
+
 	/** Gives the machine namespaces of its own. Returns whether it needed one for users first, as without the power of root. */
 	#separate(): boolean {
 		if (this.#outer.inject(this.#instruction, call.unshare, namespaces) >= 0) return false;
@@ -253,11 +257,6 @@ export class Holder {
 		expectDone('seccomp', this.#init.inject(this.#instruction, call.seccomp, 1, 0, this.#texts.put(program)));
 		this.#texts.clear();
 	}
-}
-
-function hardLimitOfOpenFiles(): number {
-	const [, limit] = /^Max open files\s+\S+\s+(\d+)/m.exec(readFileSync('/proc/self/limits', 'latin1')) ?? [];
-	return Number(limit ?? openFilesMax);
 }
 
 function vdsoOf(pid: number): number {

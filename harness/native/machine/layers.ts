@@ -3,13 +3,13 @@ import {
 	constants,
 	copyFileSync,
 	lstatSync,
-	mkdirSync,
 	readdirSync,
 	readFileSync,
 	readlinkSync,
 	symlinkSync,
 } from 'node:fs';
 import { join } from 'node:path';
+import { makeFolder } from '../disk/access.ts';
 
 /** A machine begins without the files in them, or has its own. */
 const ownFolders: ReadonlySet<string> = new Set(['/dev', '/proc', '/sys', '/run', '/tmp']);
@@ -33,7 +33,7 @@ export function prepareLayers(changes: string): readonly string[] {
 				if (!isThere(copy)) symlinkSync(readlinkSync(path), copy);
 			} else if (entry.isFile() && !mounts.has(path) && !isThere(copy) && isReadable(path)) copyFileSync(path, copy);
 			else if (entry.isDirectory()) {
-				mkdirSync(copy, { recursive: true });
+				makeFolder(copy);
 				if (ownFolders.has(path) || mounts.has(path) || !isReadable(path)) continue;
 				if ([...mounts].some((mount) => mount.startsWith(`${path}/`))) add(path);
 				else layers.push(path);
@@ -63,10 +63,10 @@ function isThere(path: string): boolean {
 /** The machine's own folders belong to the user who runs it. Their content is still that of this computer. */
 function makeFolders(path: string, changes: string): void {
 	if (!isReadable(path)) return;
-	mkdirSync(join(changes, path), { recursive: true });
+	makeFolder(join(changes, path));
 	for (const entry of readdirSync(path, { withFileTypes: true })) {
 		const inside = join(path, entry.name);
-		if (entry.isDirectory() && isReadable(inside)) mkdirSync(join(changes, inside), { recursive: true });
+		if (entry.isDirectory() && isReadable(inside)) makeFolder(join(changes, inside));
 	}
 }
 

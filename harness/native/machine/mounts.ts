@@ -1,6 +1,7 @@
-import { chmodSync, existsSync, mkdirSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { call } from '../call-numbers.ts';
+import { makeFolder } from '../disk/access.ts';
 import { prepareLayers } from './layers.ts';
 
 const flags = { private: 0x44000, bind: 0x5000 } as const;
@@ -49,7 +50,7 @@ export function mountFiles(caller: Caller, folder: string, image?: ImageFiles): 
 	for (const [name, mode] of folders) {
 		// A folder here would have its mode in the place of the image's.
 		if (existsSync(join(image.folder, name))) continue;
-		mkdirSync(join(folder, 'upper', name), { recursive: true });
+		makeFolder(join(folder, 'upper', name));
 		chmodSync(join(folder, 'upper', name), mode);
 	}
 	caller.run('mount the image', call.mount, ...copyOf(caller, folder, '/', image.folder));
@@ -97,7 +98,7 @@ function mountRoot(caller: Caller, folder: string): readonly string[] | undefine
 
 function mountLayers(caller: Caller, folder: string): readonly string[] {
 	const layers = prepareLayers(join(folder, 'upper'));
-	mkdirSync(emptyFolderOf(folder), { recursive: true });
+	makeFolder(emptyFolderOf(folder));
 	caller.run('mount the files', call.mount, ...copyOf(caller, folder, '/', emptyFolderOf(folder)));
 	for (const path of layers) mountCopy(caller, folder, path);
 	return ['/', ...layers];
@@ -121,7 +122,7 @@ function mountCopy(caller: Caller, folder: string, path: string): void {
 function copyOf(caller: Caller, folder: string, path: string, files: string = path): readonly (string | number)[] {
 	const upper = join(folder, 'upper', path);
 	const work = join(folder, 'work', path.replaceAll('/', '-'));
-	for (const needed of [upper, work]) mkdirSync(needed, { recursive: true });
+	for (const needed of [upper, work]) makeFolder(needed);
 	const options = [
 		`lowerdir=${quoteLayer(files)}`,
 		`upperdir=${quoteLayer(upper)}`,

@@ -1,7 +1,7 @@
-import { chmodSync, closeSync, existsSync, lstatSync, mkdirSync, openSync } from 'node:fs';
+import { chmodSync, closeSync, existsSync, lstatSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { ClockPage, fillSharedFile } from '../clock/clock-page.ts';
-import { removeFolder } from '../disk/access.ts';
+import { makeFolder, removeFolder } from '../disk/access.ts';
 import type { FirstFiles } from '../disk/first-files.ts';
 import { MachineDisk } from '../disk/machine-disk.ts';
 import { SharedState } from '../inside/shared-state.ts';
@@ -12,7 +12,7 @@ import { waitForEnds } from '../tracee.ts';
 import { makeMachineFolder } from './folders.ts';
 import { Holder } from './holder.ts';
 import type { ImageFiles } from './mounts.ts';
-import { writeSubstitutes, writeUsers } from './stable-files.ts';
+import { writeComputerFiles, writeSubstitutes } from './stable-files.ts';
 import { UsedFiles } from './used-files.ts';
 
 export interface Command {
@@ -59,16 +59,15 @@ export class NativeMachine {
 		this.#image = image;
 		this.identities = new FileIdentities(start);
 		this.#filter = filter;
-		for (const layer of ['upper', 'work', 'root']) mkdirSync(join(this.folder, layer));
+		for (const layer of ['upper', 'work', 'root']) makeFolder(join(this.folder, layer));
 		this.disk = new MachineDisk(this.changes, owners);
 		this.usedFiles = new UsedFiles(this.changes, image !== undefined);
 		const clock = join(this.changes, this.clockPath);
 		const fd = openSync(clock, 'w+');
 		fillSharedFile(fd);
 		chmodSync(clock, 0o666);
-		chmodSync(this.changes, 0o755);
 		writeSubstitutes(this.changes);
-		if (image === undefined) writeUsers(this.changes);
+		if (image === undefined) writeComputerFiles(this.changes);
 		this.clock = new ClockPage(fd);
 		this.shared = new SharedState(fd);
 		closeSync(fd);
@@ -148,7 +147,7 @@ export class NativeMachine {
 	}
 
 	#boot(folder: string): Holder {
-		if (!this.#has(folder)) mkdirSync(join(this.changes, folder), { recursive: true });
+		if (!this.#has(folder)) makeFolder(join(this.changes, folder));
 		// Process numbers differ between machines, and from those before a restart.
 		const number = Number(/\d+$/.exec(this.#name)?.[0] ?? 0);
 		const firstPid = 300 + (number % 30) * 1000 + (this.#boots++ % 20) * 37;

@@ -1,0 +1,20 @@
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { pathOf, simulate, whyNoPython } from './fixtures/python.ts';
+
+const script = 'inherited.py';
+const oddShell = 'umask 077; ulimit -s 500000; ulimit -S -c hard; trap "" HUP; exec "$@" 77</dev/null';
+
+it.skipIf(whyNoPython !== undefined)('the shell that starts Faultline does not change a run', async () => {
+	const command = [process.execPath, '--import', 'tsx', pathOf('run-script.ts'), script];
+	const { stdout } = await execa('bash', ['-c', oddShell, 'bash', ...command]);
+	const usual = await simulate(script);
+	expect(JSON.parse(stdout)).toEqual(usual);
+	expect(usual.lines.slice(0, 5)).toEqual([
+		"descriptors ['0', '1', '2', '3']",
+		'umask 0o22',
+		'stack 8388608 core 0',
+		'hangup 0',
+		'cache of libraries 1048576',
+	]);
+});
