@@ -2,7 +2,7 @@ import { type Errno, errno } from '../errno.ts';
 import { formatAddress, type SocketAddress } from './addresses.ts';
 import { IncomingStream } from './incoming-stream.ts';
 import { OutgoingStream, type Segment } from './outgoing-stream.ts';
-import { bytesOf, describePayload, type Packet, type PacketKind, payloadOf } from './packet.ts';
+import { bytesOf, describePayload, type Packet, type PacketKind } from './packet.ts';
 import { type Outcome, Refusal, type Socket } from './socket.ts';
 
 /** Times are in milliseconds, as on Linux where it has a default. */
@@ -81,6 +81,7 @@ export class Connection implements Socket {
 	#heardAt: number;
 	#probes = 0;
 	#orphanedAt = Number.POSITIVE_INFINITY;
+	#watchers: (() => void)[] | undefined;
 
 	constructor({ host, peer, local, remote, firstSeq }: ConnectionOptions) {
 		this.#host = host;
@@ -157,6 +158,17 @@ export class Connection implements Socket {
 		return !this.#hasFailed && !this.#endsReading && this.#in?.hasEnded !== true;
 	}
 
+	/** Whether it is open and has nothing to read. It stays so until `onNextChange` reports a change. */
+	get isIdle(): boolean {
+		return this.#state === 'open' && this.available === 0 && this.isOpenForReading;
+	}
+
+	/** Calls the watcher once: when a packet arrives, or when a direction of the connection ends. */
+	onNextChange(watcher: () => void): void {
+		this.#watchers ??= [];
+		this.#watchers.push(watcher);
+	}
+
 	/** Whether the program may write more. */
 	get isOpenForWriting(): boolean {
 		return !this.#hasFailed && !this.#endsWriting;
@@ -177,6 +189,7 @@ export class Connection implements Socket {
 		return this.available > 0 ? (this.#in as IncomingStream).peek(into) : this.read(into);
 	}
 
+	/** Copies the bytes. */
 	write(bytes: Uint8Array): Outcome {
 		if (this.#error !== errno.success) return new Refusal(this.#takeError());
 		if (this.#hasFailed || this.#endsWriting) return new Refusal(errno.brokenPipe);
@@ -190,12 +203,14 @@ export class Connection implements Socket {
 
 	endReading(): void {
 		this.#endsReading = true;
+		this.#changed();
 	}
 
 	/** Half-close: the peer reads the end of the stream, and may go on to write. */
 	endWriting(): void {
 		if (this.#endsWriting || this.#state === 'ended') return;
 		this.#endsWriting = true;
+		this.#changed();
 		this.#out.mark('fin', this.#host.now());
 		this.#schedule();
 	}
@@ -225,6 +240,7 @@ export class Connection implements Socket {
 	receive(packet: Packet): void {
 		this.#heardAt = this.#host.now();
 		this.#probes = 0;
+		this.#changed();
 		if (packet.kind === 'reset') this.#wasReset(packet);
 		else if (this.#state === 'connecting') this.#connected(packet);
 		else if (packet.kind === 'syn') this.#repeatedSyn(packet);
@@ -347,7 +363,15 @@ export class Connection implements Socket {
 	#end(): void {
 		if (this.#state === 'ended') return;
 		this.#state = 'ended';
+		this.#changed();
 		this.#host.ended(this);
+	}
+
+	#changed(): void {
+		const watchers = this.#watchers;
+		if (watchers === undefined) return;
+		this.#watchers = undefined;
+		for (const watcher of watchers) watcher();
 	}
 
 	/** An error is reported once. */
@@ -373,26 +397,27 @@ export class Connection implements Socket {
 		this.#host.send(this.peer, this.#packet(kind, seq, segment));
 	}
 
-	#packet(kind: PacketKind, seq: number, { bytes, repeatedAt }: Partial<Segment> = {}): Packet {
-		const { expected = 0, window = 0 } = this.#in ?? {};
-		const header = { kind, from: this.#from, to: this.#to, seq, ack: expected, window };
-		const times = timesOf(repeatedAt, this.#echo);
-		if (bytes === undefined) return { type: kind, ...header, ...times };
-		const payload = payloadOf(bytes);
-		return { type: describePayload(kind, payload), ...header, ...times, ...payload };
+	#packet(kind: PacketKind, seq: number, segment?: Segment): Packet {
+		const payload = segment?.payload;
+		const packet: { -readonly [Field in keyof Packet]: Packet[Field] } = {
+			type: payload === undefined ? kind : describePayload(kind, payload),
+			kind,
+			from: this.#from,
+			to: this.#to,
+			seq,
+			ack: this.#in?.expected ?? 0,
+			window: this.#in?.window ?? 0,
+		};
+		if (segment?.repeatedAt !== undefined) packet.repeatedAt = segment.repeatedAt;
+		if (this.#echo !== undefined) packet.echo = this.#echo;
+		if (payload === undefined) return packet;
+		if ('text' in payload) packet.text = payload.text;
+		else packet.base64 = payload.base64;
+		return packet;
 	}
 
 	#schedule(): void {
 		const { deadline } = this;
 		if (deadline < Number.POSITIVE_INFINITY) this.#host.schedule(deadline);
 	}
-}
-
-/** Most packets have neither. */
-function timesOf(
-	repeatedAt: number | undefined,
-	echo: number | undefined,
-): Pick<Packet, 'repeatedAt' | 'echo'> | undefined {
-	if (repeatedAt === undefined && echo === undefined) return undefined;
-	return { ...(repeatedAt !== undefined && { repeatedAt }), ...(echo !== undefined && { echo }) };
 }

@@ -161,16 +161,15 @@ export class NetworkStack {
 	}
 
 	#take(machine: string, packet: Packet): void {
-		const local = parseAddress(packet.to);
 		if (packet.kind === 'datagram') {
 			const from = parseAddress(packet.from);
-			this.#datagramSockets.find(local, from)?.arrive({ from, bytes: bytesOf(packet) });
+			this.#datagramSockets.find(parseAddress(packet.to), from)?.arrive({ from, bytes: bytesOf(packet) });
 			return;
 		}
 		const key = `${packet.to} ${packet.from}`;
 		const connection = this.#connections.get(key);
 		if (connection !== undefined) connection.receive(packet);
-		else if (packet.kind === 'syn') this.#accept(machine, local, packet);
+		else if (packet.kind === 'syn') this.#accept(machine, parseAddress(packet.to), packet);
 		else if (packet.kind !== 'reset') this.#answerStray(machine, packet, this.#past.get(key)?.answer);
 	}
 

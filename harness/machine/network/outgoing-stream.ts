@@ -1,4 +1,4 @@
-import type { PacketKind } from './packet.ts';
+import { type PacketKind, type Payload, payloadOf } from './packet.ts';
 import { RoundTrip } from './round-trip.ts';
 
 const capacity = 256 * 1024;
@@ -11,7 +11,7 @@ export interface Segment {
 	readonly kind: Extract<PacketKind, 'syn' | 'syn-ack' | 'data' | 'fin'>;
 	readonly seq: number;
 	readonly end: number;
-	readonly bytes: Uint8Array | undefined;
+	readonly payload: Payload | undefined;
 	/** The first time. */
 	sentAt: number;
 	repeatedAt: number | undefined;
@@ -70,7 +70,7 @@ export class OutgoingStream {
 	write(bytes: Uint8Array, now: number): number {
 		const count = Math.min(bytes.length, this.room);
 		for (let from = 0; from < count; from += segmentSize) {
-			this.#push('data', bytes.slice(from, Math.min(from + segmentSize, count)));
+			this.#push('data', bytes.subarray(from, Math.min(from + segmentSize, count)));
 		}
 		this.#send(now);
 		return count;
@@ -105,7 +105,8 @@ export class OutgoingStream {
 	#push(kind: Segment['kind'], bytes: Uint8Array | undefined): void {
 		const seq = this.#end;
 		this.#end += bytes?.length ?? 1;
-		this.#segments.push({ kind, seq, end: this.#end, bytes, sentAt: 0, repeatedAt: undefined });
+		const payload = bytes && payloadOf(bytes);
+		this.#segments.push({ kind, seq, end: this.#end, payload, sentAt: 0, repeatedAt: undefined });
 	}
 
 	#advance(seq: number, echo: number | undefined, now: number): void {

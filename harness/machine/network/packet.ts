@@ -30,7 +30,10 @@ export function isPacket(body: MessageBody): body is Packet {
 }
 
 /** The fields of a packet that carry its bytes: readable where they are text. */
-export function payloadOf(bytes: Uint8Array): { readonly text: string } | { readonly base64: string } {
+export type Payload = { readonly text: string } | { readonly base64: string };
+
+/** Copies the bytes. */
+export function payloadOf(bytes: Uint8Array): Payload {
 	const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 	return isText(bytes) ? { text: buffer.toString('latin1') } : { base64: buffer.toString('base64') };
 }
@@ -40,7 +43,7 @@ export function bytesOf({ text, base64 }: Packet): Uint8Array {
 }
 
 /** `GET /kv/x`, `HTTP 200`, or the kind. */
-export function describePayload(kind: PacketKind, payload: ReturnType<typeof payloadOf>): string {
+export function describePayload(kind: PacketKind, payload: Payload): string {
 	if (!('text' in payload)) return kind;
 	const { text } = payload;
 	const request = /^([A-Z]{3,7} \/\S*) HTTP\//.exec(text);

@@ -1,4 +1,5 @@
 import { Connection } from '../../machine/network/connection.ts';
+import type { Entry } from '../program/interests.ts';
 import type { EpollOpen, Interest, Open, Watchable } from '../program/open-files.ts';
 import type { Thread } from '../program/process.ts';
 
@@ -52,7 +53,11 @@ export function eventsOf(interest: Interest, thread: Thread): number {
 	return (isNew ? ready & ~pollEvents.out : 0) | (open.filled > seenFilled ? ready & pollEvents.out : 0);
 }
 
-export function hasEvents(open: EpollOpen, thread: Thread): boolean {
-	for (const interest of open.interests.values()) if (eventsOf(interest, thread) !== 0) return true;
+export function hasEvents({ interests }: EpollOpen, thread: Thread): boolean {
+	const { awake } = interests;
+	for (let i = awake.length - 1; i >= 0; i--) {
+		if (eventsOf((awake[i] as Entry<Interest>).interest, thread) !== 0) return true;
+		interests.rest(i);
+	}
 	return false;
 }

@@ -1,6 +1,7 @@
 import { call } from '../call-numbers.ts';
 import { epollWait, eventMemory, eventMemorySize } from '../libc.ts';
 import { linux } from '../linux-errors.ts';
+import { Interests } from '../program/interests.ts';
 import { native, type Outcome } from '../program/outcome.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -28,7 +29,7 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 	const file = open.hasNative ? process.file(fd) : undefined;
 	if (file !== undefined) count = Math.max(0, epollWait(file.handle, eventMemory.address, max, 0));
 	const natives = count;
-	for (const [watched, interest] of open.interests) {
+	for (const { fd: watched, interest } of open.interests.awake) {
 		if (count >= max) break;
 		const ready = eventsOf(interest, thread);
 		if (ready === 0) continue;
@@ -59,7 +60,7 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 	let seenOfKernel = shared.kernelGeneration;
 	return program.block(thread, {
 		until,
-		stdin: [...open.interests.values()].some((interest) => interest.open.kind === 'input'),
+		stdin: open.interests.awake.some(({ interest }) => interest.open.kind === 'input'),
 		isReady() {
 			if (shared.generation === seen) return false;
 			// Another thread may have added a descriptor meanwhile.
@@ -220,7 +221,7 @@ function opened({ process }: Thread, fd: number, closesOnExec: boolean): undefin
 	if (fd >= 0)
 		process.put(
 			fd,
-			{ kind: 'epoll', interests: new Map(), hasNative: false, drained: 0, filled: 0, references: 0 },
+			{ kind: 'epoll', interests: new Interests(), hasNative: false, drained: 0, filled: 0, references: 0 },
 			closesOnExec,
 		);
 	return undefined;

@@ -133,7 +133,7 @@ export class SharedState {
 			const open = process.open.get(fd & ~isShort) as SocketOpen;
 			const socket = open.socket as Connection;
 			if (what === records.written) {
-				socket.write(new Uint8Array(this.#bytes.subarray(at, at + size)));
+				socket.write(this.#bytes.subarray(at, at + size));
 				at += Math.ceil(size / 4) * 4;
 			} else if (what === records.read) socket.read(transfer.bytes.subarray(0, size));
 			if (what === records.empty || (fd & isShort) !== 0) open.drained++;

@@ -7,6 +7,7 @@ import { call } from '../call-numbers.ts';
 import { withAccess } from '../disk/access.ts';
 import { close, errno, fcntl, lseek, poll, pollMemory, syscall, transfer, transferSize } from '../libc.ts';
 import type { FileIdentity } from './file-identities.ts';
+import type { Interests } from './interests.ts';
 import type { SignalSet } from './signal-state.ts';
 import type { Timer } from './timers.ts';
 
@@ -86,7 +87,7 @@ export interface Interest {
 /** The kernel has a real epoll for its own descriptors; those of the supervisor are here. */
 export interface EpollOpen extends Shared, Edges {
 	readonly kind: 'epoll';
-	readonly interests: Map<number, Interest>;
+	readonly interests: Interests<Interest>;
 	hasNative: boolean;
 }
 
