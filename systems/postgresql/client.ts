@@ -10,9 +10,9 @@ import {
 import type { Step } from '../isolation/checked.ts';
 import { ConnectedClient, connectedClient } from '../servers/connected-client.ts';
 import { connect, disconnect } from './connection.ts';
-import { completionOf, NotCommitted } from './errors.ts';
+import { completionOf, isConflict, NotCommitted } from './errors.ts';
 
-const server = { connect, disconnect, completionOf, perform };
+const server = { connect, disconnect, completionOf, perform, recover };
 const primary = { ...server, choose: ({ nodes }: { readonly nodes: readonly string[] }) => nodes[0] as string };
 
 /** Executes each `txn` as one transaction, at the isolation level of the server, and the operations of a register as statements. */
@@ -54,6 +54,13 @@ async function perform(client: Client, { f, key, value }: Invocation): Promise<C
 		default:
 			throw unknownOperation(f, ['txn', 'read', 'write', 'cas']);
 	}
+}
+
+/** A conflict between transactions leaves the session intact. A new one would cost the server a process. */
+async function recover(client: Client, error: Error): Promise<boolean> {
+	if (!isConflict(error)) return false;
+	if (error instanceof NotCommitted) await client.query('ROLLBACK');
+	return true;
 }
 
 async function transact(client: Client, steps: readonly Step[]): Promise<JsonValue> {

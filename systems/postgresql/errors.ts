@@ -15,7 +15,13 @@ export class NotCommitted extends Error {
 	}
 }
 
-/** What became of a COMMIT, or of a single statement, that ended in this error. Everything that is not listed leaves it open. */
+/** Whether the server refused a statement because of another transaction: a serialization failure or a deadlock. */
+export function isConflict(error: Error): boolean {
+	const { code } = (error instanceof NotCommitted ? error.cause : error) as { readonly code?: string };
+	return code === '40001' || code === '40P01';
+}
+
+/** Whether a COMMIT, or a single statement, that failed with this error may have taken effect. Unlisted errors give `info`. */
 export function completionOf(error: Error): Exclude<Completion, { readonly type: 'ok' }> {
 	const { code } = error as { readonly code?: string };
 	const isRolledBack = error instanceof NotCommitted || (code !== undefined && rolledBack.test(code));

@@ -104,7 +104,9 @@ async function isReady({ node, nodes, address }: Place): Promise<boolean> {
 	return true;
 }
 
-async function inspect({ node, address }: Place): Promise<Inspection> {
+async function inspect({ node, nodes, address }: Place): Promise<Inspection> {
+	// Each question costs the server a process.
+	if (nodes.length === 1) return { role: 'leader' };
 	const [row] = await ask(address(node), 'SELECT pg_is_in_recovery() AS follows');
 	return { role: row?.['follows'] === true ? 'follower' : 'leader' };
 }

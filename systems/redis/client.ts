@@ -12,9 +12,9 @@ import {
 	unknownOperation,
 } from '../../harness/model/index.ts';
 import { noConnection } from '../servers/no-connection.ts';
-import { ask, connect } from './connection.ts';
+import { connect } from './connection.ts';
 import { completionOf } from './errors.ts';
-import { groupName, sentinelPort } from './program.ts';
+import { Sentinels } from './sentinels.ts';
 
 export interface RedisClientOptions {
 	/** After each write, wait until so many replicas have it; 0 trusts the primary alone. */
@@ -38,6 +38,7 @@ const askAgainMs = 500;
 class RedisClient implements AsyncClient {
 	readonly #context: ClientContext;
 	readonly #replicas: number;
+	readonly #sentinels: Sentinels;
 	#redis: Redis | undefined;
 	/** What the Sentinel said, and when. */
 	#primary: { readonly address: Address; readonly time: number } | undefined;
@@ -45,6 +46,8 @@ class RedisClient implements AsyncClient {
 	constructor(context: ClientContext, { replicas }: RedisClientOptions) {
 		this.#context = context;
 		this.#replicas = Math.min(replicas, context.nodes.length - 1);
+		const { nodes, home, address } = context;
+		this.#sentinels = new Sentinels([home, ...nodes.filter((other) => other !== home)].map(address));
 	}
 
 	async invoke(invocation: Invocation, signal: AbortSignal): Promise<Completion> {
@@ -58,14 +61,19 @@ class RedisClient implements AsyncClient {
 		try {
 			return await this.#perform(redis, invocation);
 		} catch (error) {
-			this.close();
+			this.#disconnect();
 			const completion = completionOf(error as Error);
-			// A read changes nothing, whatever became of it.
+			// A read changes nothing.
 			return invocation.f === 'read' ? { ...completion, type: 'fail' } : completion;
 		}
 	}
 
 	close(): void {
+		this.#sentinels.close();
+		this.#disconnect();
+	}
+
+	#disconnect(): void {
 		this.#redis?.disconnect();
 		this.#redis = undefined;
 	}
@@ -74,9 +82,9 @@ class RedisClient implements AsyncClient {
 		const { host, port } = await this.#currentPrimary(signal);
 		const { options, status } = this.#redis ?? {};
 		if (this.#redis !== undefined && status === 'ready' && options?.host === host) return this.#redis;
-		this.close();
+		this.#disconnect();
 		const redis = await connect({ host, port });
-		// Somebody closed the client meanwhile.
+		// The client was closed meanwhile.
 		if (signal.aborted) redis.disconnect();
 		signal.throwIfAborted();
 		this.#redis = redis;
@@ -87,8 +95,7 @@ class RedisClient implements AsyncClient {
 		const { nodes, home, address, now } = this.#context;
 		if (nodes.length === 1) return address(home);
 		if (this.#primary !== undefined && now() - this.#primary.time < askAgainMs) return this.#primary.address;
-		const sentinels = [home, ...nodes.filter((other) => other !== home)].map(address);
-		const found = await primaryOf(sentinels, signal);
+		const found = await this.#sentinels.primary(signal);
 		this.#primary = { address: found, time: now() };
 		return found;
 	}
@@ -122,23 +129,6 @@ class RedisClient implements AsyncClient {
 		if (count >= this.#replicas) return { type: 'ok', value };
 		return { type: 'info', error: `${count} of ${this.#replicas} replicas have it` };
 	}
-}
-
-/** As the first of the Sentinels says that answers. */
-async function primaryOf(nodes: readonly Address[], signal: AbortSignal): Promise<Address> {
-	let failure: unknown;
-	for (const { host } of nodes) {
-		try {
-			const answer = await ask({ host, port: sentinelPort }, signal, (sentinel) =>
-				sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', groupName),
-			);
-			const [primaryHost, port] = answer as [string, string];
-			return { host: primaryHost, port: Number(port) };
-		} catch (error) {
-			failure = error;
-		}
-	}
-	throw failure;
 }
 
 async function elements(redis: Redis): Promise<readonly number[]> {

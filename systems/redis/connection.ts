@@ -9,14 +9,19 @@ export function loadClient(): Promise<Pick<typeof import('ioredis'), 'Redis'>> {
 	return clientLibrary('redis', 'ioredis', () => import('ioredis'));
 }
 
-/** A connection that tries everything once. Rejects when the server does not accept it; then nothing was sent. */
-export async function connect({ host, port, login }: Address): Promise<Redis> {
+/**
+ * A connection that tries everything once. Rejects when the server does not accept it; then nothing was sent.
+ *
+ * @param commandTimeoutMs a command without an answer rejects after this time. Default: never
+ */
+export async function connect({ host, port, login }: Address, commandTimeoutMs?: number): Promise<Redis> {
 	const { Redis } = await loadClient();
 	const redis = new Redis({
 		host,
 		port,
 		...(login?.password !== undefined && { password: login.password }),
 		connectTimeout: connectTimeoutMs,
+		...(commandTimeoutMs !== undefined && { commandTimeout: commandTimeoutMs }),
 		lazyConnect: true,
 		retryStrategy: null,
 		maxRetriesPerRequest: 0,

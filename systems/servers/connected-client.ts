@@ -19,11 +19,13 @@ export interface ConnectedClientOptions<Connection> {
 	/** Closes the connection at once, also during an operation. */
 	disconnect(connection: Connection): void;
 	perform(connection: Connection, invocation: Invocation, context: ClientContext): Promise<Completion>;
-	/** What became of an operation that `perform` rejected. */
+	/** Resolves to true if the connection can serve the next operation after this error of `perform`. Default: it cannot. */
+	recover?(connection: Connection, error: Error): Promise<boolean>;
+	/** Whether an operation that `perform` rejected may have taken effect. */
 	completionOf(error: Error, invocation: Invocation): Exclude<Completion, { readonly type: 'ok' }>;
 }
 
-/** A client with one connection to its node. After an error the next operation opens another one. */
+/** A client with one connection to its node. After an error the next operation opens another one, unless `recover` keeps it. */
 export function connectedClient<Connection>(options: ConnectedClientOptions<Connection>): CreateClient {
 	return asyncClient((context) => new ConnectedClient(context, options));
 }
@@ -51,7 +53,7 @@ export class ConnectedClient<Connection> implements AsyncClient {
 			return await this.#options.perform(connection, invocation, this.#context);
 		} catch (error) {
 			if (error instanceof UsageError) throw error;
-			this.close();
+			if (!(await this.#options.recover?.(connection, error as Error).catch(() => false))) this.close();
 			const completion = this.#options.completionOf(error as Error, invocation);
 			// A read changes nothing.
 			return invocation.f === 'read' ? { ...completion, type: 'fail' } : completion;
