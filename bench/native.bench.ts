@@ -1,51 +1,64 @@
-import type { ServerProgram } from '../harness/model/index.ts';
+import { resolveDrawn } from '../harness/controller/exploration/resolve-drawn.ts';
+import { runTest } from '../harness/controller/run-test.ts';
+import { drawSeed, versions } from '../harness/controller/store/versions.ts';
+import { findByName, type ServerProgram } from '../harness/model/index.ts';
 import { whyNotNative } from '../harness/native/index.ts';
+import { singleTestOptions } from '../harness/options/test-options.ts';
+import { createRuntime } from '../harness/runtimes/index.ts';
 import { areInstalled } from '../harness/runtimes/simulation/installed-programs.ts';
-import { run } from '../library/run.ts';
-import { etcd } from '../systems/etcd/index.ts';
-import { postgresql } from '../systems/postgresql/index.ts';
-import { redis } from '../systems/redis/index.ts';
+import { registry } from '../registry.ts';
 import { type Measurement, median } from './measurement.ts';
 
-const seedCount = Number(process.env['FAULTLINE_BENCH_SEEDS'] ?? 3);
-const virtualSeconds = { time: 50, recovery: 10 } as const;
+const seedCount = Number(process.env['FAULTLINE_BENCH_SEEDS'] ?? 5);
+const wanted = process.env['FAULTLINE_BENCH_SERVERS']?.split(',');
+const virtualSeconds = 60;
 
 const servers = [
-	{ name: 'redis', system: redis, nodes: 1, nemesis: ['crash', 'pause'] },
-	{ name: 'redis-sentinel', system: redis, nodes: 3, nemesis: undefined },
-	{ name: 'etcd', system: etcd, nodes: 3, nemesis: undefined },
-	{ name: 'postgresql', system: postgresql, nodes: 1, nemesis: undefined },
+	{ name: 'redis', system: 'redis', words: { nodes: '1', nemesis: 'crash,pause' } },
+	{ name: 'redis-sentinel', system: 'redis', words: {} },
+	...['etcd', 'postgresql', 'mariadb', 'nats', 'zookeeper', 'rabbitmq'].map((name) => ({
+		name,
+		system: name,
+		words: {},
+	})),
 ] as const;
 
+type Server = (typeof servers)[number];
+
 /**
- * Unmodified servers in the simulation with their default faults: virtual time by real time, on an idle machine. Redis with Sentinel may
- * lose writes, so verdicts do not matter here.
+ * Unmodified servers in the simulation with their default faults: virtual time by real time, on an idle machine. `value` counts from
+ * the start of the nodes to their removal. `withVerdict` adds the checks and the explanation of an anomaly, which may repeat the run:
+ * Redis with Sentinel loses writes with most seeds.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
-	if (whyNotNative() !== undefined) return;
-	for (const { name, system, nodes, nemesis } of servers) {
-		if (!areInstalled(system.program as ServerProgram).supported) continue;
-		const speeds: number[] = [];
-		// The first run also loads the client library, and does not count.
-		for (let seed = 0; seed <= seedCount; seed++) {
-			const start = performance.now();
-			await run({
-				system,
-				runtime: 'sim',
-				nodes,
-				time: '50s',
-				recovery: '10s',
-				seed,
-				...(nemesis && { nemesis }),
-			});
-			const seconds = (performance.now() - start) / 1000;
-			if (seed > 0) speeds.push((virtualSeconds.time + virtualSeconds.recovery) / seconds);
+	const reason = whyNotNative();
+	if (reason !== undefined) throw new Error(reason);
+	for (const server of servers.filter(({ name }) => wanted?.includes(name) ?? true)) {
+		if (!areInstalled(findByName(registry.systems, server.system, 'system').program as ServerProgram).supported) {
+			console.error(`native/${server.name} is skipped: the server is not installed`);
+			continue;
 		}
-		yield {
-			bench: `native/${name}`,
-			value: Math.round(median(speeds) * 10) / 10,
-			unit: '× real time',
-			seeds: seedCount,
-		};
+		// The first run also loads the client library.
+		await speedsOf(server, 0);
+		const runs = [];
+		for (let seed = 1; seed <= seedCount; seed++) runs.push(await speedsOf(server, seed));
+		const bySeed = runs.map(({ simulation }) => simulation);
+		const withVerdict = median(runs.map((one) => one.withVerdict));
+		yield { bench: `native/${server.name}`, value: median(bySeed), unit: '× real time', withVerdict, bySeed };
 	}
+}
+
+async function speedsOf({ system, words }: Server, seed: number): Promise<{ simulation: number; withVerdict: number }> {
+	const all = { ...words, runtime: 'sim', time: '50s', recovery: '10s', seed: String(seed) } as const;
+	const runtime = createRuntime({ runtime: 'sim' });
+	const given = singleTestOptions(system, all, registry);
+	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
+	const start = performance.now();
+	const speed = (): number => Math.round((virtualSeconds * 10_000) / (performance.now() - start)) / 10;
+	let simulation = 0;
+	const onRemoved = (): void => {
+		simulation = speed();
+	};
+	await runTest(options, { registry, runtime, versions, onRemoved });
+	return { simulation, withVerdict: speed() };
 }

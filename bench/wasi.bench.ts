@@ -1,15 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { buildProgram } from '../harness/build/build-program.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';
-import { run } from '../library/run.ts';
-import { type Measurement, median, timed } from './measurement.ts';
+import { type Measurement, timed } from './measurement.ts';
+import { memoryOfRuns, residentMegabytes } from './memory.ts';
 
 const [fewNodes, manyNodes] = [5, 55];
-/** Runs in one process for the figure of memory. */
-const runCount = Number(process.env['FAULTLINE_BENCH_RUNS'] ?? 1000);
 
 /** A Go program for WASI: what a node costs, and whether many runs keep memory. */
 export async function* bench(): AsyncGenerator<Measurement> {
@@ -18,7 +15,8 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		const file = join(folder, 'broadcast.wasm');
 		await buildProgram('systems/maelstrom/testing/executables/go/broadcast', { output: file });
 		yield await furtherNode(file);
-		yield await memoryOfRuns(file);
+		const small = { nodes: 3, nemesis: 'crash', time: '500ms', recovery: '100ms', rate: 10 };
+		yield await memoryOfRuns('wasi/memory-of-runs', { system: file, workload: 'broadcast', ...small });
 	} finally {
 		rmSync(folder, { recursive: true, force: true });
 	}
@@ -52,35 +50,6 @@ async function costOf(file: string, nodeCount: number): Promise<{ cpuSeconds: nu
 	const megabytes = (await residentMegabytes()) - before;
 	await cluster.shutdown();
 	return { cpuSeconds, megabytes };
-}
-
-/** Small runs with crashes, one after the other: the median of memory in the second hundred and in the last one. */
-async function memoryOfRuns(file: string): Promise<Measurement> {
-	const samples: number[] = [];
-	for (let seed = 1; seed <= runCount; seed++) {
-		await run({
-			system: file,
-			workload: 'broadcast',
-			nodes: 3,
-			nemesis: 'crash',
-			time: '500ms',
-			recovery: '100ms',
-			rate: 10,
-			seed,
-		});
-		samples.push(await residentMegabytes());
-	}
-	const second = median(samples.slice(100, 200));
-	const last = median(samples.slice(-100));
-	return { bench: 'wasi/memory-of-runs', value: last, unit: 'MB', secondHundred: second, runs: runCount };
-}
-
-/** Garbage is collected before. V8 frees the memory of programs a little later. */
-async function residentMegabytes(): Promise<number> {
-	if (globalThis.gc === undefined) throw new Error('Expected Node.js to run with `--expose-gc`');
-	globalThis.gc();
-	await sleep(0);
-	return Math.round(process.memoryUsage.rss() / 2 ** 20);
 }
 
 function rounded(value: number): number {

@@ -33,7 +33,19 @@ await build({
 		'faultline/generator': join(root, 'harness/generator/index.ts'),
 		'faultline/model': join(root, 'harness/model/public.ts'),
 	},
-	external: ['dockerode', 'esbuild', 'tsx', 'tsx/*', 'piscina', 'playwright-core', 'ioredis', 'pg'],
+	external: [
+		'dockerode',
+		'esbuild',
+		'tsx',
+		'tsx/*',
+		'piscina',
+		'playwright-core',
+		'ioredis',
+		'pg',
+		'mysql2',
+		'nats',
+		'amqplib',
+	],
 	banner: {
 		js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
 	},
@@ -51,7 +63,7 @@ const likeWorkers = [
 ];
 const workerFlags = ['--min-semi-space-size=32', '--max-semi-space-size=64'];
 /** These groups measure memory without garbage. */
-const countMemory = ['histories', 'wasi'];
+const countMemory = ['histories', 'wasi', 'native-memory'];
 
 const wanted = process.argv.slice(2);
 for (const group of wanted.length > 0 ? wanted : groups.map((file) => file.slice(0, -'.bench.ts'.length))) {
