@@ -8,10 +8,10 @@ import { list } from './campaign/list.ts';
 
 export { type CampaignFailure, type CampaignJson, campaignJson } from './campaign/json.ts';
 export { junitXml } from './campaign/junit.ts';
-export { campaignPage } from './campaign/page/page.ts';
+export { campaignPage } from './campaign/page/page.tsx';
 export { html } from './html/html.ts';
 export { outcome } from './outcome.ts';
-export { scorecardHtml } from './scorecard/html.ts';
+export { scorecardHtml } from './scorecard/html.tsx';
 export { scorecardText } from './scorecard/terminal.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';
 export { type TerminalOptions, terminal } from './terminal/terminal.ts';

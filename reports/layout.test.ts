@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { campaignPage } from './campaign/page/page.ts';
+import { campaignPage } from './campaign/page/page.tsx';
 import { hasBrowser, ReportBrowser } from './fixtures/browser.ts';
 import { error, invalid, summaryOf, unknown, valid } from './fixtures/campaign.ts';
 import { wrongClocks } from './fixtures/clocks.ts';
@@ -9,7 +9,7 @@ import { lostElement } from './fixtures/lost-element.ts';
 import { scorecard } from './fixtures/scorecard.ts';
 import { staleReadWithTrace } from './fixtures/trace.ts';
 import { html } from './html/html.ts';
-import { scorecardHtml } from './scorecard/html.ts';
+import { scorecardHtml } from './scorecard/html.tsx';
 
 describe.runIf(hasBrowser)('every text can be read at every width', () => {
 	let browser: ReportBrowser;

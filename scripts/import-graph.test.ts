@@ -69,7 +69,7 @@ it('finds imports', () => {
 });
 
 it.each(walls)('%s imports only %j', (folder, allowed, remedy) => {
-	const isTest = /\.(test|contract|bench)\.ts$|\/(testing|fixtures|contract)\//;
+	const isTest = /\.(test|contract|bench)\.tsx?$|\/(testing|fixtures|contract)\//;
 	const inside = files.filter((file) => file.startsWith(`${folder}/`) && !isTest.test(file));
 	const isAllowed = (path: string) =>
 		path.startsWith(`${folder}/`) || allowed.some((one) => path.startsWith(one.endsWith(':') ? one : `${one}/`));

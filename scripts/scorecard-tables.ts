@@ -11,7 +11,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { FigureName, Scorecard, ScorecardRow } from '../harness/model/index.ts';
 import { readScorecard } from '../harness/robustness/read-scorecard.ts';
-import { capPicture } from '../reports/scorecard/cap.ts';
+import { render } from '../reports/page/render-page.tsx';
+import { capPicture } from '../reports/scorecard/cap.tsx';
 import { figureText, intervalText } from '../reports/scorecard/figure-text.ts';
 
 /** More columns do not fit on a page. */
@@ -22,7 +23,8 @@ const [file = '', option] = process.argv.slice(2);
 const scorecard = readScorecard(readFileSync(file, 'utf8'), file);
 
 if (option === '--cap') {
-	writeFileSync(join(root, 'docs/images/cap.svg'), `${capPicture(scorecard)}\n`);
+	const picture = capPicture(scorecard);
+	if (picture !== undefined) writeFileSync(join(root, 'docs/images/cap.svg'), `${render(picture)}\n`);
 } else {
 	replace('docs/robustness.md', 'availability', byFault(scorecard, 'windowsAvailable', 'recovery'));
 	replace('docs/robustness.md', 'new-primary', byFault(scorecard, 'newPrimary'));

@@ -28,7 +28,7 @@ export async function declarationsOf(entries) {
 	for (const file of found) {
 		const { importedFiles } = ts.preProcessFile(await readFile(file, 'utf8'));
 		for (const { fileName } of importedFiles)
-			if (fileName.startsWith('.')) found.add(resolve(file, '..', fileName.replace(/\.[jt]s$/, '.d.ts')));
+			if (fileName.startsWith('.')) found.add(resolve(file, '..', fileName.replace(/\.[jt]sx?$/, '.d.ts')));
 	}
 	return found;
 }

@@ -9,7 +9,7 @@ import { error, invalid, nasty, summaryOf, unknown, valid } from '../fixtures/ca
 import { campaignReporters } from '../index.ts';
 import { campaignJson } from './json.ts';
 import { junitXml } from './junit.ts';
-import { campaignPage } from './page/page.ts';
+import { campaignPage } from './page/page.tsx';
 
 const summary = summaryOf([valid, invalid, unknown, error], 1_234);
 
@@ -167,7 +167,7 @@ describe('html', () => {
 		const seeds = ['30', '4', '200'].map((seed) => ({ ...invalid, seed, replay: `replay ${seed}` }));
 		const page = pageOf(summaryOf(seeds));
 		expect(page.match(/<details class="invalid"/g)).toHaveLength(1);
-		expect(page).toContain('found by linearizability in 3 runs; the first seed is 4\n');
+		expect(page).toContain('found by linearizability in 3 runs; the first seed is 4<p>');
 		expect(page).toContain('<code>replay 4</code>');
 	});
 

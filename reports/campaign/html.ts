@@ -1,5 +1,5 @@
 import type { CampaignReporterChoice } from '../../harness/model/index.ts';
-import { campaignPage } from './page/page.ts';
+import { campaignPage } from './page/page.tsx';
 
 /** `index.html`: the campaign on one page, with links to the reports of failing runs. */
 export const campaignHtml: CampaignReporterChoice = {

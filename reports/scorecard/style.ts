@@ -10,7 +10,7 @@ function tiles(table: string, widthMax: number): string {
 `;
 }
 
-/** Additional styles of the scorecard's page; the others are those of a campaign's page. */
+/** Additional styles of the scorecard's page. */
 export const scorecardStyle: string = `
 .glance td { text-align: center; white-space: nowrap; border-left: 3px solid var(--paper); line-height: 1.25; }
 .glance td b { display: block; font-weight: 600; }

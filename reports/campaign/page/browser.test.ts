@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, type Opened, ReportBrowser, seriousBarriers } from '../../fixtures/browser.ts';
 import { error, invalid, nasty, summaryOf, unknown, valid } from '../../fixtures/campaign.ts';
-import { campaignPage } from './page.ts';
+import { campaignPage } from './page.tsx';
 
 const runs = [
 	...Array.from({ length: 12 }, (_, i) => ({ ...valid, seed: String(i + 1), millis: 100 * ((i * 7) % 12) })),

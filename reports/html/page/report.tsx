@@ -1,11 +1,11 @@
 import { formatCount, formatDuration } from '../../format.ts';
+import { Text } from '../../page/text.tsx';
 import type { ReportData } from '../report-data.ts';
 import { Checkers } from './anomalies/checkers.tsx';
 import { Story } from './anomalies/story.tsx';
 import { RunOverTime } from './charts/run-over-time.tsx';
 import { CopyCommand } from './elements/copy-command.tsx';
 import { MessageParts } from './elements/moment-link.tsx';
-import { Text } from './elements/text.tsx';
 import { FaultTable } from './fault-table.tsx';
 import { Faults } from './faults-context.ts';
 import { SequencePanel } from './messages/sequence-panel.tsx';

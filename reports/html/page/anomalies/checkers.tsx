@@ -1,9 +1,9 @@
 import { useContext } from 'preact/hooks';
 import { formatDuration } from '../../../format.ts';
+import { Text } from '../../../page/text.tsx';
 import type { AnomalyData, CheckerData, ReportData } from '../../report-data.ts';
 import { isIn } from '../../trace/select-parts.ts';
 import { MessageParts, MomentLink } from '../elements/moment-link.tsx';
-import { Text } from '../elements/text.tsx';
 import { CycleView } from './cycle-view.tsx';
 import { StorySteps } from './story.tsx';
 import { WitnessView } from './witness-view.tsx';

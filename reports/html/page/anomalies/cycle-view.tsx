@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
+import { Text } from '../../../page/text.tsx';
 import type { CycleData } from '../../report-data.ts';
-import { Text } from '../elements/text.tsx';
 import { Label } from './label.tsx';
 import { SeenWrites } from './seen-writes.tsx';
 

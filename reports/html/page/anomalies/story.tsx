@@ -1,6 +1,6 @@
+import { Text } from '../../../page/text.tsx';
 import type { StoryData } from '../../report-data.ts';
 import { MomentLink } from '../elements/moment-link.tsx';
-import { Text } from '../elements/text.tsx';
 
 /** The steps that lead to the anomaly. */
 export function Story({ story: { replay, isPartial, steps } }: { story: StoryData }) {

@@ -1,10 +1,14 @@
+/** @jsxRuntime automatic */
+/** @jsxImportSource preact */
+
+import type { JSX } from 'preact';
 import type { CampaignRun } from '../../../harness/model/index.ts';
 import { titledAnomaly } from '../../anomaly-title.ts';
 import { formatCount } from '../../format.ts';
-import { subjectOf } from './matrix.ts';
-import { reportLink } from './run-link.ts';
-import { commandOf, textOf, wordsOf } from './run-text.ts';
-import { safe, sentence } from './safe.ts';
+import { Section } from '../../page/layout.tsx';
+import { Text, Words } from '../../page/text.tsx';
+import { subjectOf } from './matrix.tsx';
+import { ReportLink, RunDetails } from './run-details.tsx';
 
 /** Anomalies of one kind in one system. */
 interface Group {
@@ -17,13 +21,16 @@ interface Group {
 }
 
 /** The anomalies by kind, each with its first seed. The other runs of a kind usually have the same bug. */
-export function anomalies(runs: readonly CampaignRun[]): string {
+export function Anomalies({ runs }: { runs: readonly CampaignRun[] }): JSX.Element | null {
 	const groups = groupsOf(runs);
-	if (groups.length === 0) return '';
-	return `<section aria-labelledby="anomalies">
-<h2 id="anomalies">Anomalies</h2>
-${groups.map(groupCard).join('\n')}
-</section>`;
+	if (groups.length === 0) return null;
+	return (
+		<Section id="anomalies" title="Anomalies">
+			{groups.map((group) => (
+				<GroupCard {...group} />
+			))}
+		</Section>
+	);
 }
 
 function groupsOf(runs: readonly CampaignRun[]): readonly Group[] {
@@ -40,18 +47,25 @@ function groupsOf(runs: readonly CampaignRun[]): readonly Group[] {
 	return [...groups.values()].sort((a, b) => b.runs.length - a.runs.length);
 }
 
-function groupCard({ checker, type, subject, runs, message }: Group): string {
+function GroupCard({ checker, type, subject, runs, message }: Group) {
 	const first = runs.reduce((least, run) => (isBefore(run.seed, least.seed) ? run : least));
 	const { title, text } = titledAnomaly({ type, message });
 	const [line = ''] = text.split('\n', 1);
 	const count = runs.length === 1 ? 'in one run' : `in ${formatCount(runs.length)} runs`;
-	return `<details class="invalid">
-<summary><b>${safe(title)}</b> in ${wordsOf(subject)}, found by ${wordsOf(checker)} ${count}; the first seed is ${safe(first.seed)}
-<p>${sentence(line)}</p></summary>
-<p>${reportLink(first)}</p>
-<pre>${textOf(first)}</pre>
-${commandOf(first.replay)}
-</details>`;
+	return (
+		<details class="invalid">
+			<summary>
+				<b>{title}</b> in <Words text={`${subject}, found by ${checker} ${count};`} /> the first seed is {first.seed}
+				<p>
+					<Text text={line} />
+				</p>
+			</summary>
+			<p>
+				<ReportLink run={first} />
+			</p>
+			<RunDetails run={first} />
+		</details>
+	);
 }
 
 /** Seeds are decimal strings of any length. */

@@ -1,5 +1,8 @@
+/** @jsxRuntime automatic */
+/** @jsxImportSource preact */
+
+import type { JSX } from 'preact';
 import type { Scorecard, ScorecardRow } from '../../harness/model/index.ts';
-import { escapeHtml } from '../escape.ts';
 import { figureText } from './figure-text.ts';
 
 const fault = 'partition-site';
@@ -23,28 +26,50 @@ const [paper, ink, muted, line] = [
  *
  * @returns an SVG image that needs no style sheet; nothing if no system was measured under this fault
  */
-export function capPicture({ rows }: Pick<Scorecard, 'rows'>): string | undefined {
+export function capPicture({ rows }: Pick<Scorecard, 'rows'>): JSX.Element | undefined {
 	const points = rows.flatMap((row) => (row.fault === fault ? pointOf(row) : []));
 	if (points.length === 0) return undefined;
 	const summary = points.map(({ system, text }) => `${system}: ${text}`).join('; ');
-	return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width * 1.4}" role="img" aria-label="${escapeHtml(summary)}" font-family="system-ui, 'DejaVu Sans', sans-serif" font-size="12">
-<rect width="${width}" height="${height}" fill="${paper}"/>
-${axes()}
-${drawPoints(points)}
-</svg>`;
+	return (
+		<svg
+			xmlns="http://www.w3.org/2000/svg"
+			viewBox={`0 0 ${width} ${height}`}
+			width={width * 1.4}
+			role="img"
+			aria-label={summary}
+			font-family="system-ui, 'DejaVu Sans', sans-serif"
+			font-size="12"
+		>
+			<rect width={width} height={height} fill={paper} />
+			<Axes />
+			<Points points={points} />
+		</svg>
+	);
 }
 
-function axes(): string {
+function Axes() {
 	const { left, right, top, bottom } = plot;
-	const ticks = [0, 25, 50, 75, 100].flatMap((percent) => [
-		`<line x1="${x(percent)}" x2="${x(percent)}" y1="${top}" y2="${bottom}" stroke="${line}"/>`,
-		`<line x1="${left}" x2="${right}" y1="${y(percent)}" y2="${y(percent)}" stroke="${line}"/>`,
-		`<text x="${x(percent)}" y="${bottom + 18}" text-anchor="middle" fill="${muted}">${percent}%</text>`,
-		`<text x="${left - 6}" y="${y(percent) + 4}" text-anchor="end" fill="${muted}">${percent}%</text>`,
-	]);
-	return `${ticks.join('\n')}
-<text x="${(left + right) / 2}" y="${bottom + 42}" text-anchor="middle" fill="${ink}">operations that succeed during the partition</text>
-<text transform="translate(14 ${(top + bottom) / 2}) rotate(-90)" text-anchor="middle" fill="${ink}">stale reads</text>`;
+	return (
+		<g text-anchor="middle" fill={muted}>
+			{[0, 25, 50, 75, 100].map((percent) => (
+				<>
+					<path d={`M${x(percent)} ${top}V${bottom}M${left} ${y(percent)}H${right}`} stroke={line} />
+					<text x={x(percent)} y={bottom + 18}>
+						{percent}%
+					</text>
+					<text x={left - 6} y={y(percent) + 4} text-anchor="end">
+						{percent}%
+					</text>
+				</>
+			))}
+			<text x={(left + right) / 2} y={bottom + 42} fill={ink}>
+				operations that succeed during the partition
+			</text>
+			<text transform={`translate(14 ${(top + bottom) / 2}) rotate(-90)`} fill={ink}>
+				stale reads
+			</text>
+		</g>
+	);
 }
 
 interface Point {
@@ -63,7 +88,7 @@ function pointOf({ system, figures }: ScorecardRow): Point[] {
 }
 
 /** Each point has its label above it, or below it in the upper half. Labels of close points are stacked. */
-function drawPoints(points: readonly Point[]): string {
+function Points({ points }: { points: readonly Point[] }) {
 	const taken: number[] = [];
 	const drawn = points.map((point, index) => {
 		const isUpper = point.y < (plot.top + plot.bottom) / 2;
@@ -76,10 +101,16 @@ function drawPoints(points: readonly Point[]): string {
 		const color = colors[index % colors.length];
 		// Smaller and smaller, so that equal points stay visible.
 		const radius = Math.max(2, 7 - 2 * points.slice(0, index).filter((other) => isClose(other, point)).length);
-		return `<circle cx="${point.x}" cy="${point.y}" r="${radius}" fill="${color}"/>
-<text x="${labelX}" y="${labelY}" text-anchor="middle" fill="${ink}"><tspan fill="${color}">●</tspan> <tspan font-weight="600">${escapeHtml(point.system)}</tspan>: ${escapeHtml(point.text)}</text>`;
+		return (
+			<>
+				<circle cx={point.x} cy={point.y} r={radius} fill={color} />
+				<text x={labelX} y={labelY} text-anchor="middle" fill={ink}>
+					<tspan fill={color}>●</tspan> <tspan font-weight="600">{point.system}</tspan>: {point.text}
+				</text>
+			</>
+		);
 	});
-	return drawn.join('\n');
+	return <>{drawn}</>;
 }
 
 function isClose(a: Point, b: Point): boolean {

@@ -1,4 +1,4 @@
-/** The style sheet of the campaign's page, a smaller version of the report's. */
+/** The style sheet of every page that `renderPage` writes, a smaller version of the report's. */
 export const style = `
 :root { --paper: #fbfaf8; --card: #fff; --ink: #1f2328; --muted: #66707b; --line: #e4e2dd; --valid: #1d7f4e; --invalid: #c4302b; --unknown: #855800; }
 @media (prefers-color-scheme: dark) {
