@@ -6,6 +6,7 @@ import {
 	learnedResources,
 	lessonsIn,
 } from '../../harness/model/index.ts';
+import { countOf } from '../../harness/model/support/words.ts';
 import { Findings } from '../findings.ts';
 import { refuseOptions } from '../refuse-options.ts';
 import { verdictOf } from '../verdict.ts';
@@ -16,6 +17,7 @@ import { judgeMissed } from './missed.ts';
 import { judgeObjects } from './objects.ts';
 import { summaryOf } from './summary.ts';
 import { endingOf, endsOf } from './survival.ts';
+import { judgeUnique } from './unique.ts';
 
 /**
  * The checker `api-objects`: the objects of an API behave under concurrency and faults as quiet requests have shown it before. What these
@@ -44,12 +46,14 @@ function judge(history: History, faults: readonly FaultEvent[], deadline: number
 		const found: Case = { resource, effects, meanings, ends, faults };
 		const objects = judgeObjects(found, deadline);
 		undecided += objects.undecided;
-		for (const anomaly of [...objects.anomalies, ...judgeLists(found, history), ...judgeMissed(found, missed)])
+		const others = [...judgeUnique(found), ...judgeLists(found, history), ...judgeMissed(found, missed)];
+		for (const anomaly of [...objects.anomalies, ...others])
 			findings.add(anomaly.type, () => anomaly);
 	}
 	const nothing = resources.length === 0 ? 'nothing was tested: no object could be created and read' : undefined;
+	const late = undecided > 0 ? `the time was too short to judge ${countOf(undecided, 'field')} of objects` : undefined;
 	return {
-		...verdictOf(findings, nothing),
+		...verdictOf(findings, nothing ?? late),
 		...(lessons.length > 0 && { remark: summaryOf(lessons) }),
 		statistics: { resources: resources.length, undecided },
 	};

@@ -4,6 +4,7 @@ import {
 	type ApiResource,
 	createdId,
 	type Fields,
+	idInPath,
 	isFields,
 	type JsonValue,
 	type Operation,
@@ -29,22 +30,31 @@ export function meaningsOf(
 	resource: ApiResource,
 	effects: readonly ApiEffect[],
 ): readonly Meaning[] {
+	const created = new Set<string>();
 	return [...operations].flatMap((operation) => {
 		if (typeof operation.key !== 'string') return [];
-		const own = meaningOf(operation, operation.key, resource);
+		const own = creationByPut(operation, resource, created) ?? meaningOf(operation, operation.key, resource);
 		const added = effects.flatMap((effect) => effectOf(operation, operation.key as string, effect) ?? []);
 		return own === undefined ? added : [own, ...added];
 	});
 }
 
+/** Where clients choose the ids, the first `PUT` of an id creates its object. */
+function creationByPut(operation: Operation, resource: ApiResource, created: Set<string>): Meaning | undefined {
+	const id = resource.createdByPut && operation.f === 'PUT' ? idInPath(String(operation.key), resource.item) : undefined;
+	if (id === undefined || created.has(id)) return undefined;
+	created.add(id);
+	return { id, operation, kind: 'create', fields: bodyOf(operation.input, resource.envelope) };
+}
+
 function meaningOf(operation: Operation, path: string, resource: ApiResource): Meaning | undefined {
 	const { f, input, output, type } = operation;
 	const sent = bodyOf(input, resource.envelope);
-	if (f === 'POST' && path === resource.collection) {
+	if (f === 'POST' && path === resource.collection && !resource.createdByPut) {
 		const id = type === 'ok' ? createdId(resource, output, sent) : undefined;
 		return { id, operation, kind: 'create', fields: sent };
 	}
-	const id = idIn(path, resource.item);
+	const id = idInPath(path, resource.item);
 	if (f === 'GET' && id !== undefined) {
 		const object = output === null ? null : objectIn(output);
 		return type === 'ok' && (object === null || isFields(object))
@@ -56,7 +66,7 @@ function meaningOf(operation: Operation, path: string, resource: ApiResource): M
 	if (change === undefined) return undefined;
 	const fields = bodyOf(input, change.envelope);
 	const changed = change.path.includes('{}')
-		? idIn(path, change.path)
+		? idInPath(path, change.path)
 		: path === change.path
 			? idOf(fields[resource.idField])
 			: undefined;
@@ -70,19 +80,11 @@ function effectOf(operation: Operation, path: string, effect: ApiEffect): Meanin
 	const sent = isFields(operation.input) ? operation.input : {};
 	const { reference } = effect;
 	const id =
-		reference === undefined ? idIn(path, effect.path) : path === effect.path ? idOf(sent[reference]) : undefined;
+		reference === undefined ? idInPath(path, effect.path) : path === effect.path ? idOf(sent[reference]) : undefined;
 	const much = effect.amount === undefined ? 1 : sent[effect.amount];
 	if (id === undefined || typeof much !== 'number') return undefined;
 	const { field, sign, bounded } = effect;
 	return { id, operation, kind: 'add', field, amount: sign * much, bounded };
-}
-
-/** `3` in `/items/3`, for the template `/items/{}`. */
-function idIn(path: string, template: string): string | undefined {
-	const [before = '', after = ''] = template.split('{}');
-	if (!template.includes('{}') || !path.startsWith(before) || !path.endsWith(after)) return undefined;
-	const id = path.slice(before.length, path.length - after.length);
-	return id === '' || /[/?]/.test(id) ? undefined : decodeURIComponent(id);
 }
 
 function idOf(value: JsonValue | undefined): string | undefined {

@@ -28,10 +28,11 @@ function hiddenChanges(lessons: readonly NonNullable<Lesson>[], tested: Readonly
 }
 
 function operationsOn(resource: ApiResource, effects: readonly ApiEffect[]): readonly string[] {
-	const { name, collection, item, put, patch, removes, list, tracked } = resource;
+	const { name, collection, item, put, patch, removes, list, tracked, unique, createdByPut } = resource;
 	const path = item.replace('{}', '{id}');
+	const fields = tracked.map((field) => (unique.includes(field) ? `unique:${field}` : field));
 	return [
-		`POST ${collection}${inBrackets(tracked)}`,
+		...(createdByPut && put !== undefined ? [] : [`${createdByPut ? `PUT ${path}` : `POST ${collection}`}${inBrackets(fields)}`]),
 		`GET ${path}`,
 		...(put === undefined ? [] : [`PUT ${put.path.replace('{}', '{id}')} (${put.fields.join(' ')})`]),
 		...(patch === undefined ? [] : [`PATCH ${path} (${patch.fields.join(' ')})`]),

@@ -26,6 +26,7 @@ export {
 	type ApiMissed,
 	type ApiResource,
 	createdId,
+	idInPath,
 	type Fields,
 	isFields,
 	isRequest,

@@ -1,19 +1,18 @@
 import {
 	asyncClient,
-	type ClientContext,
 	type Completion,
 	type CreateClient,
 	type Invocation,
 	type JsonValue,
 	learn,
-	UsageError,
 } from '../../harness/model/index.ts';
 import type { ApiOperation } from './description/operations.ts';
-import { type Api, readDescription } from './description/read-description.ts';
+import type { Api } from './description/read-description.ts';
+import { atServedBase, fetchDescription } from './description/served-description.ts';
 import type { Hints } from './hints.ts';
 import { lessons } from './learn/lessons.ts';
 import { signIn } from './learn/sign-in.ts';
-import { type Answer, describe, isAbsent, isOk, requestsOf, type Send } from './requests.ts';
+import { type Answer, describe, isAbsent, isOk, type Request, requestsOf, type Send } from './requests.ts';
 
 export interface ApiClientOptions {
 	/** The description; undefined if the service itself serves it at one of the `places`. */
@@ -32,14 +31,15 @@ export function apiClient({ api, places, hints }: ApiClientOptions): CreateClien
 	/** Of all clients, which share one user. */
 	let { headers } = hints;
 	return asyncClient((context) => {
-		const send = requestsOf(context, () => headers);
+		const sendAs = requestsOf(context, () => headers);
+		const send: Send = (one) => sendAs({ ...one, contentType: one.contentType ?? contentTypeOf(one, operations) });
 		let steps: AsyncGenerator<JsonValue, void> | undefined;
 		return {
 			async invoke(invocation) {
-				if (invocation.f !== learn) return request(invocation, contentTypeOf(invocation, operations), send);
+				if (invocation.f !== learn) return request(invocation, send);
 				if (steps === undefined) {
 					headers = hints.headers;
-					const found = api() ?? (await fetchDescription(places, send, context));
+					const found = await atServedBase(api() ?? (await fetchDescription(places, send, context.sleep)), send);
 					operations = found.operations;
 					steps = lessons(found, hints, send, context.random);
 					const user = isSignedIn(hints) ? undefined : await signIn(found.operations, send);
@@ -59,57 +59,17 @@ function isSignedIn({ headers }: Hints): boolean {
 	return Object.keys(headers).some((name) => /^(authorization|cookie|x-api-key)$/i.test(name));
 }
 
-async function fetchDescription(places: readonly string[], send: Send, { sleep }: ClientContext): Promise<Api> {
-	let reason = '';
-	for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-		for (const place of places) {
-			const answer = await send({ method: 'GET', path: place });
-			const text = isOk(answer) ? textOf(answer.body) : '';
-			if (places.length === 1 ? isNoPage(text) : isDescription(text)) return readDescription(place, text);
-			reason = isOk(answer) ? 'something else' : `status ${answer.status}`;
-		}
-		await sleep(1000);
-	}
-	const others = places.length === 1 ? '' : ` or ${places.length - 1} other usual paths`;
-	throw new UsageError(
-		`Expected the service to serve its OpenAPI description at \`${places[0]}\`${others}, got ${reason}. \`--openapi\` names another path or a file, as does the label \`faultline.openapi\` in a Compose file. A service without a description needs a client: docs/test-your-service.md`,
-	);
-}
-
-/** Many servers answer any path with a page. */
-function isNoPage(text: string): boolean {
-	return /^\s*[^<\s]/.test(text);
-}
-
-/** Some servers answer any path with what they have. */
-function isDescription(text: string): boolean {
-	return isNoPage(text) && /["']?(openapi|swagger)["']?\s*:/.test(text);
-}
-
-function textOf(body: unknown): string {
-	return typeof body === 'string' ? body : JSON.stringify(body);
-}
-
-const attemptsMax = 5;
-
-function contentTypeOf({ f, key }: Invocation, operations: readonly ApiOperation[]): string | undefined {
-	const parts = String(key).split('/');
-	return operations.find(({ method, path }) => {
-		const template = path.split('/');
-		return (
-			method === f &&
-			template.length === parts.length &&
-			template.every((part, i) => part.includes('{') || part === parts[i])
-		);
+function contentTypeOf({ method, path }: Request, operations: readonly ApiOperation[]): string | undefined {
+	const parts = path.split('/');
+	return operations.find((operation) => {
+		if (operation.method !== method) return false;
+		const template = operation.path.split('/');
+		return template.length === parts.length && template.every((part, i) => part.includes('{') || part === parts[i]);
 	})?.contentType;
 }
 
-async function request(
-	{ f, key, value }: Invocation,
-	contentType: string | undefined,
-	send: Send,
-): Promise<Completion> {
-	const answer = await send({ method: f, path: String(key), body: value ?? undefined, contentType });
+async function request({ f, key, value }: Invocation, send: Send): Promise<Completion> {
+	const answer = await send({ method: f, path: String(key), body: value ?? undefined });
 	return f === 'GET' ? readingOf(answer) : outcomeOf(answer);
 }
 

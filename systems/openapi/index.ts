@@ -2,7 +2,7 @@ import { type ProgramDefinition, type System, served } from '../../harness/model
 import { apiClient } from './client.ts';
 import { type Api, loadLibraries, readDescriptionFile } from './description/read-description.ts';
 import { parseHints } from './hints.ts';
-import { servedPaths } from './served-paths.ts';
+import { servedPaths } from './description/served-paths.ts';
 import { objectsWorkload } from './workload.ts';
 
 /** A service, and where the description of its API is. */

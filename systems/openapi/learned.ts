@@ -6,12 +6,16 @@ import {
 	isFields,
 	type JsonValue,
 } from '../../harness/model/index.ts';
-import { makeValues, type Recipes } from './recipe.ts';
+import { makeValue, makeValues, type Recipe, type Recipes } from './recipe.ts';
 
 /** A resource with everything that clients need for their requests. */
 export interface LearnedResource extends ApiResource {
 	/** The body of a creation. */
 	readonly fields: Recipes;
+	/** New ids, where the client chooses them. */
+	readonly newId?: Recipe;
+	/** The object that other resources refer to. Their requests may change it, so it is not judged. */
+	readonly referenced: string;
 	readonly put?: LearnedChange;
 	readonly patch?: LearnedChange;
 }
@@ -40,6 +44,23 @@ export function pathOf(template: string, { id }: Pick<Thing, 'id'>): string {
 
 export function enclose(body: Fields, envelope: string | undefined): Fields {
 	return envelope === undefined ? body : { [envelope]: body };
+}
+
+/** Where the objects of a resource are. */
+export interface Place extends Pick<LearnedResource, 'collection' | 'item' | 'idField' | 'newId'> {
+	readonly envelope?: string | undefined;
+}
+
+/** The request that creates an object from these fields. It has an `id` if the client chooses it. */
+export function creationAt(
+	{ collection, item, idField, envelope, newId }: Place,
+	fields: Fields,
+	n: number,
+): { readonly method: string; readonly path: string; readonly body: Fields; readonly id?: string } {
+	if (newId === undefined) return { method: 'POST', path: collection, body: enclose(fields, envelope) };
+	const value = fields[idField] ?? makeValue(newId, n);
+	const id = String(value);
+	return { method: 'PUT', path: pathOf(item, { id }), body: enclose(fields, envelope), id };
 }
 
 /** The body of a change: PUT replaces the whole object, PATCH the given fields. */

@@ -2,7 +2,7 @@ import type { Fields, Invocation, Random } from '../../harness/model/index.ts';
 import {
 	bodyOfChange,
 	bodyOfEffect,
-	enclose,
+	creationAt,
 	type LearnedChange,
 	type LearnedEffect,
 	type LearnedResource,
@@ -17,16 +17,22 @@ export function read({ item }: LearnedResource, thing: Thing): Invocation {
 	return { f: 'GET', key: pathOf(item, thing), value: null };
 }
 
-/** A new object. It has little stock, so that it is sold out soon. */
+/**
+ * A new object. It has little stock, so that it is sold out soon.
+ *
+ * @param chosen values that replace new ones
+ */
 export function creation(
-	{ fields, collection, envelope }: LearnedResource,
+	resource: LearnedResource,
 	effects: readonly LearnedEffect[],
 	n: number,
 	random: Random,
+	chosen: Fields = {},
 ): Invocation {
-	const body: Record<string, Fields[string]> = { ...makeValues(fields, n) };
-	for (const { field, bounded } of effects) if (bounded && field in body) body[field] = random.integer(1, 12);
-	return { f: 'POST', key: collection, value: enclose(body, envelope) };
+	const fields: Record<string, Fields[string]> = { ...makeValues(resource.fields, n), ...chosen };
+	for (const { field, bounded } of effects) if (bounded && field in fields) fields[field] = random.integer(1, 12);
+	const { method, path, body } = creationAt(resource, fields, n);
+	return { f: method, key: path, value: body };
 }
 
 /** A request that adds to a number of an object, or takes from it. */

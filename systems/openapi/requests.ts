@@ -16,6 +16,7 @@ export interface Request {
 	readonly path: string;
 	readonly body?: JsonValue | undefined;
 	readonly contentType?: string | undefined;
+	readonly headers?: Readonly<Record<string, string>>;
 }
 
 export type Send = (request: Request) => Promise<Answer>;
@@ -29,7 +30,7 @@ export function requestsOf(
 	{ home, http, operationTimeoutMs }: Pick<ClientContext, 'home' | 'http' | 'operationTimeoutMs'>,
 	headers: () => Readonly<Record<string, string>>,
 ): Send {
-	return async ({ method, path, body, contentType = 'application/json' }) => {
+	return async ({ method, path, body, contentType = 'application/json', headers: own }) => {
 		const content = body === undefined ? undefined : encode(body, contentType);
 		try {
 			const response = await http(home, method, path, content, {
@@ -37,6 +38,7 @@ export function requestsOf(
 				headers: {
 					Accept: 'application/json',
 					...headers(),
+					...own,
 					...(content !== undefined && { 'Content-Type': contentType }),
 				},
 			});

@@ -6,13 +6,16 @@ import {
 	type GeneratorContext,
 	type GeneratorEvent,
 	type Invocation,
+	idInPath,
 	isFields,
 	type JsonValue,
 	learnedResources,
 	lessonsIn,
 	type ProcessId,
+	type Random,
 } from '../../harness/model/index.ts';
-import { type LearnedChange, type LearnedEffect, type LearnedResource, pathOf, type Thing } from './learned.ts';
+import { type LearnedChange, type LearnedEffect, type LearnedResource, pathOf, pick, type Thing } from './learned.ts';
+import { makeValues } from './recipe.ts';
 import { changeOf, creation, effectOn, read } from './moves.ts';
 
 /** A resource with the requests that change its numbers. */
@@ -55,6 +58,8 @@ interface State {
 	readonly open: number;
 	/** The bodies of creations that are under way, by process. */
 	readonly sent: ReadonlyMap<ProcessId, Fields>;
+	/** The resource whose objects this round creates. An order that only takes from a stock is no target: deleting it may refill the stock. */
+	readonly creating: LearnedResource | undefined;
 	readonly wasAnswered: boolean;
 	/** Whether the next round is a single read, which sees what stays. */
 	readonly readNext: string | undefined;
@@ -74,6 +79,7 @@ export function rounds(knowledge: readonly Knowledge[]): Generator {
 		waiting: [],
 		open: 0,
 		sent: new Map(),
+		creating: undefined,
 		wasAnswered: true,
 		readNext: undefined,
 		number: firstNumber,
@@ -102,9 +108,9 @@ function from(state: State): Generator {
 }
 
 function afterEvent(state: State, event: GeneratorEvent): State {
-	const { type, f, process, value, error } = event;
+	const { type, process, value, error } = event;
 	if (type === 'invoke') {
-		const sent = f === 'POST' && isFields(value) ? new Map(state.sent).set(process, value) : state.sent;
+		const sent = state.creating !== undefined && isFields(value) ? new Map(state.sent).set(process, value) : state.sent;
 		return { ...state, open: state.open + 1, sent };
 	}
 	const wasAnswered = state.wasAnswered || type === 'ok' || (error?.startsWith('status') ?? false);
@@ -112,49 +118,58 @@ function afterEvent(state: State, event: GeneratorEvent): State {
 }
 
 /** A new object becomes the target of its resource. */
-function targetsAfter(
-	{ targets, knowledge, sent }: State,
-	{ f, type, process, key, value }: GeneratorEvent,
-): State['targets'] {
-	const resource = knowledge.find((known) => known.resource.collection === key)?.resource;
-	if (f !== 'POST' || type !== 'ok' || resource === undefined) return targets;
-	const body = sent.get(process) ?? {};
-	const fields = bodyOf(body, resource);
-	const id = createdId(resource, value, fields);
-	return id === undefined ? targets : new Map(targets).set(resource.name, { thing: { id, sent: fields }, age: 0 });
+function targetsAfter({ targets, creating, sent }: State, event: GeneratorEvent): State['targets'] {
+	if (creating === undefined) return targets;
+	const fields = bodyOf(sent.get(event.process) ?? {}, creating);
+	const id = idCreatedBy(event, fields, creating);
+	return id === undefined ? targets : new Map(targets).set(creating.name, { thing: { id, sent: fields }, age: 0 });
+}
+
+/** The id of the object, if the event acknowledges a request that may have created it. */
+function idCreatedBy({ f, type, key, value }: GeneratorEvent, sent: Fields, resource: ApiResource): string | undefined {
+	if (type !== 'ok') return undefined;
+	if (resource.createdByPut) return f === 'PUT' ? idInPath(String(key), resource.item) : undefined;
+	return f === 'POST' && key === resource.collection ? createdId(resource, value, sent) : undefined;
 }
 
 function nextRound(state: State, context: GeneratorContext): State {
 	const { random, time } = context;
 	const pause = state.wasAnswered ? random.integer(0, pauseMs) : outageMs;
-	const base = { ...state, wasAnswered: false, notBefore: time + pause * 1e6 };
+	const base = { ...state, creating: undefined, wasAnswered: false, notBefore: time + pause * 1e6 };
 	const target = state.readNext === undefined ? undefined : state.targets.get(state.readNext);
 	const reread = state.knowledge.find(({ resource }) => resource.name === state.readNext);
 	if (target !== undefined && reread !== undefined) {
 		return { ...base, readNext: undefined, waiting: [read(reread.resource, target.thing)] };
 	}
 	const known = random.pick(state.knowledge);
-	const round = roundFor(known, state.targets.get(known.resource.name), state.number, context);
 	const { name } = known.resource;
 	const targets = new Map(state.targets);
 	const old = targets.get(name);
+	const isDue = old === undefined || old.age >= ageMax;
+	const size = random.integer(2, Math.max(2, Math.min(context.concurrency, 8)));
+	const numbers = Array.from({ length: size }, (_, index) => state.number + index);
+	const round = isDue ? creations(known, numbers, random) : requestsFor(known, old, numbers, random);
+	const creating = isDue ? known.resource : undefined;
 	if (old !== undefined) targets.set(name, { ...old, age: old.age + 1 });
-	return { ...base, targets, waiting: round, number: state.number + round.length, readNext: name };
+	return { ...base, targets, creating, waiting: round, number: state.number + round.length, readNext: name };
 }
 
-function roundFor(
+/** One creation or several. Some rounds compete for one value of a unique field. */
+function creations({ resource, effects }: Knowledge, numbers: readonly number[], random: Random): readonly Invocation[] {
+	const [first = 0] = numbers;
+	if (random.chance(0.4)) return [creation(resource, effects, first, random)];
+	const contested = resource.unique.length > 0 && random.chance(0.6) ? [random.pick(resource.unique)] : [];
+	const chosen = pick(makeValues(resource.fields, first), contested);
+	return numbers.map((n) => creation(resource, effects, n, random, chosen));
+}
+
+function requestsFor(
 	{ resource, effects }: Knowledge,
-	target: Target | undefined,
-	number: number,
-	{ random, concurrency }: GeneratorContext,
+	target: Target,
+	numbers: readonly number[],
+	random: Random,
 ): readonly Invocation[] {
-	const size = random.integer(2, Math.max(2, Math.min(concurrency, 8)));
-	const each = (make: (n: number) => Invocation): readonly Invocation[] =>
-		Array.from({ length: size }, (_, index) => make(number + index));
-	if (target === undefined || target.age >= ageMax) {
-		const first = creation(resource, effects, number, random);
-		return random.chance(0.5) ? [first] : each((n) => creation(resource, effects, n, random));
-	}
+	const each = (make: (n: number) => Invocation): readonly Invocation[] => numbers.map(make);
 	const { thing } = target;
 	if (effects.length > 0 && random.chance(0.5)) {
 		const effect = random.pick(effects);
@@ -173,11 +188,11 @@ function roundFor(
 /** The ids of the acknowledged creations of a resource. */
 export function createdIn(events: readonly GeneratorEvent[], resource: ApiResource): readonly string[] {
 	const sent = new Map<ProcessId, Fields>();
-	return events.flatMap(({ f, type, key, process, value }) => {
-		if (f !== 'POST' || key !== resource.collection) return [];
-		if (type === 'invoke') sent.set(process, bodyOf(value, resource));
-		return type === 'ok' ? (createdId(resource, value, sent.get(process) ?? {}) ?? []) : [];
+	const ids = events.flatMap((event) => {
+		if (event.type === 'invoke') sent.set(event.process, bodyOf(event.value, resource));
+		return idCreatedBy(event, sent.get(event.process) ?? {}, resource) ?? [];
 	});
+	return [...new Set(ids)];
 }
 
 function bodyOf(value: JsonValue, { envelope }: ApiResource): Fields {

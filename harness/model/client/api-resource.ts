@@ -15,6 +15,8 @@ export interface ApiResource {
 	readonly collection: string;
 	/** The path of an object: `/items/{}`. */
 	readonly item: string;
+	/** The client chooses the id, and `PUT /items/3` creates the object. Default: `POST` to the collection. */
+	readonly createdByPut?: true;
 	/** The field that names an object in answers. */
 	readonly idField: string;
 	/** The field around the body of a request, as in `{"article": {…}}`. */
@@ -119,13 +121,18 @@ export function isFields(value: JsonValue | undefined): value is Fields {
 	return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** The object in an answer, without its envelope: `{"article": {…}}`, `{"data": {…}, "meta": …}`. */
+/** The object in an answer, without its envelope: `{"article": {…}}`, `{"data": {…}, "meta": …}`, `{"status": "ok", "note": {…}}`. */
 export function objectIn(answer: JsonValue): JsonValue {
 	if (!isFields(answer)) return answer;
 	const [first, ...others] = Object.values(answer);
-	const inner = others.length === 0 ? first : answer['data'];
+	const [content, ...more] = Object.keys(answer).filter((name) => !envelopeFields.test(name));
+	const wrapped = content !== undefined && more.length === 0 ? answer[content] : undefined;
+	const inner = others.length === 0 ? first : (answer['data'] ?? wrapped);
 	return isFields(inner) ? inner : answer;
 }
+
+/** Fields that describe an answer, and not the object in it. */
+const envelopeFields = /^(status|status_?code|success|ok|code|message|msg|errors?|meta|timestamp)$/i;
 
 /** The id in the answer to a creation: a field, the end of the `Location`, or the answer itself. */
 export function createdId(
@@ -136,7 +143,15 @@ export function createdId(
 	const object = objectIn(answer);
 	const id = isFields(object) ? (object[idField] ?? sent[idField]) : (object ?? sent[idField]);
 	if (typeof id === 'number') return String(id);
-	return typeof id === 'string' && id !== '' ? (id.split('/').at(-1) as string) : undefined;
+	return typeof id === 'string' && id !== '' ? id.split('/').findLast(Boolean) : undefined;
+}
+
+/** `3` in `/items/3`, for the template `/items/{}`; undefined for another path. */
+export function idInPath(path: string, template: string): string | undefined {
+	const [before = '', after = ''] = template.split('{}');
+	if (!template.includes('{}') || !path.startsWith(before) || !path.endsWith(after)) return undefined;
+	const id = path.slice(before.length, path.length - after.length);
+	return id === '' || /[/?]/.test(id) ? undefined : decodeURIComponent(id);
 }
 
 /** The objects in the answer to a list: an array, or an object around one. */

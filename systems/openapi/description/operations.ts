@@ -12,6 +12,7 @@ export interface ApiOperation {
 	readonly envelope?: string;
 	readonly contentType: string;
 	readonly query: readonly Parameter[];
+	readonly pathParameters: readonly Parameter[];
 	/** The schema of an object in a successful answer. */
 	readonly answer?: Schema;
 }
@@ -67,6 +68,10 @@ function operationOf(method: string, path: string, raw: RawOperation, shared: re
 	const [contentType, body] = jsonOf(raw.requestBody?.content);
 	const success = Object.entries(raw.responses ?? {}).find(([status]) => status.startsWith('2'))?.[1];
 	const [, answer] = jsonOf(success?.content);
+	const parametersIn = (place: string): readonly Parameter[] =>
+		[...shared, ...(raw.parameters ?? [])]
+			.filter((parameter) => parameter?.in === place)
+			.map(({ name = '', schema, required = false }) => ({ name, schema: flatten(schema), required }));
 	const inside = body && openEnvelope(flatten(body));
 	return {
 		method,
@@ -74,9 +79,8 @@ function operationOf(method: string, path: string, raw: RawOperation, shared: re
 		contentType,
 		...(inside && { body: inside.schema, ...(inside.envelope && { envelope: inside.envelope }) }),
 		...(answer && { answer: openEnvelope(flatten(answer)).schema }),
-		query: [...shared, ...(raw.parameters ?? [])]
-			.filter((parameter) => parameter?.in === 'query')
-			.map(({ name = '', schema, required = false }) => ({ name, schema: flatten(schema), required })),
+		query: parametersIn('query'),
+		pathParameters: parametersIn('path'),
 	};
 }
 

@@ -3,6 +3,8 @@ import { type ApiOperation, type OpenApiDocument, operationsOf } from './operati
 import { type Resource, resourcesOf } from './resources.ts';
 
 export interface Api {
+	/** What the description puts before each path: `/v2`, or nothing. The paths of `operations` include it. */
+	readonly basePath: string;
 	readonly operations: readonly ApiOperation[];
 	readonly resources: readonly Resource[];
 }
@@ -69,7 +71,13 @@ export async function readDescriptionFile(path: string): Promise<Api | undefined
 function apiOf(document: OpenApiDocument): Api {
 	const basePath = pathIn(document.servers?.[0]?.url ?? '/');
 	const operations = operationsOf(document).map((operation) => ({ ...operation, path: basePath + operation.path }));
-	return { operations, resources: resourcesOf(operations) };
+	return { basePath, operations, resources: resourcesOf(operations) };
+}
+
+/** The same API at the root of its server. */
+export function withoutBasePath({ basePath, operations: based }: Api): Api {
+	const operations = based.map((operation) => ({ ...operation, path: operation.path.slice(basePath.length) }));
+	return { basePath: '', operations, resources: resourcesOf(operations) };
 }
 
 /** The path of a URL, which may be only a path, and may have variables. */

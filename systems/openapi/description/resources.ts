@@ -5,7 +5,7 @@ import type { Schema } from './schema.ts';
 export interface Resource {
 	/** `items` */
 	readonly name: string;
-	/** `/items` */
+	/** `/items`, or `/items/` if the description says so: many frameworks redirect the other form. */
 	readonly collection: string;
 	/** `/items/{id}` */
 	readonly item: string;
@@ -13,6 +13,7 @@ export interface Resource {
 	readonly idParameter: string;
 	/** For `/lists/{list}/items`, the lists. */
 	readonly parent?: Resource;
+	/** `POST /items`, or else `PUT /items/{id}`. */
 	readonly create: ApiOperation;
 	readonly read: ApiOperation;
 	readonly put?: ApiOperation;
@@ -29,12 +30,18 @@ export interface Resource {
 export function resourcesOf(operations: readonly ApiOperation[]): readonly Resource[] {
 	const paths = new Paths(operations);
 	const resources: Resource[] = [];
-	const creations = operations.filter(({ method, body }) => method === 'POST' && body !== undefined);
+	const creations = operations.filter((operation) => mayCreate(operation, paths));
 	for (const create of creations.sort((a, b) => a.path.length - b.path.length)) {
 		const resource = resourceOf(create, paths, resources);
 		if (resource !== undefined) resources.push(resource);
 	}
 	return resources;
+}
+
+function mayCreate({ method, path, body }: ApiOperation, paths: Paths): boolean {
+	if (body === undefined) return false;
+	if (method !== 'PUT') return method === 'POST';
+	return endsWithParameter(path) && paths.find('POST', parentOf(path)) === undefined;
 }
 
 /** The operations by path: an API may have thousands. */
@@ -43,17 +50,17 @@ class Paths {
 	readonly #byParent: ReadonlyMap<string, readonly ApiOperation[]>;
 
 	constructor(operations: readonly ApiOperation[]) {
-		this.#byPath = groupBy(operations, ({ path }) => withoutSlash(path));
-		this.#byParent = groupBy(operations, ({ path }) => withoutSlash(path).replace(/\/[^/]*$/, ''));
+		this.#byPath = groupBy(operations, ({ path }) => unnamed(path));
+		this.#byParent = groupBy(operations, ({ path }) => unnamed(parentOf(path)));
 	}
 
 	find(method: string, path: string): ApiOperation | undefined {
-		return this.#byPath.get(path)?.find((operation) => operation.method === method);
+		return this.#byPath.get(unnamed(path))?.find((operation) => operation.method === method);
 	}
 
 	/** The operations on `/items/{id}` and `/items/count`, for `/items`. */
 	below(path: string): readonly ApiOperation[] {
-		return this.#byParent.get(path) ?? [];
+		return this.#byParent.get(unnamed(path)) ?? [];
 	}
 }
 
@@ -72,10 +79,10 @@ function groupBy(
 }
 
 function resourceOf(create: ApiOperation, paths: Paths, earlier: readonly Resource[]): Resource | undefined {
-	const collection = withoutSlash(create.path);
-	const read = paths.below(collection).find(({ method, path }) => method === 'GET' && /\{[^}/]+\}\/?$/.test(path));
+	const collection = create.method === 'PUT' ? parentOf(create.path) : create.path;
+	const read = paths.below(collection).find(({ method, path }) => method === 'GET' && endsWithParameter(path));
 	if (read === undefined) return undefined;
-	const item = withoutSlash(read.path);
+	const item = read.path;
 	const find = (method: string, path: string): ApiOperation | undefined => paths.find(method, path);
 	const put = find('PUT', item) ?? find('PUT', collection);
 	const [patch, remove, list] = [find('PATCH', item), find('DELETE', item), find('GET', collection)];
@@ -99,8 +106,8 @@ function resourceOf(create: ApiOperation, paths: Paths, earlier: readonly Resour
 
 /** `POST /items/{id}/buy`, but not `POST /items/{id}/parts`, which creates an object of its own. */
 function isAction({ method, path }: ApiOperation, paths: Paths): boolean {
-	const isVerb = ['POST', 'PUT', 'PATCH'].includes(method) && !withoutSlash(path).endsWith('}');
-	return isVerb && !paths.below(withoutSlash(path)).some((other) => other.method === 'GET');
+	const isVerb = ['POST', 'PUT', 'PATCH'].includes(method) && !endsWithParameter(path);
+	return isVerb && !paths.below(path).some((other) => other.method === 'GET');
 }
 
 export function parametersIn(path: string): readonly string[] {
@@ -109,9 +116,17 @@ export function parametersIn(path: string): readonly string[] {
 
 /** `/items/{}/parts`: the same parameter may have another name in another path. */
 function unnamed(path: string): string {
-	return path.replace(/\{[^}]+\}/g, '{}');
+	return withoutSlash(path).replace(/\{[^}]+\}/g, '{}');
 }
 
-function withoutSlash(path: string): string {
+export function endsWithParameter(path: string): boolean {
+	return /\/\{[^}/]+\}\/?$/.test(path);
+}
+
+function parentOf(path: string): string {
+	return withoutSlash(path).replace(/\/[^/]*$/, '');
+}
+
+export function withoutSlash(path: string): string {
 	return path.replace(/\/$/, '');
 }

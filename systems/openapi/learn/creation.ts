@@ -75,8 +75,10 @@ function recipesOf(
 
 /** Creates an object. Its id is the value with which a read returns what was sent, or at least the same id. */
 async function tryCreation(resource: Resource, objects: Objects): Promise<Thing | string> {
-	const { answer, sent } = await objects.create();
+	const { answer, sent, thing } = await objects.create();
 	if (!isOk(answer)) return describe(answer);
+	if (objects.place.newId !== undefined)
+		return thing && isEcho(await objects.read(thing), sent, objects.fields) ? thing : notReadable;
 	const object = objectIn(answer.body);
 	const names = isFields(object) ? Object.keys(object) : [];
 	const parameter = resource.idParameter;
@@ -86,15 +88,17 @@ async function tryCreation(resource: Resource, objects: Objects): Promise<Thing 
 		const value = isFields(object) ? (object[idField] ?? sent[idField]) : (object ?? sent[idField]);
 		if (!['string', 'number'].includes(typeof value) || value === '' || tried.has(value as JsonValue)) continue;
 		tried.add(value as JsonValue);
-		const id = String(value).split('/').at(-1) as string;
+		const id = String(value).split('/').findLast(Boolean) ?? '';
 		const seen = await objects.read({ id });
 		const isAnswered = isFields(object) && idField in object && isSameJson(seen?.[idField], value as JsonValue);
 		if (!isAnswered && !isEcho(seen, sent, objects.fields)) continue;
 		objects.place = { ...objects.place, idField };
 		return { id, sent };
 	}
-	return 'no read returns what was created';
+	return notReadable;
 }
+
+const notReadable = 'no read returns what was created';
 
 /** Whether a read has a value that only this creation has sent. */
 function isEcho(seen: Fields | null | undefined, sent: Fields, recipes: Recipes): boolean {

@@ -1,5 +1,5 @@
 import { isSameJson, itemsIn, objectIn } from '../../../harness/model/index.ts';
-import type { Resource } from '../description/resources.ts';
+import { endsWithParameter, type Resource } from '../description/resources.ts';
 import { isFreeText } from '../description/schema.ts';
 import { bodyOfChange, type LearnedChange, type LearnedResource, pick, type Thing } from '../learned.ts';
 import { makeValues, type Recipes } from '../recipe.ts';
@@ -33,9 +33,7 @@ export async function learnResource(
 		tracked = tracked.filter((name) => isSameJson(seen[name], thing.sent[name]));
 		controls.push(thing);
 	}
-	const putPath = resource.put?.path.includes(`{${resource.idParameter}}`)
-		? objects.place.item
-		: objects.place.collection;
+	const putPath = endsWithParameter(resource.put?.path ?? '') ? objects.place.item : objects.place.collection;
 	const put = resource.put && (await learnChange(resource.put, putPath, objects, tracked));
 	const patch = resource.patch && (await learnChange(resource.patch, objects.place.item, objects, tracked));
 	const disturbed = new Set([...(put?.disturbed ?? []), ...(patch?.disturbed ?? [])]);
@@ -45,13 +43,17 @@ export async function learnResource(
 	const steady = (change: LearnedChange | undefined, whenAbsent: LearnedChange['whenAbsent'] | undefined) =>
 		change && { ...change, fields: change.fields.filter(isStable), whenAbsent: whenAbsent ?? 'refuses' };
 	const [changedByPut, changedByPatch] = [steady(put?.change, removal?.[0]), steady(patch?.change, removal?.[1])];
-	const { collection, item, idField, envelope } = objects.place;
+	const { collection, item, idField, envelope, newId } = objects.place;
+	const { thing: referenced } = await objects.create();
+	if (referenced === undefined) return 'it refuses further objects';
 	return {
 		learned: {
 			name: resource.name,
 			...{ collection, item, idField },
 			...(envelope !== undefined && { envelope }),
+			...(newId !== undefined && { createdByPut: true, newId }),
 			fields: objects.fields,
+			referenced: referenced.id,
 			tracked: tracked.filter(isStable),
 			...(changedByPut?.fields.length && { put: changedByPut }),
 			...(changedByPatch?.fields.length && { patch: changedByPatch }),
@@ -113,7 +115,8 @@ async function learnUnique({ create }: Resource, objects: Objects, first: Thing)
 	const unique: string[] = [];
 	for (const name of Object.keys(objects.fields)) {
 		const value = first.sent[name];
-		if (value === undefined || !isFreeText(create.body?.properties?.[name])) continue;
+		const isId = objects.place.newId !== undefined && name === objects.place.idField;
+		if (value === undefined || isId || !isFreeText(create.body?.properties?.[name])) continue;
 		const { status } = (await objects.create({ [name]: value })).answer;
 		if ([400, 409, 422].includes(status as number) && isOk((await objects.create()).answer)) unique.push(name);
 	}

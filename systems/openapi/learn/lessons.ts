@@ -1,11 +1,11 @@
 import type { JsonValue, Random } from '../../../harness/model/index.ts';
 import type { ApiOperation } from '../description/operations.ts';
 import type { Api } from '../description/read-description.ts';
-import { parametersIn, type Resource } from '../description/resources.ts';
+import { parametersIn, type Resource, withoutSlash } from '../description/resources.ts';
 import { flatten, isNumeric } from '../description/schema.ts';
 import type { Hints } from '../hints.ts';
 import { type LearnedEffect, type LearnedResource, pathOf, typed } from '../learned.ts';
-import type { Recipes } from '../recipe.ts';
+import { type Recipe, type Recipes, recipeOf } from '../recipe.ts';
 import type { Send } from '../requests.ts';
 import { constant } from './creation.ts';
 import { isReference, learnEffects } from './effects.ts';
@@ -29,7 +29,13 @@ export async function* lessons(api: Api, hints: Hints, send: Send, random: Rando
 	yield { operations: api.operations.length };
 	for (const { path } of withoutReads(api, hints).slice(0, withoutReadsMax))
 		yield { skipped: `POST ${path}`, reason: 'no `GET` of the description returns one such object' };
-	let open = api.resources.filter(({ collection }) => hints.includes(collection));
+	const included = api.resources.filter(({ collection }) => hints.includes(collection));
+	let open = included.slice(0, resourcesMax);
+	const [next, ...others] = included.slice(resourcesMax);
+	if (next !== undefined) {
+		const reason = `one run tests ${resourcesMax} resources. Add a hint: \`only ${next.collection}\``;
+		yield { skipped: `${next.collection} and ${others.length} further resources`, reason };
+	}
 	for (const isLast of [false, true]) {
 		const failed: Resource[] = [];
 		for (const resource of open) {
@@ -55,6 +61,9 @@ export async function* lessons(api: Api, hints: Hints, send: Send, random: Rando
 		for (const effect of rehearsed.effects) yield { effect: effect as unknown as JsonValue };
 	}
 }
+
+/** More would get too few requests each. */
+const resourcesMax = 30;
 
 /** Many operations without reads are a style, and no list helps then. */
 const withoutReadsMax = 5;
@@ -90,8 +99,13 @@ async function learnOne(
 			name === resource.idParameter ? '{}' : encodeURIComponent(outer[name] ?? ''),
 		);
 	const { envelope } = resource.create;
-	const place = { collection: fill(resource.collection), item: fill(resource.item), idField: 'id', envelope };
-	const objects = new Objects(send, numbers, place);
+	const isPut = resource.create.method === 'PUT';
+	const newId = isPut ? newIdOf(resource.create) : undefined;
+	if (isPut && newId === undefined) return 'no new ids are known for its path';
+	const place = { collection: fill(resource.collection), item: fill(resource.item), envelope };
+	const hasOwnName = isPut && resource.idParameter in (resource.create.body?.properties ?? {});
+	const idField = hasOwnName ? resource.idParameter : 'id';
+	const objects = new Objects(send, numbers, { ...place, idField, ...(newId && { newId }) });
 	const known = knownValues(resource.create, pupils, hints, resource.name);
 	const result = await learnResource(resource, objects, known, send);
 	if (typeof result === 'string') return result;
@@ -107,11 +121,22 @@ async function learnOne(
 	return { pupil: { resource, objects, learned }, missed };
 }
 
+/** Ids for `PUT /items/{id}`. Undefined unless there are so many that none is used twice. */
+function newIdOf({ path, pathParameters }: ApiOperation): Recipe | undefined {
+	const { name, schema = {} } = pathParameters.find((one) => one.name === parametersIn(path).at(-1)) ?? {};
+	const recipe = recipeOf(schema, name);
+	if (recipe?.kind === 'text') return (recipe.max ?? 8) >= 8 && !recipe.form.startsWith('date') ? recipe : undefined;
+	const { maximum: max = idMax } = schema;
+	return recipe?.kind === 'number' && max >= idMax ? { ...recipe, max } : undefined;
+}
+
+const idMax = 2 ** 31 - 1;
+
 /** Values for the parameters of a path: from hints, and from the parent's first object. */
 function outerValues(resource: Resource, pupils: readonly Pupil[], hints: Hints): Readonly<Record<string, string>> {
 	const values: Record<string, string> = { ...hints.parameters };
 	for (let { parent } = resource; parent !== undefined; parent = parent.parent) {
-		const id = pupils.find((pupil) => pupil.resource === parent)?.learned.controls[0];
+		const id = pupils.find((pupil) => pupil.resource === parent)?.learned.referenced;
 		const name = parametersIn(resource.collection)[parametersIn(parent.item).length - 1];
 		if (id !== undefined && name !== undefined) values[name] ??= id;
 	}
@@ -126,8 +151,8 @@ function knownValues(operation: ApiOperation, pupils: readonly Pupil[], hints: H
 		if (given !== undefined) return [[name, constant(given)]];
 		const flat = flatten(schema);
 		for (const { learned, resource: other } of pupils) {
-			const [id] = learned.controls;
-			if (id === undefined || other.name === resource) continue;
+			const id = learned.referenced;
+			if (other.name === resource) continue;
 			const object = { [learned.idField]: typed(id) };
 			if (flat.properties !== undefined && flat === other.schema) return [[name, constant(object)]];
 			if (flat.items !== undefined && flatten(flat.items) === other.schema) return [[name, constant([object])]];
@@ -145,9 +170,9 @@ function candidates(
 	pupils: readonly Pupil[],
 ): readonly (readonly [ApiOperation, string])[] {
 	const { item } = objects.place;
-	const own = resource.actions.map((action) => [action, `${item}/${action.path.split('/').at(-1)}`] as const);
+	const own = resource.actions.map((action) => [action, withoutSlash(item) + /\/[^/]*\/?$/.exec(action.path)?.[0]] as const);
 	const others = pupils
-		.filter((pupil) => pupil.resource !== resource)
+		.filter((pupil) => pupil.resource !== resource && !pupil.learned.createdByPut)
 		.map((pupil) => [pupil.resource.create, pupil.objects.place.collection] as const);
 	return [...own, ...others];
 }

@@ -1,5 +1,5 @@
 import { createdId, type Fields, isFields, type JsonValue, objectIn } from '../../../harness/model/index.ts';
-import { enclose, pathOf, type Thing } from '../learned.ts';
+import { creationAt, type Place, pathOf, type Thing } from '../learned.ts';
 import { makeValues, type Recipes } from '../recipe.ts';
 import { type Answer, isAbsent, isOk, type Send } from '../requests.ts';
 
@@ -9,14 +9,6 @@ export class Numbers {
 	next(): number {
 		return ++this.#last;
 	}
-}
-
-/** Where the objects of a resource are. */
-export interface Place {
-	readonly collection: string;
-	readonly item: string;
-	readonly idField: string;
-	readonly envelope?: string | undefined;
 }
 
 /** Creates and reads objects of one resource. */
@@ -36,10 +28,11 @@ export class Objects {
 	async create(
 		chosen: Fields = {},
 	): Promise<{ readonly answer: Answer; readonly sent: Fields; readonly thing?: Thing }> {
-		const sent = { ...makeValues(this.fields, this.numbers.next()), ...chosen };
-		const { collection, envelope } = this.place;
-		const answer = await this.#send({ method: 'POST', path: collection, body: enclose(sent, envelope) });
-		const id = isOk(answer) ? createdId(this.place, answer.body, sent) : undefined;
+		const n = this.numbers.next();
+		const sent = { ...makeValues(this.fields, n), ...chosen };
+		const { id: chosenId, ...request } = creationAt(this.place, sent, n);
+		const answer = await this.#send(request);
+		const id = isOk(answer) ? (chosenId ?? createdId(this.place, answer.body, sent)) : undefined;
 		return { answer, sent, ...(id !== undefined && { thing: { id, sent } }) };
 	}
 

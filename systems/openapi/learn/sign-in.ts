@@ -1,9 +1,9 @@
 import { type Fields, isFields, type JsonValue } from '../../../harness/model/index.ts';
 import type { ApiOperation } from '../description/operations.ts';
 import type { Schema } from '../description/schema.ts';
-import { enclose } from '../learned.ts';
+import { enclose, pick } from '../learned.ts';
 import { makeValue, recipeOf } from '../recipe.ts';
-import { type Answer, describe, isOk, type Send } from '../requests.ts';
+import { type Answer, describe, isOk, type Request, type Send } from '../requests.ts';
 
 /** A signed-in user. */
 export interface SignedIn {
@@ -29,23 +29,35 @@ export async function signIn(operations: readonly ApiOperation[], send: Send): P
 	const takesPassword = operations.filter(({ method, body }) => {
 		return method === 'POST' && Object.keys(body?.properties ?? {}).some(isPassword);
 	});
-	const login = takesPassword.find(({ path }) => logins.test(path));
-	const registration = takesPassword.find((one) => one !== login && registrations.test(one.path));
+	const withBody = takesPassword.find(({ path }) => logins.test(path));
+	const registration = takesPassword.find((one) => one !== withBody && registrations.test(one.path));
+	const login = withBody ?? (registration && operations.find(isBasicLogin));
 	if (login === undefined) return undefined;
 	const user: Record<string, JsonValue> = {};
 	let refused: Refused | undefined;
 	for (const operation of [registration, login]) {
 		if (operation === undefined) continue;
-		const { method, path, contentType, envelope, body = {} } = operation;
-		Object.assign(user, valuesOf(body.properties ?? {}, user));
-		const fields = Object.keys(body.properties ?? {}).filter((name) => user[name] !== undefined);
-		const sent = Object.fromEntries(fields.map((name) => [name, user[name] as JsonValue]));
-		const answer = await send({ method, path, contentType, body: enclose(sent, envelope) });
+		const { method, path } = operation;
+		Object.assign(user, valuesOf(operation.body?.properties ?? {}, user));
+		const answer = await send(requestOf(operation, user));
 		const headers = isOk(answer) ? headersIn(answer) : undefined;
 		if (headers !== undefined) return { operation: `${method} ${path}`, headers };
 		refused = { skipped: `${method} ${path}`, reason: `cannot sign in: ${describe(answer)}` };
 	}
 	return refused;
+}
+
+/** `POST /tokens` without a body takes the name and the password by HTTP Basic authentication. */
+function isBasicLogin({ method, path, body }: ApiOperation): boolean {
+	return method === 'POST' && body === undefined && logins.test(path) && !/refresh|out|\{/i.test(path);
+}
+
+function requestOf({ method, path, contentType, envelope, body }: ApiOperation, user: Fields): Request {
+	if (body === undefined) {
+		const credentials = btoa(`${user['username'] ?? user['email']}:${password}`);
+		return { method, path, headers: { Authorization: `Basic ${credentials}` } };
+	}
+	return { method, path, contentType, body: enclose(pick(user, Object.keys(body.properties ?? {})), envelope) };
 }
 
 function isPassword(name: string): boolean {

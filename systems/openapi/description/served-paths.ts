@@ -12,4 +12,15 @@ export const servedPaths: readonly string[] = [
 	'/api/openapi.json',
 	'/api/schema/',
 	'/openapi.yaml',
+	'/openapi',
+	'/docs/openapi.json',
+	'/docs/json',
+	'/documentation/json',
+	'/api/v1/openapi.json',
+	'/api/v3/openapi.json',
+	'/v2/api-docs',
+	'/apispec.json',
+	'/apispec_1.json',
+	// swagger-ui-express serves it only as a part of this script.
+	...['/api-docs', '/docs', '/api/docs', '/swagger', '/v1/docs'].map((page) => `${page}/swagger-ui-init.js`),
 ];
