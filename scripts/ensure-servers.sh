@@ -1,11 +1,12 @@
 #!/bin/sh
-# Makes sure that the servers are there which tests run in the simulation: Redis, etcd, PostgreSQL, MariaDB and NATS, and PHP-FPM
-# with nginx. Installs what is missing (Debian, Ubuntu), and starts none of them as a service. Needs root for that.
+# Makes sure that the servers are there which tests run in the simulation: Redis, etcd, PostgreSQL, MariaDB, NATS, memcached, MongoDB,
+# and PHP-FPM with nginx. Installs what is missing (Debian, Ubuntu), and starts none of them as a service. Needs root for that.
 set -eu
 
 here=$(dirname "$0")
 missing=
 command -v redis-server >/dev/null 2>&1 || missing="$missing redis-server"
+command -v memcached >/dev/null 2>&1 || missing="$missing memcached"
 command -v etcd >/dev/null 2>&1 || missing="$missing etcd-server"
 [ -n "$(ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null)" ] || missing="$missing postgresql"
 command -v mariadbd >/dev/null 2>&1 || missing="$missing mariadb-server"
@@ -14,6 +15,11 @@ command -v mariadbd >/dev/null 2>&1 || missing="$missing mariadb-server"
 # Debian's version cannot sync before it answers.
 if ! command -v nats-server >/dev/null 2>&1 && command -v go >/dev/null 2>&1; then
 	GOFLAGS=-mod=mod GOBIN=/usr/local/bin go install github.com/nats-io/nats-server/v2@v2.12.1
+fi
+# Debian has no MongoDB.
+if ! command -v mongod >/dev/null 2>&1 && command -v micromamba >/dev/null 2>&1; then
+	micromamba create --yes --quiet --prefix /opt/mongodb --channel conda-forge mongodb=8.0
+	ln -sf /opt/mongodb/bin/mongod /usr/local/bin/mongod
 fi
 [ -n "$missing" ] || exit 0
 
