@@ -44,6 +44,10 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['deleted-object', 'An object was deleted, and is there again.'],
 	['oversold', 'More requests took something than there was, although the service refuses that one request at a time.'],
 	['impossible-answers', 'No order of these requests, one after the other, gives these answers.'],
+	[
+		'duplicated-value',
+		'Two objects have the same value of a field, although the service refuses that one request at a time.',
+	],
 	['doubled-object', 'A list contains one object twice.'],
 	['doubled-creation', 'One request has created two objects.'],
 	['missing-object', 'A list misses an object that exists.'],

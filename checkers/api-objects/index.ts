@@ -3,6 +3,7 @@ import {
 	defineChecker,
 	type FaultEvent,
 	type History,
+	learn,
 	learnedResources,
 	lessonsIn,
 } from '../../harness/model/index.ts';
@@ -16,7 +17,7 @@ import { meaningsOf } from './meaning.ts';
 import { judgeMissed } from './missed.ts';
 import { judgeObjects } from './objects.ts';
 import { summaryOf } from './summary.ts';
-import { endingOf, endsOf } from './survival.ts';
+import { type Ending, endingOf, endsOf } from './survival.ts';
 import { judgeUnique } from './unique.ts';
 
 /**
@@ -38,23 +39,29 @@ function judge(history: History, faults: readonly FaultEvent[], deadline: number
 	const allEffects = lessons.flatMap((lesson) => ('effect' in lesson ? lesson.effect : []));
 	const missed = lessons.flatMap((lesson) => ('missed' in lesson ? lesson.missed : []));
 	const findings = new Findings();
+	const forgetful = new Map<string, Ending>();
 	let undecided = 0;
 	for (const resource of resources) {
 		const effects = allEffects.filter(({ resource: name }) => name === resource.name);
 		const meanings = meaningsOf(history.operations(), resource, effects);
-		const ends = endsOf(endingOf(resource, meanings, faults), faults);
+		const ending = endingOf(resource, meanings, faults);
+		if (ending !== 'nothing') forgetful.set(resource.name, ending);
+		const ends = endsOf(ending, faults);
 		const found: Case = { resource, effects, meanings, ends, faults };
 		const objects = judgeObjects(found, deadline);
 		undecided += objects.undecided;
 		const others = [...judgeUnique(found), ...judgeLists(found, history), ...judgeMissed(found, missed)];
-		for (const anomaly of [...objects.anomalies, ...others])
-			findings.add(anomaly.type, () => anomaly);
+		for (const anomaly of [...objects.anomalies, ...others]) findings.add(anomaly.type, () => anomaly);
 	}
 	const nothing = resources.length === 0 ? 'nothing was tested: no object could be created and read' : undefined;
 	const late = undecided > 0 ? `the time was too short to judge ${countOf(undecided, 'field')} of objects` : undefined;
 	return {
 		...verdictOf(findings, nothing ?? late),
-		...(lessons.length > 0 && { remark: summaryOf(lessons) }),
+		...(lessons.length > 0 && { remark: summaryOf(lessons, forgetful, hasLearnedAll(history)) }),
 		statistics: { resources: resources.length, undecided },
 	};
+}
+
+function hasLearnedAll(history: History): boolean {
+	return [...history.operations()].some(({ f, type, output }) => f === learn && type === 'ok' && output === null);
 }

@@ -41,7 +41,8 @@ export function meaningsOf(
 
 /** Where clients choose the ids, the first `PUT` of an id creates its object. */
 function creationByPut(operation: Operation, resource: ApiResource, created: Set<string>): Meaning | undefined {
-	const id = resource.createdByPut && operation.f === 'PUT' ? idInPath(String(operation.key), resource.item) : undefined;
+	const id =
+		resource.createdByPut && operation.f === 'PUT' ? idInPath(String(operation.key), resource.item) : undefined;
 	if (id === undefined || created.has(id)) return undefined;
 	created.add(id);
 	return { id, operation, kind: 'create', fields: bodyOf(operation.input, resource.envelope) };

@@ -1,7 +1,17 @@
 import { type ApiEffect, type ApiResource, type Lesson, learnedResources } from '../../harness/model/index.ts';
 
-/** What was tested and what was not, one line each. */
-export function summaryOf(lessons: readonly NonNullable<Lesson>[]): string {
+import type { Ending } from './survival.ts';
+
+/**
+ * What was tested and what was not, one line each.
+ *
+ * @param forgetful resources whose objects a crash of the idle service has ended
+ */
+export function summaryOf(
+	lessons: readonly NonNullable<Lesson>[],
+	forgetful: ReadonlyMap<string, Ending>,
+	hasLearnedAll: boolean,
+): string {
 	const resources = learnedResources(lessons);
 	const effects = lessons.flatMap((lesson) => ('effect' in lesson ? lesson.effect : []));
 	const skipped = lessons.flatMap((lesson) => ('skipped' in lesson ? lesson : []));
@@ -13,6 +23,11 @@ export function summaryOf(lessons: readonly NonNullable<Lesson>[]): string {
 		...resources.map((resource) => `  ${operationsOn(resource, effects).join(', ')}`),
 		...skipped.map(({ skipped: path, reason }) => `  Not ${path}: ${reason}`),
 		...hiddenChanges(lessons, tested),
+		...(hasLearnedAll ? [] : ['  Not the rest: learning may take half of the run. Increase `--time`']),
+		...[...forgetful].map(
+			([name, ending]) =>
+				`  Not durability of ${name}: even the idle service loses them in a ${ending === 'crash' ? 'kill' : 'power failure'}. If it must not, add a hint: \`${name} durable\``,
+		),
 	].join('\n');
 }
 
@@ -32,7 +47,9 @@ function operationsOn(resource: ApiResource, effects: readonly ApiEffect[]): rea
 	const path = item.replace('{}', '{id}');
 	const fields = tracked.map((field) => (unique.includes(field) ? `unique:${field}` : field));
 	return [
-		...(createdByPut && put !== undefined ? [] : [`${createdByPut ? `PUT ${path}` : `POST ${collection}`}${inBrackets(fields)}`]),
+		...(createdByPut && put !== undefined
+			? []
+			: [`${createdByPut ? `PUT ${path}` : `POST ${collection}`}${inBrackets(fields)}`]),
 		`GET ${path}`,
 		...(put === undefined ? [] : [`PUT ${put.path.replace('{}', '{id}')} (${put.fields.join(' ')})`]),
 		...(patch === undefined ? [] : [`PATCH ${path} (${patch.fields.join(' ')})`]),

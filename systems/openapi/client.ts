@@ -1,5 +1,6 @@
 import {
 	asyncClient,
+	type ClientContext,
 	type Completion,
 	type CreateClient,
 	type Invocation,
@@ -19,13 +20,14 @@ export interface ApiClientOptions {
 	readonly api: () => Api | undefined;
 	readonly places: readonly string[];
 	readonly hints: Hints;
+	readonly examine?: ((context: ClientContext) => Promise<void>) | undefined;
 }
 
 /**
  * The client of a described service. An operation is a request: `{ f: 'PUT', key: '/items/3', value: { name: 'x' } }`. `learn` is the
  * next step of learning, and returns null after the last one.
  */
-export function apiClient({ api, places, hints }: ApiClientOptions): CreateClient {
+export function apiClient({ api, places, hints, examine }: ApiClientOptions): CreateClient {
 	/** Of the described operations, which the client that learns has found first. */
 	let operations: readonly ApiOperation[] = [];
 	/** Of all clients, which share one user. */
@@ -39,6 +41,7 @@ export function apiClient({ api, places, hints }: ApiClientOptions): CreateClien
 				if (invocation.f !== learn) return request(invocation, send);
 				if (steps === undefined) {
 					headers = hints.headers;
+					await examine?.(context);
 					const found = await atServedBase(api() ?? (await fetchDescription(places, send, context.sleep)), send);
 					operations = found.operations;
 					steps = lessons(found, hints, send, context.random);

@@ -1,14 +1,21 @@
-import { type ProgramDefinition, type System, served } from '../../harness/model/index.ts';
+import {
+	type ClientContext,
+	type NodeId,
+	type Place,
+	type ProgramDefinition,
+	type System,
+	served,
+} from '../../harness/model/index.ts';
 import { apiClient } from './client.ts';
 import { type Api, loadLibraries, readDescriptionFile } from './description/read-description.ts';
-import { parseHints } from './hints.ts';
 import { servedPaths } from './description/served-paths.ts';
+import { parseHints } from './hints.ts';
 import { objectsWorkload } from './workload.ts';
 
 /** A service, and where the description of its API is. */
 export interface DescribedService {
 	readonly name: string;
-	/** How the service starts. Its first node gets all requests. */
+	/** How the service starts. Its nodes with a port get the requests. */
 	readonly program: ProgramDefinition;
 	/** The OpenAPI description: a file, a path that the service itself serves, such as `/openapi.json`, or `served`: it serves it at a usual path. */
 	readonly description: string;
@@ -16,6 +23,10 @@ export interface DescribedService {
 	readonly hints?: string | undefined;
 	/** Default: 1. */
 	readonly nodeCount?: number;
+	/** Other nodes that must accept connections before the first request, with their ports: `{ db: 5432 }`. */
+	readonly waitsFor?: Readonly<Record<NodeId, number>>;
+	/** Runs before the first request. A `UsageError` ends the run. */
+	examine?(context: ClientContext): Promise<void>;
 }
 
 /**
@@ -25,15 +36,23 @@ export interface DescribedService {
  * describedService({ name: 'shop', program: { command: () => ['./shop'], port: 8080 }, description: '/openapi.json' })
  * ```
  */
-export function describedService({ name, program, description, hints = '', nodeCount = 1 }: DescribedService): System {
+export function describedService({
+	name,
+	program,
+	description,
+	hints = '',
+	nodeCount = 1,
+	waitsFor,
+	examine,
+}: DescribedService): System {
 	let api: Api | undefined;
 	const places = description === served ? servedPaths : [description];
 	return {
 		name,
 		description: 'A service with an OpenAPI description',
-		program,
+		program: waitsFor === undefined ? program : { ...program, isReady: (place) => areListening(place, waitsFor) },
 		nodeCount,
-		createClient: apiClient({ api: () => api, places, hints: parseHints(hints) }),
+		createClient: apiClient({ api: () => api, places, hints: parseHints(hints), examine }),
 		async loadClient() {
 			await loadLibraries();
 			if (description !== served) api ??= await readDescriptionFile(description);
@@ -47,4 +66,10 @@ export function describedService({ name, program, description, hints = '', nodeC
 		defaults: { timeMs: 20_000, recoveryMs: 2_000, rate: 2_000, operationTimeoutMs: 30_000 },
 		hasLeader: false,
 	};
+}
+
+async function areListening({ node, connect }: Place, others: Readonly<Record<NodeId, number>>): Promise<true> {
+	(await connect(node)).close();
+	for (const [other, port] of Object.entries(others)) (await connect(other, port)).close();
+	return true;
 }

@@ -37,10 +37,18 @@ const formats: Readonly<Record<string, TextForm>> = {
 
 const amountNames = /quant|amount|count|qty|units|delta/i;
 const depthMax = 4;
+/** Of texts and lists. */
+const lengthMax = 200;
 
-/** Undefined if no value is known that satisfies the schema. */
-export function recipeOf(given: Schema | undefined, name = '', depth = 0): Recipe | undefined {
+/**
+ * Undefined if no value is known that satisfies the schema.
+ *
+ * @param outer the schemas that contain it
+ */
+export function recipeOf(given: Schema | undefined, name = '', outer: readonly Schema[] = []): Recipe | undefined {
 	const schema = flatten(given);
+	if (outer.includes(schema) || Math.max(schema.minItems ?? 0, schema.minLength ?? 0) > lengthMax) return undefined;
+	const depth = outer.length;
 	if (schema.const !== undefined) return { kind: 'choice', values: [schema.const] };
 	const choices = schema.enum?.filter((value) => value !== null) ?? [];
 	if (choices.length > 0) return { kind: 'choice', values: choices };
@@ -51,11 +59,11 @@ export function recipeOf(given: Schema | undefined, name = '', depth = 0): Recip
 		case 'number':
 			return numberRecipe(schema, name);
 		case 'array': {
-			const item = depth < depthMax ? recipeOf(schema.items, name, depth + 1) : undefined;
+			const item = depth < depthMax ? recipeOf(schema.items, name, [...outer, schema]) : undefined;
 			return item && { kind: 'list', item, count: Math.max(1, schema.minItems ?? 1) };
 		}
 		case 'object':
-			return depth < depthMax ? objectRecipe(schema, depth) : undefined;
+			return depth < depthMax ? objectRecipe(schema, outer) : undefined;
 		default:
 			return textRecipe(schema, name);
 	}
@@ -70,11 +78,13 @@ function numberRecipe(schema: Schema, name: string): Recipe {
 	return { kind: 'number', min, max: Math.min(max, min + 1_000_000), step: Math.max(1, multipleOf) };
 }
 
-function objectRecipe({ properties = {}, required = [] }: Schema, depth: number): Recipe | undefined {
+function objectRecipe(schema: Schema, outer: readonly Schema[]): Recipe | undefined {
+	const { properties = {}, required = [] } = schema;
+	const depth = outer.length;
 	const fields: Record<string, Recipe> = {};
 	for (const [name, property] of Object.entries(properties)) {
 		if (flatten(property).readOnly || (depth > 1 && !required.includes(name))) continue;
-		const recipe = recipeOf(property, name, depth + 1);
+		const recipe = recipeOf(property, name, [...outer, schema]);
 		if (recipe !== undefined) fields[name] = recipe;
 		else if (required.includes(name)) return undefined;
 	}

@@ -15,8 +15,8 @@ import {
 	type Random,
 } from '../../harness/model/index.ts';
 import { type LearnedChange, type LearnedEffect, type LearnedResource, pathOf, pick, type Thing } from './learned.ts';
-import { makeValues } from './recipe.ts';
 import { changeOf, creation, effectOn, read } from './moves.ts';
+import { makeValues } from './recipe.ts';
 
 /** A resource with the requests that change its numbers. */
 export interface Knowledge {
@@ -155,7 +155,11 @@ function nextRound(state: State, context: GeneratorContext): State {
 }
 
 /** One creation or several. Some rounds compete for one value of a unique field. */
-function creations({ resource, effects }: Knowledge, numbers: readonly number[], random: Random): readonly Invocation[] {
+function creations(
+	{ resource, effects }: Knowledge,
+	numbers: readonly number[],
+	random: Random,
+): readonly Invocation[] {
 	const [first = 0] = numbers;
 	if (random.chance(0.4)) return [creation(resource, effects, first, random)];
 	const contested = resource.unique.length > 0 && random.chance(0.6) ? [random.pick(resource.unique)] : [];

@@ -35,15 +35,29 @@ export function flatten(schema: Schema | undefined): Schema {
 	if (typeof schema !== 'object' || schema === null) return {};
 	const known = flattened.get(schema);
 	if (known !== undefined) return known;
-	const branch = (schema.oneOf ?? schema.anyOf)?.find(({ type }) => type !== 'null');
-	const parts = [...(schema.allOf ?? []), ...(branch === undefined ? [] : [branch])];
-	if (parts.length === 0) return schema;
-	const { allOf: _, oneOf: __, anyOf: ___, ...own } = schema;
+	const { allOf = [], oneOf, anyOf, ...own } = withoutWrongKeywords(schema);
+	const branch = (oneOf ?? anyOf)?.find((one) => one?.type !== 'null');
+	const parts = [...allOf, ...(branch === undefined ? [] : [branch])];
 	// A schema that contains itself gets only its own part there.
 	flattened.set(schema, own);
 	const merged = parts.map(flatten).reduce(merge, own);
-	flattened.set(schema, merged);
+	flattened.set(schema, merged).set(merged, merged);
 	return merged;
+}
+
+const lists = ['required', 'enum', 'examples', 'allOf', 'oneOf', 'anyOf'];
+const numbers = /^(minimum|maximum|exclusiveM|multipleOf|minLength|maxLength|minItems)/;
+
+/** Descriptions often have a keyword with a value of another type, such as `required: true`. */
+function withoutWrongKeywords(schema: Schema): Schema {
+	const entries = Object.entries(schema).filter(([keyword, value]) => {
+		if (lists.includes(keyword)) return Array.isArray(value);
+		if (numbers.test(keyword)) return typeof value === 'number';
+		if (keyword === 'type') return typeof value === 'string' || Array.isArray(value);
+		if (keyword === 'properties') return typeof value === 'object' && value !== null;
+		return keyword === 'format' || keyword === 'pattern' ? typeof value === 'string' : true;
+	});
+	return Object.fromEntries(entries);
 }
 
 function merge(all: Schema, part: Schema): Schema {

@@ -41,8 +41,10 @@ export async function* lessons(api: Api, hints: Hints, send: Send, random: Rando
 		for (const resource of open) {
 			const result = await learnOne(resource, pupils, hints, numbers, send);
 			if (typeof result !== 'string') {
-				pupils.push(result.pupil);
-				yield { resource: result.pupil.learned as unknown as JsonValue };
+				const { learned, objects } = result.pupil;
+				const rehearsed = await rehearse({ learned, effects: [] }, objects, send, random);
+				pupils.push({ ...result.pupil, learned: rehearsed.learned });
+				yield { resource: rehearsed.learned as unknown as JsonValue };
 				for (const missed of result.missed) yield { missed };
 			} else if (isLast)
 				yield { skipped: resource.collection, reason: `${result}. ${adviceFor(result, resource)}`.trim() };
@@ -56,6 +58,7 @@ export async function* lessons(api: Api, hints: Hints, send: Send, random: Rando
 			const known = knownValues(operation, pupils, hints, resource.name);
 			effects.push(...(await learnEffects(operation, template, resource, objects, known)));
 		}
+		if (effects.length === 0) continue;
 		const rehearsed = await rehearse({ learned, effects }, objects, send, random);
 		if (rehearsed.learned !== learned) yield { resource: rehearsed.learned as unknown as JsonValue };
 		for (const effect of rehearsed.effects) yield { effect: effect as unknown as JsonValue };
@@ -170,7 +173,9 @@ function candidates(
 	pupils: readonly Pupil[],
 ): readonly (readonly [ApiOperation, string])[] {
 	const { item } = objects.place;
-	const own = resource.actions.map((action) => [action, withoutSlash(item) + /\/[^/]*\/?$/.exec(action.path)?.[0]] as const);
+	const own = resource.actions.map(
+		(action) => [action, withoutSlash(item) + /\/[^/]*\/?$/.exec(action.path)?.[0]] as const,
+	);
 	const others = pupils
 		.filter((pupil) => pupil.resource !== resource && !pupil.learned.createdByPut)
 		.map((pupil) => [pupil.resource.create, pupil.objects.place.collection] as const);

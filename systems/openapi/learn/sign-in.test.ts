@@ -9,7 +9,7 @@ const json = 'application/json';
 
 function post(path: string, fields: readonly string[], others: Partial<ApiOperation> = {}): ApiOperation {
 	const properties = Object.fromEntries(fields.map((name) => [name, text]));
-	return { method: 'POST', path, contentType: json, query: [], body: { properties }, ...others };
+	return { method: 'POST', path, contentType: json, query: [], pathParameters: [], body: { properties }, ...others };
 }
 
 /** A service that knows the users who have registered, and answers a login with `answer`. */
