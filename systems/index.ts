@@ -8,7 +8,9 @@ import { etcd } from './etcd/index.ts';
 import { fileSystem } from './file-system/index.ts';
 import { mapReduce, ownMapReduce } from './mapreduce/index.ts';
 import { galera, mariadb } from './mariadb/index.ts';
+import { memcached } from './memcached/index.ts';
 import { messageTransactions } from './message-transactions/index.ts';
+import { mongodb } from './mongodb/index.ts';
 import { multiVersionStore } from './multi-version-store/index.ts';
 import { nats } from './nats/index.ts';
 import { paxos } from './paxos/index.ts';
@@ -31,7 +33,7 @@ export { multiVersionStoreWith } from './multi-version-store/index.ts';
 export type { Isolation } from './multi-version-store/multi-version-store.ts';
 export { type DescribedService, describedService } from './openapi/index.ts';
 export { postgresqlWith } from './postgresql/index.ts';
-export { commandServer } from './servers/command-server.ts';
+export { commandServer, partOfCommand } from './servers/command-server.ts';
 export { serviceWorkloads } from './servers/service-workloads.ts';
 export {
 	benOr,
@@ -43,7 +45,9 @@ export {
 	galera,
 	mapReduce,
 	mariadb,
+	memcached,
 	messageTransactions,
+	mongodb,
 	multiVersionStore,
 	nats,
 	ownMapReduce,
@@ -65,7 +69,18 @@ export {
 };
 
 /** Third-party servers. They run in containers. */
-export const servers: readonly System[] = [etcd, galera, mariadb, nats, postgresql, rabbitmq, redis, zookeeper];
+export const servers: readonly System[] = [
+	etcd,
+	galera,
+	mariadb,
+	memcached,
+	mongodb,
+	nats,
+	postgresql,
+	rabbitmq,
+	redis,
+	zookeeper,
+];
 
 /** All built-in systems. */
 export const systems: readonly System[] = [

@@ -30,7 +30,7 @@ export function systemNameOf(
 }
 
 /** The options of a server that is given as a command line. */
-type ServerArguments = { readonly [Name in 'port' | 'client' | 'openapi' | 'hints']?: string | undefined };
+export type ServerArguments = { readonly [Name in 'port' | 'client' | 'openapi' | 'hints']?: string | undefined };
 
 function portOf(command: string): string {
 	const port = portIn(command);

@@ -26,8 +26,8 @@ export {
 	type ApiMissed,
 	type ApiResource,
 	createdId,
-	idInPath,
 	type Fields,
+	idInPath,
 	isFields,
 	isRequest,
 	itemsIn,
@@ -138,7 +138,13 @@ export { textOfError } from './support/error-text.ts';
 export { didYouMean, findByName, UsageError, unknownOperation } from './support/errors.ts';
 export { canonicalJson, isSameJson, type JsonValue } from './support/json.ts';
 export { startTimer, timerMsMax } from './support/timer.ts';
-export type { ComposePart, ComposeProject, ComposeService } from './system/compose.ts';
+export {
+	type ComposePart,
+	type ComposeProject,
+	type ComposeService,
+	nodesOfService,
+	OtherProtocolError,
+} from './system/compose.ts';
 export { defineSystem } from './system/define-system.ts';
 export { defaultWorkloadOf, findSystem } from './system/executable-system.ts';
 export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './system/message.ts';

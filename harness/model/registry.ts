@@ -28,6 +28,8 @@ export interface Registry {
 	readonly commandServer?: (server: ServerCommand, client: CreateClient | undefined) => System;
 	/** Finds out what the services of a Compose project are. */
 	readonly partsOfProject?: (project: ComposeProject) => readonly ComposePart[];
+	/** Returns a server with a description of its API as the only part of a project. */
+	readonly partOfCommand?: (server: ServerCommand) => ComposePart | undefined;
 	/** The client that a module exports instead of a config, if any. */
 	readonly client?: CreateClient;
 	readonly nemeses: readonly Nemesis[];

@@ -63,7 +63,11 @@ async function withProject(registry: Registry, file: string): Promise<LoadedConf
 	const { readProject } = await import('../runtimes/compose/read-project.ts');
 	const parts = registry.partsOfProject?.(await readProject(file)) ?? [];
 	const systems = parts.flatMap(({ system }) => system ?? []);
-	return { ...joinConfig(registry, { systems }, resolve(file)), parts };
+	const others = parts
+		.flatMap(({ alternatives = {} }) => Object.values(alternatives))
+		.flatMap(({ system }) => system ?? []);
+	const withOthers = { ...registry, servers: [...(registry.servers ?? []), ...others] };
+	return { ...joinConfig(withOthers, { systems }, resolve(file)), parts };
 }
 
 /** A module may export only the client for a server that is given as a command line. */

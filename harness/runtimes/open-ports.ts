@@ -44,6 +44,7 @@ export function whyUnreachable(node: string, port: number, { toAll, toItself }: 
 	if (toItself.includes(port)) {
 		return `${node} listens on port ${port} only for itself (127.0.0.1). Let it listen on 0.0.0.0`;
 	}
-	const others = toAll.length === 0 ? 'no port' : toAll.join(', ');
+	const ports = toAll.length === 0 ? toItself : toAll;
+	const others = ports.length === 0 ? 'no port' : ports.join(', ');
 	return `nothing listens on port ${port}; ${node} listens on ${others}`;
 }

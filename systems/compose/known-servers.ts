@@ -3,7 +3,10 @@ import { etcd } from '../etcd/index.ts';
 import { connectTo, disconnect } from '../mariadb/connection.ts';
 import { mariadb } from '../mariadb/index.ts';
 import { Items } from '../mariadb/items.ts';
+import { memcached } from '../memcached/index.ts';
+import { mongodb } from '../mongodb/index.ts';
 import { nats } from '../nats/index.ts';
+import { connect as connectToPostgresql, disconnect as disconnectFromPostgresql } from '../postgresql/connection.ts';
 import { postgresqlWith } from '../postgresql/index.ts';
 import { rabbitmq } from '../rabbitmq/index.ts';
 import { redis } from '../redis/index.ts';
@@ -13,12 +16,14 @@ import { zookeeper } from '../zookeeper/index.ts';
 export interface KnownServer {
 	readonly name: string;
 	readonly title: string;
-	/** The system whose clients and workloads it gets; absent if Faultline has no client for it. */
-	readonly adapter?: System;
+	/** The system whose clients and workloads it gets. */
+	readonly adapter: System;
 	/** The names of its images, without registry and version, and of its programs. */
 	readonly names: RegExp;
 	/** Its usual port. */
 	readonly port: number;
+	/** Its usual ports for peers and consoles. */
+	readonly otherPorts?: readonly number[];
 	/** Default: the check of the adapter's own program. */
 	readonly isReady?: ServerProgram['isReady'];
 	inspect?: ServerProgram['inspect'];
@@ -36,7 +41,12 @@ export interface Examined {
 	readonly notes?: readonly string[];
 }
 
+/** The test's data stays apart from the tables that the project creates. */
+const database = 'faultline';
+
 const withoutPowerFailures = ['crash-one', 'pause'] as const;
+
+const postgresql = postgresqlWith('read committed');
 
 /** Third-party servers by their images. The first that matches counts. */
 export const knownServers: readonly KnownServer[] = [
@@ -46,6 +56,7 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: redis,
 		names: /^(redis|valkey|keydb)(-stack)?(-server)?$/,
 		port: 6_379,
+		otherPorts: [8_001],
 		examine(service) {
 			const words = wordsOf(service);
 			const password = settingOf(words, '--requirepass') ?? service.environment['REDIS_PASSWORD'];
@@ -62,13 +73,25 @@ export const knownServers: readonly KnownServer[] = [
 	{
 		name: 'postgresql',
 		title: 'PostgreSQL',
-		adapter: postgresqlWith('read committed'),
+		adapter: postgresql,
 		names: /^(postgres|postgresql|postgis|timescaledb|pgvector)$/,
 		port: 5_432,
+		async isReady(place, signal) {
+			const address = place.address(place.node);
+			const client = await connectToPostgresql({ ...address, login: { ...address.login, database: 'postgres' } });
+			try {
+				const { rowCount } = await client.query('SELECT FROM pg_database WHERE datname = $1', [database]);
+				if (rowCount === 0) await client.query(`CREATE DATABASE ${database}`);
+			} finally {
+				disconnectFromPostgresql(client);
+			}
+			return (await programOf(postgresql).isReady?.(place, signal)) ?? true;
+		},
 		examine(service) {
 			const { environment } = service;
 			const words = wordsOf(service).join(' ');
 			const login = {
+				database,
 				user: environment['POSTGRES_USER'] ?? 'postgres',
 				...(environment['POSTGRES_PASSWORD'] !== undefined && { password: environment['POSTGRES_PASSWORD'] }),
 			};
@@ -84,11 +107,12 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: atDefaultLevel(mariadb),
 		names: /^(mariadb|mysql|percona|mysql-server)d?$/,
 		port: 3_306,
+		otherPorts: [33_060],
 		async isReady({ node, address }) {
 			const connection = await connectTo(address(node));
 			try {
-				await connection.query('CREATE DATABASE IF NOT EXISTS test');
-				await connection.query('USE test');
+				await connection.query(`CREATE DATABASE IF NOT EXISTS ${database}`);
+				await connection.query(`USE ${database}`);
 				await new Items(connection).create();
 				return true;
 			} finally {
@@ -102,7 +126,7 @@ export const knownServers: readonly KnownServer[] = [
 				'MYSQL_ALLOW_EMPTY_PASSWORD',
 				'MARIADB_ALLOW_EMPTY_PASSWORD',
 			].some((name) => environment[name] !== undefined);
-			if (password !== undefined || isOpen) return { login: { password: password ?? '' } };
+			if (password !== undefined || isOpen) return { login: { password: password ?? '', database } };
 			return { isRefused: true, notes: ['everything: its root password is random. Set `MARIADB_ROOT_PASSWORD`'] };
 		},
 	},
@@ -112,6 +136,7 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: etcd,
 		names: /^etcd$/,
 		port: 2_379,
+		otherPorts: [2_380],
 		inspect: programOf(etcd).inspect,
 		examine: () => ({}),
 	},
@@ -121,6 +146,7 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: nats,
 		names: /^nats(-server)?$/,
 		port: 4_222,
+		otherPorts: [6_222, 8_222],
 		examine(service) {
 			const words = wordsOf(service);
 			if (!words.some((word) => /^(-js|--jetstream|-c|--config)$/.test(word)))
@@ -136,6 +162,7 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: rabbitmq,
 		names: /^rabbitmq(-server)?$/,
 		port: 5_672,
+		otherPorts: [15_672, 15_692],
 		examine({ environment }) {
 			const user = environment['RABBITMQ_DEFAULT_USER'] ?? 'guest';
 			return { login: { user, password: environment['RABBITMQ_DEFAULT_PASS'] ?? 'guest' } };
@@ -147,26 +174,36 @@ export const knownServers: readonly KnownServer[] = [
 		adapter: zookeeper,
 		names: /^zookeeper$/,
 		port: 2_181,
+		otherPorts: [2_888, 3_888, 8_080],
 		isReady: async () => true,
 		examine: () => ({}),
 	},
 	{
 		name: 'memcached',
 		title: 'memcached',
+		adapter: memcached,
 		names: /^memcached$/,
 		port: 11_211,
-		examine: () => ({ notes: ['everything: a cache may forget any value'] }),
+		examine: () => ({ nemeses: ['pause'], notes: ['kills and power failures: it keeps its data in memory'] }),
 	},
 	{
 		name: 'mongodb',
 		title: 'MongoDB',
-		names: /^(mongo|mongodb|mongod)$/,
+		adapter: mongodb,
+		names: /^(mongo|mongodb|mongod|mongodb-community-server)$/,
 		port: 27_017,
-		examine: () => ({ notes: ['everything: Faultline has no client for it yet'] }),
+		examine(service) {
+			const { environment } = service;
+			const user = environment['MONGO_INITDB_ROOT_USERNAME'] ?? environment['MONGODB_INITDB_ROOT_USERNAME'];
+			const password = environment['MONGO_INITDB_ROOT_PASSWORD'] ?? environment['MONGODB_INITDB_ROOT_PASSWORD'];
+			if (settingOf(wordsOf(service), '--replSet') !== undefined)
+				return { isRefused: true, notes: ['everything: it is a member of a replica set, which others must initiate'] };
+			return user === undefined || password === undefined ? {} : { login: { user, password } };
+		},
 	},
 ];
 
-function programOf({ program }: System): Pick<ServerProgram, 'inspect'> {
+function programOf({ program }: System): Pick<ServerProgram, 'inspect' | 'isReady'> {
 	return program as never;
 }
 

@@ -5,7 +5,11 @@ import { partsOfProject } from './index.ts';
 const empty = {
 	environment: {},
 	ports: [],
-	dependsOn: [],
+	dependsOn: {},
+	replicas: 1,
+	networks: ['default'],
+	hosts: {},
+	keys: { refused: [], notSimulated: [], ignored: [] },
 	aliases: [],
 	binds: {},
 	volumes: {},
@@ -30,6 +34,8 @@ it.each([
 	['registry.example.com:5000/library/etcd', 'etcd', 'register'],
 	['rabbitmq:3-management', 'RabbitMQ', 'queue'],
 	['zookeeper', 'ZooKeeper', 'register'],
+	['memcached:alpine', 'memcached', 'register'],
+	['mongo:8', 'MongoDB', 'set'],
 ])('recognises the image %s', (image, title, workload) => {
 	expect(partOf({ image })).toMatchObject({
 		what: `${title} (${image})`,
@@ -65,14 +71,32 @@ it.each([
 
 it('says why a server is not tested', () => {
 	expect(partOf({ image: 'mysql:8' })).toMatchObject({ notes: [expect.stringContaining('MARIADB_ROOT_PASSWORD')] });
-	expect(partOf({ image: 'memcached' })?.system).toBeUndefined();
+	const keys = { ...empty.keys, refused: ['network_mode: host'] };
+	expect(partOf({ image: 'redis', keys })).toEqual({
+		service: 'it',
+		what: 'Redis (redis)',
+		notes: [expect.stringContaining('`network_mode: host`')],
+	});
+});
+
+it.each([
+	[{ image: 'rabbitmq', ports: [15_672] }, 5_672],
+	[{ image: 'nats', command: ['-js'], ports: [8_222, 4_222] }, 4_222],
+	[{ image: 'redis', command: ['--port', '7000'] }, 7_000],
+	[{ faultline: { server: 'redis' }, ports: [7_001] }, 7_001],
+])('finds the port for clients: %j', (service, port) => {
+	expect(partOf(service)?.system?.program).toMatchObject({ services: { it: port } });
+});
+
+it('sends requests to each replica', () => {
+	expect(partOf({ ports: [80], replicas: 2 })?.system?.program).toMatchObject({ services: { 'it-1': 80, 'it-2': 80 } });
 });
 
 it('tests a service with HTTP by its description, with the services that it needs', () => {
 	const service = (name: string, others: Partial<ComposeService>) => ({ ...empty, name, image: name, ...others });
 	const services = [
-		service('web', { ports: [8_000], dependsOn: ['cart'] }),
-		service('cart', { dependsOn: ['mail'] }),
+		service('web', { ports: [8_000], dependsOn: { cart: 'started' } }),
+		service('cart', { dependsOn: { mail: 'healthy' } }),
 		service('mail', {}),
 		service('postgres', {}),
 		service('metrics', {}),

@@ -4,7 +4,7 @@ import { withLogin } from './with-login.ts';
 
 /** A database or a broker in a Compose project. */
 export interface ServerInProject {
-	/** `redis`, `postgresql`, `mariadb`, `etcd`, `nats`, `rabbitmq` or `zookeeper`. */
+	/** `redis`, `postgresql`, `mariadb`, `etcd`, `nats`, `rabbitmq`, `zookeeper`, `memcached` or `mongodb`. */
 	readonly server: string;
 	/** The Compose file. */
 	readonly compose: string;
@@ -32,7 +32,6 @@ export function serverInProject({
 	nemeses = ['crash', 'pause'],
 }: ServerInProject): System {
 	const { title, port: usualPort, inspect, adapter, ...known } = findByName(knownServers, server, 'server');
-	if (adapter === undefined) throw new Error(`Faultline has no client for ${title}`);
 	const { isReady = (adapter.program as ServerProgram).isReady } = known;
 	const { create, ask } = withLogin(login);
 	return {

@@ -1,38 +1,45 @@
-import { type ComposeProject, type ComposeService, type NodeId, served } from '../../harness/model/index.ts';
+import { type ComposeProject, type ComposeService, nodesOfService, served } from '../../harness/model/index.ts';
 import type { DescribedService } from '../openapi/index.ts';
 
 /**
  * The test of a service with HTTP, by its OpenAPI description. The other services that it needs run beside it.
  *
- * @param isServer whether a service is a known server, which others may need without saying so
+ * @param portOfServer the port of a known server, which others may need without saying so; undefined for other services
  */
 export function descriptionOfWeb(
 	service: ComposeService,
 	{ file, services }: ComposeProject,
-	isServer: (service: ComposeService) => boolean,
+	portOfServer: (service: ComposeService) => number | undefined,
 ): DescribedService | undefined {
 	const { name, ports, faultline } = service;
 	const [port] = ports;
 	if (port === undefined) return undefined;
-	const needed = withDependencies(service, services);
-	const others = services.filter((one) => one.name !== name && (needed.has(one.name) || isServer(one)));
+	const servers = services.filter((one) => portOfServer(one) !== undefined && one.keys.refused.length === 0);
+	const needed = new Set([service, ...servers].flatMap((one) => withDependencies(one, services)));
+	const others = services.filter((one) => one !== service && needed.has(one));
+	const nodes = [
+		...nodesOfService(service).map((node) => [node, port]),
+		...others.flatMap(nodesOfService).map((node) => [node, null]),
+	];
+	const awaited = servers.flatMap((server) => nodesOfService(server).map((node) => [node, portOfServer(server)]));
 	return {
 		name,
-		program: {
-			compose: file,
-			isOwnCopy: true,
-			services: { [name]: port, ...Object.fromEntries(others.map((other) => [other.name, null])) },
-		},
-		nodeCount: 1 + others.length,
+		program: { compose: file, isOwnCopy: true, services: Object.fromEntries(nodes) },
+		nodeCount: nodes.length,
+		...(awaited.length > 0 && { waitsFor: Object.fromEntries(awaited) }),
 		description: faultline.openapi ?? served,
 		...(faultline.hints !== undefined && { hints: faultline.hints }),
 	};
 }
 
-function withDependencies({ dependsOn }: ComposeService, services: readonly ComposeService[]): ReadonlySet<NodeId> {
-	const found = new Set<NodeId>(dependsOn);
-	for (const name of found) {
-		for (const other of services.find((one) => one.name === name)?.dependsOn ?? []) found.add(other);
+/** A service, and all that start before it. */
+export function withDependencies(
+	service: ComposeService,
+	services: readonly ComposeService[],
+): readonly ComposeService[] {
+	const found = new Set([service]);
+	for (const { dependsOn } of found) {
+		for (const other of services) if (other.name in dependsOn) found.add(other);
 	}
-	return found;
+	return [...found];
 }

@@ -11,7 +11,7 @@ export function loadClient(): Promise<typeof import('mysql2/promise')> {
 
 /** One connection to the database with the items, which is never made again. Rejects when the server does not accept it. */
 export function connect(address: Address): Promise<Connection> {
-	return connectTo(address, 'test');
+	return connectTo(address, address.login?.database ?? 'test');
 }
 
 /** @param database nothing for a server that has none yet */

@@ -17,7 +17,7 @@ export async function connect({ host, port, login }: Address): Promise<Client> {
 		port,
 		user: login?.user ?? 'postgres',
 		...(login?.password !== undefined && { password: login.password }),
-		database: 'postgres',
+		database: login?.database ?? 'postgres',
 		connectionTimeoutMillis: connectTimeoutMs,
 	});
 	// The promise of each query reports the error.

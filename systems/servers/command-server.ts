@@ -1,5 +1,12 @@
-import { type CreateClient, type ServerCommand, type System, UsageError } from '../../harness/model/index.ts';
+import {
+	type ComposePart,
+	type CreateClient,
+	type ServerCommand,
+	type System,
+	UsageError,
+} from '../../harness/model/index.ts';
 import { describedService } from '../openapi/index.ts';
+import { moduleText } from './module-text.ts';
 import { serviceWorkloads } from './service-workloads.ts';
 
 /**
@@ -34,4 +41,23 @@ export function commandServer(
 		defaults: { timeMs: 10_000, recoveryMs: 5_000 },
 		hasLeader: false,
 	};
+}
+
+/** A server with a description of its API as the only part of a project. Undefined if it has a client instead. */
+export function partOfCommand(server: ServerCommand, folder: string): ComposePart | undefined {
+	const { command, env, port, requests } = server;
+	if (!('openapi' in requests)) return undefined;
+	const program = {
+		command: 'COMMAND',
+		...(Object.keys(env).length > 0 && { env }),
+		port,
+		dataFolder: 'FOLDER',
+		forwardsPort: true,
+	};
+	const options = { name: 'service', program, description: requests.openapi, hints: requests.hints };
+	const source = moduleText('describedService', options, `${folder}/`)
+		.replace("'COMMAND'", () => `() => ${JSON.stringify(command)}`)
+		.replace("'FOLDER'", 'process.cwd()');
+	const system = commandServer(server, undefined, folder);
+	return { service: 'service', what: `${command.join(' ')}, port ${port}`, notes: [], system, source };
 }

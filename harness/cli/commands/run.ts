@@ -1,17 +1,26 @@
-import { UsageError } from '../../model/index.ts';
+import { commandLine, parseServerCommand, type Registry, UsageError } from '../../model/index.ts';
 import { type LoadedConfig, ownSystems, withConfig } from '../../options/config.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
 import { moreSeeds } from '../agents/more-seeds.ts';
 import { tellRun } from '../agents/tell-run.ts';
-import { type Command, configOption, defineCommand, flag, jsonOption, text } from '../command.ts';
+import {
+	type Command,
+	type CommandEnvironment,
+	configOption,
+	defineCommand,
+	flag,
+	jsonOption,
+	text,
+} from '../command.ts';
 import { exitCodeOf } from '../exit-codes.ts';
-import { clientModuleOf, isSystemModule, systemNameOf } from '../program-name.ts';
-import { findCompose, nothingToTest, runProject } from '../run-project.ts';
+import { clientModuleOf, isSystemModule, type ServerArguments, systemNameOf } from '../program-name.ts';
+import { composeFileHere, withoutServices } from '../project/find-compose.ts';
+import { nothingToTest, type Project, runProject } from '../project/run-project.ts';
+import { writeSystems } from '../project/write-systems.ts';
 import { runTest } from '../run-test.ts';
 import { findStart } from '../start/find-start.ts';
 import { describeStart } from '../start/found-start.ts';
 import { outOption, serverOptions, testOptions } from '../test-options.ts';
-import { writeSystems } from '../write-systems.ts';
 
 export const run: Command = defineCommand({
 	usage: 'run [system]',
@@ -29,7 +38,7 @@ export const run: Command = defineCommand({
 		delays: text('Average message delay: 5ms; or, only in sim, priorities, adversary. Not in docker'),
 		branches: text('In sim, switch to other seeds at these times: 12s:77,14500ms:3'),
 		seed: text('The random seed [default: random, and printed]'),
-		write: flag('Write a module for each service of a Compose project, to edit, instead of running tests'),
+		write: flag('Write a module for each service that needs no code, to edit, instead of running tests'),
 		...outOption,
 		...jsonOption,
 		...configOption,
@@ -43,28 +52,85 @@ export const run: Command = defineCommand({
 		['$0 run raft --mutant stale-reads --seed 7', 'a known bug, which the checkers find'],
 	],
 	passesArguments: true,
-	async run(args, { registry: builtIn, output, programArguments }) {
-		const given = args.system ?? (await findCompose(output));
-		const start = given === undefined ? await findStart() : undefined;
-		if (start !== undefined) output.line(`${describeStart(start)}\n`);
-		const command = given ?? start?.command;
-		if (command === undefined) throw nothingToTest(builtIn);
-		const module = isSystemModule(command) ? command : undefined;
-		const named = module === undefined ? systemNameOf(command, programArguments, { ...args, ...start }) : undefined;
-		const client = clientModuleOf(named);
-		const config = module ?? client ?? args.config;
-		const loaded = await withConfig(builtIn, config, module ? 'system' : client ? 'client' : 'config');
-		const { registry } = loaded;
-		const testOf = (system: string) => ({ ...singleTestOptions(system, args, registry), config });
-		if (args.write) return writeSystems(loaded.parts, output);
-		if (module !== undefined && loaded.parts !== undefined)
-			return runProject(module, loaded.parts, testOf, { ...args, registry, output });
-		const record = await runTest(testOf(named ?? onlySystemOf(loaded)), { out: args.out, registry, output });
-		const outcome = tellRun(record, { registry, output }, moreSeeds(named ?? command, args));
-		if (args.json) output.json({ ...record.verdict, directory: record.directory ?? null, outcomes: [outcome] });
-		return exitCodeOf(record.verdict.valid);
+	async run(args, context) {
+		const { registry: builtIn, output } = context;
+		const file = args.system ?? composeFileHere();
+		if (file !== undefined && isSystemModule(file)) {
+			const loaded = await withConfig(builtIn, file, 'system');
+			if (args.system !== undefined || loaded.parts?.length !== 0)
+				return runLoaded(loaded, file, undefined, args, context);
+			output.line(withoutServices(file));
+		}
+		return args.system === undefined ? runFound(args, context) : runNamed(args.system, args, context);
 	},
 });
+
+type RunArguments = Parameters<typeof singleTestOptions>[1] &
+	ServerArguments & {
+		readonly out: string;
+		readonly json: boolean;
+		readonly write: boolean;
+		readonly config?: string | undefined;
+	};
+
+/** Tests the service of the current folder. Its port is a guess, which the service may correct. */
+async function runFound(args: RunArguments, context: CommandEnvironment): Promise<number> {
+	const found = await findStart();
+	if (found === undefined) throw nothingToTest(context.registry);
+	const start = { ...found, port: args.port ?? found.port, openapi: args.openapi ?? found.openapi };
+	context.output.line(`${describeStart(start)}\n`);
+	try {
+		return await runNamed(start.command, { ...args, ...start }, context);
+	} catch (error) {
+		const [, port] = /nothing listens on port \d+; \w+ listens on (\d+)/.exec(String(error)) ?? [];
+		if (port === undefined || args.port !== undefined) throw error;
+		context.output.line(`It listens on port ${port}.\n`);
+		return runNamed(start.command, { ...args, ...start, port }, context);
+	}
+}
+
+async function runNamed(command: string, args: RunArguments, context: CommandEnvironment): Promise<number> {
+	const named = systemNameOf(command, context.programArguments, args);
+	const client = clientModuleOf(named);
+	const config = client ?? args.config;
+	return runLoaded(
+		await withConfig(context.registry, config, client ? 'client' : 'config'),
+		config,
+		named,
+		args,
+		context,
+	);
+}
+
+/** @param named the system; absent for those of the config */
+async function runLoaded(
+	loaded: LoadedConfig,
+	config: string | undefined,
+	named: string | undefined,
+	args: RunArguments,
+	{ output }: CommandEnvironment,
+): Promise<number> {
+	const { registry } = loaded;
+	const testOf = (system: string) => ({ ...singleTestOptions(system, args, registry), config });
+	const project = named === undefined ? projectOfFile(loaded, config as string) : projectOfCommand(named, registry);
+	if (args.write) return writeSystems(project?.parts, output);
+	const isOneRun = named !== undefined && (args.nemesis ?? args.schedule) !== undefined;
+	if (project !== undefined && !isOneRun) return runProject({ ...project, testOf }, { ...args, registry, output });
+	const record = await runTest(testOf(named ?? onlySystemOf(loaded)), { out: args.out, registry, output });
+	const outcome = tellRun(record, { registry, output }, moreSeeds(named ?? (config as string), args));
+	if (args.json) output.json({ ...record.verdict, directory: record.directory ?? null, outcomes: [outcome] });
+	return exitCodeOf(record.verdict.valid);
+}
+
+function projectOfFile({ parts }: LoadedConfig, file: string): Omit<Project, 'testOf'> | undefined {
+	return parts && { file, parts, campaign: commandLine('campaign', file) };
+}
+
+function projectOfCommand(named: string, { partOfCommand }: Registry): Omit<Project, 'testOf'> | undefined {
+	const server = parseServerCommand(named);
+	const part = server && partOfCommand?.(server);
+	return part && { parts: [part], campaign: commandLine('campaign', named) };
+}
 
 function onlySystemOf({ config, file }: LoadedConfig): string {
 	const [system, ...others] = ownSystems(config);

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 
 import type { Output } from '../output.ts';
 import { systemNameOf } from '../program-name.ts';
-import { findCompose } from '../run-project.ts';
+import { findCompose } from '../project/find-compose.ts';
 import { findStart } from '../start/find-start.ts';
 import type { FoundStart } from '../start/found-start.ts';
 import { manifestIn } from './repository.ts';

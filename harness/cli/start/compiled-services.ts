@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { cacheFolder } from '../../build/go/cache.ts';
 import { quoted, UsageError } from '../../model/index.ts';
@@ -15,7 +15,7 @@ export async function findCompiled(): Promise<Start | undefined> {
 
 /** The server is one `main` package: in this folder, or the only one in `cmd`. */
 async function findGo(): Promise<Start | undefined> {
-	if (!existsSync('go.mod')) return undefined;
+	if (!isInGoModule(resolve('.'))) return undefined;
 	const commands = existsSync('cmd') ? readdirSync('cmd').map((name) => `cmd/${name}`) : [];
 	const [folder, ...others] = ['.', ...commands].filter((one) => mainFileIn(one) !== undefined);
 	if (folder === undefined || (folder !== '.' && others.length > 0)) return undefined;
@@ -25,6 +25,10 @@ async function findGo(): Promise<Start | undefined> {
 	if (failed) throw new UsageError(`Expected \`go build ./${folder}\` to compile ${file}:\n${stderr}`);
 	const [, port] = /":(\d{2,5})"/.exec(read(file)) ?? [];
 	return { file, command: quoted(program), port: port ?? usualPort, folder };
+}
+
+function isInGoModule(folder: string): boolean {
+	return existsSync(join(folder, 'go.mod')) || (dirname(folder) !== folder && isInGoModule(dirname(folder)));
 }
 
 function mainFileIn(folder: string): string | undefined {
@@ -46,5 +50,9 @@ function findJava(): Start | undefined {
 		.sort((a, b) => statSync(b).size - statSync(a).size);
 	const settings = read('src/main/resources/application.properties') + read('src/main/resources/application.yml');
 	const [, port] = /server(?:\.|:\s+)port\s*[=:]\s*(\d+)/.exec(settings) ?? [];
-	return file === undefined ? undefined : { file, command: `java -jar ${quoted(file)}`, port: port ?? usualPort };
+	const [, context = ''] = /context-path\s*[=:]\s*(\/[\w/-]*\w)/.exec(settings) ?? [];
+	const [, path] = /^(?:springdoc\.| +)api-docs(?:\.|:\s+)path\s*[=:]\s*(\/\S+)/m.exec(settings) ?? [];
+	const openapi = context === '' && path === undefined ? undefined : context + (path ?? '/v3/api-docs');
+	if (file === undefined) return undefined;
+	return { file, command: `java -jar ${quoted(file)}`, port: port ?? usualPort, ...(openapi && { openapi }) };
 }

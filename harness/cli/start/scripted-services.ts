@@ -12,11 +12,12 @@ export function findScripted(): Start | undefined {
 function findPython(): Start | undefined {
 	for (const file of pythonFiles) {
 		const module = file.replace(/\.py$/, '').replaceAll('/', '.');
-		const [, name, framework] = /^(\w+)\s*(?::[^=\n]+)?=\s*(?:\w+\.)?(FastAPI|Flask)\(/m.exec(read(file)) ?? [];
+		const [, name, framework] =
+			/^(\w+)\s*(?::[^=\n]+)?=\s*(?:\w+\.)?(FastAPI|Flask|APIFlask)\(/m.exec(read(file)) ?? [];
 		const command = {
 			FastAPI: `${inEnvironment('uvicorn')} ${module}:${name} --port ${pythonPort}`,
 			Flask: `${inEnvironment('flask')} --app ${module}:${name} run --port ${pythonPort}`,
-		}[framework ?? ''];
+		}[framework?.replace('APIFlask', 'Flask') ?? ''];
 		if (command !== undefined) return { file, command, port: pythonPort };
 	}
 	return undefined;
@@ -34,9 +35,23 @@ function findProcfile(): Start | undefined {
 	return { file: 'Procfile', command: `PORT=${pythonPort} ${filled}`, port: pythonPort };
 }
 
+interface PackageFile {
+	readonly scripts?: { readonly start?: string };
+	readonly main?: string;
+	readonly dependencies?: object;
+}
+
+const nodeFrameworks = ['express', 'fastify', 'koa', 'hono', '@hapi/hapi'] as const;
+
 function findNode(): Start | undefined {
 	const text = read('package.json');
-	const start = text === '' ? undefined : (JSON.parse(text) as { scripts?: { start?: string } }).scripts?.start;
+	const { scripts, main = '', dependencies = {} } = JSON.parse(text || '{}') as PackageFile;
+	const isServer = existsSync(main) && nodeFrameworks.some((name) => name in dependencies);
+	const script = scripts?.start ?? (isServer ? `node ${main}` : undefined);
+	// npm finds the programs of packages. A watcher would only watch files.
+	const start = script
+		?.replace(/^nodemon /, 'node ')
+		.replace(/^[\w-]+/, (name) => (existsSync(`node_modules/.bin/${name}`) ? `node_modules/.bin/${name}` : name));
 	return start === undefined
 		? undefined
 		: { file: 'package.json', command: `PORT=${nodePort} ${start}`, port: nodePort };

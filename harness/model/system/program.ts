@@ -135,6 +135,8 @@ export interface Address {
 export interface Login {
 	readonly user?: string;
 	readonly password?: string;
+	/** The database for the test's data. Default: that of the adapter. */
+	readonly database?: string;
 }
 
 /** A program as its author defines it. Its fields determine its kind. */

@@ -57,12 +57,43 @@ configs: { settings: { content: fast } }
 			workingFolder: '/app',
 			faultline: { openapi: join(folder, 'openapi.yaml'), hints: 'durable' },
 			ports: [80, 81],
-			dependsOn: ['db'],
+			dependsOn: { db: 'started' },
+			replicas: 1,
+			networks: ['default'],
+			hosts: {},
+			keys: { refused: [], notSimulated: [], ignored: [] },
 			aliases: ['shop'],
 			binds: { '/app': folder },
 			volumes: { '/data': 'data', '/cache': null, '/memory': null },
 			texts: { '/run/secrets/password': 'LEVEL=debug\n', '/etc/settings': 'fast' },
 		},
+	]);
+});
+
+it.runIf(hasCompose)('names the keys that a test cannot honour (needs the plugin `docker compose`)', async () => {
+	writeFileSync(join(folder, 'start.sh'), '#!/bin/sh', { mode: 0o755 });
+	writeFileSync(
+		file,
+		`services:
+  plain: { image: x, restart: always, deploy: { replicas: 2 }, links: ["odd:even"], extra_hosts: ["far:198.18.0.9"], command: echo $$HOME }
+  odd: { image: x, cap_add: [NET_ADMIN], mem_limit: 1g, volumes: ["./start.sh:/start.sh", ".:/app", "/app/node_modules"] }
+  outside: { image: x, network_mode: host }
+  absent: { image: x, profiles: [debug] }
+`,
+	);
+	expect((await readProject(file)).services).toMatchObject([
+		{
+			keys: {
+				notSimulated: [
+					'cap_add',
+					'volumes: /start.sh (an executable file)',
+					'volumes: /app/node_modules (inside a bind mount)',
+				],
+				ignored: ['mem_limit'],
+			},
+		},
+		{ keys: { refused: ['network_mode: host'] } },
+		{ keys: { notSimulated: [] }, replicas: 2, hosts: { even: 'odd', far: '198.18.0.9' }, command: ['echo', '$HOME'] },
 	]);
 });
 

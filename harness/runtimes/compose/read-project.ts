@@ -1,66 +1,31 @@
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import type { ComposeProject, ComposeService } from '../../model/index.ts';
-import { callCompose } from './compose-command.ts';
+import { type Config, type Mounted, readConfig, type ServiceConfig, type Sources } from './config.ts';
 import { findDescription } from './find-description.ts';
+import { keysOf } from './keys.ts';
 
-/** The parts of `docker compose config` that are used here. Compose has checked them. */
-interface Config {
-	readonly name: string;
-	readonly services: Readonly<Record<string, ServiceConfig>>;
-	readonly secrets?: Sources;
-	readonly configs?: Sources;
-}
+const conditions = { service_healthy: 'healthy', service_completed_successfully: 'completed' } as const;
 
-interface ServiceConfig {
-	readonly image?: string;
-	readonly build?: { readonly context: string };
-	readonly entrypoint?: readonly string[] | null;
-	readonly command?: readonly string[] | null;
-	readonly environment?: Readonly<Record<string, string | null>>;
-	readonly user?: string;
-	readonly working_dir?: string;
-	readonly ports?: readonly { readonly target: number; readonly protocol?: string }[];
-	readonly expose?: readonly string[];
-	readonly depends_on?: Readonly<Record<string, unknown>>;
-	readonly hostname?: string;
-	readonly container_name?: string;
-	readonly networks?: Readonly<Record<string, { readonly aliases?: readonly string[] } | null>>;
-	readonly volumes?: readonly { readonly type: string; readonly source?: string; readonly target: string }[];
-	readonly tmpfs?: string | readonly string[];
-	readonly secrets?: readonly Mounted[];
-	readonly configs?: readonly Mounted[];
-	readonly labels?: Readonly<Record<string, string>>;
-}
-
-interface Mounted {
-	readonly source: string;
-	readonly target?: string;
-}
-
-type Sources = Readonly<
-	Record<string, { readonly file?: string; readonly content?: string; readonly environment?: string }>
->;
-
-/** Reads a Compose file with Docker Compose itself: variables, `env_file`, `extends` and profiles are resolved. */
+/** The services of a Compose file. */
 export async function readProject(file: string): Promise<ComposeProject> {
-	const text = await callCompose(file, ['config', '--format', 'json'], `read ${file}`);
-	const config = JSON.parse(text) as Config;
-	const services = Object.entries(config.services ?? {}).map(([name, service]) =>
+	const config = JSON.parse(JSON.stringify(await readConfig(file)).replaceAll('$$', () => '$')) as Config;
+	const services = Object.entries(config.services).map(([name, service]) =>
 		serviceOf(name, service, config, resolve(file)),
 	);
-	return { file: resolve(file), services };
+	return { file: resolve(file), services: services.filter(({ replicas }) => replicas > 0) };
 }
 
 function serviceOf(name: string, service: ServiceConfig, config: Config, file: string): ComposeService {
 	const { build, entrypoint, command, user, working_dir: workingFolder, volumes = [] } = service;
-	const { 'faultline.openapi': named, 'faultline.hints': hints } = service.labels ?? {};
+	const { 'faultline.openapi': named, 'faultline.hints': hints, 'faultline.server': server } = service.labels ?? {};
 	const folders = [build?.context, ...volumes.filter(({ type }) => type === 'bind').map(({ source }) => source)];
 	const openapi = findDescription(
 		named,
 		dirname(file),
 		folders.filter((folder) => folder !== undefined),
 	);
+	const healthcheck = service.healthcheck?.disable ? ['NONE'] : service.healthcheck?.test;
 	const ofType = (wanted: string) =>
 		volumes.flatMap(({ type, source, target }) =>
 			type === wanted && source !== undefined ? [{ source, target }] : [],
@@ -76,14 +41,23 @@ function serviceOf(name: string, service: ServiceConfig, config: Config, file: s
 		),
 		...(user !== undefined && { user }),
 		...(workingFolder !== undefined && { workingFolder }),
-		faultline: { ...(openapi !== undefined && { openapi }), ...(hints !== undefined && { hints }) },
+		faultline: {
+			...(openapi !== undefined && { openapi }),
+			...(hints !== undefined && { hints }),
+			...(server !== undefined && { server }),
+		},
 		ports: portsOf(service),
-		dependsOn: Object.keys(service.depends_on ?? {}),
+		dependsOn: dependenciesOf(service),
+		...(healthcheck !== undefined && { healthcheck }),
+		replicas: service.deploy?.replicas ?? service.scale ?? 1,
+		networks: Object.keys(service.networks ?? {}),
+		hosts: hostsOf(service),
+		keys: keysOf(service),
 		aliases: aliasesOf(service),
 		binds: Object.fromEntries(ofType('bind').map(({ source, target }) => [target, source])),
 		volumes: Object.fromEntries([
 			...volumes.flatMap(({ type, source = null, target }) => (type === 'bind' ? [] : [[target, source]])),
-			...listOf(service.tmpfs).map((target) => [target, null]),
+			...listOf(service.tmpfs).map((target) => [target.split(':')[0], null]),
 		]),
 		texts: {
 			...textsOf(service.secrets, config.secrets, (source) => `/run/secrets/${source}`),
@@ -95,6 +69,21 @@ function serviceOf(name: string, service: ServiceConfig, config: Config, file: s
 function portsOf({ ports = [], expose = [] }: ServiceConfig): readonly number[] {
 	const published = ports.filter(({ protocol }) => protocol !== 'udp').map(({ target }) => target);
 	return [...new Set([...published, ...expose.map((port) => Number.parseInt(port, 10))])];
+}
+
+function dependenciesOf({ depends_on: others = {} }: ServiceConfig): ComposeService['dependsOn'] {
+	const entries = Object.entries(others).map(([name, { condition }]) => [
+		name,
+		conditions[condition as keyof typeof conditions] ?? 'started',
+	]);
+	return Object.fromEntries(entries);
+}
+
+/** `links` are `service:alias`, and `extra_hosts` are `name=address`, `name:address` or a map. */
+function hostsOf({ links = [], extra_hosts: extra = [] }: ServiceConfig): ComposeService['hosts'] {
+	const aliases = links.map((link) => link.split(':').reverse()).filter(({ length }) => length === 2);
+	const hosts = Array.isArray(extra) ? extra.map((line) => line.split(/[=:](.*)/, 2)) : Object.entries(extra);
+	return Object.fromEntries([...aliases, ...hosts]);
 }
 
 function aliasesOf({ networks = {}, hostname, container_name: containerName }: ServiceConfig): readonly string[] {

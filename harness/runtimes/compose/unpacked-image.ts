@@ -5,9 +5,12 @@ import { execa } from 'execa';
 import type { ComposeProject, ComposeService } from '../../model/index.ts';
 import { removeFolder } from '../../native/disk/access.ts';
 import { type Engine, hasImage } from '../docker/engine.ts';
+import { isRunning } from '../real/process-identity.ts';
 import { removeUnused } from '../real/remove-unused.ts';
 import { stateFolder } from '../real/state-folder.ts';
 import { callCompose } from './compose-command.ts';
+import { readConfig } from './config.ts';
+import { ownConfig, removeImages } from './own-copy.ts';
 
 /** The files of an image in a folder of this computer, and how it starts. */
 export interface UnpackedImage {
@@ -21,17 +24,42 @@ export interface UnpackedImage {
 	readonly volumes: readonly string[];
 	/** As in a Dockerfile; empty for root. */
 	readonly user: string;
+	/** See `ComposeService`. */
+	readonly healthcheck: readonly string[];
 }
 
-/** Builds or pulls the image of a service if the engine does not have it, and unpacks it once on this computer. */
+const buildPrefix = 'faultline-build';
+
+/** Builds the image of a service, or pulls it if the engine does not have it, and unpacks it once on this computer. A built image is removed. */
 export async function unpackImage(
 	engine: Engine,
 	{ file }: ComposeProject,
 	{ name, image, buildFolder }: ComposeService,
 ): Promise<UnpackedImage> {
-	if (buildFolder !== undefined) await callCompose(file, ['build', name], `build ${name}`);
-	else if (!(await hasImage(engine, image))) await callCompose(file, ['pull', name], `pull ${image}`);
+	if (buildFolder === undefined) {
+		if (!(await hasImage(engine, image))) await callCompose(file, ['pull', name], `pull ${image}`);
+		return unpack(engine, image);
+	}
+	// The project's name is a label of the image. With the same name each time, an unchanged image keeps its id.
+	const config = ownConfig(await readConfig(file), buildPrefix, `${buildPrefix}-${process.pid}-${threadId}`);
+	const built = config.services[name]?.image as string;
+	try {
+		await callCompose(config, ['build', name], `build ${name}`);
+		return await unpack(engine, built);
+	} finally {
+		await removeImages(engine, (tag) => tag === `${built}:latest` || isAbandoned(tag));
+	}
+}
+
+/** Whether a process that was killed has built this image. */
+function isAbandoned(tag: string): boolean {
+	const [, pid] = new RegExp(`^${buildPrefix}-(\\d+)-`).exec(tag) ?? [];
+	return pid !== undefined && !isRunning(Number(pid));
+}
+
+async function unpack(engine: Engine, image: string): Promise<UnpackedImage> {
 	const { Id: id, Config: config } = await engine.getImage(image).inspect();
+	const healthcheck = (config as { Healthcheck?: { Test?: readonly string[] } }).Healthcheck?.Test;
 	const variables = (config.Env ?? []).map((line) => /^(.*?)=(.*)$/s.exec(line)?.slice(1) ?? [line, '']);
 	return {
 		id,
@@ -42,6 +70,7 @@ export async function unpackImage(
 		workingFolder: config.WorkingDir || '/',
 		volumes: Object.keys(config.Volumes ?? {}),
 		user: config.User ?? '',
+		healthcheck: healthcheck ?? ['NONE'],
 	};
 }
 
@@ -70,7 +99,7 @@ async function exportFiles(engine: Engine, id: string, folder: string): Promise<
 		const words = ['--extract', '--file=-', `--directory=${folder}`, '--exclude=dev/*', '--numeric-owner'];
 		await execa('tar', process.getuid?.() === 0 ? [...words, '--same-owner'] : words, { input: archive as never });
 	} finally {
-		await container.remove({ force: true });
+		await container.remove({ force: true, v: true });
 	}
 }
 

@@ -50,6 +50,8 @@ export class ComposeBackend implements NodeBackend {
 	readonly #streams = new Map<NodeId, Readable>();
 	/** Called if a service exits for good before it is ready. */
 	readonly #unready = new Map<NodeId, (how: string) => void>();
+	/** Nodes that have completed their job before the run. No fault can hit them. */
+	#jobs: ReadonlySet<NodeId> = new Set();
 	#opening: Promise<unknown> = Promise.resolve();
 
 	constructor(options: ComposeBackendOptions) {
@@ -82,12 +84,13 @@ export class ComposeBackend implements NodeBackend {
 		const opening = openProject(engine, project, deployment.nodes, this.#record);
 		this.#opening = opening;
 		const containers = await opening;
+		this.#jobs = new Set(deployment.nodes.filter((node) => !containers.has(node)));
 		for (const [node, id] of containers) {
 			await this.#containers.attach(node, id);
 			// Earlier lines of a project that was running belong to no run.
 			await this.#follow(node, this.#record.project === undefined ? 'now' : 'start');
 		}
-		await Promise.all([...deployment.nodes.map((node) => this.#untilReady(node)), this.#prepareCuts()]);
+		await Promise.all([...[...containers.keys()].map((node) => this.#untilReady(node)), this.#prepareCuts()]);
 	}
 
 	/** The first cut would otherwise wait for the privileged sidecar. */
@@ -107,28 +110,35 @@ export class ComposeBackend implements NodeBackend {
 
 	async kill(node: NodeId, unsynced?: Unsynced): Promise<void> {
 		if (unsynced !== undefined) throw new Error(`Expected a node whose power can fail, got the service \`${node}\``);
+		if (this.#jobs.has(node)) return;
 		this.#cluster.log(node).note('SIGKILL');
 		await this.#containers.kill(node);
 	}
 
-	start(node: NodeId): Promise<void> {
-		return this.#containers.start(node);
+	async start(node: NodeId): Promise<void> {
+		if (!this.#jobs.has(node)) await this.#containers.start(node);
 	}
 
 	async interruptStart(): Promise<void> {}
 
-	pause(node: NodeId): Promise<void> {
+	async pause(node: NodeId): Promise<void> {
+		if (this.#jobs.has(node)) return;
 		this.#cluster.log(node).note('pause');
 		return this.#containers.pause(node);
 	}
 
-	resume(node: NodeId): Promise<void> {
+	async resume(node: NodeId): Promise<void> {
+		if (this.#jobs.has(node)) return;
 		this.#cluster.log(node).note('resume');
 		return this.#containers.resume(node);
 	}
 
-	setLinks(to: NodeId, changes: readonly LinkChange[]): Promise<void> {
-		return this.#containers.setLinks(to, changes);
+	async setLinks(to: NodeId, changes: readonly LinkChange[]): Promise<void> {
+		if (this.#jobs.has(to)) return;
+		await this.#containers.setLinks(
+			to,
+			changes.filter(({ link }) => !this.#jobs.has(link.from)),
+		);
 	}
 
 	/** Services have protocols of their own and get no messages of Faultline. */
@@ -155,7 +165,12 @@ export class ComposeBackend implements NodeBackend {
 
 	async #untilReady(node: NodeId): Promise<void> {
 		const { program, deployment, readyTimeoutMs: timeoutMs } = this.#options;
-		const place = realPlace(node, deployment.nodes, (other) => this.address(other));
+		// `isReady` may connect to a service without clients, at a port that it names.
+		const place = realPlace(node, deployment.nodes, (other) =>
+			program.services[other] === null
+				? { host: this.#containers.addressOf(other) ?? '', port: 0 }
+				: this.address(other),
+		);
 		const port = program.services[node] ?? null;
 		const exited = new Promise<string>((resolve) => this.#unready.set(node, resolve));
 		await this.#noticeExit(node);
@@ -176,6 +191,7 @@ export class ComposeBackend implements NodeBackend {
 		const { program } = this.#options;
 		const { State: state } = await this.#containers.containerOf(place.node).inspect();
 		if ((state.Health?.Status ?? 'healthy') !== 'healthy') return false;
+		if (program.services[place.node] === null && program.isOwnCopy) return true;
 		if (program.isReady !== undefined) return program.isReady(place, signal);
 		return program.services[place.node] === null || acceptsConnections(place, signal);
 	}

@@ -1,11 +1,9 @@
 import { createHash } from 'node:crypto';
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import type { ContainerInfo } from 'dockerode';
 import type { NodeId } from '../../../model/index.ts';
 import { callCompose } from '../../compose/compose-command.ts';
-import { readProject } from '../../compose/read-project.ts';
+import { removeCopy, startCopy } from '../../compose/own-copy.ts';
 import { RuntimeError } from '../../runtime.ts';
 import type { Engine } from '../engine.ts';
 import { removeLabelled } from '../removal.ts';
@@ -18,6 +16,7 @@ const labels = {
 	folder: 'com.docker.compose.project.working_dir',
 	service: 'com.docker.compose.service',
 	number: 'com.docker.compose.container-number',
+	dependencies: 'com.docker.compose.depends_on',
 	oneOff: 'com.docker.compose.oneoff',
 } as const;
 
@@ -38,7 +37,7 @@ export interface ProjectChoice {
 }
 
 /**
- * The containers of a Compose file, by node. Starts the project if it has none, and writes that down first: `removeProject` undoes it.
+ * The containers of a Compose file, by node, without jobs that have completed. Starts the project if it has none, and writes that down first: `removeProject` undoes it.
  */
 export async function openProject(
 	engine: Engine,
@@ -58,9 +57,18 @@ export async function openProject(
 	}
 	const advice = record.project === undefined ? `. Start it: \`docker compose -f ${file} up --detach\`` : '';
 	const found = nodes.map((node) => [node, containerOf(node, containers, file)] as const);
-	for (const [node, container] of found)
+	const others = found.filter(([, container]) => !isCompletedJob(container, containers));
+	for (const [node, container] of others)
 		if (container.State === 'exited') await reportExit(engine, node, container, advice);
-	return new Map(found.map(([node, { Id }]) => [node, Id]));
+	return new Map(others.map(([node, { Id }]) => [node, Id]));
+}
+
+/** Whether others have waited for the end of a container, such as that of a migration. */
+function isCompletedJob({ State, Labels }: ContainerInfo, containers: readonly ContainerInfo[]): boolean {
+	const dependency = `${Labels[labels.service]}:service_completed_successfully`;
+	const waits = (other: ContainerInfo): boolean =>
+		(other.Labels[labels.dependencies] ?? '').split(',').some((one) => one.startsWith(dependency));
+	return State === 'exited' && containers.some(waits);
 }
 
 /** The images of a Compose file's services: those of its containers, or those that it would start. */
@@ -85,21 +93,7 @@ export async function removeProject(engine: Engine, { file, copy, keptVolumes }:
 	for (const name of names) {
 		await removeLabelled(engine, { filters: { label: [`${labels.project}=${name}`] } }, keptVolumes);
 	}
-}
-
-/** Starts these services and those that they need. The computer's ports stay free, and names of containers are those of the copy. */
-async function startCopy(file: string, name: string, nodes: readonly NodeId[]): Promise<void> {
-	const { services } = await readProject(file);
-	const changes = services.map((service) => `  ${service.name}: { ports: !reset [], container_name: !reset null }`);
-	const folder = await mkdtemp(join(tmpdir(), 'faultline-compose-'));
-	const override = join(folder, 'compose.yaml');
-	try {
-		await writeFile(override, ['services:', ...changes, ''].join('\n'));
-		const words = ['--file', override, '--project-name', name, '--project-directory', dirname(file)];
-		await callCompose(file, [...words, 'up', '--detach', ...nodes], `start ${file}`);
-	} finally {
-		await rm(folder, { recursive: true });
-	}
+	if (copy !== undefined) await removeCopy(engine, copy);
 }
 
 /** @param name of a copy; absent for projects that are none */
@@ -108,7 +102,8 @@ async function containersOf(engine: Engine, path: string, name?: string): Promis
 	const all = await engine.listContainers({ all: true, filters: { label: [filter] } });
 	return all.filter(({ Labels }) => {
 		const files = (Labels[labels.files] ?? '').split(',');
-		if (name === undefined && Labels[labels.project]?.startsWith(copyPrefix)) return false;
+		if (name !== undefined) return true;
+		if (Labels[labels.project]?.startsWith(copyPrefix)) return false;
 		return Labels[labels.oneOff] !== 'True' && files.some((one) => resolve(Labels[labels.folder] ?? '', one) === path);
 	});
 }

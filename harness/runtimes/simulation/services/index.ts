@@ -1,8 +1,15 @@
-import { type ComposeProject, type ComposeService, type NodeId, UsageError } from '../../../model/index.ts';
+import {
+	type ComposeProject,
+	type ComposeService,
+	type NodeId,
+	nodesOfService,
+	UsageError,
+} from '../../../model/index.ts';
 import { readProject } from '../../compose/read-project.ts';
-import { unpackImage } from '../../compose/unpacked-image.ts';
+import { type UnpackedImage, unpackImage } from '../../compose/unpacked-image.ts';
 import { assertAnswers, connectEngine } from '../../docker/engine.ts';
 import type { Deployment } from '../../runtime.ts';
+import { notSimulated } from './not-simulated.ts';
 import { simulate } from './simulate.ts';
 import type { SimulatedService, SimulatedServices } from './simulated-service.ts';
 
@@ -14,28 +21,36 @@ export async function prepareServices({
 	if (program.kind !== 'compose') return new Map();
 	if (program.compose === undefined) throw new UsageError('Expected a Compose file: `--compose compose.yaml`');
 	const project = await readProject(program.compose);
+	const chosen = nodes.map((node) => [node, serviceOf(node, project)] as const);
+	for (const [, service] of chosen)
+		assertSimulated(
+			service,
+			chosen.map(([, one]) => one),
+		);
 	const engine = connectEngine();
 	await assertAnswers(engine);
+	const images = new Map<ComposeService, UnpackedImage>();
 	const services = new Map<NodeId, SimulatedService>();
-	for (const node of nodes) {
-		const service = project.services.find(({ name }) => name === node);
-		if (service === undefined)
-			throw new UsageError(
-				`Expected a service \`${node}\` in ${project.file}, got ${project.services.map(({ name }) => name).join(', ')}`,
-			);
-		assertAlone(service, project);
-		services.set(node, simulate(service, project, program, await unpackImage(engine, project, service)));
+	for (const [node, service] of chosen) {
+		const image = images.get(service) ?? (await unpackImage(engine, project, service));
+		images.set(service, image);
+		services.set(node, simulate(node, service, project, program, image));
 	}
 	return services;
 }
 
-function assertAlone({ name, volumes }: ComposeService, { services }: ComposeProject): void {
+function serviceOf(node: NodeId, { file, services }: ComposeProject): ComposeService {
+	const service = services.find((one) => nodesOfService(one).includes(node));
+	if (service !== undefined) return service;
+	throw new UsageError(`Expected a service \`${node}\` in ${file}, got ${services.flatMap(nodesOfService).join(', ')}`);
+}
+
+/** @param all the service of each node */
+function assertSimulated({ name, keys, volumes }: ComposeService, all: readonly ComposeService[]): void {
+	if (keys.notSimulated.length > 0) throw notSimulated(`The service ${name} has \`${keys.notSimulated.join('`, `')}\``);
 	for (const volume of Object.values(volumes)) {
-		if (volume === null) continue;
-		const other = services.find((one) => one.name !== name && Object.values(one.volumes).includes(volume));
-		if (other === undefined) continue;
-		throw new UsageError(
-			`The services ${name} and ${other.name} share the volume ${volume}, which the simulation does not support. Add \`--runtime docker\``,
-		);
+		const users = volume === null ? [] : all.filter((one) => Object.values(one.volumes).includes(volume));
+		if (users.length > 1)
+			throw notSimulated(`The services ${users.map((one) => one.name).join(' and ')} share the volume ${volume}`);
 	}
 }

@@ -2,6 +2,7 @@ import { type ServerEnvironment, serverNode } from '../../../machine/server-node
 import type { CreateNode, NodeId } from '../../../model/index.ts';
 import { type NativePrograms, nativePrograms } from '../../../native/index.ts';
 import type { LoadedNodes } from '../loaded-nodes.ts';
+import { conditionMet } from './conditions.ts';
 import type { SimulatedServices } from './simulated-service.ts';
 
 /** How often a service asks whether the ones before it are ready, in milliseconds. */
@@ -14,15 +15,21 @@ export function loadServices(
 	epochMs: number,
 ): LoadedNodes {
 	const ready = new Set<NodeId>();
+	/** Nodes that have met their condition. Like Compose, nobody checks it again after a restart. */
+	const met = new Set<NodeId>();
+	const isAwaited = (node: NodeId): boolean =>
+		!ready.has(node) || (services.get(node)?.condition !== undefined && !met.has(node));
 	const programs = new Map<NodeId, NativePrograms>();
 	const nodes = new Map<NodeId, CreateNode>();
 	const portOf = (node: NodeId): number => services.get(node)?.program.port ?? 0;
-	for (const [node, { program, image, workingFolder, after }] of services) {
+	for (const [node, { program, image, workingFolder, after, condition }] of services) {
 		const loaded = nativePrograms(workingFolder, () => ({ image }));
 		programs.set(node, loaded);
 		const createNode = serverNode(loaded, {
 			...environment,
-			program,
+			program: condition
+				? { ...program, command: () => (met.has(node) ? condition.after : condition.before) }
+				: program,
 			epochMs,
 			portOf,
 			ready(id) {
@@ -31,9 +38,10 @@ export function loadServices(
 			},
 		});
 		const before = after.filter((other) => services.has(other));
+		const watched = condition ? watchingLog(createNode, conditionMet, () => met.add(node)) : createNode;
 		nodes.set(
 			node,
-			startingAfter(createNode, () => before.every((other) => ready.has(other))),
+			startingAfter(watched, () => !before.some(isAwaited)),
 		);
 	}
 	const programsOf = (node: NodeId): NativePrograms => programs.get(node) as NativePrograms;
@@ -43,6 +51,17 @@ export function loadServices(
 		dispose() {
 			for (const loaded of programs.values()) loaded.dispose();
 		},
+	};
+}
+
+/** Calls `seen` when the node logs a line that ends with this text. */
+function watchingLog(createNode: CreateNode, text: string, seen: () => void): CreateNode {
+	return (context) => {
+		const log = (line: string): void => {
+			if (line.endsWith(text)) seen();
+			context.log(line);
+		};
+		return createNode(Object.create(context, { log: { value: log } }));
 	};
 }
 

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
+import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { addressOf } from '../../../machine/network/addresses.ts';
 import {
@@ -6,40 +7,47 @@ import {
 	type ComposeProject,
 	type ComposeService,
 	type NodeId,
+	nodesOfService,
 	UsageError,
 } from '../../../model/index.ts';
 import type { UnpackedImage } from '../../compose/unpacked-image.ts';
 import { volatileCaches } from '../programs.ts';
+import { conditionOf } from './conditions.ts';
 import type { SimulatedService } from './simulated-service.ts';
 
 /** Translates a service for a node of the simulation. */
 export function simulate(
+	node: NodeId,
 	service: ComposeService,
 	{ services }: ComposeProject,
 	{ services: ports, isReady, inspect }: ComposeProgram,
 	image: UnpackedImage,
 ): SimulatedService {
-	const port = ports[service.name] ?? undefined;
+	const port = ports[node] ?? undefined;
 	const user = service.user ?? image.user;
+	const command = commandOf(service, image);
+	const nodes = services.filter((one) => nodesOfService(one).some((other) => other in ports));
+	const missing = Object.keys(service.binds).filter((path) => !existsSync(service.binds[path] as string));
 	return {
 		program: {
 			kind: 'server',
 			// Clients never connect to a service without a port.
 			port: port ?? 0,
-			command: () => commandOf(service, image),
+			command: () => command,
 			env: { ...volatileCaches, ...image.environment, ...service.environment },
-			files: ({ nodes }) => ({ '/etc/hosts': hostsFile(services, nodes), ...textsOf(service) }),
+			files: (place) => ({ '/etc/hosts': hostsFile(service, services, place.nodes), ...textsOf(service) }),
 			...(port === undefined ? { isReady: async () => true } : isReady !== undefined && { isReady }),
 			...(port !== undefined && inspect !== undefined && { inspect }),
 		},
 		image: {
 			folder: image.folder,
 			binds: ofKind(service.binds, 'isDirectory'),
-			folders: [...Object.keys(service.volumes), ...image.volumes],
+			folders: [...Object.keys(service.volumes), ...image.volumes, ...missing],
 			...(user !== '' && { user: userOf(user, image.folder) }),
 		},
 		workingFolder: service.workingFolder ?? image.workingFolder,
-		after: service.dependsOn,
+		after: services.filter(({ name }) => name in service.dependsOn).flatMap(nodesOfService),
+		condition: conditionOf(service, nodes, command, image),
 	};
 }
 
@@ -50,7 +58,7 @@ function commandOf({ entrypoint, command }: ComposeService, image: UnpackedImage
 }
 
 function textsOf({ texts, binds }: ComposeService): Readonly<Record<string, string>> {
-	const files = Object.entries(ofKind(binds, 'isFile'));
+	const files = Object.entries(ofKind(binds, 'isFile')).filter(([path]) => path !== '/etc/localtime');
 	return { ...texts, ...Object.fromEntries(files.map(([path, source]) => [path, readFileSync(source, 'utf8')])) };
 }
 
@@ -59,12 +67,17 @@ function ofKind(binds: ComposeService['binds'], kind: 'isFile' | 'isDirectory'):
 	return Object.fromEntries(entries.filter(([, source]) => statSync(source, { throwIfNoEntry: false })?.[kind]()));
 }
 
-function hostsFile(services: readonly ComposeService[], nodes: readonly NodeId[]): string {
-	const lines = nodes.map((node) => {
-		const aliases = services.find(({ name }) => name === node)?.aliases ?? [];
-		return [addressOf(node), node, ...aliases].join(' ');
+/** A service finds those that share a network with it. */
+function hostsFile(own: ComposeService, services: readonly ComposeService[], nodes: readonly NodeId[]): string {
+	const namesOf = (target: string): readonly string[] =>
+		Object.keys(own.hosts).filter((name) => own.hosts[name] === target);
+	const lines = nodes.flatMap((node) => {
+		const service = services.find((one) => nodesOfService(one).includes(node));
+		if (service === undefined || !service.networks.some((network) => own.networks.includes(network))) return [];
+		return [addressOf(node), ...new Set([node, service.name, ...service.aliases, ...namesOf(service.name)])].join(' ');
 	});
-	return ['127.0.0.1 localhost', ...lines, ''].join('\n');
+	const extra = Object.entries(own.hosts).flatMap(([name, target]) => (isIP(target) ? `${target} ${name}` : []));
+	return ['127.0.0.1 localhost', ...lines, ...extra, ''].join('\n');
 }
 
 /** `name`, `1000` or `name:group`, as the files of the image explain it. */

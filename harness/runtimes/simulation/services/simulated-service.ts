@@ -8,6 +8,8 @@ export interface SimulatedService {
 	readonly workingFolder: string;
 	/** The nodes that must be ready before its first start. */
 	readonly after: readonly NodeId[];
+	/** Its commands before and after it has met the condition that others wait for. */
+	readonly condition: { readonly before: readonly string[]; readonly after: readonly string[] } | undefined;
 }
 
 export type SimulatedServices = ReadonlyMap<NodeId, SimulatedService>;

@@ -1,7 +1,5 @@
-import type { ComposeProject } from '../../harness/model/index.ts';
-
-/** A module that exports the same system, for users to edit. */
-export function moduleText(call: string, options: object, { file }: ComposeProject): string {
+/** A module that exports the same system, for users to edit. Paths become relative to the folder of `file`. */
+export function moduleText(call: string, options: object, file: string): string {
 	const folder = file.slice(0, file.lastIndexOf('/') + 1);
 	const literal = JSON.stringify(options, null, '\t')
 		.replaceAll(/^(\t+)"([a-z]\w*)":/gim, '$1$2:')

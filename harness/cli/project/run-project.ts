@@ -1,0 +1,60 @@
+import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
+import { type ComposePart, type Registry, UsageError, worst } from '../../model/index.ts';
+import { exitCodeOf } from '../exit-codes.ts';
+import { describePart, type PartOptions, type ProjectRun, runPart } from './run-part.ts';
+
+/** The error of a call without a system in a folder without anything to test. */
+export function nothingToTest({ systems }: Pick<Registry, 'systems'>): UsageError {
+	const choices = `Systems: ${systems.map(({ name }) => name).join(', ')}, or an executable like ./node.py`;
+	return new UsageError(
+		`Expected a system, or in this folder a compose.yaml, or a service with an OpenAPI description.\n${choices}`,
+	);
+}
+
+/** The services to test: those of a Compose file, or one that a command starts. */
+export interface Project {
+	/** The Compose file; absent for a command. */
+	readonly file?: string;
+	readonly parts: readonly ComposePart[];
+	/** The command that tests the same with more seeds. */
+	readonly campaign: string;
+	/** What the command line says about the test of a system. */
+	testOf(system: string): PartialTestOptions;
+}
+
+/** Tests the services of a project one after the other. Ends with the report of the first run that finds an anomaly. */
+export async function runProject(
+	{ file, parts, campaign, testOf }: Project,
+	options: PartOptions & { readonly json: boolean },
+): Promise<number> {
+	const { output, json } = options;
+	if (file !== undefined) output.line(`${file}: ${parts.length} ${parts.length === 1 ? 'service' : 'services'}`);
+	const width = Math.max(...parts.map(({ service }) => service.length));
+	for (const line of [...parts.flatMap((part) => describePart(part, width)), '']) output.line(line);
+	const runs: ProjectRun[] = [];
+	let refusal: UsageError | undefined;
+	for (const part of parts) {
+		try {
+			runs.push(...(await runPart(part, testOf, options)));
+		} catch (error) {
+			// A service without a description of its API, for example.
+			if (!(error instanceof UsageError) || parts.length === 1) throw error;
+			refusal = error;
+			output.line(`  ${part.service} · not tested: ${error.message}`);
+		}
+		if (runs.at(-1)?.valid === false) break;
+	}
+	if (runs.length === 0)
+		throw refusal ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`);
+	const valid = worst(runs.map((run) => run.valid));
+	if (valid !== false) output.line(`\n${summaryOf(valid === true, runs.length)} More seeds: ${campaign}`);
+	const deciding = runs.find((run) => run.valid === valid) as ProjectRun;
+	const outcome = { ...deciding.outcome, ...(valid === true && { next: campaign }) };
+	if (json) output.json({ valid, runs: runs.map(({ outcome: _, ...run }) => run), outcomes: [outcome] });
+	return exitCodeOf(valid);
+}
+
+function summaryOf(isValid: boolean, count: number): string {
+	const runs = `${count} ${count === 1 ? 'run' : 'runs'}`;
+	return isValid ? `VALID  No anomaly in ${runs}.` : `UNKNOWN  No anomaly in ${runs}, but some tested too little.`;
+}

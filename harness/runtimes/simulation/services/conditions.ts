@@ -1,0 +1,45 @@
+import { lstatSync } from 'node:fs';
+import { join } from 'node:path';
+import type { ComposeService } from '../../../model/index.ts';
+import type { UnpackedImage } from '../../compose/unpacked-image.ts';
+import { notSimulated } from './not-simulated.ts';
+import type { SimulatedService } from './simulated-service.ts';
+
+/** A service writes this line to its log when it is healthy, or has completed. */
+export const conditionMet = '(the condition of depends_on is met)';
+
+const sleepForever = ['sleep', '2147483647'] as const;
+
+/**
+ * The commands of a service that others wait for. A shell runs the health check beside it until that succeeds, or keeps the node up after
+ * its job. Undefined if others wait only for its start.
+ */
+export function conditionOf(
+	{ name, healthcheck }: ComposeService,
+	others: readonly ComposeService[],
+	command: readonly string[],
+	image: UnpackedImage,
+): SimulatedService['condition'] {
+	const awaited = others.map(({ dependsOn }) => dependsOn[name]);
+	const isJob = awaited.includes('completed');
+	if (!isJob && !awaited.includes('healthy')) return undefined;
+	if (!['sh', 'sleep'].every((program) => hasProgram(image, program)))
+		throw notSimulated(`A \`depends_on\` has a condition for ${name}, whose image has no \`sh\` or no \`sleep\``);
+	const tell = `echo ${singleQuoted(conditionMet)}`;
+	const inShell = (script: string): readonly string[] => ['sh', '-c', script, 'sh', ...command];
+	if (isJob) return { before: inShell(`"$@" && ${tell} && exec ${sleepForever.join(' ')}`), after: sleepForever };
+	const [kind, ...words] = healthcheck ?? image.healthcheck;
+	if (kind === 'NONE') throw notSimulated(`A \`depends_on\` waits for the health of ${name} without a \`healthcheck\``);
+	const check = (kind === 'CMD' ? words : ['sh', '-c', words.join(' ')]).map(singleQuoted).join(' ');
+	const script = `(until ${check} >/dev/null 2>&1; do sleep 1; done; ${tell}) & exec "$@"`;
+	return { before: inShell(script), after: command };
+}
+
+/** In images, a program is often a link whose target exists only there. */
+function hasProgram({ folder }: UnpackedImage, name: string): boolean {
+	return ['bin', 'usr/bin'].some((path) => lstatSync(join(folder, path, name), { throwIfNoEntry: false }));
+}
+
+function singleQuoted(word: string): string {
+	return `'${word.replaceAll("'", `'\\''`)}'`;
+}
