@@ -1,13 +1,12 @@
 import {
-	type Client,
 	type ClientContext,
-	type Completion,
 	type Invocation,
 	type JsonValue,
 	type Message,
 	type NodeId,
 	unknownOperation,
 } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { FileClient } from '../file-system/file-client.ts';
 import type { Path } from '../file-system/messages.ts';
 import { nameNodeOf } from '../file-system/placement.ts';
@@ -19,8 +18,6 @@ import type { DriverReply } from './messages.ts';
 
 /** The interval at which it looks whether a job is done. */
 const pollMs = 60;
-/** The client completes this long before the controller's own time limit. */
-const marginMs = 10;
 
 interface Output {
 	readonly job: string;
@@ -36,28 +33,24 @@ interface Output {
  * - `read`, of `{ job }`: the output files that are there.
  * - `settle`: waits until every job is finished, and returns the unfinished ones: `{ unfinished }`.
  */
-export class DataflowClient implements Client {
-	readonly #context: ClientContext;
+export class DataflowClient extends MessageClient {
 	readonly #driver: NodeId;
 	readonly #requests: Requests;
 	readonly #files: FileClient;
-	#complete: ((completion: Completion) => void) | null = null;
 	#unfinished: readonly string[] | null = null;
 
 	constructor(context: ClientContext) {
-		this.#context = context;
+		super(context);
 		this.#driver = nameNodeOf(context.nodes);
 		this.#requests = new Requests(context);
 		this.#files = new FileClient(this.#requests, this.#driver, context.id);
 	}
 
-	invoke({ f, value }: Invocation, complete: (completion: Completion) => void): void {
-		this.#complete = complete;
+	protected begin({ f, value }: Invocation): void {
 		this.#unfinished = null;
-		const limitMs = Math.max(this.#context.operationTimeoutMs - marginMs, 0);
-		this.#context.setTimer('deadline', limitMs, () => this.#giveUp());
 		if (f === 'run') this.#run(value as unknown as JobSpecification);
-		else if (f === 'read') this.#read((value as { readonly job: string }).job, (output) => this.#succeed(output));
+		else if (f === 'read')
+			this.#read((value as { readonly job: string }).job, (output) => this.succeed(output as unknown as JsonValue));
 		else if (f === 'settle') this.#settle();
 		else throw unknownOperation(f, ['run', 'read', 'settle']);
 	}
@@ -74,8 +67,8 @@ export class DataflowClient implements Client {
 
 	#awaitOutput(job: string): void {
 		this.#read(job, (output) => {
-			if (output.state === 'done') this.#succeed(output);
-			else this.#context.setTimer('poll', pollMs, () => this.#awaitOutput(job));
+			if (output.state === 'done') this.succeed(output as unknown as JsonValue);
+			else this.retry(pollMs, () => this.#awaitOutput(job));
 		});
 	}
 
@@ -107,33 +100,22 @@ export class DataflowClient implements Client {
 		this.#requests.ask(this.#driver, { type: 'unfinished' }, (reply) => {
 			const { jobs = [] } = reply as unknown as DriverReply & { readonly jobs?: readonly string[] };
 			this.#unfinished = jobs;
-			if (jobs.length === 0) this.#succeed({ unfinished: [] });
-			else this.#context.setTimer('poll', pollMs, () => this.#settle());
+			if (jobs.length === 0) this.succeed({ unfinished: [] });
+			else this.retry(pollMs, () => this.#settle());
 		});
 	}
 
-	receive({ body }: Message): void {
+	override receive({ body }: Message): void {
 		this.#requests.receive(body);
 	}
 
-	#succeed(value: Output | { readonly unfinished: readonly string[] }): void {
-		this.#finish({ type: 'ok', value: value as unknown as JsonValue });
+	protected timeOut(): void {
+		if (this.#unfinished !== null) this.succeed({ unfinished: this.#unfinished });
+		else this.finish({ type: 'info', error: 'No end in time' });
 	}
 
-	#giveUp(): void {
-		if (this.#unfinished !== null) this.#succeed({ unfinished: this.#unfinished });
-		else this.#finish({ type: 'info', error: 'No end in time' });
-	}
-
-	#finish(completion: Completion): void {
-		const complete = this.#complete;
-		this.close();
-		complete?.(completion);
-	}
-
-	close(): void {
-		this.#complete = null;
+	override close(): void {
+		super.close();
 		this.#files.cancel();
-		for (const timer of ['deadline', 'poll']) this.#context.cancelTimer(timer);
 	}
 }

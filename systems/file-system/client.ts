@@ -1,7 +1,5 @@
 import {
-	type Client,
 	type ClientContext,
-	type Completion,
 	errorCodes,
 	type Invocation,
 	isError,
@@ -9,13 +7,11 @@ import {
 	type Message,
 	unknownOperation,
 } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { FileClient } from './file-client.ts';
 import type { FileReply, Path } from './messages.ts';
 import { nameNodeOf } from './placement.ts';
 import { Requests } from './requests.ts';
-
-/** The client completes this long before the controller's own time limit. */
-const marginMs = 10;
 
 /**
  * Operations on files:
@@ -25,26 +21,21 @@ const marginMs = 10;
  * - `put` replaces the file `key` by one with a single record: it writes a temporary file and renames it. `get` returns the record;
  * - `add`, `remove` and `contains` create, delete and look for an empty file. They return whether there was a change, or a file.
  */
-export class FileSystemClient implements Client {
-	readonly #context: ClientContext;
+export class FileSystemClient extends MessageClient {
 	readonly #requests: Requests;
 	readonly #files: FileClient;
 	#temporaries = 0;
-	#complete: ((completion: Completion) => void) | null = null;
 	/** Whether the edit that is under way has an effect that others see. */
 	#isVisible = false;
 
 	constructor(context: ClientContext) {
-		this.#context = context;
+		super(context);
 		this.#requests = new Requests(context);
 		this.#files = new FileClient(this.#requests, nameNodeOf(context.nodes), context.id);
 	}
 
-	invoke({ f, key, value }: Invocation, complete: (completion: Completion) => void): void {
-		this.#complete = complete;
+	protected begin({ f, key, value }: Invocation): void {
 		this.#isVisible = true;
-		const limitMs = Math.max(this.#context.operationTimeoutMs - marginMs, 0);
-		this.#context.setTimer('deadline', limitMs, () => this.#giveUp());
 		switch (f) {
 			case 'append':
 				this.#append(`/${key}`, value);
@@ -56,7 +47,7 @@ export class FileSystemClient implements Client {
 				this.#put(`/${key}`, value);
 				break;
 			case 'get':
-				this.#files.read(`/${key}`, (records) => this.#succeed(records?.[0] ?? ''));
+				this.#files.read(`/${key}`, (records) => this.succeed(records?.[0] ?? ''));
 				break;
 			case 'add':
 				this.#files.create(`/names/${value}`, (reply) => this.#changed(reply, errorCodes.keyAlreadyExists));
@@ -66,7 +57,7 @@ export class FileSystemClient implements Client {
 				break;
 			case 'contains': {
 				const path = `/names/${value}`;
-				this.#files.list(path, (paths) => this.#succeed(paths.includes(path)));
+				this.#files.list(path, (paths) => this.succeed(paths.includes(path)));
 				break;
 			}
 			default:
@@ -77,56 +68,45 @@ export class FileSystemClient implements Client {
 	#append(path: Path, record: JsonValue): void {
 		this.#files.append(path, [record], (reply) => {
 			if (isError(reply)) this.#files.create(path, () => this.#append(path, record));
-			else this.#succeed(record);
+			else this.succeed(record);
 		});
 	}
 
 	#read(path: Path, replica: JsonValue): void {
-		const then = (records: readonly JsonValue[] | null): void => this.#succeed(records ?? []);
+		const then = (records: readonly JsonValue[] | null): void => this.succeed(records ?? []);
 		if (typeof replica === 'number') this.#files.readReplica(path, replica, then);
 		else this.#files.read(path, then);
 	}
 
 	/** "Write to a temporary file, and rename it": readers see the old record or the new one. */
 	#put(path: Path, record: JsonValue): void {
-		const temporary = `/temporary/${this.#context.id}-${++this.#temporaries}`;
+		const temporary = `/temporary/${this.context.id}-${++this.#temporaries}`;
 		this.#isVisible = false;
 		this.#files.create(temporary, () => {
 			this.#files.append(temporary, [record], () => {
 				this.#isVisible = true;
-				this.#files.rename(temporary, path, false, () => this.#succeed(record));
+				this.#files.rename(temporary, path, false, () => this.succeed(record));
 			});
 		});
 	}
 
 	#changed(reply: FileReply, unchanged: number): void {
-		if (!isError(reply)) this.#succeed(true);
-		else if (reply.code === unchanged) this.#succeed(false);
-		else this.#finish({ type: 'fail', error: reply.text });
+		if (!isError(reply)) this.succeed(true);
+		else if (reply.code === unchanged) this.succeed(false);
+		else this.finish({ type: 'fail', error: reply.text });
 	}
 
-	receive({ body }: Message): void {
+	override receive({ body }: Message): void {
 		this.#requests.receive(body);
 	}
 
-	#succeed(value: JsonValue): void {
-		this.#finish({ type: 'ok', value });
-	}
-
-	#giveUp(): void {
+	protected timeOut(): void {
 		const isOpen = this.#isVisible && this.#files.isChanging;
-		this.#finish({ type: isOpen ? 'info' : 'fail', error: 'No answer in time' });
+		this.finish({ type: isOpen ? 'info' : 'fail', error: 'No answer in time' });
 	}
 
-	#finish(completion: Completion): void {
-		const complete = this.#complete;
-		this.close();
-		complete?.(completion);
-	}
-
-	close(): void {
-		this.#complete = null;
-		this.#context.cancelTimer('deadline');
+	override close(): void {
+		super.close();
 		this.#files.cancel();
 	}
 }

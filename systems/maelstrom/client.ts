@@ -1,5 +1,4 @@
 import {
-	type Client,
 	type ClientContext,
 	type Completion,
 	type CreateClient,
@@ -12,6 +11,7 @@ import {
 	type NodeId,
 	unknownOperation,
 } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { Reply, ReplyError } from './reply.ts';
 
 /** A request without its `msg_id`. */
@@ -44,44 +44,40 @@ export function maelstromClient(rpcs: Rpcs): CreateClient {
 	return (context) => new MaelstromClient(context, rpcs);
 }
 
-class MaelstromClient implements Client {
-	readonly #context: ClientContext;
+class MaelstromClient extends MessageClient {
 	readonly #rpcs: Rpcs;
-	#lastId = 0;
-	#answer: ((body: MessageBody, node: NodeId) => void) | undefined;
 	/** The last message that was not the reply to the open request. It may explain why there was none. */
 	#stray: string | undefined;
 
 	constructor(context: ClientContext, rpcs: Rpcs) {
-		this.#context = context;
+		super(context);
 		this.#rpcs = rpcs;
 	}
 
-	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
+	protected begin(invocation: Invocation): void {
 		const rpc = this.#rpcs[invocation.f];
 		if (rpc === undefined) throw unknownOperation(invocation.f, Object.keys(this.#rpcs));
-		const { home, operationTimeoutMs } = this.#context;
-		const finish = (completion: Completion): void => {
-			this.#answer = undefined;
-			this.#context.cancelTimer('limit');
-			complete(completion);
-		};
-		this.#answer = (body, node) => finish(completionOf(rpc, invocation, body, node));
 		this.#stray = undefined;
-		// Just before the controller's time limit, which does not distinguish reads from writes.
-		this.#context.setTimer('limit', operationTimeoutMs - 1, () => finish(this.#noReply(rpc)));
-		this.#context.send(rpc.node?.(invocation) ?? home, { ...rpc.request(invocation), msg_id: ++this.#lastId });
+		const message = this.expectReply(rpc.request(invocation), (body, node) =>
+			this.finish(completionOf(rpc, invocation, body, node)),
+		);
+		this.context.send(rpc.node?.(invocation) ?? this.context.home, message);
 	}
 
-	receive({ src, body }: Message): void {
-		if (body.in_reply_to === this.#lastId) this.#answer?.(body, src);
+	protected override deadlineMs(): number {
+		return this.context.operationTimeoutMs - 1;
+	}
+
+	override receive(message: Message): void {
+		const { src, body } = message;
+		if (body.in_reply_to === this.lastId) super.receive(message);
 		else this.#stray = `${src} sent \`${body.type}\` with in_reply_to ${JSON.stringify(body.in_reply_to) ?? 'missing'}`;
 	}
 
-	#noReply({ isRead }: Rpc): Completion {
-		const stray = this.#stray === undefined ? '' : `; ${this.#stray}, expected ${this.#lastId}`;
-		const error = `no reply within ${this.#context.operationTimeoutMs} ms${stray}`;
-		return { type: isRead ? 'fail' : 'info', error };
+	protected timeOut({ f }: Invocation): void {
+		const stray = this.#stray === undefined ? '' : `; ${this.#stray}, expected ${this.lastId}`;
+		const error = `no reply within ${this.context.operationTimeoutMs} ms${stray}`;
+		this.finish({ type: this.#rpcs[f]?.isRead ? 'fail' : 'info', error });
 	}
 }
 

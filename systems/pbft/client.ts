@@ -1,13 +1,5 @@
-import type {
-	Client,
-	ClientContext,
-	Completion,
-	Invocation,
-	JsonValue,
-	Message,
-	MessageBody,
-	NodeId,
-} from '../../harness/model/index.ts';
+import type { ClientContext, Invocation, JsonValue, Message, MessageBody, NodeId } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { completionOf } from '../replicated-kv/client.ts';
 import type { Key } from '../replicated-kv/messages.ts';
 import { signatureOf } from '../signatures/signatures.ts';
@@ -17,8 +9,6 @@ import type { Reply, Request } from './messages.ts';
 const attemptTimeoutMs = 200;
 /** The time for replicas to answer with the digests of their states. */
 const statesTimeoutMs = 500;
-/** The client completes this long before the controller's own time limit. */
-const marginMs = 10;
 
 /** The number of the last checkpoint of a replica, and the digest of its state there. */
 type StateDigest = { readonly number: number; readonly digest: string };
@@ -27,22 +17,21 @@ type StateDigest = { readonly number: number; readonly digest: string };
  * Sends a request to the primary, and accepts a result that f + 1 replicas have sent, because one of them is correct (section
  * 4.1). It may repeat the request, because replicas execute each timestamp once.
  */
-export class PbftClient implements Client {
-	readonly #context: ClientContext;
+export class PbftClient extends MessageClient {
 	#primary: NodeId;
 	#timestamp = 0;
-	#current: { readonly invocation: Invocation; readonly complete: (completion: Completion) => void } | undefined;
+	#current: Invocation | undefined;
 	#replies = new Map<NodeId, Reply>();
 	#states: Record<NodeId, StateDigest> = {};
 
 	constructor(context: ClientContext) {
-		this.#context = context;
+		super(context);
 		this.#primary = context.home;
 	}
 
-	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		const { id: client, operationTimeoutMs } = this.#context;
-		this.#current = { invocation, complete };
+	protected begin(invocation: Invocation): void {
+		const { id: client } = this.context;
+		this.#current = invocation;
 		if (invocation.f === 'states') {
 			this.#compareStates();
 			return;
@@ -52,15 +41,12 @@ export class PbftClient implements Client {
 		const operation = operationOf(invocation);
 		const signature = signatureOf(client, [timestamp, operation] as unknown as JsonValue);
 		const request: Request = { client, timestamp, operation, signature };
-		this.#context.setTimer('deadline', operationTimeoutMs - marginMs, () =>
-			this.#complete({ type: 'info', error: 'No f + 1 equal answers in time' }),
-		);
 		this.#ask(request, [this.#primary]);
 	}
 
 	#ask(request: Request, nodes: readonly NodeId[]): void {
-		for (const node of nodes) this.#context.send(node, { type: 'request', request } as MessageBody);
-		this.#context.setTimer('attempt', attemptTimeoutMs, () => this.#ask(request, this.#context.nodes));
+		for (const node of nodes) this.context.send(node, { type: 'request', request } as MessageBody);
+		this.retry(attemptTimeoutMs, () => this.#ask(request, this.context.nodes));
 	}
 
 	/** Asks each replica for the digest of its state. Replicas that do not answer in time are missing in the result. */
@@ -68,11 +54,10 @@ export class PbftClient implements Client {
 		this.#states = {};
 		// Late replies to the last request are then ignored.
 		this.#timestamp++;
-		for (const node of this.#context.nodes) this.#context.send(node, { type: 'state_digest' });
-		this.#context.setTimer('deadline', statesTimeoutMs, () => this.#complete({ type: 'ok', value: this.#states }));
+		for (const node of this.context.nodes) this.context.send(node, { type: 'state_digest' });
 	}
 
-	receive({ src, body }: Message): void {
+	override receive({ src, body }: Message): void {
 		if (body.type === 'state_digest_ok') {
 			const { number, digest } = body as MessageBody & StateDigest;
 			this.#states[src] = { number, digest };
@@ -83,25 +68,27 @@ export class PbftClient implements Client {
 		this.#replies.set(src, reply);
 		const text = JSON.stringify(reply.result);
 		const equal = [...this.#replies.values()].filter(({ result }) => JSON.stringify(result) === text);
-		const { nodes } = this.#context;
+		const { nodes } = this.context;
 		const traitorsMax = Math.floor((nodes.length - 1) / 3);
 		if (equal.length <= traitorsMax) return;
 		// At least one of these replicas is correct, so the cluster has reached the lowest of their views.
 		const view = Math.min(...equal.map((one) => one.view));
 		this.#primary = nodes.toSorted()[view % nodes.length] as NodeId;
-		this.#complete(completionOf(this.#current.invocation, reply.result));
+		this.finish(completionOf(this.#current, reply.result));
 	}
 
-	close(): void {
+	protected override deadlineMs(invocation: Invocation): number {
+		return invocation.f === 'states' ? statesTimeoutMs : super.deadlineMs(invocation);
+	}
+
+	protected timeOut({ f }: Invocation): void {
+		if (f === 'states') this.succeed(this.#states);
+		else this.finish({ type: 'info', error: 'No f + 1 equal answers in time' });
+	}
+
+	override close(): void {
+		super.close();
 		this.#current = undefined;
-		this.#context.cancelTimer('deadline');
-		this.#context.cancelTimer('attempt');
-	}
-
-	#complete(completion: Completion): void {
-		const complete = this.#current?.complete;
-		this.close();
-		complete?.(completion);
 	}
 }
 

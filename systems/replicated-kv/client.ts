@@ -1,5 +1,4 @@
 import {
-	type Client,
 	type ClientContext,
 	type Completion,
 	errorCodes,
@@ -12,6 +11,7 @@ import {
 	type NodeId,
 	unknownOperation,
 } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { type KvError, type KvReply, sessionExpired } from './messages.ts';
 
 /**
@@ -26,8 +26,6 @@ const attemptTimeoutsMs = [
 const backoffMs = { min: 10, max: 40 };
 /** Two nodes may name each other as leader during an election. After this many redirects in a row, the client waits. */
 const referralsMax = 2;
-/** The client completes an operation long before the controller's time limit. */
-const marginMs = 10;
 
 /**
  * A client of the cluster. It retries until its time is up. A session makes this harmless: a command with its
@@ -41,38 +39,27 @@ const marginMs = 10;
  *   if every later attempt was refused;
  * - `fail` without a session, because the command was never sent.
  */
-export class KvClient implements Client {
+export class KvClient extends MessageClient {
 	/** The operations that `requestOf` supports. */
 	protected readonly operations: readonly string[] = ['read', 'write', 'cas'];
-	readonly #context: ClientContext;
 	readonly #attemptTimeoutMs: (typeof attemptTimeoutsMs)[number];
 	/** The node to ask first. */
 	#leader: NodeId;
 	#session: Session | null = null;
-	#messageId = 0;
 	#current: Current | null = null;
 
 	constructor(context: ClientContext) {
-		this.#context = context;
+		super(context);
 		this.#attemptTimeoutMs = context.random.pick(attemptTimeoutsMs);
 		this.#leader = context.home;
 	}
 
-	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		this.#current = {
-			invocation,
-			complete,
-			openAttempts: new Set(),
-			registrations: new Set(),
-			sequence: null,
-			referrals: 0,
-		};
-		const limitMs = Math.max(this.#context.operationTimeoutMs - marginMs, 0);
-		this.#context.setTimer('deadline', limitMs, () => this.#giveUp());
+	protected begin(invocation: Invocation): void {
+		this.#current = { invocation, openAttempts: new Set(), registrations: new Set(), sequence: null, referrals: 0 };
 		this.#attempt(this.#leader);
 	}
 
-	receive({ src, body }: Message): void {
+	override receive({ src, body }: Message): void {
 		const current = this.#current;
 		const id = body.in_reply_to;
 		if (current === null || id === undefined) return;
@@ -80,10 +67,9 @@ export class KvClient implements Client {
 		else if (current.openAttempts.has(id)) this.#answered(current, id, src, body as KvReply & MessageBody);
 	}
 
-	close(): void {
+	override close(): void {
+		super.close();
 		this.#current = null;
-		this.#context.cancelTimer('deadline');
-		this.#context.cancelTimer('attempt');
 	}
 
 	/** Sends the command, or registers a session first. Tries another node if there is no answer. */
@@ -91,21 +77,21 @@ export class KvClient implements Client {
 		const current = this.#current;
 		if (current === null) return;
 		const { f } = current.invocation;
-		const msg_id = ++this.#messageId;
+		const msg_id = ++this.lastId;
 		if (inSession(f) && this.#session === null) {
 			current.registrations.add(msg_id);
-			this.#context.send(node, { type: 'register_client', msg_id } as MessageBody);
+			this.context.send(node, { type: 'register_client', msg_id } as MessageBody);
 		} else {
 			if (inSession(f)) current.sequence ??= ++(this.#session as Session).sequence;
 			current.openAttempts.add(msg_id);
-			this.#context.send(
+			this.context.send(
 				node,
 				this.requestOf(current.invocation, { msg_id, session: this.#session?.id, sequence: current.sequence }),
 			);
 		}
-		const { random } = this.#context;
+		const { random } = this.context;
 		const timeoutMs = random.integer(this.#attemptTimeoutMs.min, this.#attemptTimeoutMs.max);
-		this.#context.setTimer('attempt', timeoutMs, () => this.#attempt(this.#anotherNode(node)));
+		this.retry(timeoutMs, () => this.#attempt(this.#anotherNode(node)));
 	}
 
 	/** Requests of a system's own operations. They must be safe to repeat. */
@@ -139,13 +125,13 @@ export class KvClient implements Client {
 	#answered(current: Current, id: number, node: NodeId, reply: KvReply & MessageBody): void {
 		if (!isError(reply)) {
 			this.#leader = node;
-			this.#complete({ type: 'ok', value: resultOf(current.invocation, reply) });
+			this.finish({ type: 'ok', value: resultOf(current.invocation, reply) });
 			return;
 		}
 		const outcome = outcomeOf(current.invocation, reply);
 		if (outcome !== null) {
 			this.#leader = node;
-			this.#complete(outcome);
+			this.finish(outcome);
 			return;
 		}
 		if (isDefinite(reply.code) || reply.code === sessionExpired) current.openAttempts.delete(id);
@@ -161,7 +147,7 @@ export class KvClient implements Client {
 		this.#session = null;
 		current.sequence = null;
 		if (current.openAttempts.size === 0) this.#attempt(node);
-		else this.#complete({ type: 'info', error: 'The session expired, and an earlier attempt was not answered' });
+		else this.finish({ type: 'info', error: 'The session expired, and an earlier attempt was not answered' });
 	}
 
 	/** Tries the leader named in the answer, or another node after a delay. */
@@ -172,27 +158,21 @@ export class KvClient implements Client {
 			return;
 		}
 		current.referrals = 0;
-		const pauseMs = this.#context.random.integer(backoffMs.min, backoffMs.max);
-		this.#context.setTimer('attempt', pauseMs, () => this.#attempt(this.#anotherNode(node)));
+		const pauseMs = this.context.random.integer(backoffMs.min, backoffMs.max);
+		this.retry(pauseMs, () => this.#attempt(this.#anotherNode(node)));
 	}
 
 	#anotherNode(node: NodeId): NodeId {
-		const others = this.#context.nodes.filter((other) => other !== node);
-		return others.length === 0 ? node : this.#context.random.pick(others);
+		const others = this.context.nodes.filter((other) => other !== node);
+		return others.length === 0 ? node : this.context.random.pick(others);
 	}
 
-	#giveUp(): void {
+	protected timeOut(): void {
 		const current = this.#current;
 		if (current === null) return;
-		this.#leader = this.#context.home;
-		if (current.openAttempts.size > 0) this.#complete({ type: 'info', error: 'No answer in time' });
-		else this.#complete({ type: 'fail', error: 'No server accepted the request in time' });
-	}
-
-	#complete(completion: Completion): void {
-		const complete = this.#current?.complete;
-		this.close();
-		complete?.(completion);
+		this.#leader = this.context.home;
+		if (current.openAttempts.size > 0) this.finish({ type: 'info', error: 'No answer in time' });
+		else this.finish({ type: 'fail', error: 'No server accepted the request in time' });
 	}
 }
 
@@ -211,7 +191,6 @@ export interface Attempt {
 
 interface Current {
 	readonly invocation: Invocation;
-	readonly complete: (completion: Completion) => void;
 	/** Attempts that may have taken effect, or still may: unanswered, or answered with an indefinite error. By `msg_id`. */
 	readonly openAttempts: Set<number>;
 	readonly registrations: Set<number>;

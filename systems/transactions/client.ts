@@ -1,15 +1,12 @@
 import {
-	type Client,
-	type ClientContext,
-	type Completion,
 	errorCodes,
 	type Invocation,
 	isError,
 	type JsonValue,
-	type Message,
 	type MessageBody,
 	type NodeId,
 } from '../../harness/model/index.ts';
+import { MessageClient, type Request } from '../message-client.ts';
 import type { BeginOk, ExecuteOk, Share, Step, TransactionId } from './messages.ts';
 import { coordinatorOf, participantOf } from './placement.ts';
 import { type LogOperation, Refusal, type Script, scriptOf } from './scripts.ts';
@@ -23,8 +20,6 @@ const stepTimeoutMs = 1500;
 const logTimeoutMs = 300;
 /** Longer at the end, when every node is up and has a longer log. */
 const wholeLogTimeoutMs = 2000;
-/** The client completes this long before the controller's own time limit. */
-const marginMs = 10;
 
 /**
  * A client runs a transaction interactively: it begins it at the coordinator, executes each step at the participant
@@ -34,62 +29,53 @@ const marginMs = 10;
  * - `ok` or `fail` as the coordinator answers;
  * - `info` without this answer.
  */
-export class TransactionClient implements Client {
-	readonly #context: ClientContext;
-	#messageId = 0;
+export class TransactionClient extends MessageClient {
 	#current: Current | null = null;
 
-	constructor(context: ClientContext) {
-		this.#context = context;
-	}
-
-	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		const limitMs = Math.max(this.#context.operationTimeoutMs - marginMs, 0);
-		this.#context.setTimer('deadline', Math.min(limitMs, timeoutOf(invocation)), () => this.#deadline());
+	protected begin(invocation: Invocation): void {
 		const current: Current = {
-			complete,
 			script: invocation.f === 'log' ? null : scriptOf(invocation, accounts),
 			tx: '',
 			shares: new Map(),
 			result: null,
-			awaited: null,
 			askedForCommit: false,
 		};
 		this.#current = current;
 		if (invocation.f === 'log') this.#readLog(invocation.value as unknown as LogOperation);
-		else this.#ask(this.#coordinator, { type: 'begin' }, (reply) => this.#begun(current, reply));
+		else this.#beginTransaction(current);
 	}
 
-	receive({ body }: Message): void {
-		const awaited = this.#current?.awaited;
-		if (awaited == null || body.in_reply_to !== awaited.id) return;
-		awaited.then(body);
+	protected override deadlineMs(invocation: Invocation): number {
+		return Math.min(super.deadlineMs(invocation), timeoutOf(invocation));
 	}
 
-	close(): void {
+	override close(): void {
+		super.close();
 		this.#current = null;
-		for (const timer of ['deadline', 'resend', 'step']) this.#context.cancelTimer(timer);
+		this.context.cancelTimer('step');
 	}
 
 	get #coordinator(): NodeId {
-		return coordinatorOf(this.#context.nodes);
+		return coordinatorOf(this.context.nodes);
 	}
 
 	#readLog({ node, last }: LogOperation): void {
 		this.#ask(node, { type: 'log', last }, (reply) => {
-			if (isError(reply)) this.#complete({ type: 'fail', error: reply.text });
+			if (isError(reply)) this.finish({ type: 'fail', error: reply.text });
 			else {
 				const { transactions, inDoubt } = reply as unknown as Readonly<Record<string, JsonValue>>;
-				this.#complete({ type: 'ok', value: { node, transactions, inDoubt } as JsonValue });
+				this.finish({ type: 'ok', value: { node, transactions, inDoubt } as JsonValue });
 			}
 		});
 	}
 
-	#begun(current: Current, reply: MessageBody): void {
-		// The node is not ready yet. The repeated request will find it ready.
-		if (isError(reply)) return;
-		current.tx = (reply as BeginOk).tx;
-		this.#advance(current, current.script as Script, null);
+	#beginTransaction(current: Current): void {
+		// A node that is not ready yet refuses. The repeated request will find it ready.
+		const accepts = (reply: MessageBody) => !isError(reply);
+		this.ask({ type: 'begin' }, { to: () => [this.#coordinator], resendMs, accepts }, (reply) => {
+			current.tx = (reply as BeginOk).tx;
+			this.#advance(current, current.script as Script, null);
+		});
 	}
 
 	#advance(current: Current, script: Script, value: JsonValue): void {
@@ -100,11 +86,11 @@ export class TransactionClient implements Client {
 	}
 
 	#execute(current: Current, script: Script, step: Step): void {
-		const node = participantOf(step[1], this.#context.nodes);
+		const node = participantOf(step[1], this.context.nodes);
 		const number = current.shares.get(node)?.steps ?? 0;
-		this.#context.setTimer('step', stepTimeoutMs, () => this.#giveUp(`${node} does not answer`));
+		this.context.setTimer('step', stepTimeoutMs, () => this.#giveUp(`${node} does not answer`));
 		this.#ask(node, { type: 'execute', tx: current.tx, number, step }, (reply) => {
-			this.#context.cancelTimer('step');
+			this.context.cancelTimer('step');
 			if (isError(reply)) {
 				this.#giveUp(reply.text);
 				return;
@@ -121,25 +107,14 @@ export class TransactionClient implements Client {
 		current.askedForCommit = true;
 		const shares = [...current.shares.values()];
 		this.#ask(this.#coordinator, { type: 'commit', tx: current.tx, shares }, (reply) => {
-			if (!isError(reply)) this.#complete({ type: 'ok', value: withTransaction(result, current.tx) });
-			else if (reply.code === errorCodes.abort) this.#complete({ type: 'fail', error: `aborted: ${current.tx}` });
-			else this.#complete({ type: 'info', error: reply.text });
+			if (!isError(reply)) this.finish({ type: 'ok', value: withTransaction(result, current.tx) });
+			else if (reply.code === errorCodes.abort) this.finish({ type: 'fail', error: `aborted: ${current.tx}` });
+			else this.finish({ type: 'info', error: reply.text });
 		});
 	}
 
-	/** Repeats a request until it is answered or the client gives up. */
-	#ask(
-		node: NodeId,
-		body: { readonly type: string; readonly [field: string]: unknown },
-		then: (reply: MessageBody) => void,
-	): void {
-		const id = ++this.#messageId;
-		if (this.#current !== null) this.#current.awaited = { id, then };
-		const send = (): void => {
-			this.#context.send(node, { ...body, msg_id: id } as MessageBody);
-			this.#context.setTimer('resend', resendMs, send);
-		};
-		send();
+	#ask(node: NodeId, request: Request, then: (reply: MessageBody) => void): void {
+		this.ask(request, { to: () => [node], resendMs }, then);
 	}
 
 	/** The commit was not requested, and never will be. */
@@ -147,35 +122,26 @@ export class TransactionClient implements Client {
 		const current = this.#current;
 		if (current === null) return;
 		for (const node of current.shares.keys())
-			this.#context.send(node, { type: 'give_up', tx: current.tx } as MessageBody);
-		this.#complete({ type: 'fail', error: why });
+			this.context.send(node, { type: 'give_up', tx: current.tx } as MessageBody);
+		this.finish({ type: 'fail', error: why });
 	}
 
-	#deadline(): void {
+	protected timeOut(): void {
 		const current = this.#current;
 		if (current === null) return;
-		if (current.askedForCommit) this.#complete({ type: 'info', error: `no answer in time: ${current.tx}` });
-		else if (current.script === null) this.#complete({ type: 'fail', error: 'the node did not answer in time' });
+		if (current.askedForCommit) this.finish({ type: 'info', error: `no answer in time: ${current.tx}` });
+		else if (current.script === null) this.finish({ type: 'fail', error: 'the node did not answer in time' });
 		else this.#giveUp('the transaction did not come to its commit in time');
-	}
-
-	#complete(completion: Completion): void {
-		const complete = this.#current?.complete;
-		this.close();
-		complete?.(completion);
 	}
 }
 
 interface Current {
-	readonly complete: (completion: Completion) => void;
 	/** Undefined for an operation that is not a transaction. */
 	readonly script: Script | null;
 	tx: TransactionId;
 	/** The steps at each participant. */
 	readonly shares: Map<NodeId, Share>;
 	result: JsonValue;
-	/** The current request. */
-	awaited: { readonly id: number; readonly then: (reply: MessageBody) => void } | null;
 	askedForCommit: boolean;
 }
 

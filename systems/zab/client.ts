@@ -1,17 +1,14 @@
 import {
-	type Client,
 	type ClientContext,
-	type Completion,
 	errorCodes,
 	type Invocation,
 	isError,
 	isSameJson,
 	type JsonValue,
-	type Message,
-	type MessageBody,
 	type NodeId,
 	unknownOperation,
 } from '../../harness/model/index.ts';
+import { MessageClient } from '../message-client.ts';
 import { type ClientReply, connectionLost, type Path, type ReadRequest, type WriteRequest } from './messages.ts';
 import type { Zxid } from './zxid.ts';
 
@@ -21,8 +18,6 @@ const repeatMs = 150;
 const repeatsMax = 4;
 /** Between a refused connection and the next attempt. */
 const backoffMs = { min: 10, max: 50 };
-/** The client completes this long before the controller's own time limit. */
-const marginMs = 10;
 
 /** A request without what the connection adds. */
 type Request = Unconnected<ReadRequest | WriteRequest>;
@@ -46,29 +41,22 @@ interface Connection {
  * - `cas` reads value and version, and sets the register if it still has this version;
  * - `enqueue` creates a numbered child of the queue. `dequeue` deletes the first one that nobody else has deleted.
  */
-export class ZabClient implements Client {
-	readonly #context: ClientContext;
+export class ZabClient extends MessageClient {
 	#server: NodeId;
 	#connection: Connection | null = null;
-	#messageId = 0;
-	#then: Then = () => {};
-	#complete: ((completion: Completion) => void) | null = null;
 	/** Whether a change was sent, and not answered. */
 	#isChanging = false;
 	#begin: () => void = () => {};
 	#seen: Zxid = 0;
 
 	constructor(context: ClientContext) {
-		this.#context = context;
+		super(context);
 		this.#server = context.home;
 	}
 
-	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		this.#complete = complete;
+	protected begin(invocation: Invocation): void {
 		this.#isChanging = false;
 		this.#begin = () => this.#run(invocation);
-		const limitMs = Math.max(this.#context.operationTimeoutMs - marginMs, 0);
-		this.#context.setTimer('deadline', limitMs, () => this.#giveUp('No answer in time'));
 		this.#begin();
 	}
 
@@ -99,7 +87,7 @@ export class ZabClient implements Client {
 	}
 
 	#get(path: Path): void {
-		this.#ask({ type: 'get', path }, (reply) => this.#succeed(reply.type === 'get_ok' ? reply.value : null));
+		this.#ask({ type: 'get', path }, (reply) => this.succeed(reply.type === 'get_ok' ? reply.value : null));
 	}
 
 	#set(path: Path, value: JsonValue): void {
@@ -119,7 +107,7 @@ export class ZabClient implements Client {
 	#compareAndSet(path: Path, [from, to]: readonly [JsonValue, JsonValue]): void {
 		this.#ask({ type: 'get', path }, (reply) => {
 			if (reply.type !== 'get_ok') this.#end(reply, null);
-			else if (!isSameJson(reply.value, from)) this.#finish({ type: 'fail', error: 'It has another value' });
+			else if (!isSameJson(reply.value, from)) this.finish({ type: 'fail', error: 'It has another value' });
 			else {
 				const { version } = reply;
 				this.#ask({ type: 'set', path, value: to, version }, (answer) => this.#end(answer, [from, to]));
@@ -136,7 +124,7 @@ export class ZabClient implements Client {
 
 	#dequeue(queue: Path): void {
 		this.#ask({ type: 'children', path: queue }, (reply) => {
-			if (reply.type !== 'children_ok' || reply.value.length === 0) this.#succeed(null);
+			if (reply.type !== 'children_ok' || reply.value.length === 0) this.succeed(null);
 			else this.#takeFirst(queue, reply.value);
 		});
 	}
@@ -189,33 +177,29 @@ export class ZabClient implements Client {
 				then();
 			} else {
 				this.#server = this.#anotherServer();
-				const pauseMs = this.#context.random.integer(backoffMs.min, backoffMs.max);
-				this.#context.setTimer('repeat', pauseMs, () => this.#connect(then));
+				const pauseMs = this.context.random.integer(backoffMs.min, backoffMs.max);
+				this.retry(pauseMs, () => this.#connect(then));
 			}
 		});
 	}
 
 	/** Repeats the request until it is answered. The server carries it out once. */
 	#send(server: NodeId, body: { readonly type: string } & Readonly<Record<string, unknown>>, then: Then): void {
-		const message = { ...body, msg_id: ++this.#messageId } as MessageBody;
-		this.#then = then;
+		let isAnswered = false;
+		const message = this.expectReply(body, (reply) => {
+			if (isAnswered) return;
+			isAnswered = true;
+			then(reply as unknown as ClientReply);
+		});
 		const attempt = (repeats: number): void => {
 			if (repeats > repeatsMax && !this.#isChanging) {
 				this.#lost('The server is silent');
 				return;
 			}
-			this.#context.send(server, message);
-			this.#context.setTimer('repeat', repeatMs, () => attempt(repeats + 1));
+			this.context.send(server, message);
+			this.retry(repeatMs, () => attempt(repeats + 1));
 		};
 		attempt(0);
-	}
-
-	receive({ body }: Message): void {
-		if (this.#complete === null || body.in_reply_to !== this.#messageId) return;
-		this.#context.cancelTimer('repeat');
-		const then = this.#then;
-		this.#then = () => {};
-		then(body as unknown as ClientReply);
 	}
 
 	/** What only reads begins again over another connection. */
@@ -227,35 +211,23 @@ export class ZabClient implements Client {
 	}
 
 	#anotherServer(): NodeId {
-		const others = this.#context.nodes.filter((node) => node !== this.#server);
-		return others.length === 0 ? this.#server : this.#context.random.pick(others);
+		const others = this.context.nodes.filter((node) => node !== this.#server);
+		return others.length === 0 ? this.#server : this.context.random.pick(others);
 	}
 
 	/** An error of the tree has no effect. */
 	#end(reply: ClientReply, value: JsonValue): void {
-		if (isError(reply)) this.#finish({ type: 'fail', error: reply.text });
-		else this.#succeed(value);
+		if (isError(reply)) this.finish({ type: 'fail', error: reply.text });
+		else this.succeed(value);
 	}
 
-	#succeed(value: JsonValue): void {
-		this.#finish({ type: 'ok', value });
+	protected timeOut(): void {
+		this.#giveUp('No answer in time');
 	}
 
 	#giveUp(error: string): void {
 		this.#connection = null;
-		this.#finish({ type: this.#isChanging ? 'info' : 'fail', error });
-	}
-
-	#finish(completion: Completion): void {
-		const complete = this.#complete;
-		this.close();
-		complete?.(completion);
-	}
-
-	close(): void {
-		this.#complete = null;
-		this.#context.cancelTimer('deadline');
-		this.#context.cancelTimer('repeat');
+		this.finish({ type: this.#isChanging ? 'info' : 'fail', error });
 	}
 }
 
