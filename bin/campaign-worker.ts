@@ -1,36 +1,30 @@
 import { parentPort } from 'node:worker_threads';
 import { showThread } from '../harness/campaign/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/run-planned.ts';
-import type { MeasuredTask, WorkerTask } from '../harness/campaign/worker-pool.ts';
+import type { WorkerTask } from '../harness/campaign/worker-pool.ts';
 import { versions } from '../harness/controller/store/versions.ts';
-import type { Registry } from '../harness/model/index.ts';
+import type { FoundFailure, Registry } from '../harness/model/index.ts';
 import { withConfig } from '../harness/options/config.ts';
-import { type RepetitionResult, type RepetitionTask, runRepetition } from '../harness/robustness/run-repetition.ts';
+import { type RepetitionResult, type Repetition, runRepetition } from '../harness/robustness/run-repetition.ts';
 import { createSimulation, simulation } from '../harness/runtimes/simulation/index.ts';
 import { registry as builtIn } from '../registry.ts';
 
 /** Executes one simulated run of a campaign in its own thread. */
-export default async function work({ planned, out, configFile, thread }: WorkerTask): Promise<ExecutedRun> {
-	showThread(thread);
-	const registry = configFile === null ? builtIn : await registryOf(configFile);
-	return runPlanned(planned, {
-		...{ registry, runtime: simulation, versions },
-		...(out !== null && { out }),
-		onFound: (failure) => parentPort?.postMessage(failure),
-	});
+export default async function work(task: WorkerTask): Promise<ExecutedRun> {
+	const onFound = (failure: FoundFailure): void => parentPort?.postMessage(failure);
+	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, onFound });
 }
 
-/** Executes one repetition of a benchmark in the same thread. */
-export async function repeat({
-	repetition,
-	out,
-	configFile,
-	thread,
-}: RepetitionTask & MeasuredTask): Promise<RepetitionResult> {
+/** Executes one repetition of a benchmark. */
+export async function repeat(call: Omit<WorkerTask, 'planned'> & { readonly task: Repetition }): Promise<RepetitionResult> {
+	const runtime = createSimulation({ keepTrace: call.out !== null });
+	return runRepetition(call.task, { ...(await environmentOf(call)), runtime });
+}
+
+async function environmentOf({ out, configFile, thread }: Omit<WorkerTask, 'planned'>) {
 	showThread(thread);
 	const registry = configFile === null ? builtIn : await registryOf(configFile);
-	const runtime = createSimulation({ keepTrace: out !== null });
-	return runRepetition(repetition, { registry, runtime, versions, ...(out !== null && { out }) });
+	return { registry, versions, ...(out !== null && { out }) };
 }
 
 /** A thread executes many runs of one campaign, which has one config. */

@@ -1,3 +1,4 @@
+import { formatSeconds } from '../harness/model/support/words.ts';
 import {
 	type Anomaly,
 	type Checker,
@@ -76,5 +77,5 @@ function duplicatedId({ value, operations }: Id, history: History): Anomaly {
 }
 
 function seconds({ completedAt }: Operation): string {
-	return `${(completedAt / 1e9).toFixed(3)} s`;
+	return formatSeconds(completedAt);
 }

@@ -1,5 +1,5 @@
 import { type Anomaly, isSameJson, type JsonValue } from '../../harness/model/index.ts';
-import { countOf } from '../../harness/model/support/words.ts';
+import { formatSeconds, countOf } from '../../harness/model/support/words.ts';
 import type { Case } from './case.ts';
 import type { Meaning } from './meaning.ts';
 
@@ -159,5 +159,5 @@ function requestOf(meaning: Meaning | undefined): string {
 }
 
 function seconds({ operation }: Meaning): string {
-	return `${(operation.invokedAt / 1e9).toFixed(3)} s`;
+	return formatSeconds(operation.invokedAt);
 }

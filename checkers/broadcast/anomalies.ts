@@ -1,5 +1,5 @@
 import type { Anomaly, Operation } from '../../harness/model/index.ts';
-import { listOf } from '../../harness/model/support/words.ts';
+import { formatSeconds, listOf } from '../../harness/model/support/words.ts';
 import type { LostElement } from './final-reads.ts';
 
 /** @param nodeCount the number of nodes with a final read */
@@ -15,7 +15,7 @@ export function lostElement({ element, missedBy }: LostElement, nodeCount: numbe
 	const [change, ...misses] = invoked as [number, ...number[]];
 	return {
 		type: 'lost-element',
-		message: `${JSON.stringify(value)} ${event} at ${((known?.at ?? 0) / 1e9).toFixed(3)} s, but ${result}.`,
+		message: `${JSON.stringify(value)} ${event} at ${formatSeconds(known?.at ?? 0)}, but ${result}.`,
 		operations: [...new Set(invoked)].sort((a, b) => a - b),
 		missed: { change, by: Math.min(...misses) },
 		details: { value, nodes },

@@ -1,5 +1,5 @@
 import type { Anomaly, JsonValue, Operation } from '../../harness/model/index.ts';
-import { formatDuration } from '../../harness/model/support/words.ts';
+import { formatSeconds, formatDuration } from '../../harness/model/support/words.ts';
 import { plain } from '../linearizability/witness/plain.ts';
 import type { Element } from './elements.ts';
 import type { LostElement } from './first-miss.ts';
@@ -73,5 +73,5 @@ function name({ key, value }: { readonly key: JsonValue | undefined; readonly va
 }
 
 function seconds(nanoseconds: number | undefined): string {
-	return `${((nanoseconds ?? 0) / 1e9).toFixed(3)} s`;
+	return formatSeconds(nanoseconds ?? 0);
 }

@@ -1,5 +1,5 @@
 import type { RunEnvironment } from '../controller/run-test.ts';
-import { type FoundFailure, type PlannedRun, type RuntimeName, traitsOf } from '../model/index.ts';
+import { type FoundFailure, type PlannedRun, type RuntimeName, type TestOptions, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
 import { type ExecutedRun, runPlanned } from './run-planned.ts';
@@ -14,6 +14,19 @@ export interface Executor {
 	 */
 	run(planned: PlannedRun, budgetMs?: number): Promise<ExecutedRun | undefined>;
 	close(): Promise<void>;
+}
+
+/** A way to run a test other than that of campaigns, such as a repetition of a benchmark. */
+export interface Job<Task extends { readonly options: TestOptions }, Result> {
+	/** The export of `bin/campaign-worker` that calls `run` in a thread. */
+	readonly name: string;
+	run(task: Task, environment: RunEnvironment): Promise<Result>;
+}
+
+/** An executor on this machine. */
+export interface JobExecutor extends Executor {
+	/** Rejects with the error of the job. */
+	call<Task extends { readonly options: TestOptions }, Result>(job: Job<Task, Result>, task: Task): Promise<Result>;
 }
 
 export interface ExecutorOptions extends Omit<RunEnvironment, 'runtime' | 'onFolder'> {
@@ -34,13 +47,14 @@ export interface ExecutorOptions extends Omit<RunEnvironment, 'runtime' | 'onFol
 /**
  * Simulations need the processor and run in threads. Runs of the other runtimes mostly wait, and run in this thread.
  */
-export function createExecutor(runtime: RuntimeName, options: ExecutorOptions): Executor {
+export function createExecutor(runtime: RuntimeName, options: ExecutorOptions): JobExecutor {
 	const { workerFile, configFile, jobs, runTimeoutMs, onFound, ...environment } = options;
 	const { out, signal } = environment;
 	if (traitsOf(runtime).deterministic) {
 		const pool = createWorkerPool(workerFile, jobs, runTimeoutMs, onFound);
 		return {
 			run: (planned, budgetMs) => pool.run({ planned, out: out ?? null, configFile }, signal, budgetMs),
+			call: ({ name }, task) => pool.call(name, { task, out: out ?? null, configFile }, signal),
 			close: () => pool.close(),
 		};
 	}
@@ -48,15 +62,16 @@ export function createExecutor(runtime: RuntimeName, options: ExecutorOptions): 
 }
 
 /** Executes every run in this thread. Only here are systems known that no module exports. */
-export function createLocalExecutor(environment: Omit<RunEnvironment, 'runtime' | 'onFolder'>): Executor {
+export function createLocalExecutor(environment: Omit<RunEnvironment, 'runtime' | 'onFolder'>): JobExecutor {
 	const runtimes = new Map<string | undefined, Runtime>();
+	const environmentOf = (options: TestOptions): RunEnvironment => {
+		const runtime = runtimes.get(options.image) ?? createRuntime(options);
+		runtimes.set(options.image, runtime);
+		return { ...environment, runtime };
+	};
 	return {
-		run(planned) {
-			const { image } = planned.options;
-			const there = runtimes.get(image) ?? createRuntime(planned.options);
-			runtimes.set(image, there);
-			return runPlanned(planned, { ...environment, runtime: there });
-		},
+		run: (planned) => runPlanned(planned, environmentOf(planned.options)),
+		call: (job, task) => job.run(task, environmentOf(task.options)),
 		close: async () => {},
 	};
 }

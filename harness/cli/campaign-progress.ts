@@ -1,7 +1,8 @@
+import { formatDuration } from '../model/support/words.ts';
 import { runKey } from '../campaign/plan.ts';
 import { type CampaignReporter, type CampaignRun, closingLine, type PlannedRun } from '../model/index.ts';
 import type { Output } from './output.ts';
-import { formatDuration, startProgress } from './progress.ts';
+import { startProgress } from './progress.ts';
 
 const barWidth = 24;
 
@@ -48,8 +49,8 @@ export class CampaignView {
 
 	/** One line for a log. */
 	line(): string {
-		const within = this.#budgetMs === null ? '' : ` of ${formatDuration(this.#budgetMs)}`;
-		return `${this.#count()}: ${closingLine(this.#ended)}; ${formatDuration(this.#elapsed())}${within}`;
+		const within = this.#budgetMs === null ? '' : ` of ${formatDuration(this.#budgetMs * 1e6)}`;
+		return `${this.#count()}: ${closingLine(this.#ended)}; ${formatDuration(this.#elapsed() * 1e6, 1)}${within}`;
 	}
 
 	/** For a terminal: also the current runs, the rate and the last failure. */
@@ -86,10 +87,10 @@ export class CampaignView {
 
 	#pace(): string {
 		const own = this.#ended.length - this.#earlier;
-		if (own <= 0) return formatDuration(this.#elapsed());
+		if (own <= 0) return formatDuration(this.#elapsed() * 1e6, 1);
 		const perSecond = own / (this.#elapsed() / 1000);
 		const left = this.#leftMs(perSecond);
-		return `${formatRate(perSecond)}, ${formatDuration(this.#elapsed())}${left === null ? '' : `, about ${formatDuration(left)} left`}`;
+		return `${formatRate(perSecond)}, ${formatDuration(this.#elapsed() * 1e6, 1)}${left === null ? '' : `, about ${formatDuration(left * 1e6, 1)} left`}`;
 	}
 
 	#leftMs(perSecond: number): number | null {

@@ -1,3 +1,4 @@
+import { formatDuration } from '../model/support/words.ts';
 import { resolveDrawn } from '../controller/exploration/resolve-drawn.ts';
 import { type PreparedTest, prepareTest } from '../controller/prepare/prepare-test.ts';
 import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
@@ -7,7 +8,7 @@ import { optionWords, type Registry, type RunRecord, type TestOptions, traitsOf 
 import { createRuntime } from '../runtimes/index.ts';
 import { interruptible } from './interrupt.ts';
 import type { Output } from './output.ts';
-import { formatDuration, startProgress } from './progress.ts';
+import { startProgress } from './progress.ts';
 
 export interface RunTestOptions {
 	/** The folder for runs. */
@@ -47,10 +48,10 @@ async function withProgress(test: PreparedTest, output: Output, environment: Run
 	const startedAt = performance.now();
 	const planned = traitsOf(options.runtime).deterministic
 		? ''
-		: ` (clients run for ${formatDuration(options.timeMs + options.recoveryMs)})`;
+		: ` (clients run for ${formatDuration((options.timeMs + options.recoveryMs) * 1e6)})`;
 	const progress = startProgress(
 		output,
-		() => `${options.system}: running for ${formatDuration(performance.now() - startedAt)}${planned}`,
+		() => `${options.system}: running for ${formatDuration((performance.now() - startedAt) * 1e6, 1)}${planned}`,
 	);
 	let folder: string | undefined;
 	try {

@@ -16,15 +16,6 @@ export interface Repetition {
 	readonly healedAtMs: number;
 }
 
-/** A task of a worker. */
-export interface RepetitionTask {
-	readonly repetition: Repetition;
-	/** The folder for the run; `null` if it is not stored. */
-	readonly out: string | null;
-	/** The user's config. The worker loads it too, for its systems. */
-	readonly configFile: string | null;
-}
-
 export interface RepetitionResult {
 	readonly valid: Validity;
 	readonly measured: Measured;

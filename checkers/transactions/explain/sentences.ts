@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../../harness/model/support/words.ts';
 import type { History, JsonValue } from '../../../harness/model/index.ts';
 import { Writes } from '../graph/writes.ts';
 import { type Atom, atomOf, textOf } from '../history/columns.ts';
@@ -111,7 +112,7 @@ export class Narrator {
 	}
 
 	#time(position: number): string {
-		return `${((this.#history.columns.times[position] as number) / 1e9).toFixed(3)} s`;
+		return formatSeconds(this.#history.columns.times[position] as number);
 	}
 }
 

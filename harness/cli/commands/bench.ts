@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/resolved-campaign.ts';
-import { createWorkerPool } from '../../campaign/worker-pool.ts';
+import { createExecutor } from '../../campaign/executor.ts';
 import { writeFileOf } from '../../campaign/write-file.ts';
 import { defaultRuntimeOf } from '../../controller/prepare/resolve-options.ts';
 import { makeFolder } from '../../controller/store/output-folder.ts';
@@ -26,12 +26,11 @@ import { refuseImageWithout } from '../../options/test-options.ts';
 import { type Comparison, compareScorecards } from '../../robustness/compare.ts';
 import { readScorecard } from '../../robustness/read-scorecard.ts';
 import {
-	type BenchmarkEnvironment,
 	type BenchmarkOptions,
 	defaultPhasesMs,
 	runBenchmark,
 } from '../../robustness/run-benchmark.ts';
-import { type Repetition, type RepetitionResult, runRepetition } from '../../robustness/run-repetition.ts';
+import { runRepetition } from '../../robustness/run-repetition.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import {
 	type Command,
@@ -246,12 +245,13 @@ interface ExecutionEnvironment extends CommandEnvironment {
 }
 
 async function execute(options: BenchmarkOptions, environment: ExecutionEnvironment): Promise<Scorecard> {
-	const { registry, signal, output } = environment;
+	const { registry, signal, output, workerFile, configFile, runsFolder: out } = environment;
 	const runtime = createRuntime({
 		runtime: options.runtime,
 		...(options.image !== undefined && { image: options.image }),
 	});
-	const executor = createExecutor(options, environment, runtime);
+	const executor = createExecutor(options.runtime, {
+registry, versions, signal, workerFile, configFile, jobs: options.jobs, runTimeoutMs: runTimeoutMsDefault, ...(out !== null && { out }) });
 	let told = 'starting';
 	const progress = startProgress(output, () => `bench: ${told}`);
 	try {
@@ -261,7 +261,7 @@ async function execute(options: BenchmarkOptions, environment: ExecutionEnvironm
 			version: versions.faultline,
 			signal,
 			now: () => performance.now(),
-			run: executor.run,
+			run: (repetition) => executor.call({ name: 'repeat', run: runRepetition }, repetition),
 			onProgress: (done, of) => {
 				told = `${done} of ${of} repetitions`;
 			},
@@ -270,30 +270,6 @@ async function execute(options: BenchmarkOptions, environment: ExecutionEnvironm
 		progress.stop();
 		await executor.close();
 	}
-}
-
-interface Executor {
-	run(repetition: Repetition): Promise<RepetitionResult>;
-	close(): Promise<void>;
-}
-
-/**
- * Simulations need the processor and run in threads. Runs of the other runtimes mostly wait, and run in this thread.
- */
-function createExecutor(
-	{ runtime: name, jobs }: BenchmarkOptions,
-	{ registry, signal, workerFile, configFile, runsFolder: out }: ExecutionEnvironment,
-	runtime: BenchmarkEnvironment['runtime'],
-): Executor {
-	if (!traitsOf(name).deterministic) {
-		const environment = { registry, runtime, versions, signal, ...(out !== null && { out }) };
-		return { run: (repetition) => runRepetition(repetition, environment), close: async () => {} };
-	}
-	const pool = createWorkerPool(workerFile, jobs, runTimeoutMsDefault);
-	return {
-		run: (repetition) => pool.call('repeat', { repetition, out, configFile }, signal),
-		close: () => pool.close(),
-	};
 }
 
 /** @returns the path of the page */

@@ -1,5 +1,5 @@
 import type { Anomaly, CheckerResult, NodeId, Verdict } from '../../model/index.ts';
-import { countOf, listOf } from '../../model/support/words.ts';
+import { formatSeconds, countOf, listOf } from '../../model/support/words.ts';
 import { nameOf } from './missed/unsynced-writes.ts';
 
 /** The maximum number of files of a node in a message. */
@@ -58,5 +58,5 @@ function tellLosses(rows: readonly LossRow[], until = Number.POSITIVE_INFINITY):
 function tellLoss(node: NodeId, { time, files }: Loss): string {
 	const most = [...files].sort((a, b) => b[1] - a[1]).slice(0, filesMax);
 	const parts = most.map(([file, count], i) => `${i === 0 ? countOf(count, 'unsynced write') : count} to ${file}`);
-	return `${node} had lost ${listOf(parts)} when its power failed (${(time / 1e9).toFixed(3)} s).`;
+	return `${node} had lost ${listOf(parts)} when its power failed (${formatSeconds(time)}).`;
 }

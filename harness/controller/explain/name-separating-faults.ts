@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../model/support/words.ts';
 import type { Anomaly, CheckerResult, FaultEvent, Operation, StoryStep, Verdict } from '../../model/index.ts';
 import { faultStep, separatingFaults } from './separating-faults.ts';
 import type { StorySource } from './tell-story.ts';
@@ -36,7 +37,7 @@ function withFaults(anomaly: Anomaly, { faults, nodes, history }: StorySource): 
 /** `n1 crashes (2.113 s; 3 times before)` */
 function tellOne({ time, text, earlier }: StoryStep & { readonly earlier: number }): string {
 	const before = earlier === 0 ? '' : `; ${earlier === 1 ? 'once' : `${earlier} times`} before`;
-	return `${text} (${(time / 1e9).toFixed(3)} s${before})`;
+	return `${text} (${formatSeconds(time)}${before})`;
 }
 
 /** The two operations of an anomaly: a change and the operation that missed it, or all if there are only two. */

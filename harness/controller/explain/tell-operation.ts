@@ -1,3 +1,4 @@
+import { formatDuration } from '../../model/support/words.ts';
 import { changedValue } from '../../model/client/change-pattern.ts';
 import {
 	type History,
@@ -9,7 +10,6 @@ import {
 	type Operation,
 } from '../../model/index.ts';
 import { isRead, lastAcknowledged } from './decisive-operations.ts';
-import { tellDuration } from './tell-duration.ts';
 
 /** Operations that add one element. */
 const additions: ReadonlyMap<string, string> = new Map([
@@ -54,7 +54,7 @@ export function tellContradiction(operation: Operation, history: History): strin
 	if (!isRead(operation) || operation.type !== 'ok') return undefined;
 	const before = lastAcknowledged(operation, history);
 	if (before === undefined || isSameJson(changedValue(before), operation.output)) return undefined;
-	const ago = tellDuration((operation.completedAt - before.completedAt) / 1e6);
+	const ago = formatDuration(operation.completedAt - before.completedAt, 2);
 	const word = operation.output === null ? 'missing' : 'stale';
 	return `${word}, ${named(operation.key)}${tellValue(changedValue(before))} was acknowledged ${ago} before`;
 }

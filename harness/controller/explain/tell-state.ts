@@ -1,8 +1,8 @@
+import { formatDuration } from '../../model/support/words.ts';
 import type { AnsweringNode, Inspection, NodeId, System } from '../../model/index.ts';
 import { isLeader } from './is-leader.ts';
 import type { StateChange } from './node-states.ts';
 import type { Reply } from './replies.ts';
-import { tellDuration } from './tell-duration.ts';
 
 /**
  * Describes a change of a node's state, in the terms of its system if it defines them; undefined if the change is not
@@ -14,7 +14,7 @@ export function tellState(
 ): string | undefined {
 	const text = describeChange(node, before.state, after.state);
 	if (text === undefined || before.askedAt === undefined) return text;
-	return `${text} (up to ${tellDuration((time - before.askedAt) / 1e6)} earlier)`;
+	return `${text} (up to ${formatDuration(time - before.askedAt, 2)} earlier)`;
 }
 
 function tellRole(node: NodeId, before: Inspection, after: Inspection): string | undefined {
@@ -38,9 +38,9 @@ export function tellAnswerer(reply: Reply): string | undefined {
 	if (typeof state['role'] !== 'string') return undefined;
 	const office = officeOf(state);
 	const lateMs = latenessOf(reply);
-	if (lateMs > 0) return `${node} answers. ${tellDuration(lateMs)} before, it was ${office}`;
+	if (lateMs > 0) return `${node} answers. ${formatDuration(lateMs * 1e6, 2)} before, it was ${office}`;
 	const held =
-		askedAt === undefined ? `has been ${office} for ${tellDuration((sentAt - since) / 1e6)}` : `is ${office}`;
+		askedAt === undefined ? `has been ${office} for ${formatDuration(sentAt - since, 2)}` : `is ${office}`;
 	const applied = appliedOf(state);
 	return `${node} ${held} when it answers${applied === undefined ? '' : `, and has applied ${applied}`}`;
 }
@@ -56,11 +56,11 @@ export function tellPastAnswer(reply: Reply): string {
 	if (askedAt !== undefined) return tellLateState(reply);
 	const office = officeOf(state);
 	if (rival === undefined) {
-		return `${node} answered ${tellDuration((sentAt - since) / 1e6)} after it had become ${office}`;
+		return `${node} answered ${formatDuration(sentAt - since, 2)} after it had become ${office}`;
 	}
 	if (rival.term === state['term']) return `${node} answered as ${office}, which ${rival.node} had led too`;
 	const later = `${rival.node} had become leader of term ${rival.term}`;
-	return `${node} answered as ${office}, ${tellDuration(rival.heldFor / 1e6)} after ${later}`;
+	return `${node} answered as ${office}, ${formatDuration(rival.heldFor, 2)} after ${later}`;
 }
 
 /** `400 ms before it answered, n2 was follower of term 6` */
@@ -70,7 +70,7 @@ function tellLateState(reply: Reply): string {
 	const was =
 		lateMs === 0
 			? `${node} was ${office} when it answered`
-			: `${tellDuration(lateMs)} before it answered, ${node} was ${office}`;
+			: `${formatDuration(lateMs * 1e6, 2)} before it answered, ${node} was ${office}`;
 	if (rival === undefined) return was;
 	return rival.term === known.state['term']
 		? `${was}, which ${rival.node} had led too`

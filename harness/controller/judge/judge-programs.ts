@@ -1,3 +1,4 @@
+import { formatSeconds } from '../../model/support/words.ts';
 import type { CheckerResult, FaultEvent, NodeId } from '../../model/index.ts';
 import { RuntimeError, type RuntimeErrorReason } from '../../runtimes/runtime.ts';
 
@@ -33,13 +34,13 @@ export function judgeProgram({ error, node, time }: ProgramFailure, faults: read
 	const after =
 		last === undefined
 			? 'There was no fault before it.'
-			: `The last fault before it: \`${last.fault.kind}\` (${last.type}) at ${seconds(last.time)}.`;
+			: `The last fault before it: \`${last.fault.kind}\` (${last.type}) at ${formatSeconds(last.time)}.`;
 	return {
 		valid: false,
 		anomalies: [
 			{
 				type,
-				message: `${error.message}\nIt happened at ${seconds(time)}. ${after}`,
+				message: `${error.message}\nIt happened at ${formatSeconds(time)}. ${after}`,
 				operations: [],
 				at: { timeNanos: time, node },
 			},
@@ -48,6 +49,3 @@ export function judgeProgram({ error, node, time }: ProgramFailure, faults: read
 	};
 }
 
-function seconds(nanos: number): string {
-	return `${(nanos / 1e9).toFixed(3)} s`;
-}

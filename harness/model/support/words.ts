@@ -13,16 +13,24 @@ export function percentOf(share: number): string {
 	return `${Math.round(share * 1000) / 10}%`;
 }
 
-/** A span of time, given in nanoseconds, with about three significant digits: `850 µs`, `12.3 ms`, `4.56 s`. */
-export function formatDuration(nanoseconds: number): string {
-	const size = Math.abs(nanoseconds);
-	if (size < 1e3) return `${nanoseconds} ns`;
-	if (size < 1e6) return `${round(nanoseconds / 1e3)} µs`;
-	if (size < 1e9) return `${round(nanoseconds / 1e6)} ms`;
-	return `${round(nanoseconds / 1e9)} s`;
+/**
+ * Formats a duration in nanoseconds: `850 µs`, `12.3 ms`, `4.56 s`, `3 min 5 s`, `8 h 20 min`.
+ *
+ * @param digits the number of significant digits. Only decimals are dropped.
+ */
+export function formatDuration(nanoseconds: number, digits = 3): string {
+	if (nanoseconds < 0) return `-${formatDuration(-nanoseconds, digits)}`;
+	const round = (value: number) => Number(value.toFixed(Math.max(0, digits - String(Math.floor(value)).length)));
+	if (nanoseconds < 1e3) return `${nanoseconds} ns`;
+	if (nanoseconds < 1e6) return `${round(nanoseconds / 1e3)} µs`;
+	if (nanoseconds < 1e9) return `${round(nanoseconds / 1e6)} ms`;
+	const seconds = Math.round(nanoseconds / 1e9);
+	if (seconds < 120) return `${round(nanoseconds / 1e9)} s`;
+	const minutes = Math.floor(seconds / 60);
+	return minutes < 120 ? `${minutes} min ${seconds % 60} s` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
-function round(value: number): string {
-	const digits = Math.abs(value) >= 100 ? 0 : Math.abs(value) >= 10 ? 1 : 2;
-	return String(Number(value.toFixed(digits)));
+/** Formats a time of a run in nanoseconds, to the millisecond: `12.345 s`. */
+export function formatSeconds(nanoseconds: number): string {
+	return `${(nanoseconds / 1e9).toFixed(3)} s`;
 }

@@ -1,7 +1,6 @@
 import { changedValue } from '../../../model/client/change-pattern.ts';
 import type { JsonValue, NodeId, Operation, StoryStep } from '../../../model/index.ts';
-import { countOf } from '../../../model/support/words.ts';
-import { tellDuration } from '../tell-duration.ts';
+import { formatDuration, countOf } from '../../../model/support/words.ts';
 import { tellValue } from '../tell-operation.ts';
 import type { TraceRow } from './whereabouts.ts';
 
@@ -127,7 +126,7 @@ export class UnsyncedWrites {
 	tell(): string | undefined {
 		if (this.#loss === undefined) return undefined;
 		const { node, acknowledgedAt, time, write, wasSynced } = this.#loss;
-		const later = `${tellDuration((time - acknowledgedAt) / 1e6)} later`;
+		const later = `${formatDuration(time - acknowledgedAt, 2)} later`;
 		if (write === undefined)
 			return `${node} acknowledged ${this.#value} before it had written it to its disk; it crashed ${later}.`;
 		if (write.isReported) {
