@@ -9,12 +9,12 @@ import {
 import { type ClientCommand, executableClient } from './harness/runtimes/process/executable-client.ts';
 import { benchmarkFaults, nemeses } from './nemeses/index.ts';
 import {
+	benchmarkHtml,
+	benchmarkText,
 	campaignJson,
 	campaignReporters,
 	html,
 	outcome,
-	scorecardHtml,
-	scorecardText,
 	terminal,
 } from './reports/index.ts';
 import {
@@ -47,7 +47,7 @@ export const registry: Registry = {
 		outcome,
 		campaign: campaignReporters,
 		campaignJson,
-		scorecard: { html: scorecardHtml, text: scorecardText },
+		benchmark: { html: benchmarkHtml, text: benchmarkText },
 	},
 };
 

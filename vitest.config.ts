@@ -17,7 +17,7 @@ const quick = [
 
 /** Tests of one process that change nothing outside of themselves. They share processes too. */
 const shared = [
-	'{systems,harness/{controller,shrink,robustness,machine,options}}/**/!(*.docker|*.process|every-system.sim).test.ts',
+	'{systems,harness/{controller,shrink,benchmark,machine,options}}/**/!(*.docker|*.process|every-system.sim).test.ts',
 ];
 
 const config: ViteUserConfig = defineConfig({

@@ -1,11 +1,11 @@
 import { parentPort } from 'node:worker_threads';
+import { type Repetition, type RepetitionResult, runRepetition } from '../harness/benchmark/run-repetition.ts';
 import { showThread } from '../harness/campaign/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/run-planned.ts';
 import type { WorkerTask } from '../harness/campaign/worker-pool.ts';
 import { versions } from '../harness/controller/store/versions.ts';
 import type { FoundFailure, Registry } from '../harness/model/index.ts';
 import { withConfig } from '../harness/options/config.ts';
-import { type RepetitionResult, type Repetition, runRepetition } from '../harness/robustness/run-repetition.ts';
 import { createSimulation, simulation } from '../harness/runtimes/simulation/index.ts';
 import { registry as builtIn } from '../registry.ts';
 
@@ -16,7 +16,9 @@ export default async function work(task: WorkerTask): Promise<ExecutedRun> {
 }
 
 /** Executes one repetition of a benchmark. */
-export async function repeat(call: Omit<WorkerTask, 'planned'> & { readonly task: Repetition }): Promise<RepetitionResult> {
+export async function repeat(
+	call: Omit<WorkerTask, 'planned'> & { readonly task: Repetition },
+): Promise<RepetitionResult> {
 	const runtime = createSimulation({ keepTrace: call.out !== null });
 	return runRepetition(call.task, { ...(await environmentOf(call)), runtime });
 }

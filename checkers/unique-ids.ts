@@ -1,4 +1,3 @@
-import { formatSeconds } from '../harness/model/support/words.ts';
 import {
 	type Anomaly,
 	type Checker,
@@ -7,6 +6,7 @@ import {
 	type JsonValue,
 	type Operation,
 } from '../harness/model/index.ts';
+import { formatSeconds } from '../harness/model/support/words.ts';
 import { Findings } from './findings.ts';
 import { readId } from './forms/numbers.ts';
 import { unreadable } from './forms/unreadable.ts';

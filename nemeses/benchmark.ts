@@ -95,7 +95,7 @@ const fullDisk = onPrimary('full-disk', "the primary's disk is full", 'disk-full
 	nodes: [primary],
 }));
 
-/** In the order of the scorecard. */
+/** In the order of the benchmark. */
 export const benchmarkFaults: readonly BenchmarkFault[] = [
 	none,
 	partitionPrimary,

@@ -6,13 +6,13 @@ import { json } from './campaign/json.ts';
 import { junit } from './campaign/junit.ts';
 import { list } from './campaign/list.ts';
 
+export { benchmarkHtml } from './benchmark/html.tsx';
+export { benchmarkText } from './benchmark/terminal.ts';
 export { type CampaignFailure, type CampaignJson, campaignJson } from './campaign/json.ts';
 export { junitXml } from './campaign/junit.ts';
 export { campaignPage } from './campaign/page/page.tsx';
 export { html } from './html/html.ts';
 export { outcome } from './outcome.ts';
-export { scorecardHtml } from './scorecard/html.tsx';
-export { scorecardText } from './scorecard/terminal.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';
 export { type TerminalOptions, terminal } from './terminal/terminal.ts';
 export { blob, campaignHtml, github, json, junit, list };

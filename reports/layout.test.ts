@@ -1,15 +1,15 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { benchmarkHtml } from './benchmark/html.tsx';
 import { campaignPage } from './campaign/page/page.tsx';
+import { benchmark } from './fixtures/benchmark.ts';
 import { hasBrowser, ReportBrowser } from './fixtures/browser.ts';
 import { error, invalid, summaryOf, unknown, valid } from './fixtures/campaign.ts';
 import { wrongClocks } from './fixtures/clocks.ts';
 import { brokenInvariant, writeSkew } from './fixtures/cycle.ts';
 import { layoutProblems } from './fixtures/layout-problems.ts';
 import { lostElement } from './fixtures/lost-element.ts';
-import { scorecard } from './fixtures/scorecard.ts';
 import { staleReadWithTrace } from './fixtures/trace.ts';
 import { html } from './html/html.ts';
-import { scorecardHtml } from './scorecard/html.tsx';
 
 describe.runIf(hasBrowser)('every text can be read at every width', () => {
 	let browser: ReportBrowser;
@@ -25,7 +25,7 @@ describe.runIf(hasBrowser)('every text can be read at every width', () => {
 		['the report of a violated invariant', () => html(brokenInvariant())],
 		['the report of a valid run', () => html(wrongClocks())],
 		['the page of a campaign', () => campaignPage(summaryOf([invalid, error, unknown, valid]))],
-		['the scorecard', () => scorecardHtml(scorecard)],
+		['the benchmark', () => benchmarkHtml(benchmark)],
 	])('%s', async (_, write) => {
 		const { page } = await browser.open(write(), 'main');
 		expect(await layoutProblems(page)).toEqual([]);

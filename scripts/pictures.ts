@@ -54,9 +54,9 @@ const pictures: Readonly<Record<string, Picture>> = {
 		to: 'main',
 		heightMax: 900,
 	},
-	scorecard: {
+	benchmark: {
 		command: 'bench --system raft,paxos',
-		page: 'scorecard.html',
+		page: 'benchmark.html',
 		from: 'header',
 		to: 'main',
 		heightMax: 1000,

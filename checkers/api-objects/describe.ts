@@ -1,5 +1,5 @@
 import { type Anomaly, isSameJson, type JsonValue } from '../../harness/model/index.ts';
-import { formatSeconds, countOf } from '../../harness/model/support/words.ts';
+import { countOf, formatSeconds } from '../../harness/model/support/words.ts';
 import type { Case } from './case.ts';
 import type { Meaning } from './meaning.ts';
 

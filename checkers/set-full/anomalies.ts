@@ -1,5 +1,5 @@
 import type { Anomaly, JsonValue, Operation } from '../../harness/model/index.ts';
-import { formatSeconds, formatDuration } from '../../harness/model/support/words.ts';
+import { formatDuration, formatSeconds } from '../../harness/model/support/words.ts';
 import { plain } from '../linearizability/witness/plain.ts';
 import type { Element } from './elements.ts';
 import type { LostElement } from './first-miss.ts';

@@ -1,6 +1,6 @@
-import { formatDuration } from '../model/support/words.ts';
 import { runKey } from '../campaign/plan.ts';
 import { type CampaignReporter, type CampaignRun, closingLine, type PlannedRun } from '../model/index.ts';
+import { formatDuration } from '../model/support/words.ts';
 import type { Output } from './output.ts';
 import { startProgress } from './progress.ts';
 

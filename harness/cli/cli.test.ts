@@ -286,20 +286,20 @@ describe('bench', () => {
 		const first = await benchRaft('--out', 'bench');
 		expect(first.exitCode).toBe(0);
 		expect(first.stdout).toMatch(/^raft +none +\d.*\n +crash-primary +\d/m);
-		expect(readFileSync(join(folder, 'bench/scorecard.html'), 'utf8')).toContain('crash-primary');
-		const baseline = readFileSync(join(folder, 'bench/scorecard.json'), 'utf8');
-		const again = await benchRaft('--out', 'bench-again', '--compare', 'bench/scorecard.json', '--json');
-		const { comparison, ...scorecard } = JSON.parse(String(again.stdout));
-		expect(scorecard).toEqual(JSON.parse(baseline));
+		expect(readFileSync(join(folder, 'bench/benchmark.html'), 'utf8')).toContain('crash-primary');
+		const baseline = readFileSync(join(folder, 'bench/benchmark.json'), 'utf8');
+		const again = await benchRaft('--out', 'bench-again', '--compare', 'bench/benchmark.json', '--json');
+		const { comparison, ...benchmark } = JSON.parse(String(again.stdout));
+		expect(benchmark).toEqual(JSON.parse(baseline));
 		expect(comparison).toMatchObject({ regressions: [], missing: [] });
 		expect(comparison.compared).toBeGreaterThan(20);
 		expect(again.exitCode).toBe(0);
 	});
 
 	test('exits with 1 if it is worse than a baseline', async () => {
-		const scorecard = JSON.parse(readFileSync(join(folder, 'bench/scorecard.json'), 'utf8'));
-		scorecard.rows[1].figures.newPrimary.median /= 2;
-		write('baseline.json', JSON.stringify(scorecard));
+		const benchmark = JSON.parse(readFileSync(join(folder, 'bench/benchmark.json'), 'utf8'));
+		benchmark.rows[1].figures.newPrimary.median /= 2;
+		write('baseline.json', JSON.stringify(benchmark));
 		const worse = await benchRaft('--out', 'bench-worse', '--compare', 'baseline.json');
 		expect(worse.stdout).toMatch(/raft × crash-primary: newPrimary 100% worse, \d+ → \d+ ms/);
 		expect(worse.exitCode).toBe(1);
@@ -308,7 +308,7 @@ describe('bench', () => {
 	});
 
 	test('compares only the systems and faults that the call names', async () => {
-		const compare = ['--compare', 'bench/scorecard.json', '--out', 'bench-part', ...short];
+		const compare = ['--compare', 'bench/benchmark.json', '--out', 'bench-part', ...short];
 		const part = await faultline('bench', '--system', 'raft', '--fault', 'none', ...compare);
 		expect(part.stdout).toMatch(/^\d+ figures compared, 0 worse/m);
 		expect(part.stdout).not.toContain('any more');
@@ -328,8 +328,8 @@ describe('bench', () => {
 		[['--budget', 'soon'], 'Expected `--budget` to look like 500ms'],
 		[['--runtime', 'dockr'], 'Expected `--runtime` to be one of sim, process, docker, got `dockr`. Did you mean'],
 		[['--jobs', 'many'], 'Expected `--jobs` to be a whole number'],
-		[['--compare', 'nowhere.json'], 'Expected a scorecard at nowhere.json'],
-		[['--compare', 'package-like.json'], 'to be a scorecard as `faultline bench` writes it'],
+		[['--compare', 'nowhere.json'], 'Expected a benchmark at nowhere.json'],
+		[['--compare', 'package-like.json'], 'to be a benchmark as `faultline bench` writes it'],
 	])('is rejected with %j', async (args, complaint) => {
 		write('package-like.json', '{"version": 2}');
 		const result = await faultline('bench', ...args);
@@ -337,8 +337,8 @@ describe('bench', () => {
 		expect(result.exitCode).toBe(254);
 	});
 
-	test('does not compare scorecards of different runtimes or phases', async () => {
-		const result = await faultline('bench', '--compare', 'bench/scorecard.json');
+	test('does not compare benchmarks of different runtimes or phases', async () => {
+		const result = await faultline('bench', '--compare', 'bench/benchmark.json');
 		expect(complaints(result)).toContain('to have the same runtime and phases');
 		expect(result.exitCode).toBe(254);
 	});

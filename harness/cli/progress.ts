@@ -43,4 +43,3 @@ export async function withProgress<T>(
 		progress.stop();
 	}
 }
-

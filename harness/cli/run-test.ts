@@ -1,10 +1,10 @@
-import { formatDuration } from '../model/support/words.ts';
 import { resolveDrawn } from '../controller/exploration/resolve-drawn.ts';
 import { type PreparedTest, prepareTest } from '../controller/prepare/prepare-test.ts';
 import type { PartialTestOptions } from '../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runPrepared } from '../controller/run-test.ts';
 import { drawSeed, versions } from '../controller/store/versions.ts';
 import { optionWords, type Registry, type RunRecord, type TestOptions, traitsOf } from '../model/index.ts';
+import { formatDuration } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { interruptible } from './interrupt.ts';
 import type { Output } from './output.ts';

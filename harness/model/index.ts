@@ -87,6 +87,8 @@ export type { Completion, EventType, HistoryEvent, Invocation, Operation } from 
 export type { LoggedOperation, OperationReader, Reading } from './history/operation-reader.ts';
 export type { Random } from './random.ts';
 export type { HistoryModel, Registry } from './registry.ts';
+export type { Benchmark, BenchmarkFault, BenchmarkRow, Figure, FigureKind, FigureName } from './run/benchmark.ts';
+export { figureKinds, figureNames } from './run/benchmark.ts';
 export type {
 	CampaignAnomaly,
 	CampaignBaseline,
@@ -131,8 +133,6 @@ export {
 export type { RuntimeName, RuntimeTraits } from './run/runtime-traits.ts';
 export { runtimeNames, traitsOf } from './run/runtime-traits.ts';
 export type { Delays, Scenario, ScenarioFault, ScenarioOperation, SeedBranch, StoryStep } from './run/scenario.ts';
-export type { BenchmarkFault, Figure, FigureKind, FigureName, Scorecard, ScorecardRow } from './run/scorecard.ts';
-export { figureKinds, figureNames } from './run/scorecard.ts';
 export { commandLine, quoted, splitCommandLine } from './support/command-line.ts';
 export { textOfError } from './support/error-text.ts';
 export { didYouMean, findByName, UsageError, unknownOperation } from './support/errors.ts';

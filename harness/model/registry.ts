@@ -2,10 +2,10 @@ import type { Checker, CheckerChoice } from './checker/verdict.ts';
 import type { CreateClient } from './client/client.ts';
 import type { Nemesis } from './fault/nemesis.ts';
 import type { OperationReader } from './history/operation-reader.ts';
+import type { Benchmark, BenchmarkFault } from './run/benchmark.ts';
 import type { CampaignReporterChoice, CampaignSummary } from './run/campaign.ts';
 import type { Outcome } from './run/outcome.ts';
 import type { RunRecord } from './run/run.ts';
-import type { BenchmarkFault, Scorecard } from './run/scorecard.ts';
 import type { ComposePart, ComposeProject } from './system/compose.ts';
 import type { ServerCommand } from './system/server-command.ts';
 import type { Service, System, Workload } from './system/system.ts';
@@ -55,10 +55,10 @@ export interface Registry {
 		readonly campaign: readonly CampaignReporterChoice[];
 		/** Returns a campaign as data for `--json`. */
 		campaignJson(summary: CampaignSummary): object;
-		/** Formats scorecards as an HTML page and as a table for a terminal. */
-		scorecard: {
-			html(scorecard: Scorecard): string;
-			text(scorecard: Scorecard, options: { readonly color: boolean }): string;
+		/** Formats benchmarks as an HTML page and as a table for a terminal. */
+		benchmark: {
+			html(benchmark: Benchmark): string;
+			text(benchmark: Benchmark, options: { readonly color: boolean }): string;
 		};
 	};
 }

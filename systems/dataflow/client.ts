@@ -6,12 +6,12 @@ import {
 	type NodeId,
 	unknownOperation,
 } from '../../harness/model/index.ts';
-import { MessageClient } from '../message-client.ts';
 import { FileClient } from '../file-system/file-client.ts';
 import type { Path } from '../file-system/messages.ts';
 import { nameNodeOf } from '../file-system/placement.ts';
 import { Requests } from '../file-system/requests.ts';
 import { lineOf } from '../mapreduce/corpus.ts';
+import { MessageClient } from '../message-client.ts';
 import { inputOf, type OutputFile, outputFileOf, outputOf } from './files.ts';
 import type { JobSpecification } from './jobs.ts';
 import type { DriverReply } from './messages.ts';

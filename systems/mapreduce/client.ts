@@ -83,7 +83,9 @@ export class MapReduceClient extends MessageClient {
 	}
 
 	#ask(request: ClientRequest, then: (reply: Reply) => void): void {
-		this.ask(request, { to: () => [coordinatorOf(this.context.nodes)], resendMs }, (reply) => then(reply as Reply));
+		this.ask({ ...request }, { to: () => [coordinatorOf(this.context.nodes)], resendMs }, (reply) =>
+			then(reply as Reply),
+		);
 	}
 
 	protected timeOut(): void {

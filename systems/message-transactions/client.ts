@@ -91,7 +91,7 @@ export class AccountClient extends MessageClient {
 		const to = () => nodes.filter((node) => !replies.has(node));
 		const accepts = (reply: MessageBody, node: NodeId) =>
 			!replies.has(node) && replies.set(node, reply).size === nodes.length;
-		this.ask(body, { to, resendMs, accepts }, () => then(nodes.map((node) => replies.get(node) as MessageBody)));
+		this.ask({ ...body }, { to, resendMs, accepts }, () => then(nodes.map((node) => replies.get(node) as MessageBody)));
 	}
 
 	protected timeOut({ f }: Invocation): void {

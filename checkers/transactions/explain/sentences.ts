@@ -1,5 +1,5 @@
-import { formatSeconds } from '../../../harness/model/support/words.ts';
 import type { History, JsonValue } from '../../../harness/model/index.ts';
+import { formatSeconds } from '../../../harness/model/support/words.ts';
 import { Writes } from '../graph/writes.ts';
 import { type Atom, atomOf, textOf } from '../history/columns.ts';
 import { describeList } from '../history/describe.ts';

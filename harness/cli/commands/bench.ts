@@ -1,12 +1,17 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/resolved-campaign.ts';
+import { type Comparison, compareBenchmarks } from '../../benchmark/compare.ts';
+import { readBenchmark } from '../../benchmark/read-benchmark.ts';
+import { type BenchmarkOptions, defaultPhasesMs, runBenchmark } from '../../benchmark/run-benchmark.ts';
+import { runRepetition } from '../../benchmark/run-repetition.ts';
 import { createExecutor } from '../../campaign/executor.ts';
+import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/resolved-campaign.ts';
 import { writeFileOf } from '../../campaign/write-file.ts';
 import { defaultRuntimeOf } from '../../controller/prepare/resolve-options.ts';
 import { makeFolder } from '../../controller/store/output-folder.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
+	type Benchmark,
 	defaultWorkloadOf,
 	figureKinds,
 	findByName,
@@ -15,7 +20,6 @@ import {
 	type Registry,
 	type RuntimeName,
 	runtimeNames,
-	type Scorecard,
 	type System,
 	traitsOf,
 	UsageError,
@@ -23,14 +27,6 @@ import {
 import { withConfig } from '../../options/config.ts';
 import { expected, parseChoice, parseCount, parseDurationMs, parseList, parseSeeds } from '../../options/parse.ts';
 import { refuseImageWithout } from '../../options/test-options.ts';
-import { type Comparison, compareScorecards } from '../../robustness/compare.ts';
-import { readScorecard } from '../../robustness/read-scorecard.ts';
-import {
-	type BenchmarkOptions,
-	defaultPhasesMs,
-	runBenchmark,
-} from '../../robustness/run-benchmark.ts';
-import { runRepetition } from '../../robustness/run-repetition.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import {
 	type Command,
@@ -67,7 +63,7 @@ export const bench: Command = defineCommand({
 		before: text('Duration before the fault [default: 10s, or 3s outside sim]'),
 		during: text('Duration of the fault [default: 10s, or 3s outside sim]'),
 		after: text('Duration after the fault [default: 10s, or 3s outside sim]'),
-		compare: text('A scorecard.json to compare with'),
+		compare: text('A benchmark.json to compare with'),
 		'max-regression': textWithDefault('10%', 'Exit with 1 if a median is worse by more than this'),
 		jobs: text('Parallel repetitions [default: one for each core in sim, 1 elsewhere]'),
 		keep: flag("Keep the runs' folders, with a report each"),
@@ -91,17 +87,17 @@ export const bench: Command = defineCommand({
 		// Read it first, so that a malformed file fails at once.
 		const baseline = args.compare === undefined ? undefined : readBaseline(args.compare, options, given);
 		const runsFolder = args.keep ? args.out : null;
-		const scorecard = await interruptible(output.note, (signal) =>
+		const benchmark = await interruptible(output.note, (signal) =>
 			execute(options, { ...environment, registry, configFile, runsFolder, signal }),
 		);
-		const page = store(scorecard, args.out, registry);
-		const comparison = baseline && compareScorecards(baseline, scorecard, maxRegression);
-		if (args.json) output.json({ ...scorecard, ...(comparison && { comparison }) });
-		output.line(registry.reports.scorecard.text(scorecard, { color: output.color }));
-		if (scorecard.repetitions < options.repetitions) output.note(shortOf(scorecard, options));
+		const page = store(benchmark, args.out, registry);
+		const comparison = baseline && compareBenchmarks(baseline, benchmark, maxRegression);
+		if (args.json) output.json({ ...benchmark, ...(comparison && { comparison }) });
+		output.line(registry.reports.benchmark.text(benchmark, { color: output.color }));
+		if (benchmark.repetitions < options.repetitions) output.note(shortOf(benchmark, options));
 		if (comparison !== undefined) tell(comparison, args['max-regression'], output);
 		output.line(page);
-		return exitCodeOf(scorecard, comparison);
+		return exitCodeOf(benchmark, comparison);
 	},
 });
 
@@ -167,7 +163,7 @@ function programOfCall(
 	return program === undefined ? undefined : systemNameOf(program, programArguments);
 }
 
-function shortOf({ repetitions }: Scorecard, { repetitions: wanted }: BenchmarkOptions): string {
+function shortOf({ repetitions }: Benchmark, { repetitions: wanted }: BenchmarkOptions): string {
 	return `bench: ${repetitions} of ${wanted} repetitions fitted into the budget. Use --repetitions or a longer --budget for more`;
 }
 
@@ -177,7 +173,7 @@ function budgetOf({ budget, repetitions }: BenchArguments, runtime: RuntimeName,
 	return traitsOf(runtime).deterministic || repetitions !== undefined ? null : systems * realBudgetMs;
 }
 
-function phasesOf({ before, during, after }: BenchArguments, usual: Scorecard['phasesMs']): Scorecard['phasesMs'] {
+function phasesOf({ before, during, after }: BenchArguments, usual: Benchmark['phasesMs']): Benchmark['phasesMs'] {
 	return {
 		before: before === undefined ? usual.before : parseDurationMs('--before', before),
 		during: during === undefined ? usual.during : parseDurationMs('--during', during),
@@ -205,9 +201,9 @@ function parseShare(option: string, text: string): number {
  * Reads the baseline, without the rows of systems and faults that the call leaves out. Throws a `UsageError` if no row
  * remains, or if its runtime or phases differ, because its figures would not be comparable.
  */
-function readBaseline(path: string, options: BenchmarkOptions, given: BenchArguments): Scorecard {
+function readBaseline(path: string, options: BenchmarkOptions, given: BenchArguments): Benchmark {
 	const { runtime, phasesMs, systems, faults } = options;
-	const baseline = readScorecard(readText(path), path);
+	const baseline = readBenchmark(readText(path), path);
 	const there = `${baseline.runtime} ${JSON.stringify(baseline.phasesMs)}`;
 	const here = `${runtime} ${JSON.stringify(phasesMs)}`;
 	if (there === here) {
@@ -234,7 +230,7 @@ function readText(path: string): string {
 	try {
 		return readFileSync(path, 'utf8');
 	} catch (error) {
-		throw new UsageError(`Expected a scorecard at ${path}: ${(error as Error).message}`, { cause: error });
+		throw new UsageError(`Expected a benchmark at ${path}: ${(error as Error).message}`, { cause: error });
 	}
 }
 
@@ -244,14 +240,22 @@ interface ExecutionEnvironment extends CommandEnvironment {
 	readonly signal: AbortSignal;
 }
 
-async function execute(options: BenchmarkOptions, environment: ExecutionEnvironment): Promise<Scorecard> {
+async function execute(options: BenchmarkOptions, environment: ExecutionEnvironment): Promise<Benchmark> {
 	const { registry, signal, output, workerFile, configFile, runsFolder: out } = environment;
 	const runtime = createRuntime({
 		runtime: options.runtime,
 		...(options.image !== undefined && { image: options.image }),
 	});
 	const executor = createExecutor(options.runtime, {
-registry, versions, signal, workerFile, configFile, jobs: options.jobs, runTimeoutMs: runTimeoutMsDefault, ...(out !== null && { out }) });
+		registry,
+		versions,
+		signal,
+		workerFile,
+		configFile,
+		jobs: options.jobs,
+		runTimeoutMs: runTimeoutMsDefault,
+		...(out !== null && { out }),
+	});
 	let told = 'starting';
 	const progress = startProgress(output, () => `bench: ${told}`);
 	try {
@@ -273,15 +277,15 @@ registry, versions, signal, workerFile, configFile, jobs: options.jobs, runTimeo
 }
 
 /** @returns the path of the page */
-function store(scorecard: Scorecard, out: string, registry: Registry): string {
-	const page = join(out, 'scorecard.html');
+function store(benchmark: Benchmark, out: string, registry: Registry): string {
+	const page = join(out, 'benchmark.html');
 	try {
 		makeFolder(out);
 	} catch (error) {
 		throw new UsageError(`Cannot create the folder ${out}: ${(error as Error).message}`, { cause: error });
 	}
-	writeFileOf('the scorecard', join(out, 'scorecard.json'), `${JSON.stringify(scorecard, null, '\t')}\n`);
-	writeFileOf('the scorecard', page, registry.reports.scorecard.html(scorecard));
+	writeFileOf('the benchmark', join(out, 'benchmark.json'), `${JSON.stringify(benchmark, null, '\t')}\n`);
+	writeFileOf('the benchmark', page, registry.reports.benchmark.html(benchmark));
 	return page;
 }
 
@@ -295,7 +299,7 @@ function tell({ regressions, missing, compared }: Comparison, max: string, { lin
 	line(`${compared} figures compared, ${regressions.length} worse by more than ${max}`);
 }
 
-function exitCodeOf({ rows }: Scorecard, comparison: Comparison | undefined): ExitCode {
+function exitCodeOf({ rows }: Benchmark, comparison: Comparison | undefined): ExitCode {
 	const isWorse = comparison !== undefined && comparison.regressions.length + comparison.missing.length > 0;
 	if (isWorse || rows.some(({ runs }) => runs.invalid > 0)) return exitCodes.invalid;
 	return rows.some(({ runs }) => runs.unknown > 0) ? exitCodes.unknown : exitCodes.valid;

@@ -37,7 +37,7 @@ export const showReport: Command = defineCommand({
 });
 
 /** The report pages of a run, a campaign and a benchmark. */
-const pages = ['report.html', 'index.html', 'scorecard.html'] as const;
+const pages = ['report.html', 'index.html', 'benchmark.html'] as const;
 
 interface Report {
 	readonly folder: string;

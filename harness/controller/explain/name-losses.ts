@@ -1,5 +1,5 @@
 import type { Anomaly, CheckerResult, NodeId, Verdict } from '../../model/index.ts';
-import { formatSeconds, countOf, listOf } from '../../model/support/words.ts';
+import { countOf, formatSeconds, listOf } from '../../model/support/words.ts';
 import { nameOf } from './missed/unsynced-writes.ts';
 
 /** The maximum number of files of a node in a message. */

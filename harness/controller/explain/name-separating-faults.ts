@@ -1,5 +1,5 @@
-import { formatSeconds } from '../../model/support/words.ts';
 import type { Anomaly, CheckerResult, FaultEvent, Operation, StoryStep, Verdict } from '../../model/index.ts';
+import { formatSeconds } from '../../model/support/words.ts';
 import { faultStep, separatingFaults } from './separating-faults.ts';
 import type { StorySource } from './tell-story.ts';
 

@@ -1,4 +1,3 @@
-import { formatDuration } from '../../model/support/words.ts';
 import { changedValue } from '../../model/client/change-pattern.ts';
 import {
 	type History,
@@ -9,6 +8,7 @@ import {
 	type NodeId,
 	type Operation,
 } from '../../model/index.ts';
+import { formatDuration } from '../../model/support/words.ts';
 import { isRead, lastAcknowledged } from './decisive-operations.ts';
 
 /** Operations that add one element. */

@@ -1,5 +1,5 @@
-import { formatDuration } from '../../model/support/words.ts';
 import type { AnsweringNode, Inspection, NodeId, System } from '../../model/index.ts';
+import { formatDuration } from '../../model/support/words.ts';
 import { isLeader } from './is-leader.ts';
 import type { StateChange } from './node-states.ts';
 import type { Reply } from './replies.ts';
@@ -39,8 +39,7 @@ export function tellAnswerer(reply: Reply): string | undefined {
 	const office = officeOf(state);
 	const lateMs = latenessOf(reply);
 	if (lateMs > 0) return `${node} answers. ${formatDuration(lateMs * 1e6, 2)} before, it was ${office}`;
-	const held =
-		askedAt === undefined ? `has been ${office} for ${formatDuration(sentAt - since, 2)}` : `is ${office}`;
+	const held = askedAt === undefined ? `has been ${office} for ${formatDuration(sentAt - since, 2)}` : `is ${office}`;
 	const applied = appliedOf(state);
 	return `${node} ${held} when it answers${applied === undefined ? '' : `, and has applied ${applied}`}`;
 }

@@ -1,5 +1,5 @@
-import { formatSeconds } from '../../model/support/words.ts';
 import type { CheckerResult, FaultEvent, NodeId } from '../../model/index.ts';
+import { formatSeconds } from '../../model/support/words.ts';
 import { RuntimeError, type RuntimeErrorReason } from '../../runtimes/runtime.ts';
 
 /** An error of a node program that ended the run. */
@@ -48,4 +48,3 @@ export function judgeProgram({ error, node, time }: ProgramFailure, faults: read
 		millis: 0,
 	};
 }
-

@@ -76,7 +76,7 @@ export interface OpenSocket {
 /**
  * Some names have a meaning. Nemeses target nodes whose `role` is `leader` or `coordinator`; `term`, `ballot` or
  * `epoch` distinguishes successive leaderships. A coordinator that distributes work may report the number of `tasks`
- * and of `attempts` in its term: scorecards count repeated work with them.
+ * and of `attempts` in its term: benchmarks count repeated work with them.
  */
 export type Inspection = Readonly<Record<string, JsonValue>>;
 

@@ -1,6 +1,6 @@
 import { changedValue } from '../../../model/client/change-pattern.ts';
 import type { JsonValue, NodeId, Operation, StoryStep } from '../../../model/index.ts';
-import { formatDuration, countOf } from '../../../model/support/words.ts';
+import { countOf, formatDuration } from '../../../model/support/words.ts';
 import { tellValue } from '../tell-operation.ts';
 import type { TraceRow } from './whereabouts.ts';
 

@@ -2,7 +2,7 @@
 /** @jsxImportSource preact */
 
 import type { JSX } from 'preact';
-import type { Scorecard, ScorecardRow } from '../../harness/model/index.ts';
+import type { Benchmark, BenchmarkRow } from '../../harness/model/index.ts';
 import { figureText } from './figure-text.ts';
 
 const fault = 'partition-site';
@@ -26,7 +26,7 @@ const [paper, ink, muted, line] = [
  *
  * @returns an SVG image that needs no style sheet; nothing if no system was measured under this fault
  */
-export function capPicture({ rows }: Pick<Scorecard, 'rows'>): JSX.Element | undefined {
+export function capPicture({ rows }: Pick<Benchmark, 'rows'>): JSX.Element | undefined {
 	const points = rows.flatMap((row) => (row.fault === fault ? pointOf(row) : []));
 	if (points.length === 0) return undefined;
 	const summary = points.map(({ system, text }) => `${system}: ${text}`).join('; ');
@@ -79,7 +79,7 @@ interface Point {
 	readonly y: number;
 }
 
-function pointOf({ system, figures }: ScorecardRow): Point[] {
+function pointOf({ system, figures }: BenchmarkRow): Point[] {
 	const { clientsAvailable: available, staleReads: stale, staleness } = figures;
 	if (available === undefined || stale === undefined || staleness === undefined) return [];
 	const reads = staleness.median === 0 ? 'no stale reads' : `stale by up to ${figureText('staleness', staleness)}`;

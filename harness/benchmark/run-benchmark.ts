@@ -1,7 +1,9 @@
 import { prepareTest } from '../controller/prepare/prepare-test.ts';
 import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import {
+	type Benchmark,
 	type BenchmarkFault,
+	type BenchmarkRow,
 	commandLine,
 	defaultTestOptions,
 	defaultWorkloadOf,
@@ -10,8 +12,6 @@ import {
 	figureNames,
 	programOf,
 	type Registry,
-	type Scorecard,
-	type ScorecardRow,
 	type System,
 	type TestOptions,
 	traitsOf,
@@ -33,7 +33,7 @@ export interface BenchmarkOptions {
 	 * `null` for no limit.
 	 */
 	readonly budgetMs: number | null;
-	readonly phasesMs: Scorecard['phasesMs'];
+	readonly phasesMs: Benchmark['phasesMs'];
 	/** The number of runs at a time. */
 	readonly jobs: number;
 	/** The container image, for the runtime `docker`. */
@@ -54,7 +54,7 @@ export interface BenchmarkEnvironment {
 }
 
 /** The default phases. They are shorter for runtimes in real time. */
-export function defaultPhasesMs(runtime: TestOptions['runtime']): Scorecard['phasesMs'] {
+export function defaultPhasesMs(runtime: TestOptions['runtime']): Benchmark['phasesMs'] {
 	return traitsOf(runtime).deterministic
 		? { before: 10_000, during: 10_000, after: 10_000 }
 		: { before: 3_000, during: 3_000, after: 3_000 };
@@ -64,7 +64,7 @@ export function defaultPhasesMs(runtime: TestOptions['runtime']): Scorecard['pha
  * Runs every system under every fault, `repetitions` times each. Rejects if a run fails to start, because figures
  * would be missing.
  */
-export async function runBenchmark(options: BenchmarkOptions, environment: BenchmarkEnvironment): Promise<Scorecard> {
+export async function runBenchmark(options: BenchmarkOptions, environment: BenchmarkEnvironment): Promise<Benchmark> {
 	const cases = options.systems.flatMap((system) =>
 		options.faults.map((fault) => caseOf(system, fault, options, environment)),
 	);
@@ -200,7 +200,7 @@ async function runAll(
 	await Promise.all(Array.from({ length: jobs }, lane));
 }
 
-function rowOf({ system, fault, replay, unsupported, pending }: Case): ScorecardRow {
+function rowOf({ system, fault, replay, unsupported, pending }: Case): BenchmarkRow {
 	const results = pending.flatMap(({ result }) => result ?? []);
 	const count = (valid: RepetitionResult['valid']): number => results.filter((result) => result.valid === valid).length;
 	return {
@@ -215,7 +215,7 @@ function rowOf({ system, fault, replay, unsupported, pending }: Case): Scorecard
 }
 
 /** The figures of at least one run. Some apply only to some runs, for example those with a primary. */
-function figuresOf(results: readonly RepetitionResult[]): ScorecardRow['figures'] {
+function figuresOf(results: readonly RepetitionResult[]): BenchmarkRow['figures'] {
 	const figures: { [name in FigureName]?: Figure } = {};
 	for (const name of figureNames) {
 		const samples = results.flatMap(({ measured }) => measured[name] ?? (measured[name] === null ? [null] : []));

@@ -1,14 +1,14 @@
 /** @jsxRuntime automatic */
 /** @jsxImportSource preact */
 
-import { type FigureName, figureNames, type Scorecard, type ScorecardRow } from '../../harness/model/index.ts';
+import { type Benchmark, type BenchmarkRow, type FigureName, figureNames } from '../../harness/model/index.ts';
 import { formatDuration } from '../format.ts';
 import { NumberCell, Section, Table } from '../page/layout.tsx';
 import { renderPage } from '../page/render-page.tsx';
 import { capPicture } from './cap.tsx';
 import { type Bar, Chart } from './chart.tsx';
 import { figureText, figureTitles, intervalText } from './figure-text.ts';
-import { scorecardStyle } from './style.ts';
+import { benchmarkStyle } from './style.ts';
 
 /** The figures with charts. The tables have all figures. */
 const drawn: readonly FigureName[] = [
@@ -25,15 +25,15 @@ const drawn: readonly FigureName[] = [
 ];
 
 interface Rows {
-	readonly rows: readonly ScorecardRow[];
+	readonly rows: readonly BenchmarkRow[];
 }
 
-/** The scorecard as one page without scripts or requests. */
-export function scorecardHtml(scorecard: Scorecard): string {
-	const { rows } = scorecard;
+/** The benchmark as one page without scripts or requests. */
+export function benchmarkHtml(benchmark: Benchmark): string {
+	const { rows } = benchmark;
 	const body = (
 		<>
-			<Header {...scorecard} />
+			<Header {...benchmark} />
 			<main>
 				<Glance rows={rows} />
 				<Cap rows={rows} />
@@ -48,20 +48,20 @@ export function scorecardHtml(scorecard: Scorecard): string {
 			</main>
 		</>
 	);
-	return renderPage({ title: 'Faultline scorecard', style: scorecardStyle, body });
+	return renderPage({ title: 'Faultline benchmark', style: benchmarkStyle, body });
 }
 
 function rowsBy(field: 'system' | 'workload', rows: Rows['rows']): readonly (readonly [string, Rows['rows']])[] {
 	return [...new Set(rows.map((row) => row[field]))].map((name) => [name, rows.filter((row) => row[field] === name)]);
 }
 
-function Header({ runtime, repetitions, seed, phasesMs, faultline }: Scorecard) {
+function Header({ runtime, repetitions, seed, phasesMs, faultline }: Benchmark) {
 	const [before, during, after] = [phasesMs.before, phasesMs.during, phasesMs.after].map((ms) =>
 		formatDuration(ms * 1e6),
 	);
 	return (
 		<header class="valid">
-			<h1>Robustness</h1>
+			<h1>Benchmark</h1>
 			<p>
 				Clients work for {before} in a healthy cluster, for {during} with a fault, and for {after} after it is healed:{' '}
 				{repetitions} times for each system and fault, starting with seed {seed}, in the runtime <b>{runtime}</b>.
@@ -97,7 +97,7 @@ function Glance({ rows }: Rows) {
 	);
 }
 
-function GlanceCell({ fault, row }: { fault: string; row: ScorecardRow | undefined }) {
+function GlanceCell({ fault, row }: { fault: string; row: BenchmarkRow | undefined }) {
 	const available = row?.figures.windowsAvailable;
 	if (row === undefined || available === undefined) {
 		const isInvalid = row !== undefined && row.runs.invalid > 0;
@@ -191,7 +191,7 @@ function Figures({ system, rows }: Rows & { system: string }) {
 	);
 }
 
-function FigureCell({ name, row: { fault, figures } }: { name: FigureName; row: ScorecardRow }) {
+function FigureCell({ name, row: { fault, figures } }: { name: FigureName; row: BenchmarkRow }) {
 	const figure = figures[name];
 	if (figure === undefined)
 		return (

@@ -1,38 +1,38 @@
 /**
- * Writes the tables of the scorecard into docs/robustness.md, between their markers, from a scorecard.json of
+ * Writes the tables of the benchmark into docs/robustness.md, between their markers, from a benchmark.json of
  * `npx faultline bench`.
  *
- *     npx faultline bench && npx tsx scripts/scorecard-tables.ts runs/scorecard.json
+ *     npx faultline bench && npx tsx scripts/benchmark-tables.ts runs/benchmark.json
  *
  * `--cap` writes only docs/images/cap.svg, the picture of `npx faultline bench --system raft,dynamo --fault partition-site`.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { FigureName, Scorecard, ScorecardRow } from '../harness/model/index.ts';
-import { readScorecard } from '../harness/robustness/read-scorecard.ts';
+import { readBenchmark } from '../harness/benchmark/read-benchmark.ts';
+import type { Benchmark, BenchmarkRow, FigureName } from '../harness/model/index.ts';
+import { capPicture } from '../reports/benchmark/cap.tsx';
+import { figureText, intervalText } from '../reports/benchmark/figure-text.ts';
 import { render } from '../reports/page/render-page.tsx';
-import { capPicture } from '../reports/scorecard/cap.tsx';
-import { figureText, intervalText } from '../reports/scorecard/figure-text.ts';
 
 /** More columns do not fit on a page. */
 const systemsPerTable = 7;
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const [file = '', option] = process.argv.slice(2);
-const scorecard = readScorecard(readFileSync(file, 'utf8'), file);
+const benchmark = readBenchmark(readFileSync(file, 'utf8'), file);
 
 if (option === '--cap') {
-	const picture = capPicture(scorecard);
+	const picture = capPicture(benchmark);
 	if (picture !== undefined) writeFileSync(join(root, 'docs/images/cap.svg'), `${render(picture)}\n`);
 } else {
-	replace('docs/robustness.md', 'availability', byFault(scorecard, 'windowsAvailable', 'recovery'));
-	replace('docs/robustness.md', 'new-primary', byFault(scorecard, 'newPrimary'));
-	replace('docs/robustness.md', 'cost', costs(scorecard));
+	replace('docs/robustness.md', 'availability', byFault(benchmark, 'windowsAvailable', 'recovery'));
+	replace('docs/robustness.md', 'new-primary', byFault(benchmark, 'newPrimary'));
+	replace('docs/robustness.md', 'cost', costs(benchmark));
 }
 
 /** A row for each fault, a column for each system that has the first of the figures, in as many tables as it takes. */
-function byFault({ rows }: Scorecard, ...names: readonly [FigureName, ...FigureName[]]): string {
+function byFault({ rows }: Benchmark, ...names: readonly [FigureName, ...FigureName[]]): string {
 	const told = rows.filter(({ figures }) => figures[names[0]] !== undefined);
 	const systems = unique(told.map(({ system }) => system));
 	const faults = unique(told.map(({ fault }) => fault));
@@ -49,7 +49,7 @@ function byFault({ rows }: Scorecard, ...names: readonly [FigureName, ...FigureN
 }
 
 /** The cost in a healthy cluster: a row for each system. */
-function costs({ rows }: Scorecard): string {
+function costs({ rows }: Benchmark): string {
 	const names = [
 		'throughputDuring',
 		'latencyP50During',
@@ -64,7 +64,7 @@ function costs({ rows }: Scorecard): string {
 }
 
 /** Medians. A single figure also has its confidence interval, if there is one. */
-function cell(row: ScorecardRow | undefined, names: readonly FigureName[]): string {
+function cell(row: BenchmarkRow | undefined, names: readonly FigureName[]): string {
 	const texts = names.flatMap((name) => {
 		const figure = row?.figures[name];
 		if (figure === undefined) return [];
@@ -85,8 +85,8 @@ function unique<T>(values: readonly T[]): readonly T[] {
 function replace(name: string, mark: string, text: string): void {
 	const path = join(root, name);
 	const before = readFileSync(path, 'utf8');
-	const block = new RegExp(`(<!-- scorecard: ${mark}[^>]*-->\n)[^]*?(<!-- end of scorecard -->)`);
-	if (!block.test(before)) throw new Error(`Expected a mark <!-- scorecard: ${mark} --> in ${name}`);
+	const block = new RegExp(`(<!-- benchmark: ${mark}[^>]*-->\n)[^]*?(<!-- end of benchmark -->)`);
+	if (!block.test(before)) throw new Error(`Expected a mark <!-- benchmark: ${mark} --> in ${name}`);
 	writeFileSync(
 		path,
 		before.replace(block, (_, begin: string, end: string) => `${begin}\n${text}\n\n${end}`),

@@ -5,10 +5,10 @@ import { createRuntime } from '../runtimes/index.ts';
 import { type BenchmarkOptions, defaultPhasesMs, runBenchmark } from './run-benchmark.ts';
 
 /** Raft under two faults. A run takes 10 ms, and recovers after as many milliseconds as its seed. */
-async function benchmark(given: Partial<BenchmarkOptions>) {
+async function measure(given: Partial<BenchmarkOptions>) {
 	let now = 0;
 	const calls: string[] = [];
-	const scorecard = await runBenchmark(
+	const benchmark = await runBenchmark(
 		{
 			systems: [findByName(registry.systems, 'raft', 'system')],
 			faults: ['none', 'crash-primary'].map((name) => findByName(registry.benchmarkFaults, name, 'fault')),
@@ -32,15 +32,15 @@ async function benchmark(given: Partial<BenchmarkOptions>) {
 			},
 		},
 	);
-	return { scorecard, calls };
+	return { benchmark, calls };
 }
 
 describe('runBenchmark', () => {
 	it('runs every case once before the next repetition of any case', async () => {
-		const { scorecard, calls } = await benchmark({ repetitions: 2 });
+		const { benchmark, calls } = await measure({ repetitions: 2 });
 		expect(calls).toEqual(['none 1', 'crash-primary 1', 'none 2', 'crash-primary 2']);
-		expect(scorecard.repetitions).toBe(2);
-		expect(scorecard.rows.map(({ figures }) => figures.recovery?.samples)).toEqual([
+		expect(benchmark.repetitions).toBe(2);
+		expect(benchmark.rows.map(({ figures }) => figures.recovery?.samples)).toEqual([
 			[1, 2],
 			[1, 2],
 		]);
@@ -53,17 +53,17 @@ describe('runBenchmark', () => {
 		[100, 5],
 		[1_000, 10],
 	])('starts no repetition that exceeds a budget of %i ms, except the first', async (budgetMs, repetitions) => {
-		const { scorecard } = await benchmark({ budgetMs });
-		expect(scorecard.repetitions).toBe(repetitions);
-		for (const { figures } of scorecard.rows) expect(figures.recovery?.samples).toHaveLength(repetitions);
+		const { benchmark } = await measure({ budgetMs });
+		expect(benchmark.repetitions).toBe(repetitions);
+		for (const { figures } of benchmark.rows) expect(figures.recovery?.samples).toHaveLength(repetitions);
 	});
 
 	it('prints the command for a run, with phases that are not the default', async () => {
-		const usual = await benchmark({ repetitions: 1 });
-		expect(usual.scorecard.rows[0]?.replay).toBe(
+		const usual = await measure({ repetitions: 1 });
+		expect(usual.benchmark.rows[0]?.replay).toBe(
 			'npx faultline bench --system raft --fault none --repetitions 1 --seed 1 --keep',
 		);
-		const { scorecard } = await benchmark({ repetitions: 1, phasesMs: { before: 10_000, during: 500, after: 10_000 } });
-		expect(scorecard.rows[0]?.replay).toContain('--fault none --during 500ms --repetitions 1');
+		const { benchmark } = await measure({ repetitions: 1, phasesMs: { before: 10_000, during: 500, after: 10_000 } });
+		expect(benchmark.rows[0]?.replay).toContain('--fault none --during 500ms --repetitions 1');
 	});
 });

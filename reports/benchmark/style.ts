@@ -10,8 +10,8 @@ function tiles(table: string, widthMax: number): string {
 `;
 }
 
-/** Additional styles of the scorecard's page. */
-export const scorecardStyle: string = `
+/** Additional styles of the benchmark's page. */
+export const benchmarkStyle: string = `
 .glance td { text-align: center; white-space: nowrap; border-left: 3px solid var(--paper); line-height: 1.25; }
 .glance td b { display: block; font-weight: 600; }
 .glance td small, td small { color: var(--muted); font-size: 12px; display: block; }

@@ -1,5 +1,5 @@
 import { Chalk } from 'chalk';
-import type { FigureName, Scorecard, ScorecardRow } from '../../harness/model/index.ts';
+import type { Benchmark, BenchmarkRow, FigureName } from '../../harness/model/index.ts';
 import { escapeControl } from '../format-value.ts';
 import { figureText } from './figure-text.ts';
 
@@ -13,8 +13,8 @@ const columns: readonly (readonly [title: string, figure: FigureName])[] = [
 	['unknown', 'unknownOutcomes'],
 ];
 
-/** The scorecard as a table for a terminal, with a line for each system and fault. */
-export function scorecardText({ rows }: Scorecard, { color }: { readonly color: boolean }): string {
+/** The benchmark as a table for a terminal, with a line for each system and fault. */
+export function benchmarkText({ rows }: Benchmark, { color }: { readonly color: boolean }): string {
 	const chalk = new Chalk({ level: color ? 1 : 0 });
 	const head = ['system', 'fault', ...columns.map(([title]) => title)];
 	const cells = rows.map((row, i) => [
@@ -39,7 +39,7 @@ export function scorecardText({ rows }: Scorecard, { color }: { readonly color: 
 	return [chalk.bold(layOut(head)), ...lines].map(escapeControl).join('\n');
 }
 
-function figures(row: ScorecardRow): readonly string[] {
+function figures(row: BenchmarkRow): readonly string[] {
 	return columns.map(([, name]) => {
 		const figure = row.figures[name];
 		return figure === undefined ? '-' : figureText(name, figure);
@@ -47,7 +47,7 @@ function figures(row: ScorecardRow): readonly string[] {
 }
 
 /** The text that replaces missing figures. */
-function noteOf({ unsupported, runs }: ScorecardRow): string | undefined {
+function noteOf({ unsupported, runs }: BenchmarkRow): string | undefined {
 	if (unsupported !== undefined) return unsupported;
 	if (runs.invalid > 0) return `INVALID in ${runs.invalid} of ${runs.invalid + runs.valid + runs.unknown} runs`;
 	return runs.valid === 0 ? 'UNKNOWN in every run' : undefined;

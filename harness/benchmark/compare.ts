@@ -1,10 +1,10 @@
 import {
+	type Benchmark,
 	type Figure,
 	type FigureKind,
 	type FigureName,
 	figureKinds,
 	figureNames,
-	type Scorecard,
 } from '../model/index.ts';
 
 /** A figure that became worse than the baseline by more than the limit. */
@@ -42,8 +42,8 @@ const differencesMin: { readonly [unit in FigureKind['unit']]: number } = {
 	tasks: 1,
 };
 
-/** Compares medians, row by row. Only rows in both scorecards are compared; rows that are now missing are reported. */
-export function compareScorecards(baseline: Scorecard, now: Scorecard, maxRegression: number): Comparison {
+/** Compares medians, row by row. Only rows in both benchmarks are compared; rows that are now missing are reported. */
+export function compareBenchmarks(baseline: Benchmark, now: Benchmark, maxRegression: number): Comparison {
 	const rows = new Map(now.rows.map((row) => [nameOf(row), row]));
 	const regressions: Regression[] = [];
 	const missing: string[] = [];

@@ -1,7 +1,7 @@
 import type { Nemesis } from '../fault/nemesis.ts';
 
 /** The robustness of systems: the result of `faultline bench`, and the data of its page. */
-export interface Scorecard {
+export interface Benchmark {
 	/** The version of this format. Readers refuse other versions. */
 	readonly version: 1;
 	readonly faultline: string;
@@ -12,11 +12,11 @@ export interface Scorecard {
 	/** How long clients run before, during and after the fault, in milliseconds. */
 	readonly phasesMs: { readonly before: number; readonly during: number; readonly after: number };
 	/** By system, then by fault, in the requested order. */
-	readonly rows: readonly ScorecardRow[];
+	readonly rows: readonly BenchmarkRow[];
 }
 
 /** One system under one fault. */
-export interface ScorecardRow {
+export interface BenchmarkRow {
 	readonly system: string;
 	readonly workload: string;
 	readonly fault: string;
@@ -62,7 +62,7 @@ export interface FigureKind {
 	readonly description: string;
 }
 
-/** The name of a figure on a scorecard. */
+/** The name of a figure on a benchmark. */
 export type FigureName =
 	| 'throughputBefore'
 	| 'throughputDuring'
@@ -113,7 +113,7 @@ export const figureKinds: Readonly<Record<FigureName, FigureKind>> = {
 	tasksDoneAgain: kind('tasks', 'lower', 'attempts at tasks beyond the first'),
 };
 
-/** The figures of a scorecard, in order. */
+/** The figures of a benchmark, in order. */
 export const figureNames: readonly FigureName[] = Object.keys(figureKinds) as FigureName[];
 
 function kind(unit: FigureKind['unit'], better: FigureKind['better'], description: string): FigureKind {

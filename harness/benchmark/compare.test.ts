@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { FigureName, Scorecard } from '../model/index.ts';
-import { compareScorecards } from './compare.ts';
+import type { Benchmark, FigureName } from '../model/index.ts';
+import { compareBenchmarks } from './compare.ts';
 import { medianOf } from './median.ts';
 
-function scorecard(figures: { readonly [name in FigureName]?: number | null }, fault = 'crash-primary'): Scorecard {
+function benchmark(figures: { readonly [name in FigureName]?: number | null }, fault = 'crash-primary'): Benchmark {
 	const row = {
 		system: 'raft',
 		workload: 'kv',
@@ -16,8 +16,8 @@ function scorecard(figures: { readonly [name in FigureName]?: number | null }, f
 	return { version: 1, faultline: '0', runtime: 'sim', seed: '1', repetitions: 1, phasesMs, rows: [row] };
 }
 
-const regressions = (before: Parameters<typeof scorecard>[0], after: Parameters<typeof scorecard>[0]) =>
-	compareScorecards(scorecard(before), scorecard(after), 0.1).regressions.map(({ figure, worseBy }) => [
+const regressions = (before: Parameters<typeof benchmark>[0], after: Parameters<typeof benchmark>[0]) =>
+	compareBenchmarks(benchmark(before), benchmark(after), 0.1).regressions.map(({ figure, worseBy }) => [
 		figure,
 		worseBy,
 	]);
@@ -49,7 +49,7 @@ describe('a comparison with a baseline', () => {
 	});
 
 	it('reports missing rows, and counts the compared figures', () => {
-		const comparison = compareScorecards(scorecard({ recovery: 1 }), scorecard({ recovery: 1 }, 'other'), 0.1);
+		const comparison = compareBenchmarks(benchmark({ recovery: 1 }), benchmark({ recovery: 1 }, 'other'), 0.1);
 		expect(comparison).toEqual({ regressions: [], missing: ['raft × crash-primary'], compared: 0 });
 	});
 });

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { type FigureName, figureNames, type Scorecard, UsageError } from '../model/index.ts';
+import { type Benchmark, type FigureName, figureNames, UsageError } from '../model/index.ts';
 
 const number = z.number().nullable();
 const count = z.number().int().nonnegative();
@@ -31,15 +31,15 @@ const shape = z.object({
 });
 
 /**
- * Parses a scorecard. Throws a `UsageError` with the reason if it is malformed.
+ * Parses a benchmark. Throws a `UsageError` with the reason if it is malformed.
  *
  * @param where names the file in errors
  */
-export function readScorecard(text: string, where: string): Scorecard {
+export function readBenchmark(text: string, where: string): Benchmark {
 	const parsed = shape.safeParse(parse(text, where));
-	if (parsed.success) return parsed.data as Scorecard;
+	if (parsed.success) return parsed.data as Benchmark;
 	throw new UsageError(
-		`Expected ${where} to be a scorecard as \`faultline bench\` writes it:\n${z.prettifyError(parsed.error)}`,
+		`Expected ${where} to be a benchmark as \`faultline bench\` writes it:\n${z.prettifyError(parsed.error)}`,
 	);
 }
 
