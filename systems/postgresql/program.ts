@@ -26,7 +26,8 @@ export function postgresqlServer(settings: PostgresqlSettings): ServerProgram {
 		port: 5_432,
 		dataFolder,
 		command: (place) => asOwner(startScript(place), ...optionsOf(place, settings)),
-		setup: ({ node, nodes }) => (node === nodes[0] ? asOwner(`set -e\n${enterFolder}${initialize}`) : undefined),
+		// In the simulation all nodes begin with the same files, so replicas need no base backup.
+		setup: () => asOwner(`set -e\n${enterFolder}${initialize}`),
 		isReady,
 		inspect,
 	};
@@ -53,7 +54,8 @@ function startScript({ node, nodes, address }: Place): string {
 	const primary = nodes[0] as string;
 	return `${enterFolder}
 [ -s PG_VERSION ] || {${node === primary ? initialize : copyFrom(address(primary))}}
-# A power failure may leave an empty lock file. PostgreSQL then never starts until somebody removes it.
+${node === primary ? '' : ': >standby.signal'}
+# A power failure may leave an empty lock file. PostgreSQL does not start while it exists.
 [ ! -e postmaster.pid ] || [ -s postmaster.pid ] || rm postmaster.pid
 read -r version <PG_VERSION
 [ "\${version%%.*}" -lt 14 ] || set -- "$@" ${syncAtOnce}
@@ -73,12 +75,16 @@ const initialize = `
 
 function copyFrom({ host, port }: Address): string {
 	return `
-	until pg_basebackup --pgdata=. --host=${host} --port=${port} --username=postgres --checkpoint=fast --write-recovery-conf
+	until pg_basebackup --pgdata=. --host=${host} --port=${port} --username=postgres --checkpoint=fast
 	do sleep 0.2; done
 `;
 }
 
-function optionsOf({ node, nodes }: Place, { isolation, synchronousCommit }: PostgresqlSettings): readonly string[] {
+function optionsOf(
+	{ node, nodes, address }: Place,
+	{ isolation, synchronousCommit }: PostgresqlSettings,
+): readonly string[] {
+	const { host, port } = address(nodes[0] as string);
 	const settings = {
 		listen_addresses: '*',
 		unix_socket_directories: '/tmp',
@@ -89,6 +95,7 @@ function optionsOf({ node, nodes }: Place, { isolation, synchronousCommit }: Pos
 		// Replicas refuse serializable transactions.
 		default_transaction_isolation: node === nodes[0] ? isolation : 'repeatable read',
 		synchronous_commit: synchronousCommit,
+		...(node !== nodes[0] && { primary_conninfo: `host=${host} port=${port} user=postgres` }),
 	};
 	return Object.entries(settings).flatMap(([name, value]) => ['-c', `${name}=${value}`]);
 }

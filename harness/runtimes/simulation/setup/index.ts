@@ -13,6 +13,7 @@ export async function prepareSetups({
 }: Pick<Deployment, 'program' | 'nodes' | 'signal'>): Promise<Setups> {
 	const setups = new Map<NodeId, Setup>();
 	if (program.kind !== 'server' || program.setup === undefined || isWasi(program)) return setups;
+	const byCommand = new Map<string, Setup>();
 	for (const node of nodes) {
 		const args = program.setup({ node, nodes });
 		if (args === undefined) continue;
@@ -21,7 +22,10 @@ export async function prepareSetups({
 			env: envOf(program),
 			folder: program.dataFolder ?? '/',
 		};
-		setups.set(node, await storedSetup(command, () => runSetup(command, signal)));
+		const key = JSON.stringify(args);
+		const setup = byCommand.get(key) ?? (await storedSetup(command, () => runSetup(command, signal)));
+		byCommand.set(key, setup);
+		setups.set(node, setup);
 	}
 	return setups;
 }
