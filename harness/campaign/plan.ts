@@ -179,6 +179,7 @@ function planRun(row: Combination, seed: string, repeat: boolean, environment: P
 		drawSeed,
 		strategy: matrix.strategy ?? null,
 	});
-	const mix = strategy !== undefined && drewNemeses ? strategy.name : options.nemeses.join(',') || 'none';
+	const withoutNemeses = options.schedule === undefined ? 'none' : 'a schedule';
+	const mix = strategy !== undefined && drewNemeses ? strategy.name : options.nemeses.join(',') || withoutNemeses;
 	return { options, project: matrix.project, mix, ...(strategy?.explores && { explore: true as const }), repeat };
 }
