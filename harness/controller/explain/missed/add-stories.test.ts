@@ -238,6 +238,18 @@ describe('the story of a missed change', () => {
 		expect(story?.slice(1)).toEqual(['50 n2 crashes', '90 client 1 does read: n2 lacks 5']);
 	});
 
+	it('has the first and the last of many crashes, and counts the others', () => {
+		const crashes = Array.from({ length: 40 }, (_, id): FaultEvent => {
+			return { time: (40 + id) * ms, type: 'inject', id, nemesis: 'any', fault: { kind: 'crash', nodes: ['n2'] } };
+		});
+		const { story } = explained([], crashes, { ...anomaly, missed: { change: 0, by: 2, node: 'n2' } });
+		expect([story?.[1], ...(story?.slice(-2) ?? [])]).toEqual([
+			'40 n2 crashes',
+			'79 n2 crashes',
+			'90 client 1 does read: n2 lacks 5 (10 further steps left out)',
+		]);
+	});
+
 	it('is absent for other anomalies', () => {
 		const { missed: _, ...other } = anomaly;
 		expect(explained(acknowledged, [], other)).toEqual({ message: anomaly.message, story: undefined });

@@ -20,6 +20,18 @@ const stepsMax = 9;
 /** The maximum number of faults of each sort. */
 const faultsMax = 30;
 
+interface StepsBetween {
+	readonly deciding: readonly StoryStep[];
+	readonly others: readonly StoryStep[];
+	/** The number of faults that are in neither list. */
+	readonly omitted: number;
+}
+
+/** A change is most often lost just after it was made, or just before it is missed. */
+function firstAndLast(faults: readonly FaultEvent[]): readonly FaultEvent[] {
+	return faults.filter((_, i) => i < faultsMax / 2 || i >= faults.length - faultsMax / 2);
+}
+
 /** Describes what happened to a change from its call until an operation missed it. */
 export class MissedChange {
 	readonly #source: MissedSource;
@@ -85,22 +97,21 @@ export class MissedChange {
 		const begin = this.#changeStep();
 		const operations = this.#otherOperations();
 		const since = operations.findLast(({ time }) => time > begin.time)?.time ?? begin.time;
-		const { deciding, others } = this.#stepsBetween(since, last.time);
+		const { deciding, others, omitted } = this.#stepsBetween(since, last.time);
 		const room = Math.max(0, stepsMax - operations.length - deciding.length);
 		const steps = [begin, ...operations, ...deciding, ...others.slice(0, room)];
-		return this.#withCall(steps, withOmitted(last, Math.max(0, others.length - room)));
+		return this.#withCall(steps, withOmitted(last, omitted + Math.max(0, others.length - room)));
 	}
 
 	/** What happened to the nodes in this time: what explains the anomaly, and the rest, the most telling first. */
-	#stepsBetween(since: number, until: number): Readonly<Record<'deciding' | 'others', readonly StoryStep[]>> {
+	#stepsBetween(since: number, until: number): StepsBetween {
 		const leaders = this.#leadersThen.size > 1 ? [...this.#leadersThen.values()].flat() : [];
 		// What led to the second leader matters too.
 		const faults = this.#relevantFaults(Math.min(since, ...leaders.map(({ time }) => time)), until);
 		const [separating, harmless] = [true, false].map((isWanted) =>
-			faults
-				.filter((event) => separates(event) === isWanted)
-				.map((event) => faultStep(event, this.#source.nodes))
-				.slice(-faultsMax),
+			firstAndLast(faults.filter((event) => separates(event) === isWanted)).map((event) =>
+				faultStep(event, this.#source.nodes),
+			),
 		) as [StoryStep[], StoryStep[]];
 		const losses = this.#whereabouts.losses.map((loss): StoryStep => {
 			return { time: loss.time, kind: 'state', subject: [...loss.nodes], text: this.#narrator.tellLoss(loss) };
@@ -114,7 +125,7 @@ export class MissedChange {
 			...separating,
 		]);
 		const others = [...this.#leadership.since(since), ...harmless].filter((step) => !deciding.has(step));
-		return { deciding: [...deciding], others };
+		return { deciding: [...deciding], others, omitted: faults.length - separating.length - harmless.length };
 	}
 
 	#relevantFaults(since: number, until: number): readonly FaultEvent[] {
