@@ -8,8 +8,10 @@ import type { Measurement } from './measurement.ts';
 const commitCount = 200;
 /** The number of bugs that are put in and taken out again. */
 const bugCount = Number(process.env['FAULTLINE_BENCH_BUGS'] ?? 30);
-/** How many of them are searched with real processes, of those that show without faults. The others run in the simulation. */
-const processCount = Number(process.env['FAULTLINE_BENCH_PROCESS_BUGS'] ?? bugCount / 2);
+/** How many of them are searched with real processes, of those that need neither faults nor timing. The others run in the simulation. */
+const processCount = Number(process.env['FAULTLINE_BENCH_PROCESS_BUGS'] ?? bugCount / 5);
+/** Searches only these bugs: `a-75,d-108`. */
+const only = process.env['FAULTLINE_BENCH_ONLY']?.split(',');
 /** Bugs of one part of the program follow one another. Those of different parts overlap. */
 const parts = ['a', 'b', 'c', 'd', 'e'] as const;
 const kinds = ['unwritten', 'stale', 'skips'] as const;
@@ -42,8 +44,9 @@ export async function* bench(): AsyncGenerator<Measurement> {
 			readonly runs: number;
 			readonly sim: boolean;
 		}[] = [];
-		const processBugs = bugs.filter(({ kind }) => kind !== 'unwritten').slice(0, processCount);
-		for (const bug of bugs) {
+		const processBugs = bugs.filter(({ kind }) => kind === 'skips').slice(0, processCount);
+		for (const bug of [...bugs.filter((one) => !processBugs.includes(one)), ...processBugs]) {
+			if (only !== undefined && !only.includes(`${bug.part}-${bug.from}`)) continue;
 			const runtime = processBugs.includes(bug) ? 'process' : 'sim';
 			const { found, runs, outcome } = await search(folder, bug, commits, runtime);
 			const right = found === commits[bug.from];
@@ -105,14 +108,15 @@ async function createRepository(folder: string, bugs: readonly Bug[]): Promise<r
 	write('package.json', '{ "type": "module" }\n');
 	write('faultline.config.ts', "import { shop } from './shop.ts';\nexport default { systems: [shop] };\n");
 	write('shop.ts', shop);
+	const imports = parts.map((part) => `import { ${part} } from './part-${part}.ts';\n`);
+	write('bugs.ts', `${imports.join('')}export const bugs = { ${parts.join(', ')} };\n`);
 	const commits: string[] = [];
 	let isBroken = false;
 	for (let commit = 0; commit < commitCount; commit++) {
-		const present = parts.map((part) => {
+		for (const part of parts) {
 			const bug = bugs.find((one) => one.part === part && one.from <= commit && commit < one.to);
-			return `${part}: '${bug?.kind ?? 'none'}'`;
-		});
-		write('bugs.ts', `export const bugs = { ${present.join(', ')} };\n`);
+			write(`part-${part}.ts`, `export const ${part} = '${bug?.kind ?? 'none'}';\n`);
+		}
 		const isNamed = bugs.some(({ from, foundAt, good }) => [from - 1, from, foundAt, good].includes(commit));
 		isBroken = !isNamed && random.chance(isBroken ? 0.5 : 0.04);
 		if (commit === 0 || isBroken || random.chance(0.1)) {
@@ -135,10 +139,12 @@ async function search(folder: string, bug: Bug, commits: readonly string[], runt
 		execa(process.execPath, [program, ...words], { cwd: folder, reject: false });
 	await execa('git', ['checkout', '--quiet', '--force', commits[bug.foundAt] as string], { cwd: folder });
 	rmSync(join(folder, 'findings'), { recursive: true, force: true });
-	const seeds = runtime === 'sim' ? '1..20' : '1..3';
+	const seeds = runtime === 'sim' ? '1..6' : '1..8';
 	const found = await faultline(
 		...['campaign', '--workload', bug.part, '--runtime', runtime, '--seeds', seeds, '--findings', 'findings'],
-		...(runtime === 'sim' ? ['--shrink-budget', '20s'] : ['--shrink-budget', '40s', '--nemesis', 'none']),
+		...(runtime === 'sim'
+			? ['--shrink-budget', '5s']
+			: ['--shrink-budget', '10s', '--time', '1s', '--bail', '--nemesis', 'none']),
 	);
 	rmSync(join(folder, 'runs'), { recursive: true, force: true });
 	const [file] = readdirSync(folder).includes('findings') ? readdirSync(join(folder, 'findings')) : [];

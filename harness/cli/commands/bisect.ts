@@ -62,6 +62,11 @@ async function tell(finding: Finding, result: Bisection, output: Output): Promis
 			output.line(
 				`introduced ${id}. It shows the failure; the commit before it does not, in ${countOf(cleanRuns, 'run')}.`,
 			);
+			if (outcome.untested !== undefined) {
+				output.line(
+					`Not tested: ${countOf(outcome.untested, 'later version')} of its files. If one of them fixed the failure, a later commit brought it back.`,
+				);
+			}
 			break;
 		case 'among':
 			output.line(`Not certain: one of these commits introduced ${id}.`);

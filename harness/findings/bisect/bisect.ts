@@ -61,7 +61,13 @@ export async function bisect(
 		environment.note(`Continuing an interrupted search, which has tested ${countOf(notes.size, 'commit')}.`);
 	const judge = (commit: string, care: Care): Promise<Judgement> =>
 		judgeCommit(commit, care, { finding, build, repository, notes, environment });
-	const outcome = await searchMerges(await searchCommits(line, judge), repository, judge);
+	const program = Object.keys({ ...finding.build?.program, ...finding.build?.definition });
+	const search = (commits: readonly string[]): Promise<Outcome> =>
+		searchCommits(commits, judge, {
+			rewritesOf: (commit, end) => repository.rewrites(commit, end, program),
+			seenAt: finding.finding.last.dirty ? undefined : finding.finding.last.commit,
+		});
+	const outcome = await searchMerges(await search(line), repository, search);
 	notes.remove();
 	return { outcome, ...(await summarize(outcome, notes, repository)) };
 }
@@ -70,15 +76,15 @@ export async function bisect(
 async function searchMerges(
 	outcome: Outcome,
 	repository: Repository,
-	judge: (commit: string, care: Care) => Promise<Judgement>,
+	search: (commits: readonly string[]) => Promise<Outcome>,
 ): Promise<Outcome> {
 	if (outcome.kind !== 'found') return outcome;
 	const branch = await repository.mergedLine(outcome.commit);
 	if (branch === undefined) return outcome;
-	const inside = await searchCommits(branch, judge);
+	const inside = await search(branch);
 	// The branch is clean by itself, so the merge introduced it.
 	if (inside.kind === 'never') return outcome;
-	return searchMerges(inside, repository, judge);
+	return searchMerges(inside, repository, search);
 }
 
 interface JudgeEnvironment {

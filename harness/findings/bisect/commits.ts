@@ -1,5 +1,9 @@
+import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { UsageError } from '../../model/index.ts';
+
+/** More paths may not fit on a command line. */
+const pathsMax = 1_000;
 
 /** A git repository. */
 export class Repository {
@@ -57,6 +61,25 @@ export class Repository {
 		if (first === undefined || second === undefined) return undefined;
 		const base = await this.git('merge-base', first, second).catch(() => undefined);
 		return base === undefined || base === second ? undefined : this.line(base, second);
+	}
+
+	/**
+	 * The first-parent commits after `commit`, until `last`, that change a file which `commit` changed. Oldest first.
+	 *
+	 * @param program files of the program, relative to the current folder. If `commit` changed some, only these count
+	 */
+	async rewrites(commit: string, last: string, program: readonly string[]): Promise<readonly string[]> {
+		const changed = (await this.git('diff', '--name-only', '--no-renames', '-z', `${commit}^`, commit))
+			.split('\0')
+			.slice(0, -1);
+		const own = new Set(program.map((file) => resolve(file)));
+		const ofProgram = changed.filter((file) => own.has(resolve(this.root, file)));
+		const files = (ofProgram.length > 0 ? ofProgram : changed).slice(0, pathsMax);
+		if (files.length === 0) return [];
+		const listed = await this.git(
+			...['--literal-pathspecs', 'rev-list', '--first-parent', '--reverse', last, `^${commit}`, '--', ...files],
+		);
+		return listed === '' ? [] : listed.split('\n');
 	}
 
 	/** `1a2b3c4d  2026-03-01  Ada: make reads faster` */

@@ -3,12 +3,20 @@ import { type Care, type Judgement, searchCommits } from './search.ts';
 
 const commits = Array.from({ length: 200 }, (_, index) => `c${index}`);
 
-function search(judge: (index: number, care: Care) => Judgement) {
+function search(judge: (index: number, care: Care) => Judgement, rewrites: readonly number[] = [], seenAt?: string) {
 	const asked: string[] = [];
-	const outcome = searchCommits(commits, async (commit, care) => {
-		asked.push(commit);
-		return judge(Number(commit.slice(1)), care);
-	});
+	const outcome = searchCommits(
+		commits,
+		async (commit, care) => {
+			asked.push(commit);
+			return judge(Number(commit.slice(1)), care);
+		},
+		{
+			rewritesOf: async (commit) =>
+				rewrites.filter((index) => index > Number(commit.slice(1))).map((index) => `c${index}`),
+			seenAt,
+		},
+	);
 	return outcome.then((result) => ({ result, asked }));
 }
 
@@ -26,6 +34,30 @@ describe('searchCommits', () => {
 			index >= 40 && (care === 'thorough' || index % 3 !== 0) ? 'shows' : 'clean',
 		);
 		expect(result).toMatchObject({ kind: 'found', commit: 'c40' });
+	});
+
+	it('names the commit that brought a fixed bug back, wherever the earlier bug was', async () => {
+		for (let first = 1; first < 190; first++) {
+			for (const back of [first + 8, 199]) {
+				const fixed = back - 3;
+				const shows = (index: number) => index >= back || (index >= first && index < fixed);
+				const { result } = await search((index) => (shows(index) ? 'shows' : 'clean'), [first, fixed, back]);
+				expect(result).toEqual({ kind: 'found', commit: `c${back}`, before: `c${back - 1}` });
+			}
+		}
+	});
+
+	it('says how many later versions of the code it has not tested', async () => {
+		const rewrites = Array.from({ length: 20 }, (_, index) => 150 + index);
+		const { result } = await search((index) => (index >= 10 ? 'shows' : 'clean'), rewrites);
+		expect(result).toMatchObject({ kind: 'found', commit: 'c10', untested: 11 });
+	});
+
+	it('tests the commit of a sighting only if nothing else proves that the test works', async () => {
+		expect((await search((index) => (index >= 40 ? 'shows' : 'clean'), [], 'c199')).asked).not.toContain('c199');
+		expect((await search((index) => (index === 199 ? 'shows' : 'clean'), [], 'c199')).asked).toContain('c199');
+		expect((await search(() => 'clean', [], 'c199')).result).toEqual({ kind: 'never' });
+		expect(await search(() => 'skipped', [], 'c199')).toEqual({ result: { kind: 'never' }, asked: ['c99', 'c199'] });
 	});
 
 	it('names all candidates if commits before the first failure cannot be tested', async () => {

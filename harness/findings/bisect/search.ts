@@ -6,7 +6,13 @@ export type Judgement = 'shows' | 'clean' | 'skipped';
 
 export type Outcome =
 	/** This commit introduced it: the one before it is clean. */
-	| { readonly kind: 'found'; readonly commit: string; readonly before: string }
+	| {
+			readonly kind: 'found';
+			readonly commit: string;
+			readonly before: string;
+			/** The number of later versions of its code that were not tested. One of them may have fixed it for a while. */
+			readonly untested?: number;
+	  }
 	/** One of these commits introduced it. Those before the last one cannot be tested. */
 	| { readonly kind: 'among'; readonly commits: readonly string[] }
 	/** The first commit, which was said to be good, shows it too. */
@@ -14,44 +20,92 @@ export type Outcome =
 	/** The last commit does not show it. */
 	| { readonly kind: 'never' };
 
+export interface SearchOptions {
+	/** The later commits of the line that change code which this commit changed. */
+	rewritesOf?(commit: string, last: string): Promise<readonly string[]>;
+	/** A campaign has seen the finding at this commit. It is tested only if no other commit proves that the test works. */
+	readonly seenAt?: string | undefined;
+}
+
+/** The maximum number of commits tested to learn whether a bug was fixed and came back. */
+const recurrenceChecksMax = 8;
+
 /**
- * Finds the first commit of a line that shows a finding. `commits[0]` is known to be good.
+ * Finds the commit of a line that introduced the finding of its last commit. `commits[0]` is known to be good.
  *
  * A failure proves that a commit has it, but a clean run may be luck. So the search narrows with few runs, and then judges the last
  * clean commit thoroughly. If that one shows it after all, the search continues before it, and is thorough from then on.
+ *
+ * A binary search may also end at an earlier bug with the same symptom, which was fixed since. So it tests the versions between later
+ * changes of the same code, and continues after a clean one.
  */
 export async function searchCommits(
 	commits: readonly string[],
 	judge: (commit: string, care: Care) => Promise<Judgement>,
+	{ rewritesOf = async () => [], seenAt }: SearchOptions = {},
 ): Promise<Outcome> {
 	const last = commits.length - 1;
-	const skipped = new Set<number>();
-	/** Commits without the finding so far, in order. Only the first one is certain. */
-	let clean = [0];
-	let shows = last;
+	const at = (index: number): string => commits[index] as string;
+	const judged = new Map<number, Judgement>([[0, 'clean']]);
+	const test = async (index: number, care: Care): Promise<Judgement> => {
+		const judgement = await judge(at(index), care);
+		judged.set(index, judgement);
+		return judgement;
+	};
 	let care: Care = 'quick';
-	if ((await judge(commits[last] as string, 'thorough')) !== 'shows') return { kind: 'never' };
+	let checksLeft = recurrenceChecksMax;
+	/** A change of the suspected code, directly after a clean commit. */
+	let suspect: number | undefined;
+	const lastShows = async (): Promise<boolean> => judged.has(last) || (await test(last, 'thorough')) === 'shows';
+	if (seenAt !== at(last) && !(await lastShows())) return { kind: 'never' };
 	for (;;) {
-		const low = clean.at(-1) as number;
-		const next = middleOf(low, shows, skipped);
+		const low = Math.max(...indicesOf(judged, 'clean'));
+		const shows = Math.min(last, ...indicesOf(judged, 'shows').filter((index) => index > low));
+		const isSuspected = suspect === low + 1 && !judged.has(suspect);
+		const next = isSuspected ? suspect : middleOf(low, shows, new Set(indicesOf(judged, 'skipped')));
 		if (next !== undefined) {
-			const judgement = await judge(commits[next] as string, care);
-			if (judgement === 'shows') shows = next;
-			else if (judgement === 'clean') clean.push(next);
-			else skipped.add(next);
+			// If no commit builds, the search must not try them all.
+			if ((await test(next, care)) === 'skipped' && shows === last && !(await lastShows())) return { kind: 'never' };
 			continue;
 		}
-		const judgement = await judge(commits[low] as string, 'thorough');
-		if (judgement === 'shows') {
+		if (shows === last && !(await lastShows())) return { kind: 'never' };
+		const rewrites = (await rewritesOf(at(shows), at(last))).map((commit) => commits.indexOf(commit));
+		const unseen = unseenVersions(rewrites, judged);
+		if (unseen.length > 0 && checksLeft-- > 0) {
+			suspect = unseen.at(-1) as number;
+			await test(lastTestableBefore(suspect, judged), care);
+			continue;
+		}
+		if ((await test(low, 'thorough')) === 'shows') {
 			if (low === 0) return { kind: 'always' };
-			shows = low;
-			clean = clean.filter((index) => index < low);
 			care = 'thorough';
 			continue;
 		}
-		if (shows - low === 1) return { kind: 'found', commit: commits[shows] as string, before: commits[low] as string };
-		return { kind: 'among', commits: commits.slice(low + 1, shows + 1) };
+		// A commit that was clean and cannot be tested now proves nothing.
+		if (judged.get(low) === 'skipped' && low > 0) continue;
+		if (shows - low > 1) return { kind: 'among', commits: commits.slice(low + 1, shows + 1) };
+		return { kind: 'found', commit: at(shows), before: at(low), ...(unseen.length > 0 && { untested: unseen.length }) };
 	}
+}
+
+function indicesOf(judged: ReadonlyMap<number, Judgement>, wanted: Judgement): readonly number[] {
+	return [...judged].flatMap(([index, judgement]) => (judgement === wanted ? [index] : []));
+}
+
+/** The rewrites that end an untested version of the code. A version lasts from one rewrite to the next. */
+function unseenVersions(rewrites: readonly number[], judged: ReadonlyMap<number, Judgement>): readonly number[] {
+	const shown = indicesOf(judged, 'shows');
+	return rewrites.filter((end, position) => {
+		const begin = rewrites[position - 1];
+		if (begin === undefined || shown.some((index) => begin <= index && index < end)) return false;
+		return lastTestableBefore(end, judged) >= begin;
+	});
+}
+
+function lastTestableBefore(end: number, judged: ReadonlyMap<number, Judgement>): number {
+	let index = end - 1;
+	while (judged.get(index) === 'skipped') index--;
+	return index;
 }
 
 /** The commit nearest to the middle between two others that can be tested. */
