@@ -12,9 +12,11 @@ import {
 	type Verdict,
 	worst,
 } from '../model/index.ts';
+import { AssertionLog } from '../runtimes/assertions/assertion-log.ts';
 import { withComputerFiles } from '../runtimes/identity/computer-files.ts';
 import { hasHashes, identifyProgram } from '../runtimes/identity/program-identity.ts';
 import {
+	type Clock,
 	type Cluster,
 	type Deployment,
 	EventStarvedError,
@@ -119,7 +121,10 @@ async function runOnce(
 	const plan = planTest(test, environment.schedule);
 
 	const recorder = new Recorder(folder);
-	const cluster = await deploy(test, plan, environment, folder, limits);
+	let clock: Clock | undefined;
+	const assertions = new AssertionLog(system.places ?? [], () => clock?.now() ?? 0);
+	const cluster = await deploy(test, plan, environment, folder, { ...limits, assertions });
+	clock = cluster.clock;
 	if (cluster.image !== undefined) folder?.writeTest({ ...record, image: cluster.image });
 	let traceHash: string | null;
 	let usedFiles: readonly string[] | undefined;
@@ -146,7 +151,7 @@ async function runOnce(
 		...(judged !== undefined
 			? await judgeHistory(judged, test, recorder, environment)
 			: { programs: judgeProgram(driven as ProgramFailure, faults) }),
-		...(isWanted('invariants') && judgeInvariants(invariants)),
+		...(isWanted('invariants') && judgeInvariants(invariants, options.invariants === 'off' ? [] : assertions.failed)),
 	};
 	const { nodes } = cluster;
 	const { checkers: explained, story } = await explainRun({
@@ -176,7 +181,18 @@ async function runOnce(
 		...(build && hasHashes(build) && { build }),
 		...(usedFiles && usedFiles.length > 0 && { usedFiles }),
 	};
-	const run: RunRecord = { options, versions, ...identity, verdict, history, faults, ...call, ...kept };
+	const { places } = assertions;
+	const run: RunRecord = {
+		options,
+		versions,
+		...identity,
+		...(places && { places }),
+		verdict,
+		history,
+		faults,
+		...call,
+		...kept,
+	};
 	folder?.writeVerdict(verdict);
 	folder?.writeFile('report.html', registry.reports.html(run));
 	return run;
@@ -220,7 +236,9 @@ async function repeatRun(
 ): Promise<void> {
 	const { stateObserver: _, ...unobserved } = environment;
 	const plan = planTest(test, environment.schedule);
-	const cluster = await deploy(test, plan, unobserved, undefined, limits);
+	// Without a log of assertions, their lines would be events of the trace.
+	const assertions = new AssertionLog([], () => 0);
+	const cluster = await deploy(test, plan, unobserved, undefined, { ...limits, assertions });
 	const ignore = (): void => {};
 	const signals = [environment.signal, signal].filter((one) => one !== undefined);
 	const driving = { recordEvent: ignore, recordFault: ignore, signal: AbortSignal.any(signals), onDeployed };
@@ -265,7 +283,7 @@ async function deploy(
 	plan: TestPlan,
 	{ runtime, registry, checkers, stateObserver, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
-	limits: EventLimits,
+	limits: EventLimits & Pick<Deployment, 'assertions'>,
 ): Promise<Cluster> {
 	const isWatched = options.invariants !== 'off' && (checkers?.includes('invariants') ?? true);
 	const watched = isWatched ? system.invariants : undefined;

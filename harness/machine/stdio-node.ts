@@ -12,6 +12,7 @@ import type {
 } from '../model/index.ts';
 import { quoteLargeIntegers, unquoteLargeIntegers } from '../model/support/large-integers.ts';
 import { isClient } from '../model/system/message.ts';
+import { SdkNotice } from '../runtimes/assertions/sdk-lines.ts';
 import { DiskError } from '../runtimes/disk-error.ts';
 import { RuntimeError } from '../runtimes/runtime.ts';
 import { ProcessIds } from './process-ids.ts';
@@ -47,6 +48,7 @@ class StdioNode implements NodeProgram {
 	readonly #context: NodeContext;
 	readonly #loaded: LoadedProgram;
 	readonly #options: StdioNodeOptions & { readonly processId: number };
+	readonly #notice = new SdkNotice();
 	#program: Execution | undefined;
 	/** Requests that arrived before the program had answered `init`. */
 	#early: Message[] | undefined = [];
@@ -139,6 +141,7 @@ class StdioNode implements NodeProgram {
 	}
 
 	#output(line: string): void {
+		if (this.#notice.includes(line)) return;
 		const { dest, body } = this.#parse(line);
 		if (dest === controller && !this.#isReady && body.type === 'init_ok') {
 			this.#isReady = true;

@@ -27,7 +27,7 @@ export { History } from './history/history.ts';
 export type { Completion, HistoryEvent, Invocation, Operation } from './history/operation.ts';
 export type { Random } from './random.ts';
 export type { JsonValue } from './support/json.ts';
-
+export type { Assertions } from './system/assertions.ts';
 // Systems
 export { type ErrorBody, errorCodes, isError, type Message, type MessageBody, type NodeId } from './system/message.ts';
 export type { CreateNode, Inspection, NodeContext, NodeProgram, Storage } from './system/node.ts';

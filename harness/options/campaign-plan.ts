@@ -50,7 +50,11 @@ export function courseFrom(args: CampaignWords, { config }: LoadedConfig): Resol
 		bail: parsed(words.bail, (text) => (text === '' ? 1 : parseCount('--bail', text))),
 		runTimeoutMs: parsed(words['run-timeout'], (text) => parseDurationMs('--run-timeout', text)) ?? runTimeoutMsDefault,
 		shard: parsed(words.shard, parseShard),
-		thresholds: { ...defaultThresholds, ...config.thresholds },
+		thresholds: {
+			...defaultThresholds,
+			...config.thresholds,
+			...(words['fail-on-unreached'] && { reachedShareMin: 1 }),
+		},
 		reporters: words.reporter === undefined ? [] : parseList('--reporter', words.reporter),
 		out: words.out ?? 'runs',
 	};

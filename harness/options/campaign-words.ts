@@ -20,7 +20,7 @@ export type CampaignWords = Omit<TestArguments, 'nemesis'> & {
 		| 'out'
 		| 'shard'
 		| 'project']?: string | undefined;
-} & { readonly nemesis?: string | readonly string[] | undefined };
+} & { readonly nemesis?: string | readonly string[] | undefined; readonly 'fail-on-unreached'?: boolean | undefined };
 
 /** Converts a config to options of the command line. Options of a project override those of the config. */
 export function wordsOfConfig(config: FaultlineConfig, project?: ProjectConfig): CampaignWords {

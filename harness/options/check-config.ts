@@ -65,6 +65,7 @@ const thresholdsShape = {
 	errorShareMax: share,
 	runsMin: z.int().min(0).optional(),
 	okShareMin: share,
+	reachedShareMin: share,
 } satisfies Record<keyof Thresholds, z.ZodType>;
 
 const configShape = {

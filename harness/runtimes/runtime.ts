@@ -33,6 +33,7 @@ import {
 	type WasiProgram,
 } from '../model/index.ts';
 import { shareAcrossCopies } from '../model/support/copies.ts';
+import type { AssertionLog } from './assertions/assertion-log.ts';
 import type { NodeFiles, NodeView } from './node-view.ts';
 import type { ClientLoop } from './virtual-time/client-loop.ts';
 
@@ -106,6 +107,8 @@ export interface Deployment {
 	readonly services?: readonly Service[];
 	/** Invariants to check after every event, in runtimes that see every event. Others ignore them. */
 	readonly invariants?: readonly Invariant[];
+	/** Receives the assertions of the nodes' programs. */
+	readonly assertions?: AssertionLog;
 	/**
 	 * The faults that may be injected, for runtimes that prepare them; absent: any. In containers, nodes get their
 	 * own disks only if disk faults are announced; otherwise their hosts emulate such faults.

@@ -23,8 +23,16 @@ export function bundleForComparison(entry: string): Promise<string> {
 
 /** The paths of a module and of everything that it imports, except packages. Rejects if the module cannot be bundled. */
 export async function filesOfModule(entry: string): Promise<readonly string[]> {
+	return [...(await importsOfModule(entry)).keys()];
+}
+
+/** Like `filesOfModule`, with the specifiers that each file imports, as they are written. */
+export async function importsOfModule(entry: string): Promise<ReadonlyMap<string, readonly string[]>> {
 	const { metafile } = await build({ entryPoints: [entry], plugins: [withoutPackages()], metafile: true });
-	return Object.keys(metafile?.inputs ?? {}).map((path) => resolve(path));
+	const inputs = Object.entries(metafile?.inputs ?? {});
+	return new Map(
+		inputs.map(([file, { imports }]) => [resolve(file), imports.map(({ original, path }) => original ?? path)]),
+	);
 }
 
 /** Whether the nearest package is Faultline itself, which a module in a checkout imports by its path. */

@@ -264,8 +264,8 @@ export function assertRunnable(file: string, repro: Repro, registry: Registry): 
 		const { system, workload } = partsOf(options, registry);
 		const judges = [
 			...workload.checkers.map((choice) => choice.checker),
-			...(system.invariants === undefined ? [] : ['invariants']),
-			// A crash of a program is a failure in every workload.
+			// A failed assertion and a crash of a program are failures in every workload.
+			'invariants',
 			'programs',
 		];
 		if (judges.includes(checker)) return;

@@ -3,6 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Execution, LoadedProgram, ProgramHost } from '../machine/program.ts';
 import { UsageError } from '../model/index.ts';
+import { outputVariable, simulatedOutputEnv } from '../runtimes/assertions/sdk-lines.ts';
 import { customName, sections, sectionsOf } from './engines/binary.ts';
 import { GoProgram } from './engines/go-engine.ts';
 import { type GoModule, suspendable } from './engines/go-module.ts';
@@ -75,6 +76,8 @@ class CheckedModule implements WasiModule {
 	readonly hash: string;
 	readonly listens: boolean;
 	readonly #isGo: boolean;
+	/** Whether it contains one of Antithesis's SDKs. Other programs do not get its variable, which would change their memory. */
+	readonly #hasAssertions: boolean;
 	/** Undefined once it is compiled. */
 	#source: GoModule | Uint8Array | undefined;
 	#program: GoProgram | JspiProgram | undefined;
@@ -88,6 +91,7 @@ class CheckedModule implements WasiModule {
 		}
 		this.hash = createHash('sha256').update(binary).digest('hex');
 		this.listens = listens(binary);
+		this.#hasAssertions = Buffer.from(binary.buffer, binary.byteOffset, binary.length).includes(outputVariable);
 	}
 
 	/** Call this before the first start. It takes seconds for a large program, which the simulation would mistake for a loop. */
@@ -99,7 +103,8 @@ class CheckedModule implements WasiModule {
 	}
 
 	start(host: ProgramHost): Execution {
-		return (this.#program as GoProgram | JspiProgram).start(new WasiProcess(host, this.#isGo));
+		const own = this.#hasAssertions ? { ...host, env: { ...simulatedOutputEnv, ...host.env } } : host;
+		return (this.#program as GoProgram | JspiProgram).start(new WasiProcess(own, this.#isGo));
 	}
 }
 

@@ -3,7 +3,9 @@ import {
 	type CampaignRun,
 	type CampaignSummary,
 	campaignExitCode,
+	countPlaces,
 	countResults,
+	type PlaceCount,
 	shortfallsOf,
 } from '../../harness/model/index.ts';
 
@@ -40,6 +42,8 @@ export interface CampaignJson {
 	/** The reasons why the campaign did not pass; empty if it did. */
 	readonly shortfalls: readonly string[];
 	readonly failures: readonly CampaignFailure[];
+	/** Absent if no program states any. */
+	readonly places?: readonly PlaceCount[];
 }
 
 /** `campaign.json`: the machine-readable summary. */
@@ -55,6 +59,7 @@ export const json: CampaignReporterChoice = {
 export function campaignJson(summary: CampaignSummary): CampaignJson {
 	const { runs, millis } = summary;
 	const { valid, invalid, unknown, error } = countResults(runs);
+	const places = countPlaces(runs);
 	return {
 		runs: runs.length,
 		valid,
@@ -65,6 +70,7 @@ export function campaignJson(summary: CampaignSummary): CampaignJson {
 		exitCode: campaignExitCode(summary),
 		shortfalls: shortfallsOf(summary).map(({ message }) => message),
 		failures: runs.flatMap(failuresOf),
+		...(places.length > 0 && { places }),
 	};
 }
 

@@ -1,5 +1,12 @@
 import { Chalk, type ChalkInstance } from 'chalk';
-import type { CampaignReporterChoice, CampaignResult, CampaignRun, FoundFailure } from '../../harness/model/index.ts';
+import {
+	type CampaignReporterChoice,
+	type CampaignResult,
+	type CampaignRun,
+	countPlaces,
+	type FoundFailure,
+	type PlaceCount,
+} from '../../harness/model/index.ts';
 import { formatSeconds } from '../format.ts';
 import { escapeControl } from '../format-value.ts';
 import { describeResult, describeTest } from './describe-run.ts';
@@ -29,9 +36,20 @@ export const list: CampaignReporterChoice = {
 				if (run.result !== 'valid') write(describeFailure(run, failures++ < detailedMax, chalk));
 				else if (named) write(describeLine(run, chalk));
 			},
+			onEnd({ runs }) {
+				const places = countPlaces(runs);
+				if (places.length > 0) write(describePlaces(places, chalk));
+			},
 		};
 	},
 };
+
+function describePlaces(places: readonly PlaceCount[], chalk: ChalkInstance): string {
+	const missed = places.filter(({ reached }) => reached === 0);
+	const head = `Places reached: ${places.length - missed.length} of ${places.length}${missed.length === 0 ? '' : '. No run reached:'}`;
+	const lines = missed.map(({ system, place }) => `  ${chalk.yellow('○')} ${escapeControl(`${system}: ${place}`)}`);
+	return [head, ...lines].join('\n');
+}
 
 function describeFound({ planned: { options, mix, project }, anomalies }: FoundFailure): string {
 	const run = { ...options, mix, project, result: 'invalid', reason: null, anomalies } as const;

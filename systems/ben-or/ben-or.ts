@@ -8,6 +8,7 @@ import {
 	type NodeProgram,
 } from '../../harness/model/index.ts';
 import type { Bit, ClientRequest, Decided, Instance, PeerMessage, Vote, VoteMessage } from './messages.ts';
+import { places } from './places.ts';
 import { count, type Election, stepOf } from './votes.ts';
 
 const file = 'votes';
@@ -197,6 +198,7 @@ export class BenOrNode implements NodeProgram {
 
 	/** No vote for any value: flip a coin. */
 	protected choose(_before: Bit): Bit {
+		this.context.assert.reachable(places.coin);
 		return this.context.random.chance(0.5) ? 1 : 0;
 	}
 

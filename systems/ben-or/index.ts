@@ -2,6 +2,7 @@ import { createRpcClient, type System } from '../../harness/model/index.ts';
 import { BenOrNode } from './ben-or.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { bits } from './workloads.ts';
 
 /** Consensus on one bit by flipping coins. No order of the messages can prevent a decision. */
@@ -18,6 +19,7 @@ export const benOr: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 50, operationTimeoutMs: 2000 },
 	hasLeader: false,
 };

@@ -3,6 +3,7 @@ import { GeneralsClient } from './client.ts';
 import { General } from './generals.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { oral, signed } from './workloads.ts';
 
 /** Generals who agree on an order although some of them are traitors. */
@@ -19,6 +20,7 @@ export const byzantineGenerals: System = {
 	nemeses: ['traitor'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 10, concurrency: 20, operationTimeoutMs: 8000 },
 	hasLeader: false,
 	traitorsMax: (nodeCount) => Math.floor((nodeCount - 1) / 3),

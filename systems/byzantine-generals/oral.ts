@@ -1,5 +1,6 @@
 import type { NodeId } from '../../harness/model/index.ts';
 import type { OralMessage, Order } from './messages.ts';
+import { places } from './places.ts';
 import { type Council, Rounds } from './rounds.ts';
 
 /**
@@ -51,6 +52,7 @@ export abstract class OralGenerals extends Rounds {
 		const missing = this.pathsBelow([council.commander]).filter(
 			(path) => path.length === round && !council.heard.has(keyOf(path)),
 		);
+		this.context.assert.sometimes(missing.length > 0, places.silence);
 		for (const path of missing) this.hear(council, path, 'retreat');
 	}
 

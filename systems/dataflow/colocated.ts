@@ -75,7 +75,7 @@ class Colocated implements NodeProgram {
 }
 
 function partOf(context: NodeContext, name: string, deliverLocally: (body: MessageBody) => void): NodeContext {
-	const { id, peers, random } = context;
+	const { id, peers, random, assert } = context;
 	const send = (dest: string, body: MessageBody): void => {
 		if (dest === id) deliverLocally(body);
 		else context.send(dest, body);
@@ -84,6 +84,7 @@ function partOf(context: NodeContext, name: string, deliverLocally: (body: Messa
 		id,
 		peers,
 		random,
+		assert,
 		storage: folderOf(context.storage, `${name}/`),
 		send,
 		reply: (request, body) => send(request.src, { ...body, in_reply_to: request.body.msg_id ?? 0 }),

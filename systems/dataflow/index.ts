@@ -5,6 +5,7 @@ import { Driver } from './driver.ts';
 import { Executor } from './executor.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { jobs } from './workloads.ts';
 
 /** Resilient distributed datasets, as in Spark, over the distributed file system. */
@@ -23,5 +24,6 @@ export const dataflow: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { concurrency: 6, rate: 8, operationTimeoutMs: 8000 },
 };

@@ -11,6 +11,7 @@ import {
 import type { JobSpecification } from './jobs.ts';
 import type { Assignment, AttemptId, Location } from './messages.ts';
 import type { DataflowOptions } from './options.ts';
+import { places } from './places.ts';
 
 /** For the invariants. */
 export interface AssignedEvent {
@@ -96,6 +97,7 @@ export abstract class Scheduler {
 	}
 
 	private assign(job: JobState, state: StageState, task: TaskState, executor: NodeId, life: number): Assignment {
+		this.context.assert.sometimes(task.attempts.length > 0, places.secondAttempt);
 		const { specification } = job;
 		const parents = this.parentsOf(job, state).flatMap(({ tasks }) => tasks);
 		const assignment: Assignment = {

@@ -3,6 +3,7 @@ import { CartClient } from './client.ts';
 import { DynamoNode } from './dynamo.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { carts } from './workloads.ts';
 
 /** A key-value store that accepts every write, even during a partition, and merges conflicting writes later. */
@@ -19,6 +20,7 @@ export const dynamo: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 40, operationTimeoutMs: 2000 },
 	hasLeader: false,
 };

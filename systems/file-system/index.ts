@@ -5,6 +5,7 @@ import { create } from './file-system.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
 import { NameNode } from './name-node.ts';
+import { places } from './places.ts';
 import { workloads } from './workloads.ts';
 
 /** A distributed file system: a name node, and data nodes with three replicas of each block. */
@@ -22,5 +23,6 @@ export const fileSystem: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 40 },
 };

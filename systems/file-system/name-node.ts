@@ -31,6 +31,7 @@ import {
 	refusal,
 } from './namespace.ts';
 import type { FileSystemOptions } from './options.ts';
+import { places } from './places.ts';
 import { pickSome, ReplicaMap } from './replica-map.ts';
 
 type Planned = readonly [change: Change, answer: FileReply];
@@ -201,7 +202,9 @@ export class NameNode implements NodeProgram<NameNodeMessage> {
 	}
 
 	protected hasExpired(path: Path): boolean {
-		return this.context.monotonic() - (this.leaseUsedAt.get(path) ?? 0) > this.options.leaseMs;
+		const isExpired = this.context.monotonic() - (this.leaseUsedAt.get(path) ?? 0) > this.options.leaseMs;
+		this.context.assert.sometimes(isExpired, places.leaseExpires);
+		return isExpired;
 	}
 
 	private useLease(path: Path, targets: readonly NodeId[]): void {

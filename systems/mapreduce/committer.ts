@@ -4,6 +4,7 @@ import { Journal } from './journal.ts';
 import type { AttemptId, Commit, CoordinatorMessage, Output, OutputFile } from './messages.ts';
 import type { MapReduceOptions } from './options.ts';
 import { OutputStore } from './output-store.ts';
+import { places } from './places.ts';
 import { Scheduler } from './scheduler.ts';
 
 /**
@@ -37,6 +38,7 @@ export abstract class Committer extends Scheduler {
 		const task = this.jobs.get(name)?.reduces[number];
 		const answer: CoordinatorMessage = { type: 'commit_ok', attempt };
 		if (task === undefined || !this.mayCommit(task, attempt) || this.store.parts(attempt) !== parts) {
+			this.context.assert.reachable(places.lateCommit);
 			this.tell(worker, answer);
 		} else if (task.committing === null) {
 			task.committing = attempt;

@@ -6,6 +6,7 @@ import { builtInJobs, type Jobs } from './jobs.ts';
 import { create } from './mapreduce.ts';
 import { mutants } from './mutants/index.ts';
 import { defaultOptions } from './options.ts';
+import { places } from './places.ts';
 import { Worker } from './worker.ts';
 import { workloadsOf } from './workloads.ts';
 
@@ -26,6 +27,7 @@ export const mapReduce: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { concurrency: 6, rate: 8, operationTimeoutMs: 8000 },
 };
 

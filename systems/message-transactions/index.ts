@@ -3,6 +3,7 @@ import { AccountClient } from './client.ts';
 import { invariants } from './invariants.ts';
 import { createNode } from './message-transactions.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { bank } from './workloads.ts';
 
 /** Transfers between account services by messages: outbox, broker, inbox, and refunds after a refusal. */
@@ -18,6 +19,7 @@ export const messageTransactions: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 50, operationTimeoutMs: 2500 },
 	hasLeader: false,
 };

@@ -25,6 +25,7 @@ import {
 } from './messages.ts';
 import type { MessagingOptions } from './options.ts';
 import { brokerOf, serviceOf } from './placement.ts';
+import { places } from './places.ts';
 
 /** A local transaction: one record of the journal, so it is atomic. */
 export interface LocalTransaction {
@@ -155,6 +156,7 @@ export class Service implements NodeProgram {
 
 	/** Applies a letter that is not in the inbox. Calls `acknowledge` once the effect is durable. */
 	protected onDeliver(letter: Letter, acknowledge: () => void): void {
+		this.context.assert.sometimes(this.isDuplicate(letter), places.duplicate);
 		if (this.isDuplicate(letter)) this.journal.sync(acknowledge);
 		else this.commit(this.handle(letter), acknowledge);
 	}
@@ -178,6 +180,7 @@ export class Service implements NodeProgram {
 			effects: [effect],
 			sends: [],
 		});
+		this.context.assert.sometimes(letter.step === 'refund', places.refund);
 		if (letter.step === 'refund') return done({ id, effect: 'refund', account: from, amount });
 		if (this.objectionTo(letter) === undefined) return done({ id, effect: 'credit', account: to, amount });
 		return { kind: 'transaction', consumes, ...this.refuse(letter.transfer) };

@@ -2,6 +2,7 @@ import { createRpcClient, type System } from '../../harness/model/index.ts';
 import { isolationWorkloads } from '../isolation/index.ts';
 import { type Isolation, MultiVersionStore } from './multi-version-store.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 
 export type { Isolation };
 
@@ -28,6 +29,7 @@ export function multiVersionStoreWith(isolation: Isolation, checkedAt: string = 
 		defaultWorkload: 'list-append',
 		nemeses: ['crash', 'pause'],
 		mutants: isolation === 'snapshot-isolation' ? mutants : [],
+		places: Object.values(places),
 		hasLeader: false,
 		swarmNodeCounts: [1],
 	};

@@ -4,6 +4,7 @@ import { kv, register } from '../replicated-kv/workloads.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
 import { PaxosNode } from './paxos.ts';
+import { places } from './places.ts';
 
 /** A replicated key-value store on Multi-Paxos, with a stable leader, catch-up and log trimming. */
 export const paxos: System = {
@@ -18,4 +19,5 @@ export const paxos: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 };

@@ -11,6 +11,7 @@ import type {
 	Reject,
 	Slot,
 } from './messages.ts';
+import { places } from './places.ts';
 import { Replica } from './replica.ts';
 import { type Candidate, follower, type Leader, type Role } from './role.ts';
 
@@ -124,6 +125,14 @@ export abstract class Proposer extends Replica {
 		for (let slot = this.executed + 1; slot <= last; slot++) {
 			entries.push(this.entryToPropose(slot, told.get(slot), ballot));
 		}
+		this.context.assert.sometimes(
+			entries.some(({ origin }) => origin !== ballot),
+			places.adopts,
+		);
+		this.context.assert.sometimes(
+			entries.some(({ origin }) => origin === ballot),
+			places.fillsGap,
+		);
 		if (entries.length > 0) this.proposeAll(leader, entries);
 	}
 
@@ -228,6 +237,7 @@ export abstract class Proposer extends Replica {
 		this.highestRound = Math.max(this.highestRound, roundOf(ballot));
 		const { role } = this;
 		if (role.kind === 'follower' || ballot <= role.ballot) return;
+		this.context.assert.sometimes(role.kind === 'leader', places.preempted);
 		if (role.kind === 'leader') this.stand();
 		else this.resign();
 	}

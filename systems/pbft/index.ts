@@ -3,6 +3,7 @@ import { PbftClient } from './client.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
 import { PbftNode } from './pbft.ts';
+import { places } from './places.ts';
 import { kv, register } from './workloads.ts';
 
 /** A replicated key-value store that tolerates traitors: Practical Byzantine Fault Tolerance. */
@@ -21,6 +22,7 @@ export const pbft: System = {
 	nemeses: ['partition', 'crash', 'pause', 'traitor'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 20 },
 	traitorsMax: (nodeCount) => Math.floor((nodeCount - 1) / 3),
 };

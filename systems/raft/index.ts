@@ -3,6 +3,7 @@ import { RaftClient } from './client.ts';
 import { describeChange } from './describe-change.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { RaftNode } from './raft.ts';
 import { workloads } from './workloads.ts';
 
@@ -23,5 +24,6 @@ export const raft: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	describeChange,
 };

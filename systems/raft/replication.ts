@@ -8,6 +8,7 @@ import type {
 	Entry,
 	InstallSnapshotReply,
 } from './messages.ts';
+import { places } from './places.ts';
 import { type Leader, newProgress, type Progress } from './role.ts';
 
 /** Chapter 3: log replication and commitment (sections 5.3 and 5.4.2). */
@@ -147,6 +148,7 @@ export abstract class Replication extends Election {
 		for (const entry of entries) {
 			if (entry.index <= this.log.snapshotIndex || this.log.termAt(entry.index) === entry.term) continue;
 			if (entry.index <= this.log.lastIndex) {
+				this.context.assert.reachable(places.truncates);
 				this.log.truncate(entry.index);
 				this.configurations.truncate(entry.index);
 			}
@@ -244,6 +246,10 @@ export abstract class Replication extends Election {
 	 */
 	protected advanceCommitIndex(leader: Leader): void {
 		const index = this.indexOnMajority(leader);
+		this.context.assert.sometimes(
+			index > this.commitIndex && this.log.termAt(index) !== this.currentTerm,
+			places.oldTerm,
+		);
 		if (index > this.commitIndex && this.mayCommit(index)) this.commitUpTo(index);
 	}
 
@@ -274,6 +280,7 @@ export abstract class Replication extends Election {
 				for (const progress of leader.followers.values()) progress.heard = false;
 				this.scheduleQuorumCheck(leader);
 			} else {
+				this.context.assert.reachable(places.stepsDown);
 				this.becomeFollower();
 			}
 		});

@@ -2,6 +2,7 @@ import { createRpcClient, type System } from '../../harness/model/index.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
 import { PaxosNode } from './paxos.ts';
+import { places } from './places.ts';
 import { consensus } from './workloads.ts';
 
 /** Consensus on one value in each of many parallel instances: the synod protocol. */
@@ -16,6 +17,7 @@ export const singlePaxos: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { operationTimeoutMs: 2000 },
 	hasLeader: false,
 };

@@ -1,6 +1,7 @@
 import type { JsonValue, NodeId } from '../../harness/model/index.ts';
 import { Learner } from './learner.ts';
 import type { Ballot, Instance, PromiseMessage, Proposal, Reject } from './messages.ts';
+import { places } from './places.ts';
 
 /** An attempt to have a value chosen. */
 interface Attempt {
@@ -74,8 +75,13 @@ export abstract class Proposer extends Learner {
 	protected valueToPropose(promises: readonly (Proposal | null)[], ownValue: JsonValue): JsonValue {
 		let highest: Proposal | null = null;
 		for (const accepted of promises) {
+			this.context.assert.sometimes(
+				accepted !== null && highest !== null && accepted.ballot !== highest.ballot,
+				places.differentBallots,
+			);
 			if (accepted !== null && accepted.ballot > (highest?.ballot ?? 0)) highest = accepted;
 		}
+		this.context.assert.sometimes(highest !== null, places.adopts);
 		return highest === null ? ownValue : highest.value;
 	}
 

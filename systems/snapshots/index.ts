@@ -2,6 +2,7 @@ import type { System } from '../../harness/model/index.ts';
 import { createClient } from './client.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { SnapshotNode } from './snapshots.ts';
 import { money } from './workloads.ts';
 
@@ -18,6 +19,7 @@ export const snapshots: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 50, operationTimeoutMs: 2000 },
 	hasLeader: false,
 };

@@ -3,6 +3,7 @@ import { TransactionClient } from '../transactions/client.ts';
 import { bank, listAppend, votes } from '../transactions/workloads/index.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { createNode } from './two-phase-commit.ts';
 
 /** Interactive transactions over several stores, with two-phase commit and presumed abort. */
@@ -21,5 +22,6 @@ export const twoPhaseCommit: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	defaults: { rate: 50 },
 };

@@ -3,6 +3,7 @@ import { ZabClient } from './client.ts';
 import { describeChange } from './describe-change.ts';
 import { invariants } from './invariants.ts';
 import { mutants } from './mutants/index.ts';
+import { places } from './places.ts';
 import { workloads } from './workloads.ts';
 import { ZabNode } from './zab.ts';
 
@@ -19,5 +20,6 @@ export const zab: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants,
 	invariants,
+	places: Object.values(places),
 	describeChange,
 };

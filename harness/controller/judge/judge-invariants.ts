@@ -1,20 +1,45 @@
 import type { BrokenInvariant, CheckerResult, InvariantReport } from '../../model/index.ts';
+import type { FailedAssertion } from '../../runtimes/assertions/assertion-log.ts';
 
 /**
- * Converts the report on white-box invariants to a result of the checker `invariants`; empty if no invariants were
- * checked.
+ * Converts the report on white-box invariants and the failed assertions of the programs to a result of the checker `invariants`. Empty if
+ * no invariants were checked and no assertion failed.
  */
-export function judgeInvariants(report: InvariantReport | null): { readonly invariants?: CheckerResult } {
-	if (report === null) return {};
-	const { watched, events, broken } = report;
+export function judgeInvariants(
+	report: InvariantReport | null,
+	failed: readonly FailedAssertion[] = [],
+): { readonly invariants?: CheckerResult } {
+	if (report === null && failed.length === 0) return {};
+	const anomalies = [...(report?.broken ?? []).map(anomalyOf), ...failed.map(anomalyOfAssertion)];
 	return {
 		invariants: {
-			valid: broken.length === 0,
-			anomalies: broken.map(anomalyOf),
+			valid: anomalies.length === 0,
+			anomalies,
 			// Invariants are checked during the run, so they take no time afterwards.
 			millis: 0,
-			statistics: { watched, events },
+			...(report && { statistics: { watched: report.watched, events: report.events } }),
 		},
+	};
+}
+
+function anomalyOfAssertion({
+	message,
+	node,
+	time,
+	location,
+	details,
+}: FailedAssertion): CheckerResult['anomalies'][number] {
+	const where = location === undefined ? '' : ` in ${location}`;
+	const values = details === undefined ? '' : ` Details: ${JSON.stringify(details).slice(0, 500)}`;
+	return {
+		type:
+			message
+				.toLowerCase()
+				.match(/[\p{L}\p{N}]+/gu)
+				?.join('-') ?? 'assertion',
+		message: `The assertion \`${message}\` failed at ${(time / 1e9).toFixed(3)} s at ${node}${where}.${values}`,
+		operations: [],
+		at: { timeNanos: time, node },
 	};
 }
 

@@ -148,7 +148,7 @@ function* piecesOf(lines: Iterable<string>): Generator<string> {
  * Two runs of a campaign may start in the same millisecond with the same seed and different mutants. Each needs its
  * own folder.
  */
-function makeOwnFolder(wanted: string): string {
+export function makeOwnFolder(wanted: string): string {
 	for (let number = 1; ; number++) {
 		const path = number === 1 ? wanted : `${wanted}-${number}`;
 		try {
@@ -166,8 +166,8 @@ function writeWhole(descriptor: number, text: string): void {
 	for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
 }
 
-/** The link is optional: some file systems do not support it. */
-function pointLatest(path: string): void {
+/** Points `latest` beside a run's folder to it. The link is optional: some file systems do not support it. */
+export function pointLatest(path: string): void {
 	const link = join(path, '..', 'latest');
 	try {
 		if (isLink(link)) rmSync(link);

@@ -1,6 +1,7 @@
 import type { Validity } from '../checker/verdict.ts';
 import { countOf } from '../support/words.ts';
 import type { CampaignResult, CampaignRun, CampaignSummary, Thresholds } from './campaign.ts';
+import { countPlaces } from './places.ts';
 
 /** The thresholds of a campaign that sets none: no unknown run, no error, at least one run. */
 export const defaultThresholds: Thresholds = { unknownShareMax: 0, errorShareMax: 0, runsMin: 1, okShareMin: 0 };
@@ -79,8 +80,18 @@ export function shortfallsOf({ runs, thresholds, missing }: CampaignSummary): re
 			exitCode: 2,
 			message: `${percent(okShare)} of the operations succeeded, expected at least ${percent(okShareMin)}`,
 		},
+		missedPlaces(runs, thresholds),
 	];
 	return shortfalls.filter((shortfall) => shortfall !== false);
+}
+
+function missedPlaces(runs: readonly CampaignRun[], { reachedShareMin = 0 }: Thresholds): Shortfall | false {
+	if (reachedShareMin === 0) return false;
+	const places = countPlaces(runs);
+	if (places.length === 0) return { exitCode: 2, message: 'No run reported a place: the program has no assertions' };
+	const reached = places.filter((place) => place.reached > 0).length;
+	const message = `The runs reached ${reached} of ${countOf(places.length, 'place')}, expected at least ${percent(reachedShareMin)}`;
+	return reached / places.length < reachedShareMin && { exitCode: 2, message };
 }
 
 /** The share of successful operations in all runs; 0 without operations. */

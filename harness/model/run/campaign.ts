@@ -1,3 +1,4 @@
+import type { Places } from '../system/assertions.ts';
 import type { ProgramIdentity } from '../system/program-identity.ts';
 import type { TestOptions } from './run.ts';
 import type { RuntimeName } from './runtime-traits.ts';
@@ -25,6 +26,8 @@ export interface Thresholds {
 	 * operations.
 	 */
 	readonly okShareMin: number;
+	/** The minimum share of places that some run reaches; 0 by default. Below it the exit code is 2. */
+	readonly reachedShareMin?: number;
 }
 
 /** The options and versions of a campaign: the first line of its journal and of its blob. */
@@ -36,6 +39,8 @@ export interface CampaignHeader {
 	 * different builds.
 	 */
 	readonly plan: string;
+	/** The time as ISO 8601, and the commit. `dirty`: the code had changes that no commit contains. */
+	readonly started?: { readonly at: string; readonly commit?: string; readonly dirty?: true };
 	/** The builds of the tested programs, by program. Absent if all systems are built in. */
 	readonly builds?: { readonly [program: string]: ProgramIdentity };
 	readonly versions: { readonly faultline: string; readonly node: string };
@@ -94,6 +99,8 @@ export interface CampaignRun extends Omit<PlannedRun, 'repeat'> {
 	/** `null` if the runtime is not deterministic, or if there is no verdict. */
 	readonly traceHash: string | null;
 	readonly anomalies: readonly CampaignAnomaly[];
+	/** Absent if the program states none. */
+	readonly places?: Places;
 	/** The run's folder; `null` if it was not stored. */
 	readonly directory: string | null;
 	/** The command that repeats the run. */

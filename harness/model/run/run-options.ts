@@ -122,7 +122,7 @@ export const runOptions = {
 	invariants: {
 		type: 'choice',
 		choices: ['on', 'off'],
-		help: 'Check white-box invariants in sim: on or off [default: on]',
+		help: 'Check white-box invariants (in sim) and assertions: on or off [default: on]',
 	},
 	/** The container image, for the runtime `docker`. */
 	image: { type: 'text', help: 'The container image, for --runtime docker' },

@@ -2,6 +2,7 @@ import type { Verdict } from '../checker/verdict.ts';
 import type { FaultEvent } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
 import { commandLine } from '../support/command-line.ts';
+import type { Places } from '../system/assertions.ts';
 import { type NodeId, nodeNames } from '../system/message.ts';
 import type { ProgramIdentity } from '../system/program-identity.ts';
 import {
@@ -57,6 +58,8 @@ export interface RunRecord {
 	readonly build?: ProgramIdentity;
 	/** Files of the computer that programs in the simulation used, if the run has just ended. Some may not exist. */
 	readonly usedFiles?: readonly string[];
+	/** The places of the program's assertions, if it has any and the run has just ended. */
+	readonly places?: Places;
 	readonly verdict: Verdict;
 	readonly history: History;
 	readonly faults: readonly FaultEvent[];

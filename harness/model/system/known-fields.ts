@@ -28,6 +28,7 @@ const system: Fields<SystemDefinition> = {
 	nemeses: true,
 	mutants: true,
 	invariants: true,
+	places: true,
 	describeChange: true,
 	defaults: true,
 	hasLeader: true,

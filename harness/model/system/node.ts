@@ -1,5 +1,6 @@
 import type { Random } from '../random.ts';
 import type { JsonValue } from '../support/json.ts';
+import type { Assertions } from './assertions.ts';
 import type { Message, MessageBody, NodeId } from './message.ts';
 
 /**
@@ -91,6 +92,8 @@ export interface NodeContext {
 	/** This node's random stream; a restart begins a new one. */
 	readonly random: Random;
 	readonly storage: Storage;
+	/** States what must always hold, and which places a campaign must reach. */
+	readonly assert: Assertions;
 	/** Sends a message without waiting. The message may be lost, delayed, duplicated or overtaken. */
 	send<Body extends MessageBody>(dest: string, body: Body): void;
 	/** Replies to the sender of `request`, with `in_reply_to` set to its `msg_id`. */

@@ -37,6 +37,8 @@ export interface System extends HasProgram {
 	readonly mutants: readonly Mutant[];
 	/** White-box properties, which the simulation checks after every event. */
 	readonly invariants?: readonly Invariant[];
+	/** Messages of assertions that a campaign must reach. An assertion that no run executes is missed only if it is listed here. */
+	readonly places?: readonly string[];
 	/**
 	 * Describes a change of a node's state for the story of a failure, such as `n2 becomes leader of term 3`;
 	 * undefined if it is not relevant. Without this function the story describes only changes of leaders. After a

@@ -1,5 +1,7 @@
 import { dirname } from 'node:path';
 import { Connection } from '../../machine/network/connection.ts';
+import { LineOutput } from '../../machine/standard-streams.ts';
+import { simulatedOutput } from '../../runtimes/assertions/sdk-lines.ts';
 import { call } from '../call-numbers.ts';
 import { absolutePath, currentFolder } from '../disk/disk-mirror.ts';
 import { linux } from '../linux-errors.ts';
@@ -29,6 +31,12 @@ function open(
 	if (path === '/dev/urandom' || path === '/dev/random') {
 		return (fd) => {
 			if (fd >= 0) process.put(fd, { kind: 'random', references: 0 }, closesOnExec);
+		};
+	}
+	if (path === simulatedOutput) {
+		const output = new LineOutput((line) => program.host.log(line));
+		return (fd) => {
+			if (fd >= 0) process.put(fd, { kind: 'output', output, references: 0 }, closesOnExec);
 		};
 	}
 	if ((flags & (openFlags.write | openFlags.create | openFlags.truncate)) === 0) {

@@ -36,11 +36,11 @@ export class PodCluster {
 
 	constructor(options: PodClusterOptions) {
 		const { engine, deployment, sidecarImage, agentFiles, isAttached = false, failed } = options;
-		const { runId, nodes, directory } = deployment;
+		const { runId, nodes } = deployment;
 		this.#options = options;
 		this.addresses = this.#addresses;
 		this.#logs = new Map(
-			nodes.map((id) => [id, new NodeLog(id, directory, (error) => failed(logNotWritten(id, error)))]),
+			nodes.map((id) => [id, new NodeLog(id, deployment, (error) => failed(logNotWritten(id, error)))]),
 		);
 		this.privileged = new PrivilegedSidecar({
 			engine,

@@ -1,5 +1,6 @@
-import type { Message, MessageBody, NodeContext, NodeId, Storage } from '../../model/index.ts';
+import type { Assertions, Message, MessageBody, NodeContext, NodeId, Storage } from '../../model/index.ts';
 import { startTimer } from '../../model/support/timer.ts';
+import { assertionsAsLines } from '../assertions/sdk-lines.ts';
 import type { NodeClock } from '../node-clock.ts';
 import { createRandom } from '../random.ts';
 import { logLine } from './exit.ts';
@@ -12,6 +13,8 @@ export interface NodeContextOptions {
 	readonly starts: number;
 	readonly storage: Storage;
 	readonly clock: NodeClock;
+	/** Default: lines in the node's log, where the controller finds them. */
+	readonly assert?: Assertions;
 	readonly send: (message: Message) => void;
 	readonly runEvent: (event: () => void) => void;
 }
@@ -34,6 +37,7 @@ export function createNodeContext(options: NodeContextOptions): NodeContext {
 		peers: options.peers,
 		random: createRandom(options.seed, `node:${options.id}:${options.starts}`),
 		storage: options.storage,
+		assert: options.assert ?? assertionsAsLines(logLine),
 		send,
 		reply(request, body) {
 			const { msg_id } = request.body;

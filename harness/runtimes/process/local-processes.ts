@@ -11,6 +11,7 @@ export class LocalProcesses implements ProgramPlace {
 	readonly #state: RunState;
 	readonly #prepare: (folder: string) => Promise<NodeCommands>;
 	#commandOf: NodeCommands | undefined;
+	#starts = 0;
 
 	/** @param prepare called once, with an empty folder of the run, before the first node starts */
 	constructor(runId: string, prepare: (folder: string) => Promise<NodeCommands>) {
@@ -31,6 +32,7 @@ export class LocalProcesses implements ProgramPlace {
 		return new ProgramProcess({
 			...output,
 			command: this.#commandOf(directory),
+			assertionsFile: join(this.#state.dataDirectory, `assertions-${++this.#starts}.jsonl`),
 			spawned: (pid) => this.#state.recordProcess(pid),
 		});
 	}

@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { followOutput } from '../assertions/output-file.ts';
+import { outputVariable } from '../assertions/sdk-lines.ts';
 import { hostExitCodes } from '../host/exit.ts';
 import { onLines } from '../host/lines.ts';
 import { watchForStarvation } from '../real/cpu-starvation.ts';
@@ -26,6 +28,8 @@ export interface ProgramProcessOptions {
 	readonly log: (line: string) => void;
 	/** Gives each message the `id` that Maelstrom adds. */
 	readonly nextMessageId?: (() => number) | undefined;
+	/** A new path for the program's assertions. Its lines go to `log`. */
+	readonly assertionsFile?: string;
 	/** Called immediately with the id of the process, which is also that of its group. */
 	readonly spawned: (pid: number) => void;
 }
@@ -45,8 +49,9 @@ export class ProgramProcess implements RunningProgram {
 	readonly #writer: LineWriter;
 	readonly #nextMessageId: (() => number) | undefined;
 
-	constructor({ command, receive, log, nextMessageId, spawned }: ProgramProcessOptions) {
-		const child = spawn(command);
+	constructor({ command, receive, log, nextMessageId, assertionsFile, spawned }: ProgramProcessOptions) {
+		const environment = { ...(assertionsFile && { [outputVariable]: assertionsFile }), ...command.environment };
+		const child = spawn({ ...command, environment });
 		this.#pid = child.pid;
 		this.#nextMessageId = nextMessageId;
 		if (child.pid !== undefined) spawned(child.pid);
@@ -54,7 +59,8 @@ export class ProgramProcess implements RunningProgram {
 		this.#writer = new LineWriter(child.stdin);
 		onLines(child.stdout, receive, { lengthMax: messageLengthMax });
 		onLines(child.stderr, log, { lengthMax: logLineLengthMax, keepsRest: true });
-		this.death = deathOf(child).finally(endWatch);
+		const death = deathOf(child).finally(endWatch);
+		this.death = assertionsFile === undefined ? death : followOutput(assertionsFile, death, log);
 	}
 
 	send(message: object): boolean {

@@ -1,5 +1,6 @@
 import type { Message, MessageBody, NodeId } from '../../model/index.ts';
 import { isClient } from '../../model/system/message.ts';
+import { SdkNotice } from '../assertions/sdk-lines.ts';
 import type { HostFaults } from '../host/control.ts';
 import { controllerId, type InitBody } from '../host/host.ts';
 import { parseMessage } from '../host/transport.ts';
@@ -63,6 +64,7 @@ const backlogMax = 10_000;
 class Life {
 	program: RunningProgram | undefined;
 	isReady = false;
+	readonly notice = new SdkNotice();
 	/** Whether the controller ends it, so that its death is not a failure. */
 	deathExpected = false;
 	/** The reason why the program cannot be used. */
@@ -222,7 +224,7 @@ export class NodeLife {
 
 	#parse(life: Life, line: string): Message | undefined {
 		const { id, failed } = this.#options;
-		if (life.deathExpected) return undefined;
+		if (life.deathExpected || life.notice.includes(line)) return undefined;
 		try {
 			const message = parseLine(line);
 			// A node may forward a message with its original sender, so that the next node answers the sender directly.

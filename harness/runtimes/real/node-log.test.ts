@@ -9,7 +9,7 @@ const ignore = (): void => {};
 it('writes every line to the file and keeps the last ones', async () => {
 	const directory = mkdtempSync(join(tmpdir(), 'faultline-log-'));
 	try {
-		const log = new NodeLog('n1', directory, ignore);
+		const log = new NodeLog('n1', { directory }, ignore);
 		for (let i = 0; i < 300; i++) log.write(`line ${i}`);
 		expect(log.tail(2)).toEqual(['line 298', 'line 299']);
 		expect(log.tail(0)).toEqual([]);
@@ -23,7 +23,7 @@ it('writes every line to the file and keeps the last ones', async () => {
 });
 
 it('ends an error message with the last lines, or says that there are none', () => {
-	const log = new NodeLog('n1', undefined, ignore);
+	const log = new NodeLog('n1', {}, ignore);
 	expect(log.ending()).toBe('It wrote nothing to its log.');
 	log.write('disk on fire');
 	expect(log.ending()).toBe('Its log ends with:\n    disk on fire');
@@ -36,7 +36,7 @@ it('reports a full disk', async () => {
 		// Every write to this device fails as on a full disk.
 		symlinkSync('/dev/full', join(directory, 'nodes', 'n1.log'));
 		const failed = new Promise<Error>((resolve) => {
-			new NodeLog('n1', directory, resolve).write('no room');
+			new NodeLog('n1', { directory }, resolve).write('no room');
 		});
 		expect(await failed).toMatchObject({ code: 'ENOSPC' });
 	} finally {

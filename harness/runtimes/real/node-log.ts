@@ -1,6 +1,7 @@
 import { createWriteStream, mkdirSync, type WriteStream } from 'node:fs';
 import { join } from 'node:path';
 import type { NodeId } from '../../model/index.ts';
+import type { Deployment } from '../runtime.ts';
 
 const keptLines = 200;
 /** Enough for a message with its stack trace. */
@@ -8,14 +9,21 @@ const endingLines = 20;
 
 /**
  * The log of a node: its last lines in memory, and all lines in `<directory>/nodes/<id>.log` if there is a directory.
+ * Lines that are assertions go to the run's `AssertionLog` instead.
  */
 export class NodeLog {
 	readonly #lines: string[] = [];
 	readonly #file: WriteStream | undefined;
+	readonly #takeAssertion: (line: string) => boolean;
 	/** All lines so far. */
 	lineCount = 0;
 
-	constructor(node: NodeId, directory: string | undefined, onError: (error: Error) => void) {
+	constructor(
+		node: NodeId,
+		{ directory, assertions }: Pick<Deployment, 'directory' | 'assertions'>,
+		onError: (error: Error) => void,
+	) {
+		this.#takeAssertion = (line) => assertions?.take(node, line) ?? false;
 		if (directory === undefined) return;
 		mkdirSync(join(directory, 'nodes'), { recursive: true });
 		this.#file = createWriteStream(join(directory, 'nodes', `${node}.log`), { flags: 'a' });
@@ -23,6 +31,7 @@ export class NodeLog {
 	}
 
 	write(line: string): void {
+		if (this.#takeAssertion(line)) return;
 		this.lineCount++;
 		this.#lines.push(line);
 		if (this.#lines.length > keptLines) this.#lines.shift();

@@ -1,4 +1,12 @@
-import type { JsonValue, Message, NodeId, NodeProgram, Service, Storage } from '../../model/index.ts';
+import {
+	type JsonValue,
+	type Message,
+	type NodeId,
+	type NodeProgram,
+	noAssertions,
+	type Service,
+	type Storage,
+} from '../../model/index.ts';
 import { createNodeContext } from '../host/node-context.ts';
 import { NodeClock } from '../node-clock.ts';
 
@@ -46,6 +54,7 @@ export class Services {
 				starts: 1,
 				storage: memoryStorage(),
 				clock: new NodeClock(),
+				assert: noAssertions,
 				send,
 				runEvent: (event) => this.#run(event),
 			}),

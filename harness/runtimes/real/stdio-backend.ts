@@ -119,7 +119,7 @@ export class StdioBackend implements HostBackend {
 
 	#createNode(id: NodeId): NodeLife {
 		const { deployment, place, readyTimeoutMs, events } = this.#options;
-		const log = new NodeLog(id, deployment.directory, (error) => events.failed(logNotWritten(id, error)));
+		const log = new NodeLog(id, deployment, (error) => events.failed(logNotWritten(id, error)));
 		const nextMessageId = deployment.program.kind === 'executable' ? () => ++this.#lastMessageId : undefined;
 		return new NodeLife({
 			id,

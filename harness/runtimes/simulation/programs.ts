@@ -6,6 +6,7 @@ import { stdioNode } from '../../machine/stdio-node.ts';
 import type { CreateNode, ExecutableProgram, Program, ServerProgram } from '../../model/index.ts';
 import { type NativePrograms, nativePrograms, whyNotNative } from '../../native/index.ts';
 import { canLoad, loadWasiModule } from '../../wasi/wasi-module.ts';
+import { simulatedOutputEnv } from '../assertions/sdk-lines.ts';
 import { absoluteCommand, canStart, withInterpreter } from '../real/executable.ts';
 import type { DeployedProgram, Support } from '../runtime.ts';
 import { ExportedFiles } from './exported-files.ts';
@@ -72,10 +73,12 @@ export function loadNodes(
 		return { ...loadServices(services, environment, epochMs), eventRealMs: nativeEventRealMs };
 	if (program.kind === 'executable') {
 		const command = withInterpreter(program.command);
-		return natively(process.cwd(), (programs) => stdioNode(programs, { command, env: program.env ?? {}, epochMs }));
+		return natively(process.cwd(), (programs) =>
+			stdioNode(programs, { command, env: { ...simulatedOutputEnv, ...program.env }, epochMs }),
+		);
 	}
 	if (program.kind === 'server' && !isWasi(program)) {
-		const server = { ...program, ...withAbsolutePaths(program), env: envOf(program) };
+		const server = { ...program, ...withAbsolutePaths(program), env: { ...simulatedOutputEnv, ...envOf(program) } };
 		return natively(
 			program.dataFolder ?? '/',
 			(programs) => serverNode(programs, { ...environment, program: server, epochMs }),

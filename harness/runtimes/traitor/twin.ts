@@ -1,4 +1,12 @@
-import type { CreateNode, Message, MessageBody, NodeContext, NodeId, NodeProgram } from '../../model/index.ts';
+import {
+	type CreateNode,
+	type Message,
+	type MessageBody,
+	type NodeContext,
+	type NodeId,
+	type NodeProgram,
+	noAssertions,
+} from '../../model/index.ts';
 import type { Treason } from '../conditions.ts';
 import { MemoryStorage } from './memory-storage.ts';
 
@@ -88,6 +96,7 @@ function contextOfTwin(
 		id: original.id,
 		peers: original.peers,
 		random: original.random,
+		assert: noAssertions,
 		storage: new MemoryStorage(original.storage, whileAlive),
 		send,
 		reply({ src, body: { msg_id } }, body) {

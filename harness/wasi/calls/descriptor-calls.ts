@@ -146,7 +146,10 @@ export function descriptorCalls(process: WasiProcess): SystemCalls {
 			return errno.success;
 		},
 		fd_filestat_set_size: (number: number, size: bigint) =>
-			done(() => process.files.resize(descriptors.file(number).file, Number(size))),
+			// Antithesis's SDKs truncate their file, which is an output here.
+			descriptors.get(number).kind === 'output'
+				? errno.success
+				: done(() => process.files.resize(descriptors.file(number).file, Number(size))),
 		fd_filestat_set_times: () => errno.success,
 		fd_prestat_get: (number: number, result: number) => {
 			memory.setU32(result, 0);

@@ -1,6 +1,8 @@
 import { errno } from '../../machine/errno.ts';
 import type { Place } from '../../machine/files/file-system.ts';
 import type { Directory, RegularFile } from '../../machine/files/inode.ts';
+import { LineOutput } from '../../machine/standard-streams.ts';
+import { simulatedOutput } from '../../runtimes/assertions/sdk-lines.ts';
 import type { WasiProcess } from '../process.ts';
 import type { SystemCalls } from './call-table.ts';
 import { fileTypes, writeStatus } from './file-status.ts';
@@ -38,6 +40,11 @@ export function pathCalls(process: WasiProcess): SystemCalls {
 			descriptorFlags: number,
 			result: number,
 		) => {
+			if (`/${memory.text(path, length)}` === simulatedOutput) {
+				const output = new LineOutput((line) => process.host.log(line));
+				memory.setU32(result, descriptors.open({ kind: 'output', flags: descriptorFlags, output }));
+				return errno.success;
+			}
 			const opened = openPlace(find(directory, path, length), flags);
 			if (typeof opened === 'number') return opened as 20;
 			const number = descriptors.open(

@@ -18,6 +18,7 @@ import { runsBy } from '../describe-run.ts';
 import { Anomalies } from './anomalies.tsx';
 import { Comparison } from './comparison.tsx';
 import { Matrix, results } from './matrix.tsx';
+import { Places } from './places.tsx';
 import { RunDetails } from './run-details.tsx';
 import { RunsTable } from './runs-table.tsx';
 import { Flaky, Slowest } from './unsteady.tsx';
@@ -33,6 +34,7 @@ export function campaignPage(summary: CampaignSummary): string {
 				{baseline !== undefined && <Comparison runs={runs} millis={millis} baseline={baseline} />}
 				<Anomalies runs={runs} />
 				<Unjudged runs={runs} />
+				<Places runs={runs} />
 				<Flaky runs={runs} />
 				<RunsTable runs={runs} />
 				<Slowest runs={runs} />

@@ -1,4 +1,10 @@
-import type { CreateNode, Message, MessageBody, NodeProgram } from '../../../harness/model/index.ts';
+import {
+	type CreateNode,
+	type Message,
+	type MessageBody,
+	type NodeProgram,
+	noAssertions,
+} from '../../../harness/model/index.ts';
 import { ScriptDisk } from '../../raft/testing/script-disk.ts';
 import { unrandom } from '../../testing/unrandom.ts';
 
@@ -39,6 +45,7 @@ export class NodeBench {
 			now: () => this.#now,
 			monotonic: () => this.#now,
 			log: () => {},
+			assert: noAssertions,
 		});
 		program.start();
 		return program;

@@ -3,6 +3,7 @@ import {
 	type MessageBody,
 	type NodeContext,
 	type NodeId,
+	noAssertions,
 	nodeNames,
 } from '../../../harness/model/index.ts';
 import { unrandom } from '../../testing/unrandom.ts';
@@ -170,6 +171,7 @@ export class ScriptCluster {
 			now: () => 0,
 			monotonic: () => 0,
 			log: () => {},
+			assert: noAssertions,
 		};
 	}
 

@@ -124,7 +124,7 @@ export class LocalServers implements NodeBackend {
 		const place = this.#placeOf(id);
 		const folder = join(this.#folder, id);
 		mkdirSync(folder);
-		const log = new NodeLog(id, deployment.directory, (error) => events.failed(logNotWritten(id, error)));
+		const log = new NodeLog(id, deployment, (error) => events.failed(logNotWritten(id, error)));
 		const own = new ServerProcess({
 			folder,
 			keeper: this.#network.keeperOf(id),

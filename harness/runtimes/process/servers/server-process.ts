@@ -2,6 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, readlinkSync, statSync, writeFile
 import { dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
+import { followOutput } from '../../assertions/output-file.ts';
+import { outputVariable } from '../../assertions/sdk-lines.ts';
 import type { LinkCondition } from '../../conditions.ts';
 import { delayTables, egressRemoval, egressScript } from '../../docker/egress.ts';
 import { firewallScript } from '../../docker/firewall.ts';
@@ -51,6 +53,9 @@ export class ServerProcess {
 	/** Leads the group. Its only child is the first process of the server's own numbers. */
 	#leader: number | undefined;
 	#isShaping = false;
+	#starts = 0;
+	/** Fulfilled when the last start has ended and its output is read. */
+	#death: Promise<number> | undefined;
 
 	constructor(options: ServerProcessOptions) {
 		const { folder, dataFolder, files } = options;
@@ -77,15 +82,19 @@ export class ServerProcess {
 		];
 		const own = [folder, dataFolder, projectElsewhere() ?? '', ...command];
 		const [file, ...parameters] = [...untilControllerEnds, ...namespaces, 'sh', '-ec', startScript, 'sh', ...own];
+		const assertions = `/tmp/faultline-assertions-${++this.#starts}`;
+		const env = { [outputVariable]: assertions, ...environment };
 		const child = execa(file, parameters, {
-			...{ env: environment, extendEnv: false, detached: true, stdin: 'ignore', buffer: false, reject: false },
+			...{ env, extendEnv: false, detached: true, stdin: 'ignore', buffer: false, reject: false },
 		});
 		if (child.pid === undefined) throw new Error('`setpriv` could not be started');
 		this.#leader = child.pid;
 		spawned(child.pid);
 		for (const output of [child.stdout, child.stderr])
 			onLines(output, onLine, { lengthMax: logLineLengthMax, keepsRest: true });
-		return { death: child.then(({ exitCode = 137 }) => exitCode) };
+		const exit = child.then(({ exitCode = 137 }) => exitCode);
+		this.#death = followOutput(join(folder, 'upper', assertions), exit, onLine);
+		return { death: this.#death };
 	}
 
 	async nodePid(): Promise<number | undefined> {
@@ -99,6 +108,7 @@ export class ServerProcess {
 		signal(-this.#leader, 'SIGKILL');
 		for (const pid of processes) signal(pid, 'SIGKILL');
 		while (processes.some((pid) => namespaceOf(pid) !== undefined)) await sleep(5);
+		await this.#death;
 	}
 
 	async pauseNode(): Promise<void> {

@@ -10,6 +10,7 @@ import {
 	nodesOfService,
 	UsageError,
 } from '../../../model/index.ts';
+import { simulatedOutputEnv } from '../../assertions/sdk-lines.ts';
 import type { UnpackedImage } from '../../compose/unpacked-image.ts';
 import { volatileCaches } from '../programs.ts';
 import { conditionOf } from './conditions.ts';
@@ -34,7 +35,7 @@ export function simulate(
 			// Clients never connect to a service without a port.
 			port: port ?? 0,
 			command: () => command,
-			env: { ...volatileCaches, ...image.environment, ...service.environment },
+			env: { ...volatileCaches, ...simulatedOutputEnv, ...image.environment, ...service.environment },
 			files: (place) => ({ '/etc/hosts': hostsFile(service, services, place.nodes), ...textsOf(service) }),
 			...(port === undefined ? { isReady: async () => true } : isReady !== undefined && { isReady }),
 			...(port !== undefined && inspect !== undefined && { inspect }),

@@ -1,0 +1,22 @@
+import type { JsonValue } from '../support/json.ts';
+
+/**
+ * Assertions of a node's program, with the meaning that they have in Antithesis's SDKs. The message identifies an assertion, so keep it
+ * constant. No assertion throws or changes the run.
+ */
+export interface Assertions {
+	/** The condition must be true in at least one run of a campaign. */
+	sometimes(condition: boolean, message: string): void;
+	/** At least one run of a campaign must get here. List the message in the system's `places`, or nobody misses it. */
+	reachable(message: string): void;
+	/** A false condition makes the run invalid. The report shows `details`. */
+	always(condition: boolean, message: string, details?: JsonValue): void;
+	/** A run that gets here is invalid. */
+	unreachable(message: string, details?: JsonValue): void;
+}
+
+/** Ignores all assertions. */
+export const noAssertions: Assertions = { sometimes() {}, reachable() {}, always() {}, unreachable() {} };
+
+/** The places that a run knows of, by the message of their assertion: true if the run reached the place. */
+export type Places = { readonly [message: string]: boolean };

@@ -1,0 +1,39 @@
+import { closeSync, openSync, readSync } from 'node:fs';
+import { LineOutput } from '../../machine/standard-streams.ts';
+
+/** The precision of an assertion's time. */
+const intervalMs = 100;
+
+/**
+ * Passes on the lines that a process writes to its file of assertions, until it has ended. The SDKs need a regular file, and some
+ * truncate it at their start: give each start of a program a new path.
+ *
+ * @returns a promise that is fulfilled after the last line
+ */
+export function followOutput<End>(path: string, end: Promise<End>, onLine: (line: string) => void): Promise<End> {
+	const lines = new LineOutput(onLine);
+	let descriptor: number | undefined;
+	const read = (): void => {
+		descriptor ??= openIfPresent(path);
+		if (descriptor === undefined) return;
+		const buffer = Buffer.allocUnsafe(1 << 16);
+		for (let size = readSync(descriptor, buffer); size > 0; size = readSync(descriptor, buffer)) {
+			lines.write(buffer.subarray(0, size));
+		}
+	};
+	const timer = setInterval(read, intervalMs).unref();
+	return end.finally(() => {
+		clearInterval(timer);
+		read();
+		if (descriptor !== undefined) closeSync(descriptor);
+	});
+}
+
+/** Only a program that uses an SDK creates the file. */
+function openIfPresent(path: string): number | undefined {
+	try {
+		return openSync(path, 'r');
+	} catch {
+		return undefined;
+	}
+}
