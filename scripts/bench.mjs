@@ -40,6 +40,7 @@ await build({
 		'tsx/*',
 		'piscina',
 		'playwright-core',
+		'bullmq',
 		'ioredis',
 		'pg',
 		'mysql2',

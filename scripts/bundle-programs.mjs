@@ -33,6 +33,7 @@ export async function bundlePrograms(outdir, { minify = false } = {}) {
 				{ in: 'bin/faultline.ts', out: 'faultline' },
 				{ in: 'bin/campaign-worker.ts', out: 'campaign-worker' },
 				{ in: 'bin/commit-worker.ts', out: 'commit-worker' },
+				{ in: 'bin/queue-runner.ts', out: 'queue-runner' },
 				{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' },
 			],
 			splitting: true,

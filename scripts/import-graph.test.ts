@@ -32,6 +32,7 @@ const walls: readonly (readonly [folder: string, allowed: readonly string[], rem
 	['harness/campaign', [...middle, 'node:'], oneWay],
 	['harness/options', [...middle, 'harness/campaign', 'node:'], oneWay],
 	['harness/findings', [...middle, 'harness/campaign', 'node:'], oneWay],
+	['harness/queue', [...middle, 'harness/campaign', 'harness/options', 'node:'], oneWay],
 	['harness', ['harness', 'node:'], harnessRemedy],
 ];
 

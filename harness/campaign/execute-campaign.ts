@@ -32,10 +32,10 @@ export async function executeCampaign(
 	environment: ExecutionEnvironment,
 ): Promise<CampaignSummary> {
 	const { reporters, signal, note } = environment;
-	const phases = phasesOf(campaign, header.only, environment);
+	const executors = new Executors(environment);
+	const phases = phasesOf(campaign, header.only, environment, executors);
 	const runs = countPlanned(campaign, header.only);
 	if (runs === 0) note(whyNothing(campaign));
-	const executors = new Executors(environment);
 	const files = journal && new ProgramFiles(header.builds ?? {}, journal);
 	const startedAt = performance.now() - earlier.millis;
 	let ended = earlier.runs.size;
@@ -83,6 +83,7 @@ function phasesOf(
 	campaign: ResolvedCampaign,
 	only: readonly PlannedRun[] | null,
 	{ registry }: ExecutionEnvironment,
+	executors: Executors,
 ): readonly CampaignPhase[] {
 	const { matrices, shard } = campaign;
 	const runtimeOf = (name: RuntimeName) => createRuntime({ runtime: name });
@@ -92,6 +93,7 @@ function phasesOf(
 				? planRuns(matrices, runtime, { registry, runtimeOf, shard })
 				: ofShard(only, shard).filter(({ options }) => options.runtime === runtime),
 		jobs: jobsOf(campaign, runtime),
+		capacity: () => executors.of(runtime).capacity?.(),
 	}));
 }
 
@@ -104,9 +106,9 @@ function whyNothing({ shard, out }: ResolvedCampaign): string {
 	return `The shard ${shard.index}/${shard.of} contains none of the campaign's runs.`;
 }
 
-/** The minimum number of runs applies to the whole campaign, not to a shard. */
+/** The minimum of runs and of places applies to the whole campaign, not to a shard. */
 function ofPart(thresholds: Thresholds, shard: ResolvedCampaign['shard']): Thresholds {
-	return shard === null ? thresholds : { ...thresholds, runsMin: 0 };
+	return shard === null ? thresholds : { ...thresholds, runsMin: 0, reachedShareMin: 0 };
 }
 
 function ofShard(runs: readonly PlannedRun[], shard: ResolvedCampaign['shard']): readonly PlannedRun[] {

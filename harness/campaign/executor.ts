@@ -13,6 +13,8 @@ export interface Executor {
 	 * @param budgetMs no limit unless given
 	 */
 	run(planned: PlannedRun, budgetMs?: number): Promise<ExecutedRun | undefined>;
+	/** The number of runs that it wants at a time now, if that changes during the campaign. */
+	capacity?(): number;
 	close(): Promise<void>;
 }
 

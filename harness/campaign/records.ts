@@ -37,6 +37,9 @@ const share = z.number().min(0).max(1);
 const header = z.object({
 	format: z.literal(formatVersion),
 	plan: z.string(),
+	started: z
+		.object({ at: z.iso.datetime(), commit: z.string().optional(), dirty: z.literal(true).optional() })
+		.optional(),
 	builds: z.record(z.string(), identitySchema).optional(),
 	versions: z.object({ faultline: z.string(), node: z.string() }),
 	shard: z.object({ index: z.int().positive(), of: z.int().positive() }).nullable(),
@@ -45,6 +48,7 @@ const header = z.object({
 		errorShareMax: share,
 		runsMin: z.number(),
 		okShareMin: share,
+		reachedShareMin: share.optional(),
 	}),
 	only: z.array(planned).nullable(),
 });
@@ -65,6 +69,7 @@ const run = planned.omit({ repeat: true }).extend({
 	anomalies: z.array(
 		z.object({ checker: z.string(), type: z.string(), kind: z.string().optional(), message: z.string() }),
 	),
+	places: z.record(z.string(), z.boolean()).optional(),
 	directory: z.string().nullable(),
 	replay: z.string(),
 	text: z.string().nullable(),

@@ -13,6 +13,8 @@ export interface CampaignPhase {
 	readonly runs: Iterable<PlannedRun>;
 	/** The number of runs at a time. */
 	readonly jobs: number;
+	/** Replaces `jobs` if it returns a number. It is asked before each run. */
+	capacity?(): number | undefined;
 }
 
 export interface CampaignOptions extends CampaignPlan {
@@ -67,25 +69,62 @@ export async function runCampaign(
 		if (run.result !== 'valid') failures++;
 		for (const reporter of reporters) reporter.onRunEnd?.(run);
 	};
-	const lane = async (runs: Iterator<PlannedRun>, deadline: number): Promise<void> => {
+	const execute = async (planned: PlannedRun, deadline: number): Promise<void> => {
+		for (const reporter of reporters) reporter.onRunBegin?.(planned);
+		const run = await environment.run(planned, deadline - elapsed());
+		if (run !== undefined) tell(run);
+	};
+	const runPhase = async ({ runs, jobs, capacity }: CampaignPhase, deadline: number): Promise<void> => {
+		const planned = runs[Symbol.iterator]();
+		const running = new Tasks();
 		while (goesOn(deadline)) {
-			const next = runs.next();
-			if (next.done) return;
+			const next = planned.next();
+			if (next.done) break;
 			const before = earlier?.runs.get(runKey(next.value));
-			if (before === undefined) {
-				for (const reporter of reporters) reporter.onRunBegin?.(next.value);
-				const run = await environment.run(next.value, deadline - elapsed());
-				if (run !== undefined) tell(run);
-			} else tell(before);
+			if (before === undefined) running.add(execute(next.value, deadline));
+			else tell(before);
+			while (running.count >= (capacity?.() ?? jobs)) await running.nextEnd();
 		}
+		while (running.count > 0) await running.nextEnd();
 	};
 
 	for (const reporter of reporters) reporter.onBegin?.(options);
-	for (const [index, { runs, jobs }] of phases.entries()) {
+	for (const [index, phase] of phases.entries()) {
 		const deadline = ((options.budgetMs ?? Number.POSITIVE_INFINITY) * (index + 1)) / phases.length;
-		const planned = runs[Symbol.iterator]();
-		await Promise.all(Array.from({ length: jobs }, () => lane(planned, deadline)));
+		await runPhase(phase, deadline);
 	}
 	signal?.throwIfAborted();
 	return { runs: ended, millis: Math.round(elapsed()), thresholds: options.thresholds, missing: [] };
+}
+
+/** Running tasks. `Promise.race` would keep a reaction on each of them for every task that ends. */
+class Tasks {
+	/** A task that has failed still counts, so that the caller waits and gets its error. */
+	count = 0;
+	#failure: { readonly error: unknown } | undefined;
+	#wake = (): void => {};
+
+	add(task: Promise<void>): void {
+		this.count++;
+		task.then(
+			() => {
+				this.count--;
+				this.#wake();
+			},
+			(error) => {
+				this.#failure ??= { error };
+				this.#wake();
+			},
+		);
+	}
+
+	/** Rejects with the first error of a task. */
+	async nextEnd(): Promise<void> {
+		if (this.#failure === undefined) {
+			await new Promise<void>((resolve) => {
+				this.#wake = resolve;
+			});
+		}
+		if (this.#failure !== undefined) throw this.#failure.error;
+	}
 }

@@ -81,16 +81,22 @@ async function simulate(planned: PlannedRun, environment: PlannedEnvironment): P
 	return second;
 }
 
-/** Explores one seed. Returns the first run that is not valid, or else the last run. */
+/** Explores one seed. Returns the first run that is not valid, or else the last run, with the places of all runs. */
 async function exploreSeed(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
 	const { out: _, onFolder: __, ...quiet } = environment;
 	let last: RunRecord | undefined;
-	for await (const run of explore(planned.options, { ...quiet, runtime: createSimulation({ keepTrace: false }) }))
+	const places = new Map<string, boolean>();
+	for await (const run of explore(planned.options, { ...quiet, runtime: createSimulation({ keepTrace: false }) })) {
 		last = run;
+		for (const [place, isReached] of Object.entries(run.places ?? {}))
+			places.set(place, isReached || places.get(place) === true);
+	}
 	const found = last as RunRecord;
-	return found.verdict.valid === true
-		? found
-		: simulate({ ...planned, options: found.options, repeat: false }, environment);
+	const result =
+		found.verdict.valid === true
+			? found
+			: await simulate({ ...planned, options: found.options, repeat: false }, environment);
+	return places.size === 0 ? result : { ...result, places: Object.fromEntries(places) };
 }
 
 /**
@@ -159,6 +165,7 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 		operations: verdict.operations,
 		traceHash: verdict.traceHash,
 		anomalies: anomaliesOf(verdict),
+		...(run.places && { places: run.places }),
 		directory: run.directory ?? null,
 		text: verdict.valid === true ? null : registry.reports.terminal(run, { color: false }),
 	};

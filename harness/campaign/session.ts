@@ -35,6 +35,7 @@ export interface SessionOptions {
 	readonly again: ((run: PlannedRun) => boolean) | null;
 	/** Starts over instead of resuming an interrupted campaign. */
 	readonly fresh: boolean;
+	readonly started?: CampaignHeader['started'];
 	/** Prints a note for the user, for example that a campaign resumes. */
 	readonly note: (text: string) => void;
 }
@@ -113,12 +114,24 @@ async function headerOf(
 	const only = options.again === null || record === undefined ? null : lastFailed(record, options.again);
 	const plan = planIdentity({ version: versions.faultline, code, matrices: only === null ? matrices : [], only });
 	const builds = await identifyBuilds(matrices, only, options.registry);
-	return { format: 1, plan, builds, versions, shard, thresholds: onlyThresholds(thresholds, only), only };
+	const { started } = options;
+	return {
+		format: 1,
+		plan,
+		...(started && { started }),
+		builds,
+		versions,
+		shard,
+		thresholds: onlyThresholds(thresholds, only),
+		only,
+	};
 }
 
-/** `runsMin` cannot exceed the number of runs to repeat. */
+/** `runsMin` cannot exceed the number of runs to repeat, and these runs need not reach every place. */
 function onlyThresholds(thresholds: CampaignHeader['thresholds'], only: readonly PlannedRun[] | null) {
-	return only === null ? thresholds : { ...thresholds, runsMin: Math.min(thresholds.runsMin, only.length) };
+	return only === null
+		? thresholds
+		: { ...thresholds, runsMin: Math.min(thresholds.runsMin, only.length), reachedShareMin: 0 };
 }
 
 function whyAfresh(record: CampaignRecord, wanted: boolean): string {

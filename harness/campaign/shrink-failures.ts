@@ -7,6 +7,7 @@ import { measureProcess, measureTime } from '../runtimes/cpu-time.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { formatRepro, shrunkRunOf } from '../shrink/repro.ts';
 import { type Shrunk, shrink } from '../shrink/shrink.ts';
+import { runKey } from './plan.ts';
 import { writeFileOf } from './write-file.ts';
 
 /** The smallest run that fails like a run of the campaign. */
@@ -58,14 +59,19 @@ export async function shrinkFailures(
 /** Kinds differ in system, mutant, runtime, checker or type of anomaly. Runs without a folder cannot be shrunk. */
 export function firstOfEachKind(runs: readonly CampaignRun[]): readonly CampaignRun[] {
 	const firsts = new Map<string, CampaignRun>();
-	for (const run of runs) {
-		const { system, mutant, runtime, result, directory } = run;
-		if (result !== 'invalid' || directory === null || !existsSync(directory)) continue;
+	for (const run of runs.filter(({ result }) => result === 'invalid').sort(inOrderOfPlan)) {
+		const { system, mutant, runtime, directory } = run;
+		if (directory === null || !existsSync(directory)) continue;
 		const main = mainAnomaly(run);
 		const kind = JSON.stringify([system, mutant, runtime, main?.checker, main?.type]);
 		if (!firsts.has(kind)) firsts.set(kind, run);
 	}
 	return [...firsts.values()];
+}
+
+/** The order of completion depends on the number of cores and workers. The findings must not. */
+function inOrderOfPlan(a: CampaignRun, b: CampaignRun): number {
+	return Number(BigInt(a.seed) - BigInt(b.seed)) || (runKey(a) < runKey(b) ? -1 : 1);
 }
 
 /** A violated invariant is nearer to the cause than what clients see of it. */

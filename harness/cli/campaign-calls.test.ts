@@ -39,7 +39,19 @@ describe('every option of a campaign has an effect or is rejected', () => {
 			'budget',
 			'jobs',
 		];
-		const told = ['run-timeout', 'bail', 'fresh', 'compare', 'shrink-budget', 'reporter', 'out', 'json', 'debug'];
+		const told = [
+			'queue',
+			'queue-files',
+			'run-timeout',
+			'bail',
+			'fresh',
+			'compare',
+			'shrink-budget',
+			'reporter',
+			'out',
+			'json',
+			'debug',
+		];
 		const refused = refusedWith('last-failed');
 		expect([...refused, ...heeded, ...told, 'last-failed'].sort()).toEqual([...options].sort());
 		expect(refused).toEqual(

@@ -14,7 +14,7 @@ const telling: readonly string[] = ['reporter', 'out', 'json', 'debug'];
 const honoured: Readonly<Record<OtherCall, readonly string[]>> = {
 	'last-failed': [
 		...choosingOptions,
-		...['shard', 'budget', 'jobs', 'run-timeout', 'bail', 'fresh', 'compare', 'shrink-budget'],
+		...['shard', 'budget', 'jobs', 'run-timeout', 'bail', 'fresh', 'compare', 'shrink-budget', 'queue', 'queue-files'],
 		...telling,
 	],
 	repros: telling,

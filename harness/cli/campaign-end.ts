@@ -8,6 +8,7 @@ import {
 	type Registry,
 	shortfallsOf,
 } from '../model/index.ts';
+import { withoutPassword } from '../queue/connect.ts';
 import { type Aftermath, campaignOutcomes } from './agents/campaign-outcomes.ts';
 import { shortText } from './agents/short-text.ts';
 import { type ExitCode, exitCodes } from './exit-codes.ts';
@@ -30,7 +31,7 @@ export interface CampaignEndOptions {
 export function endCampaign(summary: CampaignSummary, options: CampaignEndOptions): ExitCode {
 	const { reporters, registry, output } = options;
 	const origin = {
-		command: commandLine(...process.argv.slice(2)),
+		command: commandLine(...process.argv.slice(2).map(withoutPassword)),
 		endedAt: new Date().toISOString(),
 		versions,
 	};

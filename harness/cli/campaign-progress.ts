@@ -5,6 +5,8 @@ import type { Output } from './output.ts';
 import { startProgress } from './progress.ts';
 
 const barWidth = 24;
+/** A campaign with a queue has hundreds of open runs. */
+const runningLinesMax = 16;
 
 /**
  * Shows the progress of a campaign: a window on a terminal, a line every ten seconds elsewhere.
@@ -55,9 +57,9 @@ export class CampaignView {
 
 	/** For a terminal: also the current runs, the rate and the last failure. */
 	window(columns: number): string {
-		const running = [...this.#running.values()].map(
-			({ run, since }) => `  ${nameOf(run.options, run.mix)}  ${((this.#now() - since) / 1000).toFixed(1)} s`,
-		);
+		const running = [...this.#running.values()]
+			.slice(0, runningLinesMax)
+			.map(({ run, since }) => `  ${nameOf(run.options, run.mix)}  ${((this.#now() - since) / 1000).toFixed(1)} s`);
 		const failed = this.#lastFailure;
 		const lines = [
 			[this.#bar(), this.#count(), this.#pace()].filter((part) => part !== '').join('  '),

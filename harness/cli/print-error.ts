@@ -14,7 +14,9 @@ export function printError(error: unknown, { debug }: { readonly debug: boolean 
 /** Whether the error needs a hint: Faultline's own errors have a name and explain themselves. */
 function isUnexpected(error: unknown): boolean {
 	if (exitCodeOfError(error) !== exitCodes.failed) return false;
-	return !(error instanceof Error) || !['RuntimeError', 'RunFolderError', 'JournalError'].includes(error.name);
+	return (
+		!(error instanceof Error) || !['RuntimeError', 'RunFolderError', 'JournalError', 'QueueError'].includes(error.name)
+	);
 }
 
 function stackOf(error: Error): string {

@@ -6,6 +6,7 @@ import { readBaseline } from '../../campaign/read-baseline.ts';
 import { jobsOf, type ResolvedCampaign } from '../../campaign/resolved-campaign.ts';
 import { type CampaignSession, openSession } from '../../campaign/session.ts';
 import { versions } from '../../controller/store/versions.ts';
+import { codeVersion } from '../../findings/code-version.ts';
 import {
 	type CampaignBaseline,
 	type CampaignReporter,
@@ -16,11 +17,13 @@ import {
 import { checkPlan, checkRuns, courseFrom, planFrom } from '../../options/campaign-plan.ts';
 import { assertSystemsNamed, type LoadedConfig, withConfig } from '../../options/config.ts';
 import { parseDurationMs, parseList } from '../../options/parse.ts';
+import { Coordinator } from '../../queue/coordinator.ts';
 import { tellDifferences } from '../campaign-against.ts';
 import { rejectIgnoredOptions } from '../campaign-calls.ts';
 import { endCampaign } from '../campaign-end.ts';
 import { recordAndTell } from '../campaign-findings.ts';
 import { showProgress } from '../campaign-progress.ts';
+import { chooseQueue, type QueueChoice, queueOptions } from '../campaign-queue.ts';
 import { type RunnableRepro, reprosIn, runRepros } from '../campaign-repros.ts';
 import { shrinkAndPrint } from '../campaign-shrink.ts';
 import { runsNamedBy } from '../choose-runs.ts';
@@ -55,6 +58,7 @@ const campaignOptions = {
 	shard: text('Run one shard of the campaign: 2/5. `faultline merge-reports` merges the shards'),
 	budget: text('Start no run after this time: 10m'),
 	jobs: text('Parallel runs [default: one for each core in sim, 1 elsewhere]'),
+	...queueOptions,
 	'run-timeout': text('CPU time limit of a simulation [default: 10m]'),
 	// The value is optional and defaults to 1.
 	bail: { type: 'string', describe: 'Stop after the first run, or the first N, that is not valid' } as TextOption,
@@ -64,6 +68,7 @@ const campaignOptions = {
 	repros: text('Run the repros in this folder (written by `faultline shrink`) as regression tests'),
 	'shrink-budget': text('Time budget for shrinking the first failure of each kind; 0s: off [default: 60s]'),
 	findings: text('A folder of findings to update: which are new, known, fixed or back again'),
+	'fail-on-unreached': flag('Exit with 2 if no run reaches a place that an assertion marks'),
 	reporter: text('list, html, json, junit, github, blob [default: list]'),
 	out: text('The folder for failing runs, reports and the journal [default: runs]'),
 	debug: flag('Show the stack of an error'),
@@ -87,11 +92,13 @@ export const campaign: Command = defineCommand({
 		['$0 campaign --budget 10m --reporter list,junit,html', 'in CI'],
 		['$0 campaign ./node --workload lin-kv --seeds 1..50', 'an executable'],
 		['$0 campaign ./new.wasm --against ./old.wasm --workload lin-kv', 'what a change breaks or repairs'],
+		['$0 campaign --budget 1h --queue redis://queue.internal', 'on many machines'],
 		['$0 campaign --last-failed', 'after a fix'],
 	],
 	async run(args, environment) {
 		const { output, workerFile, programArguments } = environment;
 		rejectIgnoredOptions(args, Object.keys(campaign.options));
+		const queue = chooseQueue(args);
 		const isSystem = args.config !== undefined && isSystemName(args.config);
 		const program = isSystem ? systemNameOf(args.config, programArguments, args) : undefined;
 		const config = isSystem ? clientModuleOf(program) : args.config;
@@ -123,11 +130,12 @@ export const campaign: Command = defineCommand({
 			registry: loaded.registry,
 			again,
 			fresh: args.fresh,
+			started: { at: new Date().toISOString(), ...(await codeVersion()) },
 			note: output.note,
 		});
 		checkRuns(session.header.only ?? [], loaded);
 		const summary = await interruptible(output.note, (signal) =>
-			execute(resolved, session, reporters, { ...environment, loaded, signal }),
+			execute(resolved, session, reporters, { ...environment, loaded, signal, queue }),
 		);
 		const changes = await changesDuring(session.header, resolved.matrices, loaded.registry);
 		if (changes !== undefined)
@@ -172,30 +180,35 @@ async function campaignOfRepros(
 interface ExecutionEnvironment extends CommandEnvironment {
 	readonly loaded: LoadedConfig;
 	readonly signal: AbortSignal;
+	readonly queue: QueueChoice | undefined;
 }
 
 async function execute(
 	resolved: ResolvedCampaign,
 	session: CampaignSession,
 	reporters: readonly CampaignReporter[],
-	{ output, signal, workerFile, loaded: { registry, file } }: ExecutionEnvironment,
+	{ output, signal, workerFile, queue, loaded: { registry, file } }: ExecutionEnvironment,
 ): Promise<CampaignSummary> {
-	const progress = showProgress(output, session.earlier.runs.size);
 	const { out, runTimeoutMs } = resolved;
 	const onFound = (failure: FoundFailure): void => {
 		for (const reporter of reporters) reporter.onFound?.(failure);
 	};
 	const common = { registry, versions, out, signal, workerFile, configFile: file, runTimeoutMs, onFound };
+	const builds = session.header.builds ?? {};
+	const coordinator = queue && (await Coordinator.open({ ...common, ...queue, builds, note: output.note }));
+	const progress = showProgress(output, session.earlier.runs.size);
 	try {
 		return await executeCampaign(resolved, session, {
 			registry,
 			reporters: [...reporters, progress.reporter],
 			signal,
 			note: output.note,
-			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobsOf(resolved, runtime) }),
+			createExecutor: (runtime) =>
+				coordinator ?? createExecutor(runtime, { ...common, jobs: jobsOf(resolved, runtime) }),
 		});
 	} finally {
 		progress.stop();
+		await coordinator?.close();
 	}
 }
 

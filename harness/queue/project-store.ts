@@ -1,0 +1,104 @@
+import { deserialize, serialize } from 'node:v8';
+import type { Redis } from 'ioredis';
+import type { ProjectKey } from './project-key.ts';
+import { type Batch, type CampaignEntry, type Report, sha256, type WorkerEntry } from './protocol.ts';
+
+interface Entries {
+	readonly campaign: CampaignEntry;
+	readonly worker: WorkerEntry;
+}
+
+/** The interval at which campaigns and workers renew their entries. */
+export const heartbeatMs = 2_000;
+/** Without a heartbeat for this time, a campaign or a worker is gone. */
+const entryMs = 20_000;
+/** Reports and bundles of a killed coordinator expire after this time. */
+const leftoverMs = 600_000;
+
+/** The data of one project in Redis, except BullMQ's own. Ignores whatever the project's key has not signed. */
+export class ProjectStore {
+	/** Of all keys, also BullMQ's. */
+	readonly prefix: string;
+	readonly #redis: Redis;
+	readonly #key: ProjectKey;
+
+	constructor(redis: Redis, key: ProjectKey) {
+		this.prefix = `faultline:${key.id}`;
+		this.#redis = redis;
+		this.#key = key;
+	}
+
+	/** Creates or renews an entry. It is JSON, because other releases read it too. */
+	async announce<Kind extends keyof Entries>(kind: Kind, entry: Entries[Kind]): Promise<void> {
+		const signed = this.#key.sign(kind, Buffer.from(JSON.stringify(entry)));
+		await Promise.all([
+			this.#redis.set(this.#name(kind, entry.id), signed, 'PX', entryMs),
+			this.#redis.sadd(this.#name(`${kind}s`), entry.id),
+		]);
+	}
+
+	async withdraw(kind: keyof Entries, id: string): Promise<void> {
+		await Promise.all([this.#redis.del(this.#name(kind, id)), this.#redis.srem(this.#name(`${kind}s`), id)]);
+	}
+
+	async find<Kind extends keyof Entries>(kind: Kind, id: string): Promise<Entries[Kind] | undefined> {
+		const signed = await this.#redis.getBuffer(this.#name(kind, id));
+		const payload = signed === null ? undefined : this.#key.verify(kind, signed);
+		return payload && JSON.parse(payload.toString());
+	}
+
+	/** The living campaigns or workers. */
+	async list<Kind extends keyof Entries>(kind: Kind): Promise<readonly Entries[Kind][]> {
+		const ids = await this.#redis.smembers(this.#name(`${kind}s`));
+		const entries = await Promise.all(ids.map((id) => this.find(kind, id)));
+		const expired = ids.filter((_, index) => entries[index] === undefined);
+		if (expired.length > 0) await this.#redis.srem(this.#name(`${kind}s`), ...expired);
+		return entries.filter((entry) => entry !== undefined);
+	}
+
+	/** Stores a bundle unless Redis has it, and renews its lifetime. */
+	async keepBundle(hash: string, bundle: Buffer): Promise<void> {
+		const name = this.#name('bundle', hash);
+		if ((await this.#redis.pexpire(name, leftoverMs)) === 0) await this.#redis.set(name, bundle, 'PX', leftoverMs);
+	}
+
+	/** Undefined if Redis has lost it. Throws if it has another hash than the signed entry of its campaign names. */
+	async bundle(hash: string): Promise<Buffer | undefined> {
+		const bundle = await this.#redis.getBuffer(this.#name('bundle', hash));
+		if (bundle === null || sha256(bundle) === hash) return bundle ?? undefined;
+		throw new Error('The bundle in Redis is not the one that the campaign signed');
+	}
+
+	/** The data of a job. */
+	seal(batch: Batch): string {
+		return this.#key.sign('batch', Buffer.from(JSON.stringify(batch))).toString('base64');
+	}
+
+	/** Undefined for a job that the project has not signed. */
+	open(data: unknown): Batch | undefined {
+		const payload = typeof data === 'string' ? this.#key.verify('batch', Buffer.from(data, 'base64')) : undefined;
+		return payload && JSON.parse(payload.toString());
+	}
+
+	async report(session: string, report: Report): Promise<void> {
+		const name = this.#name('reports', session);
+		const signed = this.#key.sign('report', serialize({ session, report }));
+		await Promise.all([this.#redis.rpush(name, signed), this.#redis.pexpire(name, leftoverMs)]);
+	}
+
+	/** Waits for the next report, for at most one heartbeat. It blocks the connection. */
+	async nextReport(session: string): Promise<Report | undefined> {
+		const popped = await this.#redis.blpopBuffer(this.#name('reports', session), heartbeatMs / 1000);
+		const payload = popped === null ? undefined : this.#key.verify('report', popped[1]);
+		const message = payload && (deserialize(payload) as { readonly session: string; readonly report: Report });
+		return message?.session === session ? message.report : undefined;
+	}
+
+	async dropReports(session: string): Promise<void> {
+		await this.#redis.del(this.#name('reports', session));
+	}
+
+	#name(...parts: readonly string[]): string {
+		return [this.prefix, ...parts].join(':');
+	}
+}
