@@ -14,6 +14,7 @@ import {
 	campaignJson,
 	campaignReporters,
 	html,
+	nightsPage,
 	outcome,
 	terminal,
 } from './reports/index.ts';
@@ -47,6 +48,7 @@ export const registry: Registry = {
 		outcome,
 		campaign: campaignReporters,
 		campaignJson,
+		nights: nightsPage,
 		benchmark: { html: benchmarkHtml, text: benchmarkText },
 	},
 };

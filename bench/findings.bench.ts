@@ -1,91 +1,157 @@
 import { planTests } from '../harness/campaign/plan.ts';
+import { anomaliesOf } from '../harness/campaign/run-planned.ts';
 import { runTest } from '../harness/controller/run-test.ts';
 import { versions } from '../harness/controller/store/versions.ts';
 import { shapeOf } from '../harness/findings/shape.ts';
-import type { Mutant, System, TestOptions } from '../harness/model/index.ts';
+import { isSymptomOf, symptomsOf, type WithSymptoms } from '../harness/findings/symptoms.ts';
+import type { Mutant, RunRecord, System, TestOptions } from '../harness/model/index.ts';
 import { RuntimeError } from '../harness/runtimes/runtime.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';
 import { findingsOf } from '../harness/shrink/kind.ts';
 import { shrink } from '../harness/shrink/shrink.ts';
 import { registry } from '../registry.ts';
-import type { Measurement } from './measurement.ts';
+import { type Measurement, timed } from './measurement.ts';
 
 /** The number of mutants, and of seeds that find each. */
 const mutantCount = Number(process.env['FAULTLINE_BENCH_MUTANT_COUNT'] ?? 40);
 const findingCount = Number(process.env['FAULTLINE_BENCH_FINDINGS'] ?? 10);
-const wantedSystems = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',');
-/** A mutant that fewer of these seeds find is left out. */
-const seedsMax = 60n;
+const systems = (
+	process.env['FAULTLINE_BENCH_SYSTEMS'] ??
+	'multi-version-store,single-paxos,two-phase-commit,raft,paxos,message-transactions'
+).split(',');
+/** The CPU time for shrinking one failure. */
+const budgetMs = Number(process.env['FAULTLINE_BENCH_CPU_SECONDS'] ?? 2) * 1000;
+/** A mutant is left out if less than a quarter of the seeds find it. */
+const seedsMax = 4n * BigInt(findingCount);
 
 const environment = { registry, runtime: createSimulation({ keepTrace: false }), versions };
+
+/** A shrunk failure. Its `mutant` is null, as for a bug that nobody planted. */
+interface Described extends WithSymptoms {
+	/** The name of the mutant. */
+	readonly cause: string;
+	/** The kinds of faults in the smallest run, which the identity leaves out. */
+	readonly faults: string;
+	readonly isFullyShrunk: boolean;
+}
 
 /**
  * Shrinks failures of the same mutant from different seeds, and counts how many findings they are. The name of the mutant does not
  * count here, so mutants that share a finding are two bugs that the identity cannot tell apart.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
-	const owners = new Map<string, Set<string>>();
-	const counts: number[] = [];
-	for (const system of registry.systems) {
-		if (wantedSystems !== undefined && !wantedSystems.includes(system.name)) continue;
+	const mutants: (readonly Described[])[] = [];
+	for (const system of systems.flatMap((wanted) => registry.systems.filter(({ name }) => name === wanted))) {
 		for (const mutant of system.mutants) {
-			if (counts.length === mutantCount) break;
-			const identities = await identitiesOf(system, mutant);
-			if (identities.length < findingCount) continue;
-			const different = new Set(identities);
-			counts.push(different.size);
-			for (const identity of different) {
-				const key = `${system.name}: ${identity}`;
-				owners.set(key, (owners.get(key) ?? new Set()).add(mutant.name));
-			}
+			if (mutants.length === mutantCount) break;
+			const described: Described[] = [];
+			const { cpuSeconds } = await timed(async () => {
+				for (const run of await failuresOf(system, mutant)) described.push(await describe(run));
+			});
+			if (described.length === 0) continue;
+			mutants.push(described);
 			yield {
 				bench: `findings/${system.name}/${mutant.name}`,
-				value: different.size,
+				value: new Set(findingsIn(described)).size,
 				unit: 'findings',
-				as: [...different],
+				as: [...new Set(findingsIn(described))],
+				identities: new Set(described.map(nameOf)).size,
+				fullyShrunk: described.filter(({ isFullyShrunk }) => isFullyShrunk).length,
+				cpuSeconds: Math.round(cpuSeconds),
 			};
 		}
 	}
-	const shared = [...owners]
-		.filter(([, names]) => names.size > 1)
-		.map(([key, names]) => `${key}: ${[...names].join(', ')}`);
-	const mean = counts.reduce((sum, count) => sum + count, 0) / counts.length;
-	yield {
-		bench: 'findings/total',
-		value: Math.round(mean * 100) / 100,
+	yield summarize('total', mutants, findingsIn);
+	// For comparison: no rule for symptoms, and a finer identity.
+	yield summarize('each-symptom', mutants, (failures) => failures.map(nameOf));
+	yield summarize('with-faults', mutants, (failures) => failures.map((one) => `${nameOf(one)} · ${one.faults}`));
+}
+
+function nameOf({ checker, type, shape }: Described): string {
+	return [checker, type, ...shape].join(' · ');
+}
+
+/** The finding of each failure, if each night finds one. These are the rules of `identify` and `recordCampaign`. */
+function findingsIn(failures: readonly Described[]): readonly string[] {
+	const known: Described[] = [];
+	return failures.map((failure) => {
+		const { checker, type, isFullyShrunk } = failure;
+		const finding =
+			known.find((one) => nameOf(one) === nameOf(failure)) ??
+			known.find((one) => !isFullyShrunk && one.checker === checker && one.type === type) ??
+			known.find((one) => isSymptomOf(failure, one)) ??
+			failure;
+		// Each sighting updates the symptoms.
+		if (finding === failure) known.push(failure);
+		else if (nameOf(finding) === nameOf(failure) && failure.symptoms) known[known.indexOf(finding)] = failure;
+		return nameOf(finding);
+	});
+}
+
+function summarize(
+	name: string,
+	mutants: readonly (readonly Described[])[],
+	findingsOfMutant: (failures: readonly Described[]) => readonly string[],
+): Measurement {
+	const owners = new Map<string, Set<string>>();
+	for (const failures of mutants) {
+		const { system, cause } = failures[0] as Described;
+		for (const finding of findingsOfMutant(failures)) {
+			const key = `${system}: ${finding}`;
+			owners.set(key, (owners.get(key) ?? new Set()).add(`${system}/${cause}`));
+		}
+	}
+	const findings = [...owners.values()].reduce((sum, { size }) => sum + size, 0);
+	const shared = [...owners].filter(([, { size }]) => size > 1);
+	return {
+		bench: `findings/${name}`,
+		value: Math.round((findings / mutants.length) * 100) / 100,
 		unit: 'findings a mutant',
-		mutants: counts.length,
-		shared,
+		mutants: mutants.length,
+		mutantsThatShare: new Set(shared.flatMap(([, names]) => [...names])).size,
+		...(name === 'total' && { shared: shared.map(([key, names]) => `${key}: ${[...names].join(', ')}`) }),
 	};
 }
 
-/** One for each seed that finds the mutant, up to `findingCount`. */
-async function identitiesOf(system: System, mutant: Mutant): Promise<readonly string[]> {
-	const identities: string[] = [];
+/** The failures of `findingCount` seeds; none if the mutant is too rare. */
+async function failuresOf(system: System, mutant: Mutant): Promise<readonly RunRecord[]> {
+	const failures: RunRecord[] = [];
 	const matrix = {
 		...{ systems: [system.name], workloads: [null], nemeses: [['swarm']], mutants: [mutant.name] },
-		...{ seeds: [{ first: 1n, last: seedsMax }], common: { timeMs: 20_000 } },
+		...{ seeds: [{ first: 1n, last: seedsMax }], common: { timeMs: 10_000 } },
 	};
 	for (const options of planTests(matrix, registry, environment.runtime)) {
-		if (identities.length === findingCount) break;
-		const identity = await identityOf(options);
-		if (identity !== undefined) identities.push(identity);
+		const run = await attempt(options);
+		if (run?.verdict.valid === false) failures.push(run);
+		if (failures.length === findingCount) return failures;
+		if (Number(options.seed) > 4 * (failures.length + 1)) break;
 	}
-	return identities;
+	return [];
 }
 
-async function identityOf(options: TestOptions): Promise<string | undefined> {
+async function attempt(options: TestOptions): Promise<RunRecord | undefined> {
 	try {
-		const run = await runTest(options, environment);
-		const all = findingsOf(run);
-		const main = all.find(({ kind }) => kind.checker === 'invariants') ?? all[0];
-		if (main === undefined) return undefined;
-		const shrunk = await shrink(run, environment, { budgetMs: 60_000, anomaly: main.kind.type });
-		const { type, shape } = await shapeOf(shrunk.run, shrunk.kind, { mix: 'swarm', options }, registry);
-		return [shrunk.kind.checker, type, ...shape].join(' · ');
+		return await runTest(options, environment);
 	} catch (error) {
 		// The mutant may end its own program.
 		if (error instanceof RuntimeError) return undefined;
 		throw error;
 	}
+}
+
+async function describe(run: RunRecord): Promise<Described> {
+	const { options } = run;
+	const all = findingsOf(run);
+	const main = all.find(({ kind }) => kind.checker === 'invariants') ?? all[0];
+	const shrunk = await shrink(run, environment, { budgetMs, anomaly: main?.kind.type });
+	const { type, shape } = await shapeOf(shrunk.run, shrunk.kind, { mix: 'swarm', options }, registry);
+	const symptoms = await symptomsOf(anomaliesOf(run.verdict), shrunk.run, registry);
+	const isFullyShrunk = shrunk.extent === 'fully';
+	const described = {
+		...{ system: options.system, mutant: null, cause: options.mutant ?? '', checker: shrunk.kind.checker, type, shape },
+		...(isFullyShrunk && symptoms.length > 1 && { symptoms }),
+		faults: [...new Set(shrunk.run.options.scenario?.faults.map(({ fault }) => fault.kind))].sort().join(),
+		isFullyShrunk,
+	};
+	return described;
 }

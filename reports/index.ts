@@ -12,6 +12,7 @@ export { type CampaignFailure, type CampaignJson, campaignJson } from './campaig
 export { junitXml } from './campaign/junit.ts';
 export { campaignPage } from './campaign/page/page.tsx';
 export { html } from './html/html.ts';
+export { nightsPage } from './nights/page.tsx';
 export { outcome } from './outcome.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';
 export { type TerminalOptions, terminal } from './terminal/terminal.ts';

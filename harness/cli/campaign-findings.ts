@@ -35,6 +35,7 @@ export async function recordAndTell(
 		const common = { registry, versions, signal, workerFile, configFile: file, runTimeoutMs };
 		return recordCampaign(runs, failures, {
 			...{ folder, registry, jobs },
+			onSymptom: (type, id) => output.line(`\`${type}\` is a symptom of ${id}, whose smallest run shows it too.`),
 			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobs ?? jobsDefault(runtime) }),
 		});
 	});

@@ -12,7 +12,7 @@ import { kindOf } from './same-finding.ts';
 export interface Identified {
 	readonly run: CampaignRun;
 	readonly repro: Repro;
-	readonly about: Pick<FindingRecord, 'id' | 'kind' | 'shape'>;
+	readonly about: Pick<FindingRecord, 'id' | 'kind' | 'shape' | 'symptoms'>;
 }
 
 export interface EndedCampaign {
@@ -35,7 +35,7 @@ export function afterCampaign(known: readonly Finding[], campaign: EndedCampaign
 }
 
 function withIt(before: Finding | undefined, { run, repro, about }: Identified, campaign: EndedCampaign): Finding {
-	const { runs, suspects } = runsOf(run, mainAnomaly(run), campaign);
+	const { runs, suspects } = runsOf(run, mainAnomaly(run), campaign.runs);
 	const twins = campaign.identified.filter((other) => kindOf(mainAnomaly(other.run)) === kindOf(mainAnomaly(run)));
 	const own = twins.filter((twin) => twin.about.id === about.id).length;
 	// Without a second finding of this kind, the other runs of the kind most likely show this one.
@@ -72,7 +72,7 @@ function stateAfterSighting(before: FindingState | undefined): FindingState {
 
 function withoutIt(finding: Finding, campaign: EndedCampaign): Finding {
 	const old = finding.finding;
-	const { runs, suspects } = runsOf({ ...old.test.options, mix: old.test.mix }, anomalyOf(finding), campaign);
+	const { runs, suspects } = runsOfFinding(finding, campaign.runs);
 	const counted = hashOf(runs);
 	if (old.state === 'fixed' || runs.length === 0 || old.counted === counted) return finding;
 	// A failure of the same kind that was not shrunk may be this one.
@@ -85,9 +85,20 @@ function withoutIt(finding: Finding, campaign: EndedCampaign): Finding {
 
 type Course = Pick<CampaignRun, 'system' | 'workload' | 'mutant' | 'runtime' | 'mix'>;
 
-/** The judged runs of the same test, and those that show the same kind of anomaly. */
-function runsOf(course: Course, anomaly: CampaignAnomaly | undefined, campaign: EndedCampaign) {
-	const runs = campaign.runs.filter(
+/** The judged runs of one test, and those of them that show one kind of anomaly. */
+export interface RunsOfTest {
+	readonly runs: readonly CampaignRun[];
+	readonly suspects: readonly CampaignRun[];
+}
+
+/** The runs of the test that found a finding. */
+export function runsOfFinding(finding: Finding, all: readonly CampaignRun[]): RunsOfTest {
+	const { options, mix } = finding.finding.test;
+	return runsOf({ ...options, mix }, anomalyOf(finding), all);
+}
+
+function runsOf(course: Course, anomaly: CampaignAnomaly | undefined, all: readonly CampaignRun[]): RunsOfTest {
+	const runs = all.filter(
 		(run) => courseOf(run) === courseOf(course) && (run.result === 'valid' || run.result === 'invalid'),
 	);
 	return { runs, suspects: runs.filter(({ anomalies }) => anomalies.some((one) => kindOf(one) === kindOf(anomaly))) };

@@ -2,12 +2,14 @@ import type { Executor } from '../campaign/executor.ts';
 import { jobsDefault } from '../campaign/resolved-campaign.ts';
 import type { ShrunkFailure } from '../campaign/shrink-failures.ts';
 import type { CampaignRun, Registry, RuntimeName } from '../model/index.ts';
+import type { Repro } from '../shrink/repro.ts';
 import { afterCampaign, courseOf, type Identified } from './after-campaign.ts';
 import { codeVersion } from './code-version.ts';
 import { evidenceOf } from './evidence.ts';
 import { type Finding, findingsIn, writeFinding } from './finding-files.ts';
 import { identify } from './identity.ts';
 import { reliablyFound } from './planted.ts';
+import { isSymptomOf, symptomsOf } from './symptoms.ts';
 import { failingVariants } from './variants.ts';
 
 export interface RecordOptions {
@@ -16,6 +18,8 @@ export interface RecordOptions {
 	readonly registry: Registry;
 	/** The number of simulations at a time. Default: one for each core. */
 	readonly jobs: number | null;
+	/** Called for a type of anomaly that gets no finding, because it is a symptom of the finding with this id. */
+	onSymptom?(type: string, id: string): void;
 	/** Starts what measures which planted bugs a test finds. */
 	createExecutor(runtime: RuntimeName): Executor;
 }
@@ -28,11 +32,14 @@ export async function recordCampaign(
 ): Promise<readonly Finding[]> {
 	const { folder, registry } = options;
 	const known = findingsIn(folder);
-	const identified: (Identified & ShrunkFailure)[] = [];
+	const all: (Identified & ShrunkFailure)[] = [];
 	for (const failure of failures) {
 		const about = await identify(failure.shrunk, failure.run, known, registry);
-		identified.push({ ...failure, repro: failure.shrunk.repro, about });
+		const symptoms = await symptomsOf(failure.run.anomalies, failure.shrunk.run, registry);
+		const several = failure.shrunk.extent === 'fully' && symptoms.length > 1 && { symptoms };
+		all.push({ ...failure, repro: failure.shrunk.repro, about: { ...about, ...several } });
 	}
+	const identified = withoutSymptoms(all, known, options);
 	const now = { at: new Date().toISOString(), ...(await codeVersion()) };
 	const changed: Finding[] = [];
 	for (const finding of afterCampaign(known, { runs, identified, now })) {
@@ -45,6 +52,30 @@ export async function recordCampaign(
 		changed.push(complete);
 	}
 	return changed;
+}
+
+/** Leaves out new failures that are only another symptom of an open finding. They become findings when that one is fixed. */
+function withoutSymptoms<Failure extends Identified>(
+	failures: readonly Failure[],
+	known: readonly Finding[],
+	{ onSymptom }: RecordOptions,
+): readonly Failure[] {
+	const describe = ({ options, found }: Repro, about: Identified['about']) => ({
+		...{ ...about, system: options.system, mutant: options.mutant },
+		...{ checker: found.checker, type: about.kind ?? found.type },
+	});
+	const open = known.filter(({ finding }) => finding.state !== 'fixed').map((one) => describe(one, one.finding));
+	const symptomCount = ({ about }: Identified): number => about.symptoms?.length ?? 0;
+	return failures
+		.toSorted((a, b) => symptomCount(b) - symptomCount(a))
+		.filter(({ repro, about }) => {
+			const own = describe(repro, about);
+			const isNew = known.every(({ finding }) => finding.id !== about.id);
+			const cause = isNew ? open.find((finding) => isSymptomOf(own, finding)) : undefined;
+			if (cause === undefined) open.push(own);
+			else onSymptom?.(own.type, cause.id);
+			return cause === undefined;
+		});
 }
 
 /** The variants belong to the recorded run, which each sighting replaces. */

@@ -73,6 +73,11 @@ export async function shapeOf(
 	return { type, shape: [...words, ...(isMild ? [] : needsIn(simplest))] };
 }
 
+/** The part of a shape that names what the failure cannot do without. */
+export function needsOfShape(shape: readonly string[]): readonly string[] {
+	return shape.filter((part) => needs.includes(part as Need));
+}
+
 /** What a message is about: its words before the first name or number, such as `the commitIndex at`. */
 export function subjectOf(message: string, nodes: readonly string[]): string {
 	const names = nodes.map((node) => node.replaceAll(/\W/g, '\\$&'));

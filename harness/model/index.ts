@@ -115,7 +115,9 @@ export {
 	resultOf,
 	shortfallsOf,
 } from './run/campaign-outcome.ts';
+export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
+export { countPlaces, type PlaceCount } from './run/places.ts';
 export type { HistorySource, RunRecord, ShrunkRun, TestOptions } from './run/run.ts';
 export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run/run.ts';
 export {
@@ -138,6 +140,7 @@ export { textOfError } from './support/error-text.ts';
 export { didYouMean, findByName, UsageError, unknownOperation } from './support/errors.ts';
 export { canonicalJson, isSameJson, type JsonValue } from './support/json.ts';
 export { startTimer, timerMsMax } from './support/timer.ts';
+export { type Assertions, noAssertions, type Places } from './system/assertions.ts';
 export {
 	type ComposePart,
 	type ComposeProject,

@@ -17,6 +17,8 @@ export interface FindingRecord {
 	readonly kind?: string;
 	/** What the smallest run needs to fail, without times, seeds and names. */
 	readonly shape: readonly string[];
+	/** All kinds of anomalies of the smallest run, if there are several: `bank:wrong-total`. */
+	readonly symptoms?: readonly string[];
 	readonly first: Sighting;
 	readonly last: Sighting;
 	/** How many runs of its test showed it, until it was last seen. */
@@ -85,6 +87,7 @@ export const findingSchema: z.ZodType<unknown> = z.strictObject({
 	state: z.enum(['new', 'known', 'fixed', 'back']),
 	kind: z.string().optional(),
 	shape: z.array(z.string()),
+	symptoms: z.array(z.string()).optional(),
 	first: sighting,
 	last: sighting,
 	rate: share,
