@@ -45,7 +45,9 @@ export async function* bench(): AsyncGenerator<Measurement> {
 }
 
 function runSeed(language: string, bug: string, seed: number): Promise<TestRun> {
-	const program = { command: () => commands[language] ?? [], env: { BUG: bug }, port: 8080, dataFolder: '/data' };
+	// Python starts faster with the modules that were compiled at their installation.
+	const env = { BUG: bug, PYTHONPYCACHEPREFIX: '', PYTHONDONTWRITEBYTECODE: '1' };
+	const program = { command: () => commands[language] ?? [], env, port: 8080, dataFolder: '/data' };
 	const system = describedService({ name: language, program, description: 'examples/items/openapi.json' });
 	const nemesis = nemeses[(seed - 1) % nemeses.length] as string;
 	// The idle service is crashed first, after two seconds.

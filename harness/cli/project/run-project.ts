@@ -1,5 +1,6 @@
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import { type ComposePart, type Registry, UsageError, worst } from '../../model/index.ts';
+import { RuntimeError } from '../../runtimes/runtime.ts';
 import { exitCodeOf } from '../exit-codes.ts';
 import { describePart, type PartOptions, type ProjectRun, runPart } from './run-part.ts';
 
@@ -32,29 +33,33 @@ export async function runProject(
 	const width = Math.max(...parts.map(({ service }) => service.length));
 	for (const line of [...parts.flatMap((part) => describePart(part, width)), '']) output.line(line);
 	const runs: ProjectRun[] = [];
-	let refusal: UsageError | undefined;
+	const errors = new Map<string, Error>();
 	for (const part of parts) {
 		try {
 			runs.push(...(await runPart(part, testOf, options)));
 		} catch (error) {
-			// A service without a description of its API, for example.
-			if (!(error instanceof UsageError) || parts.length === 1) throw error;
-			refusal = error;
+			// A service without a description of its API, or whose image cannot be built.
+			const isOwn = error instanceof UsageError || (error instanceof RuntimeError && error.reason === 'node-not-ready');
+			if (!isOwn || parts.length === 1) throw error;
+			errors.set(part.service, error);
 			output.line(`  ${part.service} · not tested: ${error.message}`);
 		}
 		if (runs.at(-1)?.valid === false) break;
 	}
 	if (runs.length === 0)
-		throw refusal ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`);
-	const valid = worst(runs.map((run) => run.valid));
-	if (valid !== false) output.line(`\n${summaryOf(valid === true, runs.length)} More seeds: ${campaign}`);
-	const deciding = runs.find((run) => run.valid === valid) as ProjectRun;
-	const outcome = { ...deciding.outcome, ...(valid === true && { next: campaign }) };
+		throw [...errors.values()].at(-1) ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`);
+	const isBroken = [...errors.values()].some((error) => error instanceof RuntimeError);
+	const valid = worst([...runs.map((run) => run.valid), isBroken ? 'unknown' : true]);
+	const left = errors.size === 0 ? '' : ` Not tested: ${[...errors.keys()].join(', ')}.`;
+	if (valid !== false) output.line(`\n${summaryOf(valid === true, runs.length)}${left} More seeds: ${campaign}`);
+	const deciding = runs.find((run) => run.valid === valid);
+	const { outcome: first } = runs[0] as ProjectRun;
+	const outcome = { ...(deciding?.outcome ?? { ...first, verdict: 'unknown', reason: left.trim() }), ...(valid === true && { next: campaign }) };
 	if (json) output.json({ valid, runs: runs.map(({ outcome: _, ...run }) => run), outcomes: [outcome] });
 	return exitCodeOf(valid);
 }
 
 function summaryOf(isValid: boolean, count: number): string {
 	const runs = `${count} ${count === 1 ? 'run' : 'runs'}`;
-	return isValid ? `VALID  No anomaly in ${runs}.` : `UNKNOWN  No anomaly in ${runs}, but some tested too little.`;
+	return isValid ? `VALID  No anomaly in ${runs}.` : `UNKNOWN  No anomaly in ${runs}, but too little was tested.`;
 }

@@ -12,9 +12,11 @@ import {
 } from '../../../model/index.ts';
 import { simulatedOutputEnv } from '../../assertions/sdk-lines.ts';
 import type { UnpackedImage } from '../../compose/unpacked-image.ts';
-import { volatileCaches } from '../programs.ts';
 import { conditionOf } from './conditions.ts';
 import type { SimulatedService } from './simulated-service.ts';
+
+/** A power failure may leave half of a compiled module. With a folder for them in memory, Python 3.11 cannot import `/app.py`. */
+const noCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 
 /** Translates a service for a node of the simulation. */
 export function simulate(
@@ -35,7 +37,7 @@ export function simulate(
 			// Clients never connect to a service without a port.
 			port: port ?? 0,
 			command: () => command,
-			env: { ...volatileCaches, ...simulatedOutputEnv, ...image.environment, ...service.environment },
+			env: { ...noCaches, ...simulatedOutputEnv, ...image.environment, ...service.environment },
 			files: (place) => ({ '/etc/hosts': hostsFile(service, services, place.nodes), ...textsOf(service) }),
 			...(port === undefined ? { isReady: async () => true } : isReady !== undefined && { isReady }),
 			...(port !== undefined && inspect !== undefined && { inspect }),
