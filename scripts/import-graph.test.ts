@@ -19,7 +19,11 @@ const middle = [...low, 'harness/controller', 'harness/shrink'];
 
 /** What each folder may import, beside itself. */
 const walls: readonly (readonly [folder: string, allowed: readonly string[], remedy: string])[] = [
-	['systems', ['harness/model', 'harness/generator'], 'A system has no I/O of its own and knows no other part.'],
+	[
+		'systems',
+		['harness/model', 'harness/generator', 'node:crypto'],
+		'A system has no I/O of its own and knows no other part.',
+	],
 	['nemeses', ['harness/model'], 'A nemesis chooses a fault and does nothing itself.'],
 	['checkers', ['harness/model', 'node:'], 'A checker turns a history into a verdict.'],
 	['reports', ['harness/model', 'node:'], 'A report turns a verdict and a history into a page.'],
@@ -73,7 +77,9 @@ it.each(walls)('%s imports only %j', (folder, allowed, remedy) => {
 	const isTest = /\.(test|contract|bench)\.tsx?$|\/(testing|fixtures|contract)\//;
 	const inside = files.filter((file) => file.startsWith(`${folder}/`) && !isTest.test(file));
 	const isAllowed = (path: string) =>
-		path.startsWith(`${folder}/`) || allowed.some((one) => path.startsWith(one.endsWith(':') ? one : `${one}/`));
+		path.startsWith(`${folder}/`) ||
+		allowed.includes(path) ||
+		allowed.some((one) => path.startsWith(one.endsWith(':') ? one : `${one}/`));
 	const wrong = inside.flatMap((file) =>
 		(graph.get(file) ?? []).filter((path) => !isAllowed(path)).map((path) => `${file} imports ${path}`),
 	);

@@ -47,14 +47,19 @@ export async function runProject(
 		if (runs.at(-1)?.valid === false) break;
 	}
 	if (runs.length === 0)
-		throw [...errors.values()].at(-1) ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`);
+		throw (
+			[...errors.values()].at(-1) ?? new UsageError(`Expected a service in ${file} that Faultline can test, got none`)
+		);
 	const isBroken = [...errors.values()].some((error) => error instanceof RuntimeError);
 	const valid = worst([...runs.map((run) => run.valid), isBroken ? 'unknown' : true]);
 	const left = errors.size === 0 ? '' : ` Not tested: ${[...errors.keys()].join(', ')}.`;
 	if (valid !== false) output.line(`\n${summaryOf(valid === true, runs.length)}${left} More seeds: ${campaign}`);
 	const deciding = runs.find((run) => run.valid === valid);
 	const { outcome: first } = runs[0] as ProjectRun;
-	const outcome = { ...(deciding?.outcome ?? { ...first, verdict: 'unknown', reason: left.trim() }), ...(valid === true && { next: campaign }) };
+	const outcome = {
+		...(deciding?.outcome ?? { ...first, verdict: 'unknown', reason: left.trim() }),
+		...(valid === true && { next: campaign }),
+	};
 	if (json) output.json({ valid, runs: runs.map(({ outcome: _, ...run }) => run), outcomes: [outcome] });
 	return exitCodeOf(valid);
 }
