@@ -51,7 +51,7 @@ function runSeed(language: string, bug: string, seed: number): Promise<TestRun> 
 	const system = describedService({ name: language, program, description: 'examples/items/openapi.json' });
 	const nemesis = nemeses[(seed - 1) % nemeses.length] as string;
 	// The idle service is crashed first, after two seconds.
-	const time = nemesis.startsWith('crash') ? '4s' : '1500ms';
+	const time = nemesis.startsWith('crash') ? '7s' : '3s';
 	return run({ system, runtime: 'sim', nemesis, seed, time, recovery: '200ms' });
 }
 
