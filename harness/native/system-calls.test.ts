@@ -8,6 +8,7 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 		'processes.py',
 		'spinning.py',
 		'sockets.py',
+		'socket_table.py',
 		'internet.py',
 		'descriptors.py',
 		'stopping.py',

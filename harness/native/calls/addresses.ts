@@ -34,8 +34,7 @@ export function writeAddress(
 	const bytes = Buffer.alloc(isVersion6 ? sizes.internet6 : sizes.internet);
 	bytes.writeUInt16LE(isVersion6 ? families.internet6 : families.internet, 0);
 	bytes.writeUInt16BE(port, 2);
-	if (isVersion6) bytes.set(bytesOf(ip), 8);
-	else bytes.set(ip.split('.').map(Number), 4);
+	bytes.set(bytesOfIp(ip, isVersion6), isVersion6 ? 8 : 4);
 	const room = tracee.readU32(sizeAt) ?? 0;
 	tracee.write(at, bytes.subarray(0, room));
 	tracee.writeU32(sizeAt, bytes.length);
@@ -57,8 +56,10 @@ function textOf(bytes: Buffer): string {
 		.replace('::0', '::');
 }
 
-function bytesOf(ip: string): Uint8Array {
-	if (ip.includes('.')) return Buffer.concat([mappedPrefix, Buffer.from(ip.split('.').map(Number))]);
+/** In network byte order: 16 bytes for a socket of IPv6, otherwise 4. */
+export function bytesOfIp(ip: string, isVersion6: boolean): Uint8Array {
+	if (!isVersion6) return Buffer.from(ip.split('.').map(Number));
+	if (ip.includes('.')) return Buffer.concat([mappedPrefix, bytesOfIp(ip, false)]);
 	const groups = ip.replace('::', '0:0:0:0:0:0:0:').split(':');
 	return Buffer.from(groups.map((group) => group.padStart(4, '0')).join(''), 'hex');
 }

@@ -13,6 +13,7 @@ import { registers } from '../tracee.ts';
 import { noteChange, notePathChange } from './file-writes.ts';
 import type { Handlers } from './handlers.ts';
 import { lockPart, releaseLocks } from './lock-calls.ts';
+import { socketTableFor } from './socket-table.ts';
 
 const openFlags = { write: 0x3, create: 0x40, truncate: 0x200, closeOnExec: 0x80000, unnamed: 0x400000 } as const;
 const controls = { duplicate: 0, setDescriptorFlags: 2, setFlags: 4, duplicateClosing: 1030 } as const;
@@ -40,7 +41,7 @@ function open(
 		};
 	}
 	if ((flags & (openFlags.write | openFlags.create | openFlags.truncate)) === 0) {
-		const substitute = substituteFor(path, process.root);
+		const substitute = substituteFor(path, process.root) ?? socketTableFor(program, process, path);
 		if (substitute === undefined) {
 			program.machine.usedFiles.opened(absolutePath(process, folder, path));
 			return native;
