@@ -158,9 +158,11 @@ async function runOnce(
 		...{ system, nodes, history, faults, checkers },
 		trace: () => cluster.trace(),
 		isScenario: options.scenario !== undefined,
+		// Each question repeats the run. Without a leader, the exact moment of a node's role explains nothing.
 		ask:
-			cluster.askNow &&
-			((node, time) => askInRepetition((how) => repeatRun(test, environment, limits, how), node, time)),
+			cluster.askNow === undefined || system.hasLeader === false
+				? undefined
+				: (node, time) => askInRepetition((how) => repeatRun(test, environment, limits, how), node, time),
 	});
 	const verdict: Verdict = {
 		valid: worst(Object.values(checkers).map((result) => result.valid)),
