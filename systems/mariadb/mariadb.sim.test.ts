@@ -20,4 +20,10 @@ describeInSimulation(mariadb, () => {
 		expect(first.checkers['set-full']?.anomalies?.[0]).toMatchObject({ type: 'lost-element' });
 		expect((await judge()).traceHash).toBe(first.traceHash);
 	});
+
+	it('forms a Galera cluster, whose members get their data by rsync', async () => {
+		const short = { time: '1s', recovery: '500ms' };
+		const { verdict } = await run({ system: 'galera', runtime: 'sim', nemesis: 'none', seed: 1, ...short });
+		expect(verdict.valid).toBe(true);
+	});
 });

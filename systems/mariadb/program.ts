@@ -2,7 +2,7 @@ import type { Connection, RowDataPacket } from 'mysql2/promise';
 import type { Inspection, Place, ServerProgram } from '../../harness/model/index.ts';
 import { connect, disconnect } from './connection.ts';
 import { Items } from './items.ts';
-import { port, startScript, syncedFile } from './start-script.ts';
+import { port, setupScript, startScript, syncedFile } from './start-script.ts';
 
 export interface MariadbSettings {
 	/** Of every transaction. */
@@ -20,7 +20,7 @@ export function mariadbServer(settings: MariadbSettings): ServerProgram {
 	return { ...galeraServer(settings), executables: { mariadbd: 'mariadb-server' } };
 }
 
-/** A Galera cluster. Its scripts look for ports in the kernel, so it needs containers. */
+/** A Galera cluster. */
 export function galeraServer(settings: MariadbSettings): ServerProgram {
 	return {
 		kind: 'server',
@@ -32,6 +32,8 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 		port,
 		dataFolder,
 		command: (place) => ['bash', '-c', startScript(optionsOf(place, settings), founderOf(place))],
+		// The other members of a cluster get their files from the first one.
+		setup: ({ node, nodes }) => (node === nodes[0] ? ['bash', '-c', setupScript] : undefined),
 		isReady,
 		inspect,
 	};

@@ -57,10 +57,16 @@ sync_when_up() {
 	echo yes >${syncedFile}
 }
 install() {
-	mariadb-install-db --no-defaults --datadir=. --innodb-log-file-size=32M --innodb-flush-log-at-trx-commit=0
+	mariadb-install-db --no-defaults --datadir=. --innodb-log-file-size=32M --innodb-flush-log-at-trx-commit=0 || exit
 	# A power failure must not lose it: the installation syncs only a part.
 	sync -f .
 }`;
+
+/** Makes the first files of a server. */
+export const setupScript: string = `
+${prepare}
+cd ${dataFolder}
+install`;
 
 const startSingle = `
 [ -d mysql ] || install
@@ -69,7 +75,7 @@ start`;
 /** The first start founds the cluster or joins it. Later ones continue after the last transaction that the node has. */
 function startMember({ host, isThisNode }: { readonly host: string; readonly isThisNode: boolean }): string {
 	const first = isThisNode
-		? 'install; start --wsrep-new-cluster'
+		? '[ -d mysql ] || install; start --wsrep-new-cluster'
 		: `until (exec 3<>/dev/tcp/${host}/${clusterPort}) 2>/dev/null; do sleep 0.2; done; start`;
 	return `
 if ! [ -e grastate.dat ]; then ${first}; fi
