@@ -1,0 +1,69 @@
+import { defineConfig } from 'vitepress';
+
+const group = (text, links) => ({ text, items: Object.entries(links).map(([text, link]) => ({ text, link })) });
+
+export default defineConfig({
+	title: 'Faultline',
+	description: 'Fault-injection testing for distributed systems: simulate, break, check, replay, explain.',
+	base: process.env.SITE_BASE ?? '/',
+	srcDir: 'content',
+	outDir: 'dist',
+	cacheDir: '.cache/vitepress',
+	head: [['link', { rel: 'icon', href: 'data:,' }]],
+	// These are files of their own, not pages.
+	ignoreDeadLinks: [/^\/(runs|api)\//],
+	markdown: {
+		// The pages are also read on GitHub, so `<id>` and `{{` are text.
+		html: false,
+		theme: { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' },
+		config(markdown) {
+			const inline = markdown.renderer.rules.code_inline;
+			markdown.renderer.rules.code_inline = (...parts) => inline(...parts).replace('<code', '<code v-pre');
+		},
+	},
+	themeConfig: {
+		search: { provider: 'local' },
+		outline: [2, 3],
+		nav: [
+			{ text: 'Docs', link: '/docs/getting-started' },
+			{ text: 'Playground', link: '/playground' },
+			{ text: 'Gallery', link: '/gallery' },
+			{ text: 'Bugs found', link: '/docs/bugs-found' },
+			{ text: 'API', link: '/api/index.html', target: '_self' },
+		],
+		sidebar: [
+			group('Start', {
+				Overview: '/overview',
+				'Getting started': '/docs/getting-started',
+				'Coding agents': '/docs/agents',
+				Playground: '/playground',
+			}),
+			group('Test', {
+				'Your service': '/docs/test-your-service',
+				'Any language': '/docs/any-language',
+				'Systems in TypeScript': '/systems/',
+				'Real systems': '/docs/real-systems',
+				Faults: '/docs/faults',
+				Checkers: '/checkers/',
+			}),
+			group('Find and fix', {
+				Campaigns: '/docs/campaigns',
+				Exploration: '/docs/exploration',
+				Shrinking: '/docs/shrinking',
+				Findings: '/docs/findings',
+				CI: '/docs/ci',
+				Robustness: '/docs/robustness',
+			}),
+			group('Reference', {
+				Commands: '/docs/cli',
+				Results: '/docs/results',
+				Nemeses: '/nemeses/',
+				'Checking histories': '/docs/checking-library',
+				Mutants: '/docs/mutants',
+				Performance: '/docs/performance',
+				Architecture: '/docs/architecture',
+				Changelog: '/CHANGELOG',
+			}),
+		],
+	},
+});

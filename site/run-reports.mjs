@@ -1,0 +1,39 @@
+// Runs the command of each section that has a report, and keeps the report if the command ends as its page claims.
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, rmSync } from 'node:fs';
+import { pagesWithReports, reportsFolder, root, sectionsOf, site } from './sections.mjs';
+
+const wanted = process.argv.slice(2);
+const out = `${site}.cache/runs`;
+/** A run without a seed may miss its anomaly. */
+const attemptsMax = 3;
+
+mkdirSync(reportsFolder, { recursive: true });
+for (const [page, { exitCodes }] of Object.entries(pagesWithReports)) {
+	for (const { name, command } of sectionsOf(page).sections) {
+		if (wanted.length > 0 && !wanted.some((word) => name.includes(word))) continue;
+		const failure = reproduce(`${reportsFolder}/${name}.html`, command, exitCodes);
+		console.log(failure === undefined ? `reproduced ${name}` : `::warning::The site leaves out ${name}: ${failure}`);
+		// Only findings depend on the servers of this machine.
+		if (failure !== undefined && page.startsWith('site/')) process.exitCode = 1;
+	}
+}
+rmSync(out, { recursive: true, force: true });
+
+/** Returns the reason if it fails. */
+function reproduce(target, command, exitCodes) {
+	rmSync(target, { force: true });
+	// Without its folder, the command would test the installed version.
+	const folder = /^PATH=([^:]+):/.exec(command)?.[1];
+	if (folder !== undefined && !existsSync(folder)) return `${folder} does not exist`;
+	for (let attempt = 1; ; attempt++) {
+		rmSync(out, { recursive: true, force: true });
+		const line = `${command.replace('npx faultline', 'node dist/bin/faultline.js')} --out '${out}'`;
+		const { status, stderr } = spawnSync('sh', ['-c', line], { cwd: root, encoding: 'utf8' });
+		const report = ['latest/report.html', 'index.html', 'scorecard.html', 'benchmark.html']
+			.map((name) => `${out}/${name}`)
+			.findLast(existsSync);
+		if (exitCodes.includes(status) && report !== undefined) return copyFileSync(report, target);
+		if (attempt === attemptsMax || command.includes('--seed')) return `exit code ${status}. ${stderr.split('\n')[0]}`;
+	}
+}
