@@ -44,7 +44,9 @@ npx faultline campaign TARGET --nemesis partition,crash,pause --time 10s --seeds
 - \`--nemesis\` names the faults: \`partition\`, \`crash\` (also power failures), \`pause\`, \`loss\`, \`duplicate\`, \`delay\`, \`reorder\`, \`clock-skew\`.
   \`npx faultline list nemeses\` has all. A fault that the program does not promise to survive gives a wrong accusation.
 - A mix can hide a bug. If it is valid, test each promised fault alone: \`--nemesis crash --nemesis partition\` makes two tests.
-- \`--nodes 5\`, \`--rate 200\` and \`--concurrency 20\` reach rare states sooner.
+- Races need a fault at the right moment. \`--rate 500 --operation-timeout 200ms --time 5s\` keeps the clients busy during faults.
+- A program that writes to disk needs power failures during slow syncs: \`--nemesis crash-lost,disk-slow --nemesis crash-torn,disk-slow\`.
+- If the source suggests a bug that no run shows, aim the faults at it: \`npx faultline docs schedule\`.
 
 ## 3. Read
 
