@@ -76,8 +76,8 @@ function operationLines(anomaly: Anomaly, operations: readonly Operation[]): rea
 	return hidden === 0 ? lines : [...lines, `… and ${hidden} more`];
 }
 
-/** In nanoseconds; infinite if the anomaly has no time. */
-function endOf({ at }: Anomaly, operations: readonly Operation[]): number {
+/** When an anomaly has shown itself, in nanoseconds; infinite if it has no time. */
+export function endOf({ at }: Anomaly, operations: readonly Operation[]): number {
 	const times = operations.flatMap(({ invokedAt, completedAt }) => [invokedAt, completedAt]).filter(Number.isFinite);
 	if (at !== undefined) times.push(at.toNanos ?? at.timeNanos);
 	return times.length === 0 ? Number.POSITIVE_INFINITY : times.reduce((a, b) => Math.max(a, b));

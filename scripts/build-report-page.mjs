@@ -30,6 +30,8 @@ const sharedSources = [
 	...Object.values(scripts),
 	'reports/html/report-data.ts',
 	...readdirSync(join(root, 'reports/html/trace')).map((name) => `reports/html/trace/${name}`),
+	'reports/html/player/film.ts',
+	'reports/html/player/frame.ts',
 	'scripts/build-report-page.mjs',
 ];
 const libraries = ['preact', 'uplot', 'vite', 'vite-plugin-singlefile'];
@@ -102,7 +104,9 @@ async function bundleScripts() {
 function withContentSecurityPolicy(page) {
 	const policy = [
 		"default-src 'none'",
-		`script-src ${hashesOf(page, 'script')}`,
+		// The worker that runs the simulation has this policy too. It compiles WebAssembly, and functions that copy messages.
+		`script-src ${hashesOf(page, 'script')} 'unsafe-eval'`,
+		'worker-src blob:',
 		`style-src ${hashesOf(page, 'style')}`,
 		'img-src data:',
 		"base-uri 'none'",

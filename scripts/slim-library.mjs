@@ -3,15 +3,15 @@ import { resolve } from 'node:path';
 import { build, transform } from 'esbuild';
 import ts from 'typescript';
 
-/** Removes from the compiled library what no entry of the package needs, and the white space of the rest. Types keep their comments. */
+/** Removes from the compiled library what no entry of the package needs, and minifies the rest. Types keep their comments. */
 export async function slimLibrary(folder, entries) {
 	// Threads load their module by its file name.
-	const threads = ['dist/checkers/linearizability/search/search-thread.js'];
+	const threads = ['dist/checkers/linearizability/search/search-thread.js', 'dist/library/page-worker.js'];
 	const modules = await modulesOf([...entries.map((entry) => entry.default), ...threads]);
 	const declarations = await declarationsOf(entries.map((entry) => resolve(entry.types)));
 	for (const name of await readdir(folder, { recursive: true })) {
 		const file = resolve(folder, name);
-		if (/\.js$/.test(name) && modules.has(file)) await withoutWhitespace(file);
+		if (/\.js$/.test(name) && modules.has(file)) await minify(file);
 		else if (/\.js$/.test(name) || (/\.d\.ts$/.test(name) && !declarations.has(file))) await rm(file);
 	}
 }
@@ -33,7 +33,7 @@ export async function declarationsOf(entries) {
 	return found;
 }
 
-async function withoutWhitespace(file) {
-	const { code } = await transform(await readFile(file, 'utf8'), { minifyWhitespace: true, minifySyntax: true });
+async function minify(file) {
+	const { code } = await transform(await readFile(file, 'utf8'), { minify: true });
 	await writeFile(file, code);
 }

@@ -5,7 +5,8 @@ import { versions } from '../controller/store/versions.ts';
 import { type CampaignRun, type Registry, traitsOf } from '../model/index.ts';
 import { measureProcess, measureTime } from '../runtimes/cpu-time.ts';
 import { createRuntime } from '../runtimes/index.ts';
-import { formatRepro, shrunkRunOf } from '../shrink/repro.ts';
+import { reportWithRepro } from '../shrink/report-with-repro.ts';
+import { formatRepro } from '../shrink/repro.ts';
 import { type Shrunk, shrink } from '../shrink/shrink.ts';
 import { runKey } from './plan.ts';
 import { writeFileOf } from './write-file.ts';
@@ -91,8 +92,7 @@ async function shrinkOne(
 	const { repro } = shrunk;
 	const file = join(directory, 'repro.json');
 	writeFileOf('the repro', file, formatRepro(repro));
-	const smaller = shrunkRunOf(repro, file);
-	const page = registry.reports.html({ ...recorded, ...(smaller && { shrunk: smaller }) });
+	const page = await reportWithRepro(recorded, { repro, file }, registry);
 	writeFileOf('the report', join(directory, 'report.html'), page);
 	return { run, shrunk, file };
 }

@@ -13,6 +13,7 @@ import {
 	worst,
 } from '../model/index.ts';
 import { AssertionLog } from '../runtimes/assertions/assertion-log.ts';
+import { withRunnable } from '../runtimes/browser/runnable.ts';
 import { withComputerFiles } from '../runtimes/identity/computer-files.ts';
 import { hasHashes, identifyProgram } from '../runtimes/identity/program-identity.ts';
 import {
@@ -196,7 +197,7 @@ async function runOnce(
 		...kept,
 	};
 	folder?.writeVerdict(verdict);
-	folder?.writeFile('report.html', registry.reports.html(run));
+	folder?.writeFile('report.html', registry.reports.html(await withRunnable(run, registry)));
 	return run;
 }
 

@@ -118,7 +118,15 @@ export {
 export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export { countPlaces, type PlaceCount } from './run/places.ts';
-export type { HistorySource, RunRecord, ShrunkRun, TestOptions } from './run/run.ts';
+export type {
+	HistorySource,
+	Runnable,
+	RunnableProgram,
+	RunnableRun,
+	RunRecord,
+	ShrunkRun,
+	TestOptions,
+} from './run/run.ts';
 export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run/run.ts';
 export {
 	durationWord,

@@ -123,6 +123,11 @@ export async function reproOf(
 	share?: Share,
 ): Promise<Repro> {
 	const build = await withComputerFiles(await identifyProgram(record.options, registry), record.usedFiles ?? []);
+	return { ...reproWithoutBuild(record, found, extent), ...(hasHashes(build) && { build }), ...(share && { share }) };
+}
+
+/** The part of `reproOf` that reads no files. */
+export function reproWithoutBuild(record: RunRecord, found: AnomalyKind, extent: Extent): Repro {
 	const { system, workload, mutant, nodeCount, concurrency, rate, recoveryMs, operationTimeoutMs, seed } =
 		record.options;
 	const { workloadOptions, firstNode, nodeNames, delays, branches, scenario, runtime, image, compose, config } =
@@ -158,8 +163,6 @@ export async function reproOf(
 			scenario,
 		},
 		traceHash: record.verdict.traceHash,
-		...(hasHashes(build) && { build }),
-		...(share && { share }),
 	};
 }
 

@@ -3,8 +3,10 @@ import { join } from 'node:path';
 import { writeFileOf } from '../../campaign/write-file.ts';
 import { loadRun } from '../../controller/store/load-run.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type ShrunkRun, UsageError } from '../../model/index.ts';
-import { readRepro, shrunkRunOf } from '../../shrink/repro.ts';
+import { type Registry, UsageError } from '../../model/index.ts';
+import { withConfig } from '../../options/config.ts';
+import { reportWithRepro } from '../../shrink/report-with-repro.ts';
+import { type Repro, readRepro } from '../../shrink/repro.ts';
 import { type Command, defineCommand } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
 import { chooseRun, endedRun } from '../newest.ts';
@@ -20,19 +22,29 @@ export const report: Command = defineCommand({
 		const folder = chooseRun(args.run, endedRun, output);
 		const path = join(folder, 'report.html');
 		const run = loadRun(folder);
-		const shrunk = shrunkBeside(folder, output);
-		writeFileOf('the report', path, registry.reports.html({ ...run, ...(shrunk && { shrunk }) }));
+		const withSystem = await registryOf(run.options.config, registry);
+		writeFileOf('the report', path, await reportWithRepro(run, shrunkBeside(folder, output), withSystem));
 		output.line(path);
 		return exitCodes.valid;
 	},
 });
 
+/** A config that is gone must not prevent the report. Its page then says why it cannot run the simulation. */
+async function registryOf(config: string | undefined, builtIn: Registry): Promise<Registry> {
+	try {
+		return (await withConfig(builtIn, config)).registry;
+	} catch (error) {
+		if (!(error instanceof UsageError)) throw error;
+		return builtIn;
+	}
+}
+
 /** Reads the result of `shrink` from the run's folder. An unreadable file must not prevent the report. */
-function shrunkBeside(folder: string, output: Output): ShrunkRun | undefined {
+function shrunkBeside(folder: string, output: Output): { repro: Repro; file: string } | undefined {
 	const file = join(realpathSync(folder), 'repro.json');
 	if (!existsSync(file)) return undefined;
 	try {
-		return shrunkRunOf(readRepro(file, versions.faultline), file);
+		return { repro: readRepro(file, versions.faultline), file };
 	} catch (error) {
 		if (!(error instanceof UsageError)) throw error;
 		output.note(`The report does not show the shrunk run: ${error.message}`);

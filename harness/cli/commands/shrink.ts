@@ -10,7 +10,8 @@ import { withConfig } from '../../options/config.ts';
 import { parseDurationMs } from '../../options/parse.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import type { Size } from '../../shrink/candidate.ts';
-import { formatRepro, shrunkRunOf } from '../../shrink/repro.ts';
+import { reportWithRepro } from '../../shrink/report-with-repro.ts';
+import { formatRepro } from '../../shrink/repro.ts';
 import { tellShare } from '../../shrink/share.ts';
 import { type ShrinkProgress, type Shrunk, shrink as shrinkRun } from '../../shrink/shrink.ts';
 import { shortText } from '../agents/short-text.ts';
@@ -60,8 +61,7 @@ export const shrink: Command = defineCommand({
 		const isNew = !existsSync(file);
 		writeFileOf('the repro', file, formatRepro(shrunk.repro), () => makeFolder(dirname(file)));
 		if (args.output === undefined) {
-			const smaller = shrunkRunOf(shrunk.repro, file);
-			const page = registry.reports.html({ ...run, ...(smaller && { shrunk: smaller }) });
+			const page = await reportWithRepro(run, { repro: shrunk.repro, file }, registry);
 			writeFileOf('the report', join(folder, 'report.html'), page);
 		}
 		const outcome = registry.reports.outcome({ ...shrunk.run, repro: file });

@@ -71,6 +71,8 @@ export interface RunRecord {
 	readonly repro?: string;
 	/** The smallest run that fails in the same way, if known. */
 	readonly shrunk?: ShrunkRun;
+	/** What its report needs to run it in the browser. Only while the report is written. */
+	readonly runnable?: Runnable;
 	/** The call that repeats the run, if only the calling program has its system, a nemesis or a checker. */
 	readonly call?: string;
 	/** The origin of a history that another tool recorded. Most options are empty then. */
@@ -85,6 +87,26 @@ export interface ShrunkRun {
 	readonly story: readonly string[];
 	/** The repro for `faultline replay`. */
 	readonly file: string;
+}
+
+/** What a report needs to run its simulation in the browser, or why it cannot. */
+export type Runnable = RunnableProgram | { readonly reason: string };
+
+/** The simulation and the system under test, for a worker of a page. */
+export interface RunnableProgram {
+	/** JavaScript, compressed by deflate, in base64. The worker runs these scripts in order. */
+	readonly scripts: readonly string[];
+	/** WebAssembly programs by the name of their file, compressed by deflate, in base64. */
+	readonly files: Readonly<Record<string, string>>;
+	/** The runs that the reader can choose. The first is that of the report. */
+	readonly runs: readonly RunnableRun[];
+}
+
+/** A run, and the trace hash that it had in Node.js. */
+export interface RunnableRun {
+	readonly name: string;
+	readonly options: TestOptions;
+	readonly traceHash: string | null;
 }
 
 /** A history that another tool recorded, for `faultline check`. */

@@ -5,7 +5,9 @@ import 'uplot/dist/uPlot.min.css';
 import './style.css';
 import './anomalies/cycle.css';
 import './messages/trace.css';
+import './player/player.css';
 
 const data = JSON.parse(document.getElementById('run-data')?.textContent ?? '') as ReportData;
+const runnable = JSON.parse(document.getElementById('runnable')?.textContent ?? 'null');
 document.title = `${data.validity}: ${data.title}`;
-render(<Report data={data} />, document.getElementById('report') as HTMLElement);
+render(<Report data={data} runnable={runnable} />, document.getElementById('report') as HTMLElement);

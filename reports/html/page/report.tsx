@@ -1,3 +1,4 @@
+import type { Runnable } from '../../../harness/model/index.ts';
 import { formatCount, formatDuration } from '../../format.ts';
 import { Text } from '../../page/text.tsx';
 import type { ReportData } from '../report-data.ts';
@@ -11,10 +12,11 @@ import { Faults } from './faults-context.ts';
 import { SequencePanel } from './messages/sequence-panel.tsx';
 import { OperationTable } from './operation-table.tsx';
 import { mainAnomaly, usePlace } from './place.ts';
+import { Player } from './player/player.tsx';
 import { Operations, useOperations } from './use-operations.ts';
 
 /** The whole page, from the verdict to the details. */
-export function Report({ data }: { data: ReportData }) {
+export function Report({ data, runnable }: { data: ReportData; runnable: Runnable | null }) {
 	const place = usePlace(data);
 	const main = mainAnomaly(data);
 	const operations = useOperations(data.operations);
@@ -28,6 +30,7 @@ export function Report({ data }: { data: ReportData }) {
 					<main>
 						{data.story !== null && <Story story={data.story} />}
 						<Checkers data={data} />
+						{runnable !== null && <Player runnable={runnable} />}
 						{trace !== null && (
 							<SequencePanel
 								trace={trace}

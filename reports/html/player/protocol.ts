@@ -1,0 +1,32 @@
+/** The messages between a report's page and the worker that runs its simulations. */
+import type { Outcome, Scenario, TestOptions } from '../../../harness/model/index.ts';
+import type { Film } from './film.ts';
+
+export interface Request {
+	readonly options: TestOptions;
+	/** WebAssembly programs, by the name of their file. */
+	readonly files: Readonly<Record<string, Uint8Array>>;
+}
+
+/** A request gets a result and then its film, or an error. */
+export type Answer =
+	| { readonly type: 'result'; readonly result: Result }
+	| { readonly type: 'film'; readonly film: Film }
+	| { readonly type: 'error'; readonly message: string };
+
+/** A finished run. */
+export interface Result extends Pick<Outcome, 'verdict' | 'reason' | 'operations'> {
+	readonly traceHash: string | null;
+	/** When the anomaly showed itself, in nanoseconds; null without one. */
+	readonly anomalyAt: number | null;
+	/** The operations and faults of the run. The page changes them for the next run. */
+	readonly scenario: Scenario;
+	/** The targets and parameters of each fault of the scenario, in words. */
+	readonly faultTexts: readonly string[];
+	/** The known bugs of the system. */
+	readonly mutants: readonly string[];
+	/** The command that repeats the run; null if it has a scenario. */
+	readonly command: string | null;
+	/** The text of a `repro.json`, for an invalid run with a scenario. */
+	readonly repro: string | null;
+}
