@@ -18,6 +18,11 @@ const quick = [
 /** Tests of one process that change nothing outside of themselves. They share processes too. */
 const shared = [
 	'{systems,harness/{controller,shrink,benchmark,machine,options}}/**/!(*.docker|*.process|every-system.sim).test.ts',
+	'harness/campaign/{journal,merge,plan,run-planned}.test.ts',
+	'harness/findings/**/{clean-runs,search,shape}.test.ts',
+	'harness/runtimes/{connections,real,simulation,traitor}/!(*.docker|*.process|*.native).test.ts',
+	'harness/runtimes/{contract.sim,distribution,fault-ledger,link-queue,random,supervisor}.test.ts',
+	'harness/runtimes/docker/**/{clock-code,egress,firewall,patch,tar,throttle,wire}.test.ts',
 ];
 
 const config: ViteUserConfig = defineConfig({

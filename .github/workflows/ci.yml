@@ -12,6 +12,9 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix: { shard: [1, 2, 3] }
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -19,7 +22,7 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
       # The script installs packages and starts a Docker engine where none answers.
-      - run: sudo --preserve-env=CI,PATH bash .ci/run
+      - run: sudo --preserve-env=CI,PATH bash .ci/run --shard ${{ matrix.shard }}/3
 
   first-steps:
     strategy:
