@@ -26,9 +26,9 @@ it('a dead link is found', () => {
 	]);
 });
 
-/** Sources and tests are not published. */
+/** Sources, tests and pictures are not published. */
 function isOnlyInRepository(link: string): boolean {
-	return /\.test\.ts$|\/testing\/|→ (checkers|harness|nemeses|systems)\/(?!.*\.md$)/.test(link);
+	return /\.test\.ts$|\/testing\/|→ docs\/images\/|→ (checkers|harness|nemeses|systems)\/(?!.*\.md$)/.test(link);
 }
 
 function documentsOf(files: readonly string[]): readonly string[] {

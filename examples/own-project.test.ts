@@ -19,17 +19,26 @@ const hasRegistry = (await execa('npm', ['ping'], { reject: false, timeout: 30_0
 if (!hasRegistry)
 	console.log("npm's registry cannot be reached here: the project that installs the package is skipped");
 
+interface Packed {
+	readonly filename: string;
+	readonly unpackedSize: number;
+	readonly files: readonly { readonly path: string }[];
+}
+
+/** The build keeps these files if their sources are the same. */
+const generated = ['checkers/linearizability/kernel/kernel.generated.ts', 'reports/html/page.generated.ts'];
+
 /** Packs a copy, so that concurrent tests keep the checkout's `dist`. `prepare` builds it, as for `npm publish`. */
-async function pack(): Promise<string> {
+async function pack(): Promise<Packed> {
 	const copy = join(folder, 'copy');
 	const { stdout: files } = await execa('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
 		cwd: checkout,
 	});
 	for (const file of files.split('\0').filter((name) => name !== '')) cpSync(join(checkout, file), join(copy, file));
+	for (const file of generated) cpSync(join(checkout, file), join(copy, file));
 	symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
 	const { stdout } = await execa('npm', ['pack', '--json', '--pack-destination', folder], { cwd: copy });
-	const [{ filename }] = JSON.parse(stdout) as [{ filename: string }];
-	return join(folder, filename);
+	return (JSON.parse(stdout) as [Packed])[0];
 }
 
 async function install(archive: string): Promise<void> {
@@ -72,7 +81,16 @@ const ownChecker = `
 `;
 
 describe.skipIf(!hasRegistry && !required)('a project with a system of its own', () => {
-	beforeAll(async () => install(await pack()), 300_000);
+	let packed: Packed;
+	beforeAll(async () => {
+		packed = await pack();
+		await install(join(folder, packed.filename));
+	}, 300_000);
+
+	it('installs at most 6 MB, and no tests', () => {
+		expect(packed.unpackedSize).toBeLessThan(6_000_000);
+		expect(packed.files.filter(({ path }) => /\.(test|contract)\.|\/(fixtures|testing)\//.test(path))).toEqual([]);
+	});
 
 	it('type-checks against the declarations of the package', async () => {
 		const { exports } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));

@@ -34,6 +34,6 @@ export async function declarationsOf(entries) {
 }
 
 async function minify(file) {
-	const { code } = await transform(await readFile(file, 'utf8'), { minify: true });
+	const { code } = await transform(await readFile(file, 'utf8'), { minify: true, format: 'esm' });
 	await writeFile(file, code);
 }
