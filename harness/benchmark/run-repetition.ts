@@ -1,6 +1,13 @@
 import { type RunEnvironment, runTest } from '../controller/run-test.ts';
 import { type TimetableEntry, timetable } from '../generator/index.ts';
-import { type BenchmarkFault, findByName, type Generator, type TestOptions, type Validity } from '../model/index.ts';
+import {
+	type BenchmarkFault,
+	findByName,
+	type Generator,
+	type TestOptions,
+	traitsOf,
+	type Validity,
+} from '../model/index.ts';
 import { withLocalClients } from './local-clients.ts';
 import { type Measured, measure } from './measure.ts';
 import { Probe } from './probe.ts';
@@ -22,7 +29,7 @@ export interface RepetitionResult {
 }
 
 /** The interval at which the cluster is observed. Observations are free in the simulation. */
-const probeIntervalMs = { sim: 10, process: 50, docker: 50 } as const;
+const probeIntervalMs = { virtual: 10, real: 50 } as const;
 
 export async function runRepetition(repetition: Repetition, environment: RunEnvironment): Promise<RepetitionResult> {
 	const { options, faultAtMs, healedAtMs } = repetition;
@@ -33,7 +40,7 @@ export async function runRepetition(repetition: Repetition, environment: RunEnvi
 			...withNemesis(environment, fault, options.concurrency),
 			schedule: scheduleOf(fault, faultAtMs, healedAtMs),
 			onDeployed: (cluster) => {
-				probe = new Probe(cluster, probeIntervalMs[options.runtime]);
+				probe = new Probe(cluster, probeIntervalMs[traitsOf(options.runtime).deterministic ? 'virtual' : 'real']);
 			},
 		});
 		const end = options.timeMs + options.recoveryMs;

@@ -3,13 +3,17 @@ import * as z from 'zod';
 import { tellStep } from '../controller/explain/tell-story.ts';
 import { partsOf } from '../controller/prepare/prepare-test.ts';
 import { resolveOptions } from '../controller/prepare/resolve-options.ts';
-import { branchesSchema, delaysSchema, scenarioSchema } from '../controller/recorded-run/scenario-schema.ts';
+import { branchesSchema, delaysSchema, scenarioSchema, schemaOf } from '../controller/recorded-run/scenario-schema.ts';
 import {
 	defaultTestOptions,
+	fieldOf,
 	nodesOf,
 	type ProgramIdentity,
 	type Registry,
+	type RunOptionFields,
+	type RunOptionName,
 	type RunRecord,
+	runOptionEntries,
 	runtimeNames,
 	type ShrunkRun,
 	type StoryStep,
@@ -78,6 +82,23 @@ type ReproOptions = Pick<
 	readonly runtime?: Candidate['runtime'];
 };
 
+/** Options that the scenario replaces, that concern only the verdict, or that a repro has only outside the simulation. */
+const notKept: readonly RunOptionName[] = [
+	'idleNemeses',
+	'schedule',
+	'nodes',
+	'time',
+	'heal',
+	'checkTimeout',
+	'successMin',
+	'invariants',
+	'image',
+	'compose',
+];
+const keptOptions = runOptionEntries()
+	.filter(([name]) => !notKept.includes(name))
+	.map(([name, option]) => [fieldOf(name, option) as keyof TestOptions, option] as const);
+
 const schema = z.strictObject({
 	repro: z.literal(formVersion),
 	faultline: z.string(),
@@ -87,7 +108,7 @@ const schema = z.strictObject({
 	options: z.strictObject({
 		system: z.string(),
 		workload: z.string(),
-		workloadOptions: z.record(z.string(), z.json()).optional(),
+		...Object.fromEntries(keptOptions.map(([field, option]) => [field, schemaOf(option).optional()])),
 		mutant: z.string().nullable(),
 		nodeCount: z.number().int().positive(),
 		firstNode: z.literal(0).optional(),
@@ -128,10 +149,10 @@ export async function reproOf(
 
 /** The part of `reproOf` that reads no files. */
 export function reproWithoutBuild(record: RunRecord, found: AnomalyKind, extent: Extent): Repro {
-	const { system, workload, mutant, nodeCount, concurrency, rate, recoveryMs, operationTimeoutMs, seed } =
-		record.options;
-	const { workloadOptions, firstNode, nodeNames, delays, branches, scenario, runtime, image, compose, config } =
+	const { system, workload, mutant, nodeCount, seed } = record.options;
+	const { firstNode, nodeNames, delays, branches, scenario, runtime, image, compose, config } =
 		record.options as Candidate;
+	const kept = keptOptions.map(([field]) => [field, record.options[field]]).filter(([, value]) => value !== undefined);
 	const isSimulation = traitsOf(runtime).deterministic;
 	return {
 		repro: formVersion,
@@ -142,15 +163,11 @@ export function reproWithoutBuild(record: RunRecord, found: AnomalyKind, extent:
 		options: {
 			system,
 			workload,
-			...(workloadOptions && { workloadOptions }),
 			mutant,
 			nodeCount,
 			...(firstNode !== undefined && { firstNode }),
 			...(nodeNames && { nodeNames }),
-			concurrency,
-			rate,
-			recoveryMs,
-			operationTimeoutMs,
+			...(Object.fromEntries(kept) as RunOptionFields),
 			seed,
 			...(delays && { delays }),
 			...(branches && { branches }),
@@ -175,11 +192,10 @@ export function shrunkRunOf({ story, shrunk }: Repro, file: string): ShrunkRun |
 /** The options of a repro's run. */
 export function optionsOf({ options }: Repro): TestOptions {
 	return {
+		...defaultTestOptions,
 		...options,
-		runtime: options.runtime ?? defaultTestOptions.runtime,
 		nemeses: [],
 		timeMs: Math.max(1, Math.ceil(options.scenario.endMs)),
-		checkTimeoutMs: 60_000,
 	};
 }
 

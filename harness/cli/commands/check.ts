@@ -3,6 +3,7 @@ import { versions } from '../../controller/store/versions.ts';
 import { historyFormats } from '../../histories/read-history.ts';
 import {
 	commandLine,
+	defaultTestOptions,
 	type History,
 	quoted,
 	type RunRecord,
@@ -140,6 +141,7 @@ function recordOf({ file, history, result, checkers, timeoutMs, judge }: Checked
 	const common = { system: file, workload: judge.model, runtime: 'sim', nemeses: [], mutant: null } as const;
 	return {
 		options: {
+			...defaultTestOptions,
 			...common,
 			nodeCount: 0,
 			concurrency: 0,

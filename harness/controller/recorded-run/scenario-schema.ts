@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import type { RunOption } from '../../model/index.ts';
 import { faultSchema, linkSchema, nodeSchema } from './fault-schema.ts';
 
 const time = z.number().nonnegative();
@@ -32,3 +33,12 @@ export const delaysSchema: z.ZodType<unknown> = z.discriminatedUnion('kind', [
 
 /** The schema of a list of `SeedBranch` in files. */
 export const branchesSchema: z.ZodType<unknown> = z.array(z.strictObject({ atMs: time, seed: digits }));
+
+/** The form of an option's value in a file. */
+export function schemaOf(option: RunOption): z.ZodType {
+	if ('default' in option) return z.number();
+	if (option.type === 'choice') return z.literal(option.choices[1]).optional();
+	if (option.type === 'values') return z.record(z.string(), z.json()).optional();
+	return (option.type === 'share' ? z.number() : z.string()).optional();
+}
+

@@ -6,7 +6,6 @@ import { readHistory } from '../../histories/read-history.ts';
 import {
 	type FaultEvent,
 	fieldOf,
-	type RunOption,
 	type RunOptionFields,
 	type RunRecord,
 	runOptionEntries,
@@ -15,7 +14,7 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import { identitySchema } from '../../runtimes/identity/identity-schema.ts';
-import { branchesSchema, delaysSchema, scenarioSchema } from '../recorded-run/scenario-schema.ts';
+import { branchesSchema, delaysSchema, scenarioSchema, schemaOf } from '../recorded-run/scenario-schema.ts';
 import { readVerdict } from './read-verdict.ts';
 import type { TestRecord } from './run-folder.ts';
 
@@ -49,13 +48,6 @@ function runOptionSchemas(): { readonly [Field in keyof RunOptionFields]-?: z.Zo
 			.map(([name, option]) => [fieldOf(name, option), schemaOf(option)]),
 	);
 	return schemas as ReturnType<typeof runOptionSchemas>;
-}
-
-function schemaOf(option: RunOption): z.ZodType {
-	if ('default' in option) return z.number();
-	if (option.type === 'choice') return z.literal(option.choices[1]).optional();
-	if (option.type === 'values') return z.record(z.string(), z.json()).optional();
-	return (option.type === 'share' ? z.number() : z.string()).optional();
 }
 
 /** Reads the options of a run from its `test.json`. Throws a `UsageError` if the file is missing or malformed. */

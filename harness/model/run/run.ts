@@ -12,7 +12,6 @@ import {
 	type RunOptionFields,
 	type RunOptionName,
 	runOptionEntries,
-	runOptions,
 	wordOf,
 } from './run-options.ts';
 import type { RuntimeName } from './runtime-traits.ts';
@@ -118,18 +117,12 @@ export interface HistorySource {
 }
 
 /** Defaults for options that neither the system nor the caller sets. */
-export const defaultTestOptions: Pick<
-	TestOptions,
-	'runtime' | 'concurrency' | 'timeMs' | 'recoveryMs' | 'rate' | 'operationTimeoutMs' | 'checkTimeoutMs'
-> = {
-	runtime: 'sim',
-	concurrency: runOptions.concurrency.default,
-	timeMs: runOptions.time.default,
-	recoveryMs: runOptions.recovery.default,
-	rate: runOptions.rate.default,
-	operationTimeoutMs: runOptions.operationTimeout.default,
-	checkTimeoutMs: runOptions.checkTimeout.default,
-};
+export const defaultTestOptions = Object.fromEntries([
+	['runtime', 'sim'],
+	...runOptionEntries().flatMap(([name, option]) =>
+		'default' in option ? [[fieldOf(name, option), option.default]] : [],
+	),
+]) as RunOptionFields & Pick<TestOptions, 'runtime'>;
 
 /** The command that reproduces this verdict, or the call of the library. */
 export function commandOf(run: RunRecord): string {
