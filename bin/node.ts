@@ -3,14 +3,12 @@
  * Runs one node of a system in real time. The `process` and `docker` runtimes start it, and so can Maelstrom.
  *
  *     node dist/bin/node.js --system raft [--mutant NAME] [--module file:///…] [--seed N] [--data DIR] [--inspect]
- *     node dist/bin/node.js --wasi node.wasm [--arg WORD …] [--env NAME=VALUE …] [--seed N] [--data DIR] [--inspect]
  *                           [--transport stdio | --transport tcp --id n1 --port 7000 --peer n2=198.18.0.12:7000 …]
  */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { stdioNode } from '../harness/machine/stdio-node.ts';
 import type { CreateNode } from '../harness/model/index.ts';
 import { crash, hostExitCodes } from '../harness/runtimes/host/exit.ts';
 import { runHost } from '../harness/runtimes/host/host.ts';
@@ -19,7 +17,6 @@ import type { Address } from '../harness/runtimes/host/outgoing-connection.ts';
 import { stdioTransport } from '../harness/runtimes/host/stdio-transport.ts';
 import { tcpTransport } from '../harness/runtimes/host/tcp-transport.ts';
 import type { Transport } from '../harness/runtimes/host/transport.ts';
-import { loadWasiModule } from '../harness/wasi/wasi-module.ts';
 import { systems } from '../systems/index.ts';
 
 try {
@@ -41,9 +38,6 @@ function parse() {
 	const { values } = parseArgs({
 		options: {
 			system: { type: 'string' },
-			wasi: { type: 'string' },
-			arg: { type: 'string', multiple: true, default: [] },
-			env: { type: 'string', multiple: true, default: [] },
 			mutant: { type: 'string' },
 			module: { type: 'string' },
 			transport: { type: 'string', default: 'stdio' },
@@ -58,16 +52,9 @@ function parse() {
 	return values;
 }
 
-async function createNodeOf({ system, wasi, arg, env, ...options }: ReturnType<typeof parse>): Promise<CreateNode> {
-	if (wasi !== undefined)
-		return stdioNode(loadWasiModule(wasi), { args: arg, env: Object.fromEntries(env.map(splitVariable)) });
-	if (system === undefined) throw new Error('Expected `--system NAME` or `--wasi FILE`, got neither');
+async function createNodeOf({ system, ...options }: ReturnType<typeof parse>): Promise<CreateNode> {
+	if (system === undefined) throw new Error('Expected `--system NAME`, got none');
 	return loadNode({ system, ...options }, systems);
-}
-
-function splitVariable(text: string): [string, string] {
-	const [name = '', ...value] = text.split('=');
-	return [name, value.join('=')];
 }
 
 function transportOf(options: ReturnType<typeof parse>): Transport {

@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { ExecaError, execa } from 'execa';
 import { UsageError } from '../model/index.ts';
+import { useLinuxProgram } from '../wasi/refusals.ts';
 import { checkWasiModule, listens } from '../wasi/wasi-module.ts';
 import { c, cPlusPlus } from './c.ts';
 import { go } from './go.ts';
@@ -77,7 +78,7 @@ async function attempt<Result>({ name, install }: Language, action: () => Promis
 		if (error.code === 'ENOENT')
 			throw new UsageError(`\`${error.command.split(' ')[0]}\` is not installed. ${install}`);
 		throw new UsageError(
-			`The ${name} program does not compile for WASI: \`${error.command}\` ended with ${error.exitCode}`,
+			`The ${name} program does not compile for WASI: \`${error.command}\` ended with ${error.exitCode}. ${useLinuxProgram}`,
 		);
 	}
 }

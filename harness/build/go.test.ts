@@ -31,3 +31,16 @@ it.skipIf(!hasGo)(
 	},
 	60_000,
 );
+
+it.skipIf(!hasGo)('refuses a package that syncs only on Linux, and accepts one with other differences', async () => {
+	const forLinux = (body: string) =>
+		`//go:build linux\n\npackage main\n\nimport "os"\n\nfunc commit(f *os.File) {\n\t${body}\n}\n`;
+	write('store/go.mod', 'module store\n\ngo 1.22\n');
+	write('store/main.go', 'package main\n\nfunc main() { commit(nil) }\n');
+	write('store/other.go', '//go:build !linux\n\npackage main\n\nimport "os"\n\nfunc commit(*os.File) {}\n');
+	const build = () => buildProgram(join(folder, 'store'), { output: join(folder, 'store.wasm') });
+	write('store/disk.go', forLinux('f.Sync()'));
+	await expect(build()).rejects.toThrow(/^The package `store` syncs files in `disk.go`, .* `--runtime sim`/);
+	write('store/disk.go', forLinux('f.Close() // no f.Sync() here'));
+	expect(await build()).toMatchObject({ language: 'Go' });
+});

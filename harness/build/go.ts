@@ -1,14 +1,13 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { UsageError } from '../model/index.ts';
+import { useLinuxProgram } from '../wasi/refusals.ts';
 import { cacheFolder, writeAtomically } from './go/cache.ts';
-import { cures } from './go/cures.ts';
 import { type LibraryChanges, machineChanges, processIdChanges } from './go/edits.ts';
 import { standardLibraryOverlay } from './go/overlay.ts';
 import { type GoPackage, packagesOf, selectingFlags } from './go/packages.ts';
-import { cure, writeWorkspace } from './go/workspace.ts';
+import { assertSameSyncs } from './go/same-syncs.ts';
 import type { Compilation, Language } from './language.ts';
 import { splitSource } from './source.ts';
 
@@ -27,15 +26,19 @@ export const go: Language = {
 		const program = file ?? '.';
 		const packages = await packagesOf(program, folder, selectingFlags(args), target);
 		assertFound(packages);
+		assertSameSyncs(
+			packages,
+			await packagesOf(program, folder, selectingFlags(args), { GOOS: 'linux', GOARCH: 'amd64' }),
+		);
 		const compilation: Compilation = { command: ['go', 'build', '-o', output, ...args, program], folder, env: target };
 		const changes = changesFor(packages);
-		return changes.length === 0 ? compilation : withChanges(compilation, packages, settings, changes);
+		return changes.length === 0 ? compilation : withChanges(compilation, settings, changes);
 	},
 };
 
 /** Programs that need no changes are compiled as by `go build`. */
 function changesFor(packages: readonly GoPackage[]): readonly LibraryChanges[] {
-	const needsMachine = packages.some((one) => changedPackages.includes(one.ImportPath) || isCurable(one));
+	const needsMachine = packages.some((one) => changedPackages.includes(one.ImportPath));
 	return [...(needsMachine ? [machineChanges] : []), ...(packages.some(asksForProcessId) ? [processIdChanges] : [])];
 }
 
@@ -49,7 +52,7 @@ function asksForProcessId({ Dir, Standard }: GoPackage): boolean {
 type Settings = Readonly<Record<string, string>>;
 
 async function settingsOf(folder: string): Promise<Settings> {
-	const names = ['GOVERSION', 'GOROOT', 'GOMODCACHE', 'GOMOD', 'GOWORK'];
+	const names = ['GOVERSION', 'GOROOT', 'GOMODCACHE'];
 	const { stdout } = await execa('go', ['env', '-json', ...names], { cwd: folder });
 	const settings = JSON.parse(stdout) as Settings;
 	const minor = Number(/^go1\.(\d+)/.exec(settings['GOVERSION'] ?? '')?.[1]);
@@ -61,29 +64,23 @@ async function settingsOf(folder: string): Promise<Settings> {
 	return settings;
 }
 
-/** Leads the program's connections to the simulation's network, and adds the files that its modules lack. */
+/** Leads the program's connections to the simulation's network. */
 async function withChanges(
 	{ command, folder, env }: Compilation,
-	packages: readonly GoPackage[],
 	settings: Settings,
 	changes: readonly LibraryChanges[],
 ): Promise<Compilation> {
 	const { GOROOT = '', GOVERSION: version = '', GOMODCACHE: moduleCache = '' } = settings;
 	const ofVersion = join(cacheFolder(), 'go', version);
 	const { root, program, toolchain } = toolchainOutside(moduleCache, GOROOT, ofVersion);
-	// Each program has its own overlay and workspace; Go's build cache knows the content of files.
-	const ofProgram = join(ofVersion, createHash('sha256').update(folder).digest('hex').slice(0, 16));
-	const standardLibrary = standardLibraryOverlay({ root, version }, changes, ofVersion);
-	const { overlay, replacedModules } = cure(packages, moduleCache, ofProgram);
-	const overlayFile = join(ofProgram, 'overlay.json');
-	writeAtomically(overlayFile, JSON.stringify({ Replace: { ...standardLibrary, ...overlay } }, null, '\t'));
-	const needsWorkspace = Object.keys(replacedModules).length > 0;
-	const workspace = needsWorkspace ? { GOWORK: await writeWorkspace(replacedModules, settings, ofProgram) } : {};
+	const overlay = standardLibraryOverlay({ root, version }, changes, ofVersion);
+	const overlayFile = join(ofVersion, `${changes.map(({ name }) => name).join('+')}.json`);
+	writeAtomically(overlayFile, JSON.stringify({ Replace: overlay }, null, '\t'));
 	const [, build, ...args] = command;
 	return {
 		command: [program, build as string, '-overlay', overlayFile, ...args],
 		folder,
-		env: { ...env, ...workspace, ...toolchain },
+		env: { ...env, ...toolchain },
 	};
 }
 
@@ -99,9 +96,9 @@ function toolchainOutside(moduleCache: string, installed: string, folder: string
 	return { root, program: join(root, 'bin', 'go'), toolchain: { GOROOT: root, GOTOOLCHAIN: 'local' } };
 }
 
-/** Refuses packages that are not there, and those that have no file for WASI, unless Faultline adds one. */
+/** Refuses packages that are not there, and those that have no file for WASI. */
 function assertFound(packages: readonly GoPackage[]): void {
-	const missing = packages.find((one) => one.Error !== undefined && (one.Dir === undefined || !isCurable(one)));
+	const missing = packages.find((one) => one.Error !== undefined);
 	if (missing === undefined) return;
 	const { ImportPath, Dir, Error: error } = missing;
 	if (Dir === undefined) {
@@ -112,11 +109,7 @@ function assertFound(packages: readonly GoPackage[]): void {
 	const reason = needsC(missing)
 		? 'it is written in C (cgo), which Go cannot compile for WASI. Choose a package in pure Go, or leave it out with a build tag'
 		: error?.Err;
-	throw new UsageError(`The package \`${ImportPath}\` does not compile for WASI: ${reason}`);
-}
-
-function isCurable({ ImportPath }: GoPackage): boolean {
-	return cures.some(({ packages }) => packages.includes(ImportPath));
+	throw new UsageError(`The package \`${ImportPath}\` does not compile for WASI: ${reason}. ${useLinuxProgram}`);
 }
 
 function needsC({ Dir = '', IgnoredGoFiles = [] }: GoPackage): boolean {

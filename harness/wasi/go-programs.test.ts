@@ -20,9 +20,9 @@ describe.skipIf(!hasGo)('an unchanged Go program in the simulation', () => {
 	}, 300_000);
 	afterAll(() => rmSync(dirname(file), { recursive: true, force: true }));
 
-	async function deploy(seed = '1', runtime = createSimulation()): Promise<Conversation> {
+	async function deploy(seed = '1'): Promise<Conversation> {
 		const program = { kind: 'wasi', file } as const;
-		return new Conversation(await runtime.deploy({ runId: 'go', seed, nodes: ['n1', 'n2'], program }));
+		return new Conversation(await createSimulation().deploy({ runId: 'go', seed, nodes: ['n1', 'n2'], program }));
 	}
 
 	const requests = ['map', 'random', 'select', 'goroutines', 'sleep', 'spin', 'time'];
@@ -54,17 +54,19 @@ describe.skipIf(!hasGo)('an unchanged Go program in the simulation', () => {
 		expect(await node.ask({ type: 'time' })).toMatch(/^2026-01-01T00:00:00\.\d+Z$/);
 	});
 
-	it.each([createSimulation(), processRuntime])(
-		'keeps synced data when its node crashes, in $name',
-		async (runtime) => {
-			const node = await deploy('1', runtime);
-			expect(await node.ask({ type: 'load' })).toEqual(['', 'open /data/value: No such file or directory']);
-			expect(await node.ask({ type: 'store', value: 42 })).toBe('stored');
-			await node.crash('n1');
-			expect(await node.ask({ type: 'load' })).toEqual(['42', '<nil>']);
-			await node.cluster.shutdown();
-		},
-	);
+	it('keeps synced data when its node crashes', async () => {
+		const node = await deploy();
+		expect(await node.ask({ type: 'load' })).toEqual(['', 'open /data/value: No such file or directory']);
+		expect(await node.ask({ type: 'store', value: 42 })).toBe('stored');
+		await node.crash('n1');
+		expect(await node.ask({ type: 'load' })).toEqual(['42', '<nil>']);
+		await node.cluster.shutdown();
+	});
+
+	it('is refused in real time', () => {
+		const reason = expect.stringContaining('only in the simulation');
+		expect(processRuntime.runs({ kind: 'wasi', file })).toEqual({ supported: false, reason });
+	});
 
 	it('passes integers of 64 bits on without a rounding error', async () => {
 		const node = await deploy();

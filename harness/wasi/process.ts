@@ -4,7 +4,6 @@ import type { ProgramHost, Wait } from '../machine/program.ts';
 import { LineOutput, StandardInput } from '../machine/standard-streams.ts';
 import { Descriptors, descriptorFlags } from './descriptors.ts';
 import { GuestMemory } from './guest-memory.ts';
-import { MappedFiles } from './mapped-files.ts';
 import { ProgramClock } from './program-clock.ts';
 
 /** A system call as a program calls it. */
@@ -28,7 +27,6 @@ export class WasiProcess {
 	readonly clock: ProgramClock;
 	readonly input: StandardInput = new StandardInput();
 	readonly descriptors: Descriptors;
-	readonly mappings: MappedFiles = new MappedFiles(this.memory);
 	readonly #outputs: readonly LineOutput[];
 	#wait: Wait | undefined;
 	#retry: (() => CallResult) | undefined;

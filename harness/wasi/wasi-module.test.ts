@@ -54,6 +54,14 @@ describe('a module for WASI', () => {
 			'it shares its memory with threads',
 		],
 		['its own host functions', moduleWith('env', 'log', '_start'), 'it imports `env.log`'],
+		[
+			'SQLite in Go',
+			Uint8Array.from([
+				...moduleWith('wasi_snapshot_preview1', 'sched_yield', '_start'),
+				...section(sections.custom, [...text('go:buildid'), ...text('github.com/ncruces/go-sqlite3/vfs.Register')]),
+			]),
+			'`github.com/ncruces/go-sqlite3/vfs` leaves out syncs on WASI',
+		],
 		['a library', moduleWith('wasi_snapshot_preview1', 'sched_yield', 'add'), 'it exports no `_start`'],
 	])('is rejected if it is %s', (_what, binary, reason) => {
 		expect(() => checkWasiModule(binary, 'a.wasm')).toThrow(`\`a.wasm\` cannot run in the simulation: ${reason}`);

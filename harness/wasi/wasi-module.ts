@@ -10,6 +10,7 @@ import { type GoModule, suspendable } from './engines/go-module.ts';
 import { hasPromiseIntegration, JspiProgram } from './engines/jspi-engine.ts';
 import { compileModule, exportsOf, importsOf } from './engines/web-assembly.ts';
 import { WasiProcess } from './process.ts';
+import { unsyncedPackageIn, useLinuxProgram } from './refusals.ts';
 
 /** The second one belongs to Go programs that `faultline build` has compiled. */
 const offeredModules: readonly string[] = ['wasi_snapshot_preview1', 'faultline'];
@@ -121,7 +122,15 @@ export function checkWasiModule(binary: Uint8Array, name: string): 'go' | 'any' 
 	if (!exportsOf(module).includes('_start')) {
 		refuse(name, 'it exports no `_start`. Compile a command, not a library');
 	}
-	return isGoProgram(binary) ? 'go' : 'any';
+	if (!isGoProgram(binary)) return 'any';
+	const unsynced = unsyncedPackageIn(binary);
+	if (unsynced !== undefined) {
+		refuse(
+			name,
+			`\`${unsynced}\` leaves out syncs on WASI, and would lose data that it keeps on Linux. ${useLinuxProgram}`,
+		);
+	}
+	return 'go';
 }
 
 /** Whether a program can listen for connections. */

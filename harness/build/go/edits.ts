@@ -2,7 +2,6 @@ import { memorySource } from './memory-source.ts';
 import { netSource } from './net-source.ts';
 import { processIdSource } from './process-id-source.ts';
 import { signalSource } from './signal-source.ts';
-import { syscallSource } from './syscall-source.ts';
 
 /** A change of a file of Go's standard library. */
 export interface Edit {
@@ -29,7 +28,6 @@ const additions = {
 	'net/faultline_wasip1.go': netSource,
 	'os/signal/faultline_wasip1.go': signalSource,
 	'runtime/faultline_wasip1.go': memorySource,
-	'syscall/faultline_wasip1.go': syscallSource,
 };
 
 const edits: readonly Edit[] = [
@@ -79,15 +77,9 @@ const edits: readonly Edit[] = [
 		replacement:
 			'\t\tif name, ok := Getenv("HOSTNAME"); ok {\n\t\t\treturn name, nil\n\t\t}\n\t\treturn "wasip1", nil\n',
 	},
-	{
-		file: 'syscall/syscall_wasip1.go',
-		anchor: 'func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n',
-		replacement:
-			'func Syscall(trap, a1, a2, a3 uintptr) (r1, r2 uintptr, err Errno) {\n\tif trap == SYS_MADVISE {\n\t\treturn 0, 0, 0\n\t}\n',
-	},
 ];
 
-/** Leads Go's fake network and its missing system calls to the host. */
+/** Leads Go's fake network, its signals and its memory to the host. */
 export const machineChanges: LibraryChanges = { name: 'machine', additions, edits };
 
 /** On WASI, `os.Getpid` returns 3 everywhere. */

@@ -7,20 +7,20 @@ export interface GoPackage {
 	/** Absent where the package was not found. */
 	readonly Dir?: string;
 	readonly Standard?: boolean;
-	readonly Module?: { readonly Path: string; readonly Dir?: string };
+	readonly GoFiles?: readonly string[];
 	/** Left out by their build constraints. */
 	readonly IgnoredGoFiles?: readonly string[];
 	readonly Error?: { readonly Err: string };
 }
 
-/** All packages of a program for WASI, also those that do not compile. */
+/** All packages of a program for the target in `env`, also those that do not compile. */
 export async function packagesOf(
 	program: string,
 	folder: string,
 	flags: readonly string[],
 	env: Readonly<Record<string, string>>,
 ): Promise<readonly GoPackage[]> {
-	const fields = 'ImportPath,Dir,Standard,Module,IgnoredGoFiles,Error';
+	const fields = 'ImportPath,Dir,Standard,GoFiles,IgnoredGoFiles,Error';
 	const args = ['list', '-e', '-deps', `-json=${fields}`, ...flags, program];
 	const { stdout, stderr, exitCode } = await execa('go', args, { cwd: folder, env, reject: false });
 	if (exitCode !== 0) throw new UsageError(`The packages of the program were not found: ${stderr}`);

@@ -10,16 +10,28 @@ import {
 	traitsOf,
 	UsageError,
 } from '../../model/index.ts';
-import { canLoad } from '../../wasi/wasi-module.ts';
 import { moduleBundle, nodeHostBundle } from '../host/bundle.ts';
-import { type HostedProgram, hostArguments, hostedProgram } from '../host/host-arguments.ts';
+import { hostArguments, hostedProgram } from '../host/host-arguments.ts';
 import { isBuilt } from '../real/build-step.ts';
-import { canStart, diskNeedsWasi, treasonNeedsHost, withInterpreter } from '../real/executable.ts';
+import {
+	canStart,
+	diskNeedsSimulation,
+	treasonNeedsHost,
+	wasiNeedsSimulation,
+	withInterpreter,
+} from '../real/executable.ts';
 import { HostedNodes } from '../real/hosted-nodes.ts';
 import type { BackendEvents, NodeBackend } from '../real/node-backend.ts';
 import { RealCluster } from '../real/real-cluster.ts';
 import { StdioBackend } from '../real/stdio-backend.ts';
-import { type Cluster, type Deployment, type Runtime, RuntimeError, type Support } from '../runtime.ts';
+import {
+	type Cluster,
+	type DeployedNode,
+	type Deployment,
+	type Runtime,
+	RuntimeError,
+	type Support,
+} from '../runtime.ts';
 import { agentArchive } from './agent-client.ts';
 import { supportsOnAttached } from './attached/attached-faults.ts';
 import { ComposeBackend } from './attached/compose-backend.ts';
@@ -83,7 +95,7 @@ function supportsFault(kind: ClusterFaultKind, program: Program): Support {
 	if (program.kind !== 'executable') return supports(kind);
 	switch (familyOf(kind)) {
 		case 'disk':
-			return { supported: false, reason: diskNeedsWasi };
+			return { supported: false, reason: diskNeedsSimulation };
 		case 'traitor':
 			return { supported: false, reason: treasonNeedsHost };
 		case 'clock':
@@ -112,7 +124,7 @@ function runs(program: Program, image: string | undefined): Support {
 		case 'compose':
 			return { supported: true };
 		case 'wasi':
-			return canLoad(program.file);
+			return { supported: false, reason: wasiNeedsSimulation };
 		case 'executable':
 			// The content of the image is unknown here.
 			return image === undefined ? runsInBaseImage(program) : { supported: true };
@@ -262,9 +274,8 @@ async function assertImage(engine: Engine, image: string): Promise<void> {
 const hostPath = 'faultline/node.mjs';
 const codePath = 'faultline/module.mjs';
 
-/** The code for the nodes, unless it is a built-in system: a bundled module or a WASI module. */
-function codeOf(program: HostedProgram): Promise<Buffer | undefined> {
-	if (program.kind === 'wasi') return readFile(program.file);
+/** The code for the nodes, unless it is a built-in system: a bundled module. */
+function codeOf(program: DeployedNode): Promise<Buffer | undefined> {
 	return program.module === undefined
 		? Promise.resolve(undefined)
 		: moduleBundle(program.module).then((path) => readFile(path));

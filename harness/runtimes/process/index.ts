@@ -1,7 +1,6 @@
 import { type ClusterFaultKind, familyOf, type Program, traitsOf } from '../../model/index.ts';
-import { canLoad } from '../../wasi/wasi-module.ts';
 import { hostedProgram } from '../host/host-arguments.ts';
-import { canStart, diskNeedsWasi, treasonNeedsHost } from '../real/executable.ts';
+import { canStart, diskNeedsSimulation, treasonNeedsHost, wasiNeedsSimulation } from '../real/executable.ts';
 import { HostedNodes } from '../real/hosted-nodes.ts';
 import type { BackendEvents, NodeBackend } from '../real/node-backend.ts';
 import { RealCluster } from '../real/real-cluster.ts';
@@ -46,7 +45,7 @@ function runs(program: Program): Support {
 		case 'executable':
 			return canStart(program);
 		case 'wasi':
-			return canLoad(program.file);
+			return no(wasiNeedsSimulation);
 		case 'server':
 			return runsServer(program);
 		case 'compose':
@@ -63,7 +62,7 @@ function supports(kind: ClusterFaultKind, any: Program): Support {
 	if (program !== 'executable' || family === 'network' || family === 'process') return { supported: true };
 	if (family === 'traitor') return no(treasonNeedsHost);
 	if (family === 'clock') return no('it cannot change the clock of an executable. `--runtime docker` can');
-	return no(diskNeedsWasi);
+	return no(diskNeedsSimulation);
 }
 
 function no(reason: string): Support {

@@ -1,17 +1,18 @@
-import { resolve } from 'node:path';
 import type { ExecutableProgram } from '../../model/index.ts';
 import { moduleBundle, nodeHostBundle } from '../host/bundle.ts';
-import { type HostedProgram, hostArguments } from '../host/host-arguments.ts';
+import { hostArguments } from '../host/host-arguments.ts';
 import { buildProgram } from '../real/build-step.ts';
 import { absoluteCommand } from '../real/executable.ts';
+import type { DeployedNode } from '../runtime.ts';
 import type { ProgramCommand } from './program-process.ts';
 
 /** Creates the command that starts a node, for each data folder. */
 export type NodeCommands = (dataDirectory: string) => ProgramCommand;
 
 /** The command for a program that `bin/node` runs. */
-export async function hostCommands(program: HostedProgram, seed: string): Promise<NodeCommands> {
-	const shared = [await nodeHostBundle(), ...hostArguments(program, seed, await codeOf(program))];
+export async function hostCommands(program: DeployedNode, seed: string): Promise<NodeCommands> {
+	const module = program.module === undefined ? undefined : await moduleBundle(program.module);
+	const shared = [await nodeHostBundle(), ...hostArguments(program, seed, module)];
 	return (dataDirectory) => ({
 		file: process.execPath,
 		arguments: [...shared, `--data=${dataDirectory}`],
@@ -19,11 +20,6 @@ export async function hostCommands(program: HostedProgram, seed: string): Promis
 		// Removes the options of a debugger or a test runner from the environment.
 		environment: { NODE_OPTIONS: '' },
 	});
-}
-
-async function codeOf(program: HostedProgram): Promise<string | undefined> {
-	if (program.kind === 'wasi') return resolve(program.file);
-	return program.module === undefined ? undefined : moduleBundle(program.module);
 }
 
 /**

@@ -6,9 +6,13 @@ import type { Support } from '../runtime.ts';
 /** In characters, on Linux. */
 const fileNameMax = 255;
 
-/** The reason why no runtime injects disk faults for executables. */
-export const diskNeedsWasi: string =
-	'disk faults are not possible for an executable, but they are for a program that is compiled for WASI: `npx faultline build`';
+/** The reason why processes and containers inject no disk faults for executables. */
+export const diskNeedsSimulation: string =
+	'disk faults for an executable need `--runtime sim`: on Linux with x86-64 as it is, elsewhere compiled for WASI (`npx faultline build`)';
+
+/** The reason why processes and containers run no WebAssembly. */
+export const wasiNeedsSimulation: string =
+	'WebAssembly runs only in the simulation. For real time, test the ordinary build of the program';
 
 /** The reason why no runtime makes a traitor of an executable. */
 export const treasonNeedsHost: string =

@@ -63,7 +63,6 @@ export function descriptorCalls(process: WasiProcess): SystemCalls {
 		let at = from;
 		for (const part of memory.buffers(buffers, count)) {
 			process.files.write(file, at, part);
-			process.mappings.written(file, at, part);
 			at += part.length;
 		}
 		return at - from;
