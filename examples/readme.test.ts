@@ -102,8 +102,8 @@ it('docs/results.md explains every field', async () => {
 	for (const field of new Set(fields)) expect(documented).toMatch(new RegExp(`\`\\.?${field}\``));
 });
 
-it('docs/robustness.md names every fault and every figure, and what they are', () => {
-	const page = read('docs/robustness.md');
+it('docs/benchmarks.md names every fault and every figure, and what they are', () => {
+	const page = read('docs/benchmarks.md');
 	for (const { name, description } of benchmarkFaults) expect(page).toContain(`| \`${name}\` | ${description} |\n`);
 	for (const [name, { unit, better, description }] of Object.entries(figureKinds)) {
 		expect(page).toContain(`| \`${name}\` | ${unit} | ${better} | ${description} |\n`);

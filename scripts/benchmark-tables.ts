@@ -1,5 +1,5 @@
 /**
- * Writes the tables of the benchmark into docs/robustness.md, between their markers, from a benchmark.json of
+ * Writes the tables of the benchmark into docs/benchmarks.md, between their markers, from a benchmark.json of
  * `npx faultline bench`.
  *
  *     npx faultline bench && npx tsx scripts/benchmark-tables.ts runs/benchmark.json
@@ -26,9 +26,9 @@ if (option === '--cap') {
 	const picture = capPicture(benchmark);
 	if (picture !== undefined) writeFileSync(join(root, 'docs/images/cap.svg'), `${render(picture)}\n`);
 } else {
-	replace('docs/robustness.md', 'availability', byFault(benchmark, 'windowsAvailable', 'recovery'));
-	replace('docs/robustness.md', 'new-primary', byFault(benchmark, 'newPrimary'));
-	replace('docs/robustness.md', 'cost', costs(benchmark));
+	replace('docs/benchmarks.md', 'availability', byFault(benchmark, 'windowsAvailable', 'recovery'));
+	replace('docs/benchmarks.md', 'new-primary', byFault(benchmark, 'newPrimary'));
+	replace('docs/benchmarks.md', 'cost', costs(benchmark));
 }
 
 /** A row for each fault, a column for each system that has the first of the figures, in as many tables as it takes. */

@@ -30,7 +30,7 @@ function reproduce(target, command, exitCodes) {
 		rmSync(out, { recursive: true, force: true });
 		const line = `${command.replace('npx faultline', 'node dist/bin/faultline.js')} --out '${out}'`;
 		const { status, stderr } = spawnSync('sh', ['-c', line], { cwd: root, encoding: 'utf8' });
-		const report = ['latest/report.html', 'index.html', 'scorecard.html', 'benchmark.html']
+		const report = ['latest/report.html', 'index.html', 'benchmark.html']
 			.map((name) => `${out}/${name}`)
 			.findLast(existsSync);
 		if (exitCodes.includes(status) && report !== undefined) return copyFileSync(report, target);

@@ -52,7 +52,7 @@ export default defineConfig({
 				Shrinking: '/docs/shrinking',
 				Findings: '/docs/findings',
 				CI: '/docs/ci',
-				Robustness: '/docs/robustness',
+				Benchmarks: '/docs/benchmarks',
 			}),
 			group('Reference', {
 				Commands: '/docs/cli',

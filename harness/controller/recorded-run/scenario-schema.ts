@@ -41,4 +41,3 @@ export function schemaOf(option: RunOption): z.ZodType {
 	if (option.type === 'values') return z.record(z.string(), z.json()).optional();
 	return (option.type === 'share' ? z.number() : z.string()).optional();
 }
-
