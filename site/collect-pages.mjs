@@ -38,13 +38,13 @@ function withReports(page) {
 	const { link, hash } = pagesWithReports[page];
 	const { introduction, sections } = sectionsOf(page);
 	const reproduced = sections.filter(({ name }) => existsSync(`${reportsFolder}/${name}.html`));
-	// With a target, VitePress leaves the link to the browser.
-	return (
-		introduction +
-		reproduced
-			.map(({ text, name }) => `${text.trimEnd()}\n\n[${link}](/runs/${name}.html${hash}){target="_self"}\n\n`)
-			.join('')
-	);
+	const texts = reproduced.map(({ text, name, command }) => {
+		const withSeed = text.replace(command, () => readFileSync(`${reportsFolder}/${name}.txt`, 'utf8'));
+		// With a target, VitePress leaves the link to the browser, and does not add the path of the site.
+		const address = `${process.env.SITE_BASE ?? '/'}runs/${name}.html${hash}`;
+		return `${withSeed.trimEnd()}\n\n[${link}](${address}){target="_self"}\n\n`;
+	});
+	return introduction + texts.join('');
 }
 
 /** Links to pages and images stay in the site. Links to sources lead to the repository. */

@@ -11,7 +11,7 @@ export default defineConfig({
 	cacheDir: '.cache/vitepress',
 	head: [['link', { rel: 'icon', href: 'data:,' }]],
 	// These are files of their own, not pages.
-	ignoreDeadLinks: [/^\/(runs|api)\//],
+	ignoreDeadLinks: [/\/(runs|api)\//],
 	markdown: {
 		// The pages are also read on GitHub, so `<id>` and `{{` are text.
 		html: false,
