@@ -151,7 +151,9 @@ function shellLines(markdown: string): readonly string[] {
 function callsIn(markdown: string): readonly string[] {
 	const quoted = [...markdown.matchAll(/`((?:npx )?faultline [^`]+)`/g)].map(([, code]) => code as string);
 	return [...shellLines(markdown), ...quoted].flatMap((line) =>
-		[...line.matchAll(/\bfaultline ((?:"[^"]*"|'[^']*'|[^&|;#"'])+)/g)].map(([, call]) => (call as string).trim()),
+		[...line.matchAll(/(?<!create )\bfaultline ((?:"[^"]*"|'[^']*'|[^&|;#"'])+)/g)].map(([, call]) =>
+			(call as string).trim(),
+		),
 	);
 }
 

@@ -257,9 +257,10 @@ describe('shards', { timeout: 180_000 }, () => {
 		);
 		expect(complaints(joined)).toBe('');
 		expect(joined.exitCode).toBe(unsharded.exitCode);
-		const { millis: _, failures, ...same } = JSON.parse(String(joined.stdout));
+		const { millis: _, failures, outcomes: kinds, ...same } = JSON.parse(String(joined.stdout));
 		expect(counts).toMatchObject(same);
 		expect(failures).toHaveLength(counts.failures.length);
+		expect(kinds).toHaveLength(counts.outcomes.length);
 		expect(outcomes(journalOf(merged).runs)).toEqual(outcomes(journalOf(whole).runs));
 		for (const { dir } of failures)
 			expect(dir.startsWith(join(folder, merged)) && existsSync(join(dir, 'report.html'))).toBe(true);

@@ -152,7 +152,15 @@ describe('check', () => {
 			.map((line) => JSON.parse(line));
 		expect(first).toMatchObject({ file: good, valid: true, operations: 2, anomalies: [] });
 		expect(second).toMatchObject({ file: stale, valid: false, anomalies: [{ type: 'nonlinearizable' }] });
-		expect(Object.keys(first)).toEqual(['file', 'valid', 'operations', 'readMillis', 'millis', 'anomalies']);
+		expect(Object.keys(first)).toEqual([
+			'file',
+			'valid',
+			'operations',
+			'readMillis',
+			'millis',
+			'anomalies',
+			'outcomes',
+		]);
 		expect(exitCode).toBe(1);
 	});
 
