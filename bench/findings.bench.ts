@@ -1,10 +1,19 @@
 import { planTests } from '../harness/campaign/plan.ts';
 import { anomaliesOf } from '../harness/campaign/run-planned.ts';
+import { mainAnomaly } from '../harness/campaign/shrink-failures.ts';
 import { runTest } from '../harness/controller/run-test.ts';
 import { versions } from '../harness/controller/store/versions.ts';
+import { kindOf } from '../harness/findings/same-finding.ts';
 import { shapeOf } from '../harness/findings/shape.ts';
-import { isSymptomOf, symptomsOf, type WithSymptoms } from '../harness/findings/symptoms.ts';
-import type { Mutant, RunRecord, System, TestOptions } from '../harness/model/index.ts';
+import { causesOf, sharedSymptoms, type WithSymptoms } from '../harness/findings/symptoms.ts';
+import {
+	type CampaignAnomaly,
+	type Mutant,
+	type RunRecord,
+	type System,
+	type TestOptions,
+	UsageError,
+} from '../harness/model/index.ts';
 import { RuntimeError } from '../harness/runtimes/runtime.ts';
 import { createSimulation } from '../harness/runtimes/simulation/index.ts';
 import { findingsOf } from '../harness/shrink/kind.ts';
@@ -33,6 +42,8 @@ interface Described extends WithSymptoms {
 	/** The kinds of faults in the smallest run, which the identity leaves out. */
 	readonly faults: string;
 	readonly isFullyShrunk: boolean;
+	/** Of the run before it was shrunk. */
+	readonly anomalies: readonly CampaignAnomaly[];
 }
 
 /**
@@ -46,7 +57,8 @@ export async function* bench(): AsyncGenerator<Measurement> {
 			if (mutants.length === mutantCount) break;
 			const described: Described[] = [];
 			const { cpuSeconds } = await timed(async () => {
-				for (const run of await failuresOf(system, mutant)) described.push(await describe(run));
+				for (const run of await failuresOf(system, mutant))
+					described.push(...(await describe(run).then((one) => [one], leaveOut)));
 			});
 			if (described.length === 0) continue;
 			mutants.push(described);
@@ -56,6 +68,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 				unit: 'findings',
 				as: [...new Set(findingsIn(described))],
 				identities: new Set(described.map(nameOf)).size,
+				failures: described.length,
 				fullyShrunk: described.filter(({ isFullyShrunk }) => isFullyShrunk).length,
 				cpuSeconds: Math.round(cpuSeconds),
 			};
@@ -71,21 +84,22 @@ function nameOf({ checker, type, shape }: Described): string {
 	return [checker, type, ...shape].join(' · ');
 }
 
-/** The finding of each failure, if each night finds one. These are the rules of `identify` and `recordCampaign`. */
+/** The finding of each failure of one campaign, by the rules of `identify` and `recordCampaign`. */
 function findingsIn(failures: readonly Described[]): readonly string[] {
-	const known: Described[] = [];
-	return failures.map((failure) => {
+	const mainOf = (failure: Described): string => kindOf(mainAnomaly(failure));
+	const different: Described[] = [];
+	const firsts = failures.map((failure) => {
 		const { checker, type, isFullyShrunk } = failure;
-		const finding =
-			known.find((one) => nameOf(one) === nameOf(failure)) ??
-			known.find((one) => !isFullyShrunk && one.checker === checker && one.type === type) ??
-			known.find((one) => isSymptomOf(failure, one)) ??
-			failure;
-		// Each sighting updates the symptoms.
-		if (finding === failure) known.push(failure);
-		else if (nameOf(finding) === nameOf(failure) && failure.symptoms) known[known.indexOf(finding)] = failure;
-		return nameOf(finding);
+		const same =
+			different.find((one) => nameOf(one) === nameOf(failure)) ??
+			different.find((one) => !isFullyShrunk && one.checker === checker && one.type === type);
+		if (same !== undefined) return same;
+		const first = { ...failure, symptoms: sharedSymptoms(failures.filter((one) => mainOf(one) === mainOf(failure))) };
+		different.push(first);
+		return first;
 	});
+	const causes = causesOf(different, []);
+	return firsts.map((first) => nameOf(causes.get(first) ?? first));
 }
 
 function summarize(
@@ -139,19 +153,22 @@ async function attempt(options: TestOptions): Promise<RunRecord | undefined> {
 	}
 }
 
+/** A failure that its recorded operations and faults do not show again cannot be shrunk, and has no identity. */
+function leaveOut(error: unknown): readonly Described[] {
+	if (error instanceof UsageError) return [];
+	throw error;
+}
+
 async function describe(run: RunRecord): Promise<Described> {
 	const { options } = run;
 	const all = findingsOf(run);
 	const main = all.find(({ kind }) => kind.checker === 'invariants') ?? all[0];
 	const shrunk = await shrink(run, environment, { budgetMs, anomaly: main?.kind.type });
 	const { type, shape } = await shapeOf(shrunk.run, shrunk.kind, { mix: 'swarm', options }, registry);
-	const symptoms = await symptomsOf(anomaliesOf(run.verdict), shrunk.run, registry);
-	const isFullyShrunk = shrunk.extent === 'fully';
-	const described = {
+	return {
 		...{ system: options.system, mutant: null, cause: options.mutant ?? '', checker: shrunk.kind.checker, type, shape },
-		...(isFullyShrunk && symptoms.length > 1 && { symptoms }),
 		faults: [...new Set(shrunk.run.options.scenario?.faults.map(({ fault }) => fault.kind))].sort().join(),
-		isFullyShrunk,
+		isFullyShrunk: shrunk.extent === 'fully',
+		anomalies: anomaliesOf(run.verdict),
 	};
-	return described;
 }

@@ -7,7 +7,7 @@ const runCount = 10;
 
 /** A checker that rejects every history, and names the time of its verdict in the type of the anomaly. */
 const config = `
-import { defineChecker } from 'faultline';
+import { defineChecker } from 'faultline/model';
 import { raft } from 'faultline/systems';
 
 const stamp = defineChecker({

@@ -37,7 +37,10 @@ export async function* bench(): AsyncGenerator<Measurement> {
 				speedUp: round(alone / queued.seconds),
 				isIdentical: queued.digest === local.digest,
 			},
-			...(count === jobs && { cpuOverheadPercent: round(100 * (queued.cpuSeconds / local.cpuSeconds - 1)) }),
+			...(count === jobs && {
+				extraCpuSeconds: round(queued.cpuSeconds - local.cpuSeconds),
+				cpuOverheadPercent: round(100 * (queued.cpuSeconds / local.cpuSeconds - 1)),
+			}),
 		};
 	}
 }

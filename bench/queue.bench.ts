@@ -83,6 +83,7 @@ async function killAtRandom(fleet: Fleet): Promise<Measurement> {
 
 /** The result is wrapped, because a started process is a promise itself. */
 async function replace(old: Started, start: () => Started): Promise<{ readonly started: Started }> {
+	if (old.exitCode !== null) throw new Error(`A program ended by itself: ${(await old).stderr}`);
 	old.kill('SIGKILL');
 	await once(old, 'exit');
 	return { started: start() };

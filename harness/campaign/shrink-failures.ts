@@ -76,7 +76,9 @@ function inOrderOfPlan(a: CampaignRun, b: CampaignRun): number {
 }
 
 /** A violated invariant is nearer to the cause than what clients see of it. */
-export function mainAnomaly({ anomalies }: CampaignRun): CampaignRun['anomalies'][number] | undefined {
+export function mainAnomaly({
+	anomalies,
+}: Pick<CampaignRun, 'anomalies'>): CampaignRun['anomalies'][number] | undefined {
 	return anomalies.find(({ checker }) => checker === 'invariants') ?? anomalies[0];
 }
 

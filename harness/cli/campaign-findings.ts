@@ -30,12 +30,16 @@ export async function recordAndTell(
 ): Promise<Aftermath['findings']> {
 	const { registry, file } = loaded;
 	const left = firstOfEachKind(runs).length - failures.length;
-	if (left > 0) output.note(`${countOf(left, 'kind')} of failures not recorded in ${folder}: increase --shrink-budget`);
+	if (left > 0)
+		output.note(
+			`${countOf(left, 'kind')} of failures not recorded in ${folder}: a finding needs a shrunk run. If time ran out, increase --shrink-budget`,
+		);
 	const changed = await interruptible(output.note, (signal) => {
 		const common = { registry, versions, signal, workerFile, configFile: file, runTimeoutMs };
 		return recordCampaign(runs, failures, {
 			...{ folder, registry, jobs },
-			onSymptom: (type, id) => output.line(`\`${type}\` is a symptom of ${id}, whose smallest run shows it too.`),
+			onSymptom: (type, id) =>
+				output.line(`\`${type}\` counts as a symptom of ${id}: each run of that finding shows it too.`),
 			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobs ?? jobsDefault(runtime) }),
 		});
 	});

@@ -1,6 +1,6 @@
 import type { Executor } from '../campaign/executor.ts';
 import { jobsDefault } from '../campaign/resolved-campaign.ts';
-import type { ShrunkFailure } from '../campaign/shrink-failures.ts';
+import { mainAnomaly, type ShrunkFailure } from '../campaign/shrink-failures.ts';
 import type { CampaignRun, Registry, RuntimeName } from '../model/index.ts';
 import type { Repro } from '../shrink/repro.ts';
 import { afterCampaign, courseOf, type Identified } from './after-campaign.ts';
@@ -9,7 +9,8 @@ import { evidenceOf } from './evidence.ts';
 import { type Finding, findingsIn, writeFinding } from './finding-files.ts';
 import { identify } from './identity.ts';
 import { reliablyFound } from './planted.ts';
-import { isSymptomOf, symptomsOf } from './symptoms.ts';
+import { kindOf } from './same-finding.ts';
+import { causesOf, sharedSymptoms } from './symptoms.ts';
 import { failingVariants } from './variants.ts';
 
 export interface RecordOptions {
@@ -35,9 +36,12 @@ export async function recordCampaign(
 	const all: (Identified & ShrunkFailure)[] = [];
 	for (const failure of failures) {
 		const about = await identify(failure.shrunk, failure.run, known, registry);
-		const symptoms = await symptomsOf(failure.run.anomalies, failure.shrunk.run, registry);
-		const several = failure.shrunk.extent === 'fully' && symptoms.length > 1 && { symptoms };
-		all.push({ ...failure, repro: failure.shrunk.repro, about: { ...about, ...several } });
+		const symptoms = symptomsOf(
+			failure.run,
+			runs,
+			known.find(({ finding }) => finding.id === about.id),
+		);
+		all.push({ ...failure, repro: failure.shrunk.repro, about: { ...about, symptoms } });
 	}
 	const identified = withoutSymptoms(all, known, options);
 	const now = { at: new Date().toISOString(), ...(await codeVersion()) };
@@ -54,6 +58,15 @@ export async function recordCampaign(
 	return changed;
 }
 
+/** The list only ever gets shorter, so a finding never absorbs a type of anomaly that appears later. */
+function symptomsOf(failed: CampaignRun, runs: readonly CampaignRun[], before: Finding | undefined): readonly string[] {
+	const isAlike = (run: CampaignRun): boolean =>
+		run.system === failed.system &&
+		run.mutant === failed.mutant &&
+		kindOf(mainAnomaly(run)) === kindOf(mainAnomaly(failed));
+	return sharedSymptoms(runs.filter(isAlike)).filter((symptom) => before?.finding.symptoms?.includes(symptom) ?? true);
+}
+
 /** Leaves out new failures that are only another symptom of an open finding. They become findings when that one is fixed. */
 function withoutSymptoms<Failure extends Identified>(
 	failures: readonly Failure[],
@@ -65,17 +78,17 @@ function withoutSymptoms<Failure extends Identified>(
 		...{ checker: found.checker, type: about.kind ?? found.type },
 	});
 	const open = known.filter(({ finding }) => finding.state !== 'fixed').map((one) => describe(one, one.finding));
-	const symptomCount = ({ about }: Identified): number => about.symptoms?.length ?? 0;
-	return failures
-		.toSorted((a, b) => symptomCount(b) - symptomCount(a))
-		.filter(({ repro, about }) => {
-			const own = describe(repro, about);
-			const isNew = known.every(({ finding }) => finding.id !== about.id);
-			const cause = isNew ? open.find((finding) => isSymptomOf(own, finding)) : undefined;
-			if (cause === undefined) open.push(own);
-			else onSymptom?.(own.type, cause.id);
-			return cause === undefined;
-		});
+	const fresh = failures.filter(({ about }) => known.every(({ finding }) => finding.id !== about.id));
+	const dropped = new Set<string>();
+	for (const [failure, cause] of causesOf(
+		fresh.map(({ repro, about }) => describe(repro, about)),
+		open,
+	)) {
+		if (cause === failure) continue;
+		dropped.add(failure.id);
+		onSymptom?.(failure.type, cause.id);
+	}
+	return failures.filter(({ about }) => !dropped.has(about.id));
 }
 
 /** The variants belong to the recorded run, which each sighting replaces. */

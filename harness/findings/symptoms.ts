@@ -1,38 +1,40 @@
-import { runTest } from '../controller/run-test.ts';
-import { versions } from '../controller/store/versions.ts';
-import { type CampaignAnomaly, type Registry, type RunRecord, traitsOf } from '../model/index.ts';
-import { createSimulation } from '../runtimes/simulation/index.ts';
+import type { CampaignAnomaly } from '../model/index.ts';
 import type { Identity } from './identity.ts';
 import { needsOfShape } from './shape.ts';
 
-/** A finding with the anomalies that its smallest run shows. */
+/** A finding, or a failure that may become one. */
 export interface WithSymptoms extends Identity {
-	/** See `symptomsOf`. */
+	/** See `sharedSymptoms`. */
 	readonly symptoms?: readonly string[];
 }
 
-/**
- * The kinds of anomalies that a failure and its smallest run both show, with all checkers: `bank:wrong-total`. A smallest run has room
- * for one cause only, so they are symptoms of one bug. Empty outside the simulation, where a run cannot be repeated.
- */
-export async function symptomsOf(
-	original: readonly CampaignAnomaly[],
-	{ options }: RunRecord,
-	registry: Registry,
-): Promise<readonly string[]> {
-	if (!traitsOf(options.runtime).deterministic) return [];
-	const { verdict } = await runTest(options, { registry, versions, runtime: createSimulation({ keepTrace: false }) });
-	const shown = Object.entries(verdict.checkers).flatMap(([checker, { anomalies }]) =>
-		anomalies.map((anomaly) => symptomOf({ ...anomaly, checker })),
-	);
-	return [...new Set(original.map(symptomOf))].filter((symptom) => shown.includes(symptom)).sort();
+/** The kinds of anomalies that each of these runs shows: `bank:wrong-total`. */
+export function sharedSymptoms(runs: readonly { readonly anomalies: readonly CampaignAnomaly[] }[]): readonly string[] {
+	const [first = [], ...others] = runs.map(({ anomalies }) => anomalies.map(symptomOf));
+	return [...new Set(first)].filter((symptom) => others.every((shown) => shown.includes(symptom))).sort();
 }
 
 /**
- * Whether a failure is only another symptom of a finding: the finding's smallest run shows the failure's anomaly too, and both need the
- * same kind of fault. A failure that shows more than the finding is never its symptom.
+ * Finds the cause of each failure: itself, or an open finding or another failure whose symptom it is.
+ *
+ * @param failures with different identities, none of them known
  */
-export function isSymptomOf(failure: WithSymptoms, finding: WithSymptoms): boolean {
+export function causesOf<Failure extends WithSymptoms>(
+	failures: readonly Failure[],
+	open: readonly Failure[],
+): ReadonlyMap<Failure, Failure> {
+	const candidates = [...open];
+	const causes = new Map<Failure, Failure>();
+	for (const failure of failures.toSorted((a, b) => (b.symptoms?.length ?? 0) - (a.symptoms?.length ?? 0))) {
+		const cause = candidates.find((finding) => isSymptomOf(failure, finding));
+		if (cause === undefined) candidates.push(failure);
+		causes.set(failure, cause ?? failure);
+	}
+	return causes;
+}
+
+/** Whether every run of the finding has shown all that the failure shows, and both need the same kind of fault. */
+function isSymptomOf(failure: WithSymptoms, finding: WithSymptoms): boolean {
 	const { symptoms = [] } = finding;
 	const own = [symptomOf(failure), ...(failure.symptoms ?? [])];
 	return (

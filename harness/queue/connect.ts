@@ -24,6 +24,8 @@ export interface RedisAddress {
 /** The files of TLS, by the names of the options of `redis-cli`, with their names in Node. */
 const tlsFiles: Readonly<Record<string, string>> = { cacert: 'ca', cert: 'cert', key: 'key' };
 const reconnectMs = 500;
+/** The time for a Redis that starts together with its workers. */
+const startMs = 5_000;
 
 /** Loads BullMQ. Rejects with a `UsageError` if it is not installed. */
 export function loadBullMq(): Promise<typeof import('bullmq')> {
@@ -76,7 +78,7 @@ function readTlsFile({ protocol }: URL, name: string, file: string): readonly [s
 }
 
 /**
- * Connects to Redis. Rejects with a `QueueError` if the first attempt fails. Later it reconnects without limit, and commands wait
+ * Connects to Redis. Rejects with a `QueueError` if that fails. Later it reconnects without limit, and commands wait
  * meanwhile.
  */
 export async function connect(url: string, note: (text: string) => void): Promise<Redis> {
@@ -85,7 +87,13 @@ export async function connect(url: string, note: (text: string) => void): Promis
 	const redis = new Redis({ ...options, maxRetriesPerRequest: null, retryStrategy: () => reconnectMs });
 	const where = `Redis at ${options.host}:${options.port}`;
 	try {
-		await new Promise((resolve, reject) => redis.once('ready', resolve).on('error', reject));
+		const startedAt = performance.now();
+		await new Promise((resolve, reject) => {
+			redis.once('ready', resolve).on('error', (error: NodeJS.ErrnoException) => {
+				const mayBeStarting = error.code === 'ECONNREFUSED' && performance.now() - startedAt < startMs;
+				if (!mayBeStarting) reject(error);
+			});
+		});
 		// Without a password, the first command fails.
 		await redis.ping();
 	} catch (cause) {

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { hostname } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
@@ -69,7 +69,7 @@ export class Coordinator implements Executor {
 			releaseOf(options.workerFile),
 		]);
 		const entry: CampaignEntry = {
-			...{ id: sha256(`${hostname()}:${resolve(out)}`).slice(0, 16), session: randomUUID(), host: hostname(), release },
+			...{ id: idOf(out), session: randomUUID(), host: hostname(), release },
 			...{ bundle: sha256(bundle), cwd: process.cwd(), out: resolve(out), configFile, builds, runTimeoutMs },
 		};
 		const redis = await connect(url, note);
@@ -225,6 +225,11 @@ export class Coordinator implements Executor {
 			if (now > run.deadline + graceMs && isSimulation(run)) this.#open.end(run.number, undefined);
 		}
 	}
+}
+
+/** Machines of a CI service may all have the same name and folders, but not the same addresses. */
+function idOf(out: string): string {
+	return sha256(JSON.stringify([hostname(), networkInterfaces(), resolve(out)])).slice(0, 16);
 }
 
 function isSimulation({ planned }: OpenRun): boolean {

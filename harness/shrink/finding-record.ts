@@ -17,7 +17,7 @@ export interface FindingRecord {
 	readonly kind?: string;
 	/** What the smallest run needs to fail, without times, seeds and names. */
 	readonly shape: readonly string[];
-	/** All kinds of anomalies of the smallest run, if there are several: `bank:wrong-total`. */
+	/** The kinds of anomalies that all its runs have shown: `bank:wrong-total`. */
 	readonly symptoms?: readonly string[];
 	readonly first: Sighting;
 	readonly last: Sighting;
