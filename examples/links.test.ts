@@ -26,9 +26,11 @@ it('a dead link is found', () => {
 	]);
 });
 
-/** Sources, tests and pictures are not published. */
+/** Sources, tests, benchmarks and pictures are not published. */
 function isOnlyInRepository(link: string): boolean {
-	return /\.test\.ts$|\/testing\/|→ docs\/images\/|→ (checkers|harness|nemeses|systems)\/(?!.*\.md$)/.test(link);
+	return /\.test\.ts$|\/testing\/|→ (bench|docs\/images)\/|→ (checkers|harness|nemeses|systems)\/(?!.*\.md$)/.test(
+		link,
+	);
 }
 
 function documentsOf(files: readonly string[]): readonly string[] {

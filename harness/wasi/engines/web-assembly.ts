@@ -1,9 +1,5 @@
 /** The parts of WebAssembly's JavaScript interface that Node's type declarations leave out. */
 
-export interface ExportedTable {
-	get(index: number): unknown;
-}
-
 export interface ExportedGlobal {
 	value: unknown;
 }
