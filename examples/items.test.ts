@@ -10,7 +10,7 @@ const folder = fileURLToPath(new URL('items', import.meta.url));
 async function judge(command: readonly string[], bug: string) {
 	const program = { command: () => command, port: 8080, dataFolder: '/data', env: { BUG: bug } };
 	const system = describedService({ name: 'items', program, description: `${folder}/openapi.json` });
-	return (await run({ system, runtime: 'sim', time: '4s', recovery: '200ms', nemesis: 'crash', seed: 1 })).verdict;
+	return (await run({ system, runtime: 'sim', time: '6s', recovery: '200ms', nemesis: 'crash', seed: 1 })).verdict;
 }
 
 const isMissing = whyNotNative() !== undefined || spawnSync('python3', ['--version']).status !== 0;

@@ -2,6 +2,7 @@ import os
 import sqlite3
 import threading
 import time
+from contextlib import closing
 
 from flask import Flask, abort, request
 
@@ -14,6 +15,10 @@ cache, deleted = {}, set()
 
 
 def sql(statement, *values):
+    if statement.startswith("SELECT") and BUG != "early":  # Readers do not wait for the writer.
+        with closing(sqlite3.connect("items.db")) as reader:
+            reader.row_factory = sqlite3.Row
+            return [dict(row) for row in reader.execute(statement, values)]
     with lock:
         return [dict(row) for row in db.execute(statement, values).fetchall()]
 
