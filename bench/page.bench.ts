@@ -28,6 +28,8 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		const samples: Awaited<ReturnType<typeof measure>>[] = [];
 		for (let i = 0; i < repetitions; i++) {
 			const { page } = await browser.open(text, '.uplot canvas');
+			// The report draws its charts first.
+			await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve)))');
 			samples.push(await measure(page, verdict.traceHash));
 			await page.close();
 		}

@@ -1,3 +1,4 @@
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -87,6 +88,23 @@ describe('the scripts of a page', () => {
 		simulate ??= bareWorker(runnable as RunnableProgram);
 		const { result } = await simulate(record.options);
 		expect([result.traceHash, result.verdict]).toEqual([record.verdict.traceHash, resultOf(record.verdict.valid)]);
+	});
+
+	const needsGo = process.env['FAULTLINE_REQUIRE_LANGUAGES'] === '1' || spawnSync('go', ['version']).status === 0;
+
+	it.runIf(needsGo)('repeat a run of a Go program, with its files (needs Go)', async () => {
+		const system = join(out, 'kv.wasm');
+		const env = { ...process.env, GOOS: 'wasip1', GOARCH: 'wasm' };
+		execFileSync('go', ['build', '-o', system, './kv'], { cwd: new URL('../examples/nodes/go', import.meta.url), env });
+		const { record, runnable } = await runnableOf({
+			system,
+			workload: 'lin-kv',
+			nodes: 3,
+			nemesis: 'crash',
+			time: '2s',
+		});
+		const { result } = await bareWorker(runnable as RunnableProgram)(record.options);
+		expect(result.traceHash).toBe(record.verdict.traceHash);
 	});
 
 	it('are left out, with the reason, for a system without a module, and on request', async () => {

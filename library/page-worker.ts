@@ -30,6 +30,9 @@ import * as systems from '../systems/index.ts';
 
 const worker = globalThis as unknown as { postMessage(answer: Answer): void };
 
+/** The reader can step through this part of a run while the rest is simulated. */
+const beginningNanos = 1e9;
+
 /** The parts that a simulation finds by name. */
 let registry = {
 	systems: systems.systems,
@@ -81,6 +84,9 @@ async function simulate(options: TestOptions): Promise<void> {
 	let cluster: Cluster | undefined;
 	const onDeployed = (deployed: Cluster): void => {
 		cluster = deployed;
+		deployed.haltAfter?.(beginningNanos, async () =>
+			worker.postMessage({ type: 'beginning', film: filmOf(deployed.trace(), nodesOf(options)) }),
+		);
 	};
 	const run = await runTest(options, { registry, runtime: simulation, versions, onDeployed });
 	const [found] = options.scenario === undefined ? [] : findingsOf(run);

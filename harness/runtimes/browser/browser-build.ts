@@ -45,7 +45,7 @@ function replacing(replaced: (path: string, folder: string) => string | undefine
 		name: 'replacing',
 		setup(build) {
 			build.onResolve({ filter: /./ }, ({ path, resolveDir }) => {
-				const name = isBuiltin(path) ? path.replace(/^node:/, '') : replaced(path, resolveDir);
+				const name = replaced(path, resolveDir) ?? (isBuiltin(path) ? path.replace(/^node:/, '') : undefined);
 				return name === undefined ? undefined : { path: name, namespace: 'replaced' };
 			});
 			build.onLoad({ filter: /./, namespace: 'replaced' }, ({ path }) => ({

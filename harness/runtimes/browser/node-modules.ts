@@ -43,6 +43,8 @@ export const modules: Record<string, object> = {
 			end = (): string => this.#decoder.decode();
 		},
 	},
+	// The hash of a WebAssembly program only names it in records, which a page does not write.
+	'wasi/crypto': { createHash: () => ({ update: () => ({ digest: () => 'in a page' }) }) },
 	// Nothing limits the time of an event here: the page ends its worker instead.
 	'simulation/supervise': {
 		supervise(task: () => void): boolean {

@@ -8,8 +8,9 @@ export interface Request {
 	readonly files: Readonly<Record<string, Uint8Array>>;
 }
 
-/** A request gets a result and then its film, or an error. */
+/** A request gets the film of its first second, a result, and the whole film; or an error. */
 export type Answer =
+	| { readonly type: 'beginning'; readonly film: Film }
 	| { readonly type: 'result'; readonly result: Result }
 	| { readonly type: 'film'; readonly film: Film }
 	| { readonly type: 'error'; readonly message: string };

@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Runnable, RunnableProgram, RunnableRun, TestOptions } from '../../../../harness/model/index.ts';
 import { Text } from '../../../page/text.tsx';
+import type { Result } from '../../player/protocol.ts';
 import { withSeed } from './changes.ts';
 import { Screen } from './screen.tsx';
 import { type Simulation, useSimulation } from './use-simulation.ts';
@@ -14,7 +15,7 @@ export function Player({ runnable }: { runnable: Runnable }) {
 	if ('reason' in runnable)
 		return <p class="note not-runnable">This page cannot run the simulation: {runnable.reason}.</p>;
 	return (
-		<section class="player" id="run" aria-labelledby="run-it">
+		<section class={isStarted ? 'player started' : 'player'} id="run" aria-labelledby="run-it">
 			<h2 id="run-it">Run it</h2>
 			{isStarted ? (
 				<Session program={runnable} />
@@ -29,6 +30,12 @@ export function Player({ runnable }: { runnable: Runnable }) {
 		</section>
 	);
 }
+
+/** While the first run is under way. */
+const noResult: Result = {
+	...{ verdict: 'unknown', reason: '', operations: [], traceHash: null, anomalyAt: null, command: null, repro: null },
+	...{ scenario: { operations: [], finalOperations: [], faults: [], endMs: 0 }, faultTexts: [], mutants: [] },
+};
 
 function Session({ program }: { program: RunnableProgram }) {
 	const [origin, setOrigin] = useState(program.runs.at(-1) as RunnableRun);
@@ -59,8 +66,8 @@ function Session({ program }: { program: RunnableProgram }) {
 				</button>
 			</div>
 			<Status simulation={simulation} isBusy={simulation.options !== options} origin={origin} />
-			{film !== undefined && result !== undefined && (
-				<Screen {...{ film, result, options }} isCurrent={filmed === options} onChange={change} />
+			{film !== undefined && (
+				<Screen {...{ film, options }} result={result ?? noResult} isCurrent={filmed === options} onChange={change} />
 			)}
 		</>
 	);

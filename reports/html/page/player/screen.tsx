@@ -1,4 +1,4 @@
-import { useMemo } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { ScenarioFault, TestOptions } from '../../../../harness/model/index.ts';
 import type { Film } from '../../player/film.ts';
 import { frameAt } from '../../player/frame.ts';
@@ -21,7 +21,14 @@ interface ScreenProps {
 
 /** One moment of a run, with the controls that choose it. */
 export function Screen({ film, result, options, isCurrent, onChange }: ScreenProps) {
-	const playhead = usePlayhead(film, result.anomalyAt ?? 0);
+	const playhead = usePlayhead(film);
+	const hasArrived = useRef(false);
+	// The first complete run opens at its anomaly.
+	useLayoutEffect(() => {
+		if (!isCurrent || hasArrived.current) return;
+		hasArrived.current = true;
+		if (result.anomalyAt !== null) playhead.seek(result.anomalyAt);
+	});
 	const { time, step } = playhead;
 	const frame = useMemo(() => frameAt(film, step), [film, step]);
 	const { scenario } = result;

@@ -23,9 +23,8 @@ interface Position {
 	readonly exact?: { readonly step: number; readonly film: Film };
 }
 
-/** @param start the first time, in nanoseconds */
-export function usePlayhead(film: Film, start: number): Playhead {
-	const [position, setPosition] = useState<Position>({ time: start });
+export function usePlayhead(film: Film): Playhead {
+	const [position, setPosition] = useState<Position>({ time: 0 });
 	const [isPlaying, setPlaying] = useState(false);
 	const [speed, setSpeed] = useState(0.01);
 	const end = film.times.at(-1) ?? 0;

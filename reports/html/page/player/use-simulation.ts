@@ -24,6 +24,7 @@ export function useSimulation(program: RunnableProgram, options: TestOptions): S
 		simulator
 			.run(options, (answer) => {
 				if (answer.type === 'error') update({ error: answer.message });
+				else if (answer.type === 'beginning') setSimulation((old) => ({ film: answer.film, ...old }));
 				else update(answer.type === 'film' ? { film: answer.film, filmed: options } : { result: answer.result });
 			})
 			.catch((error) => update({ error: String(error) }));
