@@ -30,7 +30,7 @@ export interface FaultlineConfig extends MatrixConfig {
 	/** Your own checkers, which workloads refer to by name. */
 	readonly checkers?: readonly Checker[];
 	readonly projects?: readonly ProjectConfig[];
-	/** Start no run after this time: `'10m'`. */
+	/** End the campaign, and its running simulations, after this time: `'10m'`. */
 	readonly budget?: string;
 	/** Runs at a time. Default: one per core in the simulation, 1 elsewhere. */
 	readonly jobs?: number | string;

@@ -56,7 +56,7 @@ const campaignOptions = {
 	strategy: text('How seeds choose faults: random, swarm, pct or coverage [default: swarm, for --nemesis swarm]'),
 	seeds: text('1..200, 7, 3,5,8, or 1.. for as many as the budget allows [default: 1..20, or 1.. with a budget]'),
 	shard: text('Run one shard of the campaign: 2/5. `faultline merge-reports` merges the shards'),
-	budget: text('Start no run after this time: 10m'),
+	budget: text('End the campaign, and its running simulations, after this time: 10m'),
 	jobs: text('Parallel runs [default: one for each core in sim, 1 elsewhere]'),
 	...queueOptions,
 	'run-timeout': text('CPU time limit of a simulation [default: 10m]'),
