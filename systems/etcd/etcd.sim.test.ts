@@ -1,23 +1,12 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { System } from '../../harness/model/index.ts';
+import { expect, it } from 'vitest';
+import { describeInSimulation } from '../../harness/runtimes/fixtures/installed-server.ts';
 import { run } from '../../library/run.ts';
-import { canBuildEtcd, simulatedEtcd } from './fixtures/simulated-etcd.ts';
+import { etcd } from './index.ts';
 
-describe.skipIf(!canBuildEtcd)('etcd itself in the simulation', () => {
-	let folder: string;
-	let system: System;
-	beforeAll(async () => {
-		folder = mkdtempSync(join(tmpdir(), 'faultline-etcd-'));
-		system = await simulatedEtcd(join(folder, 'etcd.wasm'));
-	}, 900_000);
-	afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
+describeInSimulation(etcd, () => {
 	async function judge(nemesis: string, mutant?: string) {
 		const options = { runtime: 'sim', seed: '1', time: '8s', recovery: '2s', nemesis: [nemesis] } as const;
-		const { verdict } = await run({ system, ...options, ...(mutant && { mutant }) });
+		const { verdict } = await run({ system: etcd, ...options, ...(mutant && { mutant }) });
 		return { valid: verdict.valid, hash: verdict.traceHash };
 	}
 
