@@ -7,13 +7,14 @@ import { singleTestOptions } from '../harness/options/test-options.ts';
 import { createRuntime } from '../harness/runtimes/index.ts';
 import { areInstalled } from '../harness/runtimes/simulation/installed-programs.ts';
 import { registry } from '../registry.ts';
+import { servers } from '../systems/index.ts';
 import { type Measurement, median } from './measurement.ts';
 
 const seedCount = Number(process.env['FAULTLINE_BENCH_SEEDS'] ?? 5);
 const wanted = process.env['FAULTLINE_BENCH_SERVERS']?.split(',');
 const virtualSeconds = 60;
 
-const servers = [
+const measured = [
 	{ name: 'redis', system: 'redis', words: { nodes: '1', nemesis: 'crash,pause' } },
 	{ name: 'redis-sentinel', system: 'redis', words: {} },
 	...['etcd', 'postgresql', 'mariadb', 'nats', 'zookeeper', 'rabbitmq'].map((name) => ({
@@ -23,7 +24,7 @@ const servers = [
 	})),
 ] as const;
 
-type Server = (typeof servers)[number];
+type Server = (typeof measured)[number];
 
 /**
  * Unmodified servers in the simulation with their default faults: virtual time by real time, on an idle machine. `value` counts from
@@ -33,8 +34,8 @@ type Server = (typeof servers)[number];
 export async function* bench(): AsyncGenerator<Measurement> {
 	const reason = whyNotNative();
 	if (reason !== undefined) throw new Error(reason);
-	for (const server of servers.filter(({ name }) => wanted?.includes(name) ?? true)) {
-		if (!areInstalled(findByName(registry.systems, server.system, 'system').program as ServerProgram).supported) {
+	for (const server of measured.filter(({ name }) => wanted?.includes(name) ?? true)) {
+		if (!areInstalled(findByName(servers, server.system, 'system').program as ServerProgram).supported) {
 			console.error(`native/${server.name} is skipped: the server is not installed`);
 			continue;
 		}
