@@ -28,7 +28,12 @@ export function describeAnomaly(
 	const finding =
 		read !== undefined
 			? wrongRead(object, field, life, read, proof)
-			: (doubledId(object, proof) ?? changedAfterDelete(object, proof) ?? wrongOrder(object, field, life, proof));
+			: (doubledId(object, whole, proof) ??
+				changedAfterDelete(
+					object,
+					proof.filter((meaning) => life.includes(meaning)),
+				) ??
+				wrongOrder(object, field, life, proof));
 	const operations = finding.proof.flatMap((meaning) => meaning?.operation.invoked ?? []);
 	const { type, message } = finding;
 	return { type, message, operations: [...new Set(operations)].sort((a, b) => a - b) };
@@ -121,9 +126,13 @@ function impossible(proof: readonly Meaning[]): Finding {
 	return { type: 'impossible-answers', message, proof };
 }
 
-function doubledId(object: string, proof: readonly Meaning[]): Finding | undefined {
+/** A proof may leave out the deletion between two creations, so the whole life decides. */
+function doubledId(object: string, whole: readonly Meaning[], proof: readonly Meaning[]): Finding | undefined {
 	const [first, second] = proof.filter(({ kind }) => kind === 'create');
-	if (second === undefined) return undefined;
+	if (first === undefined || second === undefined) return undefined;
+	const isBetween = ({ kind, operation: { type, invoked, completed } }: Meaning): boolean =>
+		kind === 'delete' && type !== 'fail' && completed > first.operation.invoked && invoked < second.operation.completed;
+	if (whole.some(isBetween)) return undefined;
 	const message = `Doubled id: ${requestOf(first)} and ${requestOf(second)} both created \`${object}\`. No request deleted it in between.`;
 	return { type: 'duplicated-id', message, proof: [first, second] };
 }
@@ -132,9 +141,12 @@ function doubledId(object: string, proof: readonly Meaning[]): Finding | undefin
 function sinceCreation(life: readonly Meaning[], proof: readonly Meaning[]): readonly Meaning[] {
 	const end = Math.max(...proof.map(({ operation }) => operation.invoked));
 	const creation = life.findLast(({ kind, operation }) => kind === 'create' && operation.invoked < end);
-	return creation === undefined
-		? life
-		: life.filter(({ operation }) => operation.completed >= creation.operation.invoked);
+	if (creation === undefined) return life;
+	const next = life.find(
+		({ kind, operation }) => kind === 'create' && operation.type === 'ok' && operation.invoked > end,
+	);
+	const until = next?.operation.invoked ?? Number.POSITIVE_INFINITY;
+	return life.filter(({ operation }) => operation.completed >= creation.operation.invoked && operation.invoked < until);
 }
 
 function isAcknowledgedBefore({ operation }: Read, { operation: other }: Meaning): boolean {
