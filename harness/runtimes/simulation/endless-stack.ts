@@ -33,11 +33,17 @@ export function stackOfEndless(task: () => void): string {
 	}
 }
 
+/** A busy machine needs further attempts for enough samples. Only the first one decides: WebAssembly cannot repeat an event. */
 function returns(task: () => void): boolean {
 	const usedMs = measureThread();
+	if (returnsWithin(task, realMs)) return true;
+	for (let ms = 2 * realMs; ms < realMsMax && usedMs() < sampledMs; ms *= 2) if (returnsWithin(task, ms)) break;
+	return false;
+}
+
+function returnsWithin(task: () => void, ms: number): boolean {
 	try {
-		for (let ms = realMs; ms < realMsMax && usedMs() < sampledMs; ms *= 2) if (supervise(task, ms)) return true;
-		return false;
+		return supervise(task, ms);
 	} catch {
 		return true;
 	}
