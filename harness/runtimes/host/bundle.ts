@@ -89,7 +89,7 @@ async function build(entry: string): Promise<string> {
  */
 export const notForNodes: readonly string[] = [
 	...['dockerode', 'esbuild', 'piscina', 'tsx', 'tsx/*'],
-	...['amqplib', 'ioredis', 'mysql2', 'nats', 'pg'],
+	...['amqplib', 'bullmq', 'ioredis', 'mysql2', 'nats', 'pg'],
 ];
 
 /**
