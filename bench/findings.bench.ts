@@ -35,7 +35,7 @@ const seedsMax = 4n * BigInt(findingCount);
 
 const environment = { registry, runtime: createSimulation({ keepTrace: false }), versions };
 
-/** A shrunk failure. Its `mutant` is null, as for a bug that nobody planted. */
+/** A shrunk failure. Its `mutant` is null, as for a real bug. */
 interface Described extends WithSymptoms {
 	/** The name of the mutant. */
 	readonly cause: string;

@@ -7,7 +7,7 @@ import type { JsonValue } from '../support/json.ts';
 export interface Assertions {
 	/** The condition must be true in at least one run of a campaign. */
 	sometimes(condition: boolean, message: string): void;
-	/** At least one run of a campaign must get here. List the message in the system's `places`, or nobody misses it. */
+	/** At least one run of a campaign must get here. A campaign reports a miss only if the system's `places` list the message. */
 	reachable(message: string): void;
 	/** A false condition makes the run invalid. The report shows `details`. */
 	always(condition: boolean, message: string, details?: JsonValue): void;

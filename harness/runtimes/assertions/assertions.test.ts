@@ -70,7 +70,7 @@ describe('AssertionLog', () => {
 		expect([log.places, log.failed.length]).toEqual([places, failures]);
 	});
 
-	it('accuses nobody because of half a line, and leaves other lines in the log', () => {
+	it('reports no anomaly for half a line, and leaves other lines in the log', () => {
 		const log = new AssertionLog([], () => 0);
 		log.take('n1', line({ assert_type: 'always', hit: true, condition: false }).slice(0, -5));
 		expect(log.failed).toEqual([]);

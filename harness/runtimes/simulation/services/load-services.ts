@@ -15,7 +15,7 @@ export function loadServices(
 	epochMs: number,
 ): LoadedNodes {
 	const ready = new Set<NodeId>();
-	/** Nodes that have met their condition. Like Compose, nobody checks it again after a restart. */
+	/** Nodes that have met their condition. As in Compose, a restart does not repeat the check. */
 	const met = new Set<NodeId>();
 	const isAwaited = (node: NodeId): boolean =>
 		!ready.has(node) || (services.get(node)?.condition !== undefined && !met.has(node));
