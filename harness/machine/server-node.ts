@@ -150,7 +150,7 @@ class ServerNode implements NodeProgram {
 			...machineOf(this.#context, epochMs),
 			provided,
 			args: program.command?.(this.#monitor.place) ?? [id],
-			env: { HOSTNAME: id, TZ: 'UTC', ...program.env, ...program.wasiEnv },
+			env: { HOSTNAME: id, TZ: 'UTC', ...program.env },
 			processId: processIds.next(id),
 			network: this.#network,
 			output: write,

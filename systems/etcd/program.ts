@@ -3,9 +3,6 @@ import { post } from './gateway.ts';
 
 const peerPort = 2_380;
 
-/** etcd maps its database into memory, 10 GB unless there is a quota. In the simulation this quota maps 16 MB. */
-const simulatedQuota = 15_000_000;
-
 /** A static cluster. Everything it needs to know is on its command line, also after a restart. */
 export const etcdServer: ServerProgram = etcdWith();
 
@@ -13,7 +10,6 @@ export const etcdServer: ServerProgram = etcdWith();
 export function etcdWith(...flags: readonly string[]): ServerProgram {
 	return {
 		kind: 'server',
-		wasiEnv: { ETCD_UNSUPPORTED_ARCH: 'wasm', ETCD_QUOTA_BACKEND_BYTES: String(simulatedQuota) },
 		image: 'quay.io/coreos/etcd:v3.5.17',
 		packages: ['etcd-server'],
 		executables: { etcd: 'etcd-server' },

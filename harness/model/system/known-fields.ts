@@ -57,7 +57,6 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 	server: {
 		kind: true,
 		wasi: true,
-		wasiEnv: true,
 		image: true,
 		packages: true,
 		executables: true,

@@ -47,8 +47,6 @@ export interface ServerProgram {
 	readonly kind: 'server';
 	/** The `.wasm` file that `faultline build` has made. A relative path starts at the folder in which Faultline runs. */
 	readonly wasi?: string;
-	/** Variables that only `wasi` gets, in addition to `env`. */
-	readonly wasiEnv?: Readonly<Record<string, string>>;
 	/** The official image: `redis:7`. It keeps its entry point, which may change file owners and drop privileges. */
 	readonly image?: string;
 	/**
