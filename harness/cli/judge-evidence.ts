@@ -23,5 +23,5 @@ export function judgeEvidence(
 /** The faults of a run of Faultline, whose folder contains them. */
 function faultsBeside(file: string): readonly FaultEvent[] | undefined {
 	const folder = dirname(file);
-	return basename(file) === historyName && existsSync(join(folder, faultsName)) ? loadFaults(folder) : undefined;
+	return basename(file) === historyName && existsSync(join(folder, faultsName)) ? loadFaults(folder).faults : undefined;
 }

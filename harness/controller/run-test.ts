@@ -6,6 +6,7 @@ import {
 	type HistoryEvent,
 	type InvariantReport,
 	needsOf,
+	type RefusedFault,
 	type Registry,
 	type RunRecord,
 	type TestOptions,
@@ -146,7 +147,7 @@ async function runOnce(
 	}
 	environment.onRemoved?.();
 
-	const { history, faults } = recorder;
+	const { history, faults, refusedFaults } = recorder;
 	const judged = 'error' in driven ? undefined : driven;
 	const checkers = {
 		...(judged !== undefined
@@ -193,6 +194,7 @@ async function runOnce(
 		verdict,
 		history,
 		faults,
+		...(refusedFaults.length > 0 && { refusedFaults }),
 		...call,
 		...kept,
 	};
@@ -264,6 +266,7 @@ function openFolder(record: TestRecord, environment: RunEnvironment): RunFolder 
 class Recorder implements Recording {
 	readonly history: History = new History();
 	readonly faults: FaultEvent[] = [];
+	readonly refusedFaults: RefusedFault[] = [];
 	readonly #folder: RunFolder | undefined;
 
 	constructor(folder: RunFolder | undefined) {
@@ -275,8 +278,9 @@ class Recorder implements Recording {
 		this.#folder?.appendEvent(this.history.event(index));
 	}
 
-	recordFault(event: FaultEvent): void {
-		this.faults.push(event);
+	recordFault(event: FaultEvent | RefusedFault): void {
+		if (event.type === 'refused') this.refusedFaults.push(event);
+		else this.faults.push(event);
 		this.#folder?.appendFault(event);
 	}
 }

@@ -65,6 +65,7 @@ export type {
 	LoadFault,
 	MembershipFault,
 	ProcessFault,
+	RefusedFault,
 	RepeatedFault,
 	TraitorFault,
 } from './fault/fault.ts';

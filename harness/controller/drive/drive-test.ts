@@ -4,6 +4,7 @@ import {
 	familyOf,
 	type HistoryEvent,
 	type Nemesis,
+	type RefusedFault,
 	type TestOptions,
 	type Usage,
 } from '../../model/index.ts';
@@ -21,7 +22,7 @@ import { Load } from './load.ts';
 
 export interface DriveEnvironment {
 	readonly recordEvent: (event: Omit<HistoryEvent, 'index'>) => void;
-	readonly recordFault: (event: FaultEvent) => void;
+	readonly recordFault: (event: FaultEvent | RefusedFault) => void;
 	readonly signal: AbortSignal | undefined;
 	/** Called with the cluster before the first operation. */
 	readonly onDeployed: ((cluster: Cluster) => void) | undefined;
@@ -68,8 +69,10 @@ export async function driveTest(
 		random: cluster.random('failover'),
 	});
 	const nemesisProcess = new NemesisProcess(cluster, injector, nemeses, traitorsMax, recovery, failover, (event) => {
-		othersStruck = true;
-		recovery.changed(event.fault, event.time);
+		if (event.type !== 'refused') {
+			othersStruck = true;
+			recovery.changed(event.fault, event.time);
+		}
 		recordFault(event);
 	});
 	const usage = new UsageMeter(cluster, nemeses.length === 0);

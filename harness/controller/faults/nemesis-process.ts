@@ -8,6 +8,7 @@ import {
 	type Nemesis,
 	type NodeId,
 	type Random,
+	type RefusedFault,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/runtime.ts';
 import type { Failover } from './failover.ts';
@@ -38,7 +39,7 @@ export class NemesisProcess {
 	readonly #recovery: Recovery;
 	readonly #failover: Failover;
 	#traitors: readonly NodeId[] | undefined;
-	readonly #record: (event: FaultEvent) => void;
+	readonly #record: (event: FaultEvent | RefusedFault) => void;
 	readonly #active = new Map<string, ActiveFault>();
 	readonly #injected = new Set<string>();
 	readonly #notes = new Map<string, Map<string, JsonValue>>();
@@ -56,7 +57,7 @@ export class NemesisProcess {
 		traitorsMax: number,
 		recovery: Recovery,
 		failover: Failover,
-		record: (event: FaultEvent) => void,
+		record: (event: FaultEvent | RefusedFault) => void,
 	) {
 		this.#cluster = cluster;
 		this.#injector = injector;
@@ -101,23 +102,27 @@ export class NemesisProcess {
 		}
 		this.#underWay.add(key);
 		const leader = leaderOf(view);
+		const order = { nemesis: name, fault, ...(leader !== undefined && { leader }) };
+		const orderedAt = this.#cluster.clock.now();
 		this.#injector.inject(fault, (error) => {
 			this.#underWay.delete(key);
-			if (error === undefined) this.#injectedNow(name, key, fault, leader);
+			const time = this.#cluster.clock.now();
+			if (error === undefined) this.#injectedNow(key, { time, ...order, ...(time > orderedAt && { orderedAt }) });
+			if (error === 'not-now' && time > orderedAt) this.#record({ time, type: 'refused', ...order, orderedAt });
 			done(error === undefined ? 'done' : error === 'not-now' ? 'nothing-to-do' : error);
 			this.#settled();
 		});
 	}
 
-	#injectedNow(name: string, key: string, fault: Fault, leader: NodeId | undefined): void {
+	#injectedNow(key: string, { time, ...order }: Omit<FaultEvent, 'type' | 'id'>): void {
+		const { nemesis: name, fault } = order;
 		const id = this.#nextId++;
 		const others = [...this.#active.values()].map((active) => active.fault);
 		this.#active.set(key, { id, name, fault });
 		this.#injected.add(name);
 		this.#recovery.struck(name);
-		const time = this.#cluster.clock.now();
 		this.#failover.injected(name, fault, others, time);
-		this.#record({ time, type: 'inject', id, nemesis: name, fault, ...(leader !== undefined && { leader }) });
+		this.#record({ time, type: 'inject', id, ...order });
 	}
 
 	#viewFor(nemesis: Nemesis): ClusterView {

@@ -28,6 +28,21 @@ describe('a recorded scenario', () => {
 		expect(again.verdict.valid).toBe(run.verdict.valid);
 	});
 
+	it('orders changes of the membership when they began, also those that the system refused', async () => {
+		const run = await runOf({
+			system: 'raft',
+			nemeses: ['member-remove', 'crash-majority'],
+			timeMs: 15_000,
+			seed: '1',
+		});
+		const again = await runOf({ ...run.options, nemeses: [], scenario: recordScenario(run) });
+		expect(run.faults.some(({ orderedAt }) => orderedAt !== undefined)).toBe(true);
+		expect(run.refusedFaults).toBeDefined();
+		// A refusal can delay the last healing. The scenario then recovers for longer.
+		const duringFaults = ({ history }: RunRecord) => [...history.events()].filter(({ time }) => time < 15e9);
+		expect(duringFaults(again)).toEqual(duringFaults(run));
+	});
+
 	it.each(['two-phase-commit', 'message-transactions'])(
 		'starts final operations one after the other, if they wait for each other: %s',
 		async (system) => {

@@ -1,5 +1,4 @@
 import {
-	type FaultEvent,
 	type HistoryEvent,
 	type RunRecord,
 	type Scenario,
@@ -10,7 +9,7 @@ import {
 
 /** Converts a finished run to a scenario. */
 export function recordScenario(run: RunRecord): Scenario {
-	const { options, history, faults } = run;
+	const { options, history } = run;
 	const { timeMs, recoveryMs, concurrency } = options;
 	const events = [...history.events()];
 	const finalFrom = (timeMs + recoveryMs) * 1e6;
@@ -21,7 +20,7 @@ export function recordScenario(run: RunRecord): Scenario {
 	return {
 		operations: main.map((event) => operationOf(event, 0, concurrency)),
 		finalOperations: final.map((event) => operationOf(event, finalPhaseAt, concurrency)),
-		faults: spansOf(faults, endMs, !traitsOf(options.runtime).deterministic),
+		faults: spansOf(run, endMs, !traitsOf(options.runtime).deterministic),
 		endMs: Math.min(endMs, timeMs + recoveryMs),
 	};
 }
@@ -71,14 +70,15 @@ function afterTheirCauses(events: readonly HistoryEvent[]): HistoryEvent[] {
 	return invocations;
 }
 
-function spansOf(events: readonly FaultEvent[], endMs: number, tellsLeader: boolean): ScenarioFault[] {
-	const healedAt = new Map(events.filter(({ type }) => type === 'heal').map(({ id, time }) => [id, time / 1e6]));
-	return events
-		.filter(({ type }) => type === 'inject')
-		.map(({ id, time, fault, leader }) => ({
-			atMs: time / 1e6,
-			untilMs: healedAt.get(id) ?? endMs,
-			fault,
-			...(tellsLeader && leader !== undefined && { leader }),
-		}));
+/** The scenario also orders refused faults again, because their requests change the run. */
+function spansOf({ faults, refusedFaults = [] }: RunRecord, endMs: number, tellsLeader: boolean): ScenarioFault[] {
+	const healedAt = new Map(faults.filter(({ type }) => type === 'heal').map(({ id, time }) => [id, time / 1e6]));
+	return [...faults.filter(({ type }) => type === 'inject'), ...refusedFaults]
+		.map((event) => ({
+			atMs: (event.orderedAt ?? event.time) / 1e6,
+			untilMs: event.type === 'refused' ? event.time / 1e6 : (healedAt.get(event.id) ?? endMs),
+			fault: event.fault,
+			...(tellsLeader && event.leader !== undefined && { leader: event.leader }),
+		}))
+		.sort((a, b) => a.atMs - b.atMs);
 }

@@ -6,6 +6,7 @@ import { readHistory } from '../../histories/read-history.ts';
 import {
 	type FaultEvent,
 	fieldOf,
+	type RefusedFault,
 	type RunOptionFields,
 	type RunRecord,
 	runOptionEntries,
@@ -77,7 +78,7 @@ export function loadRun(directory: string): RunRecord {
 		...(build && { build }),
 		verdict: readVerdict(parseJson(join(directory, 'verdict.json')) as Verdict),
 		history: readHistory(join(directory, historyName), 'jsonl'),
-		faults: loadFaults(directory),
+		...loadFaults(directory),
 		...(existsSync(join(directory, traceName)) && { trace: () => loadTrace(directory) }),
 		directory,
 	};
@@ -88,8 +89,13 @@ export const faultsName = 'faults.jsonl';
 const traceName = 'trace.jsonl.gz';
 
 /** The faults of a run. Throws a `UsageError` if their file is missing. */
-export function loadFaults(directory: string): readonly FaultEvent[] {
-	return readLines(join(directory, faultsName)).map((line) => JSON.parse(line) as FaultEvent);
+export function loadFaults(directory: string): Pick<RunRecord, 'faults' | 'refusedFaults'> {
+	const events = readLines(join(directory, faultsName)).map((line) => JSON.parse(line) as FaultEvent | RefusedFault);
+	const refusedFaults = events.filter((event) => event.type === 'refused');
+	return {
+		faults: events.filter((event) => event.type !== 'refused'),
+		...(refusedFaults.length > 0 && { refusedFaults }),
+	};
 }
 
 /** The lines of a run's trace. */

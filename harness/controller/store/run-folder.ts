@@ -11,7 +11,14 @@ import {
 	writeSync,
 } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import type { FaultEvent, HistoryEvent, ProgramIdentity, TestOptions, Verdict } from '../../model/index.ts';
+import type {
+	FaultEvent,
+	HistoryEvent,
+	ProgramIdentity,
+	RefusedFault,
+	TestOptions,
+	Verdict,
+} from '../../model/index.ts';
 import type { ServerImage } from '../../runtimes/runtime.ts';
 import { fileNameOf } from './file-name.ts';
 import { gzipPieces } from './gzip-pieces.ts';
@@ -81,7 +88,7 @@ export class RunFolder {
 		if (this.#lineByLine || this.#waiting.length >= 1000) this.flush();
 	}
 
-	appendFault(event: FaultEvent): void {
+	appendFault(event: FaultEvent | RefusedFault): void {
 		guard(this.path, () => writeWhole(this.#faults, `${JSON.stringify(event)}\n`));
 	}
 

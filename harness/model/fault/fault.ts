@@ -262,4 +262,15 @@ export interface FaultEvent {
 	readonly fault: Fault;
 	/** For an `inject`: the leader at that moment, if any. */
 	readonly leader?: NodeId;
+	/** For an `inject` that took time: when it began. */
+	readonly orderedAt?: number;
+}
+
+/**
+ * A line of `faults.jsonl` for a change of the membership that the system did not confirm. It is no fault, but its requests are part of
+ * the run.
+ */
+export interface RefusedFault extends Pick<FaultEvent, 'time' | 'nemesis' | 'fault' | 'leader'> {
+	readonly type: 'refused';
+	readonly orderedAt: number;
 }

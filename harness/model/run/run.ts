@@ -1,5 +1,5 @@
 import type { Verdict } from '../checker/verdict.ts';
-import type { FaultEvent } from '../fault/fault.ts';
+import type { FaultEvent, RefusedFault } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
 import { commandLine } from '../support/command-line.ts';
 import type { Places } from '../system/assertions.ts';
@@ -62,6 +62,8 @@ export interface RunRecord {
 	readonly verdict: Verdict;
 	readonly history: History;
 	readonly faults: readonly FaultEvent[];
+	/** Absent if there are none. */
+	readonly refusedFaults?: readonly RefusedFault[];
 	/** The lines of its trace, in order; absent if none was recorded. */
 	readonly trace?: () => Iterable<string>;
 	/** The run's folder, if it was stored. */
