@@ -3,6 +3,7 @@ import type { Completion } from '../history/operation.ts';
 import { UsageError } from '../support/errors.ts';
 import { type AsyncClient, asyncClient } from './async-client.ts';
 import type { Client, ClientContext } from './client.ts';
+import { ConnectionError, type HttpResponse, type SendRequest } from './connection.ts';
 
 const read = { f: 'read', value: null };
 
@@ -70,4 +71,33 @@ it('aborts the open operation when it is closed, and closes the client', async (
 	client.close?.();
 	expect(await completion).toMatchObject({ type: 'info' });
 	expect(close).toHaveBeenCalledOnce();
+});
+
+it.each([{ type: 'okay' }, undefined])('ends the run if the client returns %j', async (result) => {
+	const stopRun = vi.fn();
+	const create = asyncClient(() => ({ invoke: async () => result as unknown as Completion }));
+	await completionOf(create({ stopRun } as Partial<ClientContext> as ClientContext));
+	expect(String(stopRun.mock.calls[0]?.[0])).toContain(
+		'Expected the client to return the `type` ok, fail or info for `read`',
+	);
+});
+
+it.each<[string, Completion['type'], (get: (path: string) => Promise<unknown>) => Promise<unknown>]>([
+	['its only request', 'fail', (get) => get('ECONNREFUSED')],
+	['its second request', 'info', (get) => get('/').then(() => get('ECONNREFUSED'))],
+	['one of two requests', 'info', (get) => Promise.all([get('ECONNREFUSED'), get('/')])],
+	['a request after other work', 'info', (get) => Promise.resolve().then(() => get('ECONNREFUSED'))],
+	['nothing, but a connection breaks', 'info', (get) => get('ECONNRESET')],
+])('an operation whose server refuses %s ends in %s', async (_, type, operate) => {
+	const http: SendRequest = async (_node, _method, path) => {
+		if (path === '/') return { status: 200 } as HttpResponse;
+		throw new ConnectionError(path as 'ECONNREFUSED');
+	};
+	const create = asyncClient((context) => ({
+		async invoke() {
+			await operate((path) => context.http('n1', 'GET', path));
+			return { type: 'ok', value: null };
+		},
+	}));
+	expect(await completionOf(create({ http } as ClientContext))).toMatchObject({ type });
 });

@@ -3,12 +3,14 @@ import { textOfError } from '../support/error-text.ts';
 import { UsageError } from '../support/errors.ts';
 import type { JsonValue } from '../support/json.ts';
 import type { ClientContext, CreateClient } from './client.ts';
+import { RefusedRequests } from './refused-requests.ts';
 
 /** A client that uses promises, as client libraries do. It gets one operation at a time. */
 export interface AsyncClient {
 	/**
 	 * Executes one operation. Resolve with `fail` only if it is certain that the operation had no effect and never
-	 * will. A rejection means `info`: the operation may have taken effect, or may still do so. A rejection with a
+	 * will. A rejection means `info`: the operation may have taken effect, or may still do so. It means `fail` if the
+	 * operation began with its only call of `http`, and the server refused that connection. A rejection with a
 	 * `UsageError` ends the run: the client cannot work, for example because its library is missing.
 	 *
 	 * @param signal aborts when the client is closed, for example after a timeout
@@ -37,11 +39,12 @@ export interface AsyncClient {
  */
 export function asyncClient(open: (context: ClientContext) => AsyncClient): CreateClient {
 	const create: CreateClient = (context) => {
-		const client = open(context);
+		const requests = new RefusedRequests(context.http);
+		const client = open({ ...context, http: requests.http });
 		const closing = new AbortController();
 		return {
 			invoke(invocation, complete) {
-				void settle(client, context, invocation, closing.signal).then(complete);
+				void settle(() => client.invoke(invocation, closing.signal), invocation, context, requests).then(complete);
 			},
 			receive() {},
 			close() {
@@ -57,20 +60,28 @@ export function asyncClient(open: (context: ClientContext) => AsyncClient): Crea
 }
 
 async function settle(
-	client: AsyncClient,
-	context: Pick<ClientContext, 'stopRun'>,
+	invoke: () => Promise<Completion>,
 	invocation: Invocation,
-	signal: AbortSignal,
+	context: Pick<ClientContext, 'stopRun'>,
+	requests: RefusedRequests,
 ): Promise<Completion> {
 	try {
-		const completion = withText(await client.invoke(invocation, signal));
+		const completion = withText(checkType(await requests.watch(invoke), invocation));
 		const wrong = 'value' in completion ? findUnrepresentable(completion.value) : undefined;
 		if (wrong === undefined) return completion;
 		throw new UsageError(`Expected the client to return JSON data for \`${invocation.f}\`, got ${wrong}`);
 	} catch (error) {
 		if (error instanceof UsageError) context.stopRun(error);
-		return { type: 'info', error: textOfError(error) };
+		return { type: requests.sentNothing(error) ? 'fail' : 'info', error: textOfError(error) };
 	}
+}
+
+/** Faultline does not check the types of a client's source. */
+function checkType(completion: Completion, { f }: Invocation): Completion {
+	if (['ok', 'fail', 'info'].includes(completion?.type)) return completion;
+	throw new UsageError(
+		`Expected the client to return the \`type\` ok, fail or info for \`${f}\`, got ${JSON.stringify(completion)}`,
+	);
 }
 
 /** Clients in JavaScript also return the caught error itself. */
