@@ -8,7 +8,7 @@ import { readClockAgain, readClockLikePrograms } from './clock/own-clock.ts';
 import type { FirstFiles } from './disk/first-files.ts';
 import { filterOf } from './filter.ts';
 import { answerAddress } from './inside/layout.ts';
-import { loadLibC, stayOnOneProcessor } from './libc.ts';
+import { loadLibC, stayOnOneProcessor, useAllProcessors } from './libc.ts';
 import { type MachineFiles, NativeMachine } from './machine/native-machine.ts';
 import { OpenedMachine } from './machine/opened-machine.ts';
 import { whyNoMachines } from './machine/try-machine.ts';
@@ -96,6 +96,7 @@ export function nativePrograms(
 			for (const machine of machines.values()) machine.dispose();
 			machines.clear();
 			readClockAgain();
+			useAllProcessors();
 		},
 	};
 }

@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
 import { pathOf, simulate, whyNoPython } from './fixtures/python.ts';
@@ -17,4 +18,10 @@ it.skipIf(whyNoPython !== undefined)('the shell that starts Faultline does not c
 		'hangup 0',
 		'cache of libraries 1048576',
 	]);
+});
+
+it.skipIf(whyNoPython !== undefined)('later children of the process get all its processors again', async () => {
+	const before = availableParallelism();
+	await simulate(script);
+	expect(Number((await execa('nproc')).stdout)).toBe(before);
 });
