@@ -19,6 +19,7 @@ function typesInCheckers(): readonly string[] {
 	);
 	const types = sources.flatMap((name) => {
 		const text = readFileSync(join(folder, name), 'utf8');
+		if (/\bmeaning: /.test(text) && text.includes('defineChecker')) return [];
 		return places.flatMap((place) => [...text.matchAll(place)].map(([, type]) => type as string));
 	});
 	return [...new Set(types)].filter((type) => !eventTypes.includes(type));
@@ -30,4 +31,10 @@ it('every type of anomaly has an explanation', () => {
 	expect(types).toEqual(expect.arrayContaining(some));
 	const sentenceOf = (type: string) => explainAnomaly({ type, message: '', operations: [] }) ?? '';
 	expect(types.filter((type) => !/^[A-Z].*\.$/.test(sentenceOf(type)))).toEqual([]);
+});
+
+it('prefers the explanation of the checker', () => {
+	const anomaly = { type: 'slow-operation', message: '', operations: [] };
+	expect(explainAnomaly(anomaly)).toBeUndefined();
+	expect(explainAnomaly({ ...anomaly, meaning: 'An operation was too slow.' })).toBe('An operation was too slow.');
 });

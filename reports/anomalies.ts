@@ -1,8 +1,8 @@
 import type { Anomaly } from '../harness/model/index.ts';
 
 /** Explains in one sentence which guarantee an anomaly violates. Returns nothing for an unknown type. */
-export function explainAnomaly({ type, kind }: Anomaly): string | undefined {
-	return anomalies.get(kind ?? type) ?? anomalies.get(type);
+export function explainAnomaly({ type, kind, meaning }: Anomaly): string | undefined {
+	return meaning ?? anomalies.get(kind ?? type) ?? anomalies.get(type);
 }
 
 const anomalies: ReadonlyMap<string, string> = new Map([

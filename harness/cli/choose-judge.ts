@@ -3,6 +3,7 @@ import {
 	type Checker,
 	findByName,
 	type History,
+	type HistoryModel,
 	type JsonValue,
 	type OperationReader,
 	quoted,
@@ -68,7 +69,7 @@ export async function chooseJudge(
 	const optionWords = optionsText === undefined ? '' : ` --options ${quoted(optionsText)}`;
 	const words = `${optionWords}${algorithm === undefined ? '' : ` --algorithm ${algorithm}`}${mapWords}`;
 	const judgeOf = (name: string): Judge => {
-		const chosen = findByName(registry.models, name, 'model');
+		const chosen = modelNamed(name, registry);
 		const checker = findByName(registry.checkers, chosen.checker, 'checker');
 		const all = { ...chosen.options, ...options };
 		const own = { checker, clientAnswers, read: chosen.read, names };
@@ -77,6 +78,15 @@ export async function chooseJudge(
 	const insteadFor = ({ extra }: History) =>
 		extra?.isKept && extra.model !== undefined && extra.model !== model ? judgeOf(extra.model) : undefined;
 	return { ...judgeOf(model), insteadFor };
+}
+
+/** A checker without a model is its own model, if it needs only the history. */
+function modelNamed(name: string, { models, checkers }: Registry): HistoryModel {
+	const isModel = models.some((model) => model.name === name);
+	const checker = isModel ? undefined : checkers.find((one) => one.name === name && one.needs === undefined);
+	return checker === undefined
+		? findByName(models, name, 'model')
+		: { name, description: checker.description, checker: name };
 }
 
 /** Parses `--map set=write,del=delete`. */

@@ -145,6 +145,12 @@ describe('check', () => {
 		expect(exitCode).toBe(0);
 	});
 
+	test.concurrent('a checker is a model too', async () => {
+		const { stdout, exitCode } = await faultline('check', good, '--model', 'echo');
+		expect(String(stdout)).toContain('Client 1 sent null and got 1 back.');
+		expect(exitCode).toBe(1);
+	});
+
 	test.concurrent('several files: one line each, and the worst verdict decides', async () => {
 		const { stdout, exitCode } = await faultline('check', good, stale, '--model', 'register', '--json');
 		const [first, second] = String(stdout)

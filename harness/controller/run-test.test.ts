@@ -81,6 +81,11 @@ describe('runTest', () => {
 		expect(loaded.verdict).toEqual(JSON.parse(JSON.stringify(run.verdict)));
 		expect(loadTrace(directory).length).toBeGreaterThan(1000);
 		expect(await replay(directory, environment)).toMatchObject({ identical: true, difference: null });
+
+		// An older version did not have this option.
+		const file = join(directory, 'test.json');
+		writeFileSync(file, readFileSync(file, 'utf8').replace('"checkTimeoutMs"', '"other"'));
+		expect(loadRun(directory).options.checkTimeoutMs).toBe(60_000);
 	});
 
 	it('is unknown if nothing was checked', async () => {

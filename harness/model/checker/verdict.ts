@@ -15,6 +15,8 @@ export interface Anomaly {
 	readonly kind?: string;
 	/** A description for readers who do not know the system's code. */
 	readonly message: string;
+	/** One sentence that says which guarantee this type violates. Reports know it for the built-in types. */
+	readonly meaning?: string;
 	/** The operations that prove it: indices of their `invoke` events, in order, as few as possible. */
 	readonly operations: readonly number[];
 	/** The time and place, if the operations do not determine them. */
