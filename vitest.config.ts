@@ -4,6 +4,7 @@ import { TestOrder } from './scripts/test-order.ts';
 
 const here = (file: string) => new URL(file, import.meta.url).pathname;
 
+const all = ['**/*.test.ts'];
 const nowhere = ['**/node_modules/**', '**/dist/**', 'runs/**'];
 /**
  * Tests that only compute: `scripts/import-graph.test.ts` checks that these folders import no runtime. The excepted files start a browser
@@ -15,14 +16,15 @@ const quick = [
 	'harness/{model,generator,histories}/**/*.test.ts',
 ];
 
-/** Tests of one process that change nothing outside of themselves. They share processes too. */
-const shared = [
-	'{systems,harness/{controller,shrink,benchmark,machine,options}}/**/!(*.docker|*.process|every-system.sim).test.ts',
-	'harness/campaign/{journal,merge,plan,run-planned}.test.ts',
-	'harness/findings/**/{clean-runs,search,shape}.test.ts',
-	'harness/runtimes/{connections,real,simulation,traitor}/!(*.docker|*.process|*.native).test.ts',
-	'harness/runtimes/{contract.sim,distribution,fault-ledger,link-queue,random,supervisor}.test.ts',
-	'harness/runtimes/docker/**/{clock-code,egress,firewall,patch,tar,throttle,wire}.test.ts',
+/** Tests that change their process: its folder, environment, streams, timers or watchdog. */
+const isolated = [
+	'examples/go-service.test.ts',
+	'library/page-worker.test.ts',
+	'harness/build/go.test.ts',
+	'harness/cli/{help,init/init,start/find-start}.test.ts',
+	'harness/findings/bisect/bisect.test.ts',
+	'harness/native/{endless-programs,folders,postgresql,inside/inside}.test.ts',
+	'harness/runtimes/{host/inspection-reporter,simulation/setup/setup.native,virtual-time/*}.test.ts',
 ];
 
 const config: ViteUserConfig = defineConfig({
@@ -38,10 +40,13 @@ const config: ViteUserConfig = defineConfig({
 	},
 	test: {
 		projects: [
-			// These files share processes, so that each module is loaded once.
+			// Most files share processes. Loading and optimizing the harness costs 5 s of CPU time in each new one.
 			{ extends: true, test: { name: 'quick', isolate: false, include: quick, exclude: nowhere } },
-			{ extends: true, test: { name: 'shared', isolate: false, include: shared, exclude: nowhere } },
-			{ extends: true, test: { name: 'other', include: ['**/*.test.ts'], exclude: [...nowhere, ...quick, ...shared] } },
+			{
+				extends: true,
+				test: { name: 'shared', isolate: false, include: all, exclude: [...nowhere, ...quick, ...isolated] },
+			},
+			{ extends: true, test: { name: 'isolated', include: isolated, exclude: nowhere } },
 		],
 		// Tests expect the output for people, also in the shell of a coding agent.
 		env: { FAULTLINE_OUTPUT: 'full' },

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { gzipSync } from 'node:zlib';
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../harness/model/index.ts';
 import { hasBrowser, type Opened, ReportBrowser, seriousBarriers } from '../fixtures/browser.ts';
 import { wrongClocks } from '../fixtures/clocks.ts';
@@ -22,6 +22,7 @@ describe.runIf(hasBrowser)('a report in a browser', () => {
 	beforeAll(async () => {
 		browser = await ReportBrowser.launch();
 	});
+	afterEach(() => browser.closePages());
 	afterAll(() => browser?.close());
 
 	const open = (run: RunRecord, text = html(run)): Promise<Opened> => browser.open(text, '.uplot canvas');
