@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { anomaliesOf } from '../campaign/run-planned.ts';
 import { versions } from '../controller/store/versions.ts';
@@ -13,6 +13,7 @@ import {
 	resultOf,
 	UsageError,
 } from '../model/index.ts';
+import { statusOf } from '../runtimes/status-of.ts';
 import { replayRepro } from '../shrink/replay-repro.ts';
 import { assertRunnable, optionsOf, readRepro } from '../shrink/repro.ts';
 import { compareBuild } from './same-build.ts';
@@ -62,7 +63,7 @@ export async function reprosIn(
 	registryOf: (config: string | undefined) => Promise<Registry>,
 	note: (text: string) => void,
 ): Promise<readonly RunnableRepro[]> {
-	const found = statSync(folder, { throwIfNoEntry: false });
+	const found = statusOf(folder);
 	if (found?.isDirectory() !== true) {
 		const what = found === undefined ? 'it does not exist' : 'it is a file';
 		throw new UsageError(`Expected a folder with repros for \`--repros\`, got \`${folder}\`: ${what}`);

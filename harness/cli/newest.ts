@@ -1,6 +1,7 @@
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError, type Verdict } from '../model/index.ts';
+import { statusOf } from '../runtimes/status-of.ts';
 import type { Output } from './output.ts';
 
 /** The default of `--out`. */
@@ -43,7 +44,7 @@ export function foldersIn(out: string): readonly string[] {
 export function newestFirst(folders: readonly string[], file: string): readonly string[] {
 	return folders
 		.flatMap((folder) => {
-			const writtenAt = statSync(join(folder, file), { throwIfNoEntry: false })?.mtimeMs;
+			const writtenAt = statusOf(join(folder, file))?.mtimeMs;
 			return writtenAt === undefined ? [] : [{ folder, writtenAt }];
 		})
 		.sort((a, b) => b.writtenAt - a.writtenAt || (a.folder < b.folder ? 1 : -1))
@@ -51,7 +52,7 @@ export function newestFirst(folders: readonly string[], file: string): readonly 
 }
 
 export function isFile(path: string): boolean {
-	return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+	return statusOf(path)?.isFile() === true;
 }
 
 /** Undefined for an interrupted or unfinished run. */

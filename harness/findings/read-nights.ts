@@ -11,6 +11,7 @@ import {
 	type Nights,
 	UsageError,
 } from '../model/index.ts';
+import { statusOf } from '../runtimes/status-of.ts';
 import { runsOfFinding } from './after-campaign.ts';
 import type { Finding } from './finding-files.ts';
 
@@ -30,7 +31,7 @@ type Sighted = Pick<FindingOverNights, 'untilFound' | 'link'> & { readonly shown
  * if there is none.
  */
 export function readNights(folder: string, { findings, pageFolder, note }: NightsOptions): Nights {
-	if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+	if (!statusOf(folder)?.isDirectory()) {
 		throw new UsageError(`Expected a folder of results, got \`${folder}\`: there is no such folder`);
 	}
 	const linkTo = (...parts: readonly string[]): { readonly link?: string } => {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import * as z from 'zod';
@@ -15,6 +15,7 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import { identitySchema } from '../../runtimes/identity/identity-schema.ts';
+import { statusOf } from '../../runtimes/status-of.ts';
 import { branchesSchema, delaysSchema, scenarioSchema, schemaOf } from '../recorded-run/scenario-schema.ts';
 import { readVerdict } from './read-verdict.ts';
 import type { TestRecord } from './run-folder.ts';
@@ -41,12 +42,15 @@ const testFile = z.object({
 	build: identitySchema.optional(),
 });
 
-/** The fields that `runOptions` declares. */
+/** The fields that `runOptions` declares. A run that is older than an option has its default. */
 function runOptionSchemas(): { readonly [Field in keyof RunOptionFields]-?: z.ZodType<RunOptionFields[Field]> } {
 	const schemas = Object.fromEntries(
 		runOptionEntries()
 			.filter(([, { type }]) => type !== 'nodes')
-			.map(([name, option]) => [fieldOf(name, option), schemaOf(option)]),
+			.map(([name, option]) => [
+				fieldOf(name, option),
+				'default' in option ? z.number().default(option.default) : schemaOf(option),
+			]),
 	);
 	return schemas as ReturnType<typeof runOptionSchemas>;
 }
@@ -63,7 +67,7 @@ export function loadTest(directory: string): TestRecord {
 
 /** Throws a `UsageError` unless the path of a run is a folder. */
 export function assertFolder(path: string): void {
-	const found = statSync(path, { throwIfNoEntry: false });
+	const found = statusOf(path);
 	if (found?.isDirectory() === true) return;
 	const reason = found === undefined ? 'the folder does not exist' : 'it is a file';
 	throw new UsageError(`Expected a run's folder, got \`${path}\`: ${reason}`);

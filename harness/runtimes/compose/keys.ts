@@ -1,5 +1,6 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import type { ComposeService } from '../../model/index.ts';
+import { statusOf } from '../status-of.ts';
 import type { ServiceConfig, VolumeConfig } from './config.ts';
 
 const setOf = (words: string): ReadonlySet<string> => new Set(words.trim().split(/\s+/));
@@ -55,7 +56,7 @@ function unusualValues({ platform, deploy, networks = {}, volumes = [] }: Servic
 /** The simulation mounts folders, and copies files as text. */
 function unusualKindOf({ type, source = '', target }: VolumeConfig, all: readonly VolumeConfig[]): string | undefined {
 	if (!['bind', 'volume', 'tmpfs'].includes(type)) return type;
-	const status = type === 'bind' ? statSync(source, { throwIfNoEntry: false }) : undefined;
+	const status = type === 'bind' ? statusOf(source) : undefined;
 	if (status === undefined || status.isDirectory()) {
 		const isNested = all.some((other) => other.type === 'bind' && target.startsWith(`${other.target}/`));
 		return isNested ? 'inside a bind mount' : undefined;

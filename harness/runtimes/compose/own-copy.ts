@@ -1,9 +1,10 @@
-import { cpSync, statSync } from 'node:fs';
+import { cpSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { UsageError } from '../../model/index.ts';
 import { removeFolder } from '../../native/disk/access.ts';
 import { type Engine, hasStatus } from '../docker/engine.ts';
 import { stateFolder } from '../real/state-folder.ts';
+import { statusOf } from '../status-of.ts';
 import { callCompose } from './compose-command.ts';
 import { type Config, readConfig, type ServiceConfig, type VolumeConfig } from './config.ts';
 
@@ -74,7 +75,7 @@ function fileCopier(projectFolder: string, folder: string): (volume: VolumeConfi
 		const { type, source = '', read_only: isReadOnly } = volume;
 		if (type !== 'bind' || isReadOnly) return volume;
 		const path = relative(projectFolder, source);
-		const exists = statSync(source, { throwIfNoEntry: false }) !== undefined;
+		const exists = statusOf(source) !== undefined;
 		if (path.startsWith('..') && exists) return { ...volume, read_only: true };
 		const copy = join(folder, source);
 		try {

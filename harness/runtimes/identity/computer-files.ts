@@ -1,6 +1,7 @@
-import { existsSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FolderHashes, Hashes, ProgramIdentity } from '../../model/index.ts';
+import { statusOf } from '../status-of.ts';
 import { isWithin } from '../user-code.ts';
 import { hashOf, nameOf } from './hashes.ts';
 
@@ -51,7 +52,7 @@ function sourceOf(path: string): string {
 }
 
 function isFile(path: string): boolean {
-	return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+	return statusOf(path)?.isFile() === true;
 }
 
 /** `/lib` and `/usr/lib` are often one folder. */

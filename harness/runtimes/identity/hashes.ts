@@ -3,6 +3,7 @@ import { createReadStream, type Stats, statSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { Hashes } from '../../model/index.ts';
+import { statusOf } from '../status-of.ts';
 
 interface Hashed {
 	readonly version: string;
@@ -19,7 +20,7 @@ const imagePrefix = 'image ';
 export async function hashFiles(paths: Iterable<string>): Promise<Hashes> {
 	const hashes: Record<string, string> = {};
 	for (const path of new Set([...paths].map((one) => resolve(one)))) {
-		const status = statSync(path, { throwIfNoEntry: false });
+		const status = statusOf(path);
 		if (status?.isFile() === true) hashes[nameOf(path)] = await hashOf(path, status);
 	}
 	return hashes;
@@ -42,7 +43,7 @@ export function changedNames(before: Hashes, now: Hashes): readonly string[] {
 }
 
 /** Changes whenever the file does, without reading it. */
-export function versionOf(path: string, status: Stats | undefined = statSync(path, { throwIfNoEntry: false })): string {
+export function versionOf(path: string, status: Stats | undefined = statusOf(path)): string {
 	return status === undefined ? 'missing' : `${status.ino} ${status.size} ${status.mtimeMs}`;
 }
 

@@ -1,5 +1,6 @@
-import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
+import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join, parse, resolve } from 'node:path';
+import { statusOf } from '../status-of.ts';
 
 /** Longer texts are data, and no programs. */
 const textBytesMax = 1 << 18;
@@ -69,12 +70,12 @@ function filesIn(folder: string): readonly string[] {
 
 function isProgramFile(path: string): boolean {
 	if (documents.test(path) || /[\\/]node_modules[\\/]/.test(path)) return false;
-	return statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+	return statusOf(path)?.isFile() === true;
 }
 
 /** Empty for binary files. */
 function textOf(file: string): string {
-	const size = statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+	const size = statusOf(file)?.size ?? 0;
 	if (size === 0 || size > textBytesMax) return '';
 	const bytes = Buffer.alloc(size);
 	const descriptor = openSync(file, 'r');

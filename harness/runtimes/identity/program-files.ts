@@ -1,10 +1,11 @@
-import { existsSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ExecutableProgram, Program, RuntimeName, ServerProgram } from '../../model/index.ts';
 import { locateProgram } from '../docker/local-programs.ts';
 import { isBuilt } from '../real/build-step.ts';
 import { absoluteCommand, isPath } from '../real/executable.ts';
 import { installedFiles } from '../simulation/installed-programs.ts';
+import { statusOf } from '../status-of.ts';
 import { withNamedFiles } from './named-files.ts';
 
 /** More files are data, or the packages of a language. */
@@ -74,5 +75,5 @@ function filesBelow(folder: string): readonly string[] {
 }
 
 function isFolder(path: string): boolean {
-	return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+	return statusOf(path)?.isDirectory() === true;
 }

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { addressOf } from '../../../machine/network/addresses.ts';
@@ -12,6 +12,7 @@ import {
 } from '../../../model/index.ts';
 import { simulatedOutputEnv } from '../../assertions/sdk-lines.ts';
 import type { UnpackedImage } from '../../compose/unpacked-image.ts';
+import { statusOf } from '../../status-of.ts';
 import { conditionOf } from './conditions.ts';
 import type { SimulatedService } from './simulated-service.ts';
 
@@ -67,7 +68,7 @@ function textsOf({ texts, binds }: ComposeService): Readonly<Record<string, stri
 
 function ofKind(binds: ComposeService['binds'], kind: 'isFile' | 'isDirectory'): ComposeService['binds'] {
 	const entries = Object.entries(binds);
-	return Object.fromEntries(entries.filter(([, source]) => statSync(source, { throwIfNoEntry: false })?.[kind]()));
+	return Object.fromEntries(entries.filter(([, source]) => statusOf(source)?.[kind]()));
 }
 
 /** A service finds those that share a network with it. */

@@ -1,0 +1,20 @@
+import { type Stats, statSync } from 'node:fs';
+
+/** Errors which say that a path names no file. */
+const noFile: ReadonlySet<string | undefined> = new Set([
+	'ENOENT',
+	'ENOTDIR',
+	'ENAMETOOLONG',
+	'ELOOP',
+	'ERR_INVALID_ARG_VALUE',
+]);
+
+/** The status of a file; undefined if there is none. The path may be any text: `throwIfNoEntry` still throws for `file/name`. */
+export function statusOf(path: string): Stats | undefined {
+	try {
+		return statSync(path, { throwIfNoEntry: false });
+	} catch (error) {
+		if (noFile.has((error as NodeJS.ErrnoException).code)) return undefined;
+		throw error;
+	}
+}
