@@ -78,3 +78,22 @@ test.skipIf(whyNoPython !== undefined)('a command line with a port and a client 
 	const without = await start('run', command, '--port', '8080', '--time', '1s', '--', '8080');
 	expect([without.exitCode, String(without.stderr)]).toEqual([254, expect.stringContaining('needs a client')]);
 });
+
+test.skipIf(whyNoPython !== undefined)(
+	'a request to a server that is down is a fail, also in a client that is no part of the bundle',
+	async () => {
+		const options = ['--port', '8080', '--workload', 'unique-ids', '--time', '1s', '--recovery', '1s', '--seed', '1'];
+		const crash = ['--schedule', 'at 300ms crash n1 for 500ms', '--json'];
+		const run = await start(
+			'run',
+			`FIRST=7 ${python} ${server}`,
+			'--client',
+			client,
+			...crash,
+			...options,
+			'--',
+			'8080',
+		);
+		expect(JSON.parse(String(run.stdout)).operations.fail, complaints(run)).toBeGreaterThan(10);
+	},
+);

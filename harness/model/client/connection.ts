@@ -1,3 +1,4 @@
+import { shareAcrossCopies } from '../support/copies.ts';
 import type { NodeId } from '../system/message.ts';
 
 /** One HTTP request on a connection of its own, without a retry. Rejects with a `ConnectionError` when no whole response comes. */
@@ -53,3 +54,4 @@ export class ConnectionError extends Error {
 		this.code = code;
 	}
 }
+shareAcrossCopies(ConnectionError, 'ConnectionError');
