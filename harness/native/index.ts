@@ -30,7 +30,7 @@ export interface NativePrograms extends LoadedProgram {
 	openFiles(node: string, disk: Storage): NodeFiles;
 	/** All files that the programs of a node have made, for other nodes to begin with. */
 	copyFiles(node: string): FirstFiles;
-	/** Removes the machines of all nodes. */
+	/** Removes the machines of all nodes. May be called twice. */
 	dispose(): void;
 }
 
@@ -52,6 +52,7 @@ export function nativePrograms(
 	readClockLikePrograms();
 	const filter = filterOf(untrappedCalls, { start: answerAddress, end: answerAddress + 4096 });
 	const machines = new Map<string, NativeMachine>();
+	let isDisposed = false;
 	return {
 		start(host) {
 			const name = host.env['HOSTNAME'] ?? 'node';
@@ -95,6 +96,8 @@ export function nativePrograms(
 		dispose() {
 			for (const machine of machines.values()) machine.dispose();
 			machines.clear();
+			if (isDisposed) return;
+			isDisposed = true;
 			readClockAgain();
 			useAllProcessors();
 		},

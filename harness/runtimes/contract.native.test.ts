@@ -1,5 +1,6 @@
+import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { describe } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { whyNotNative } from '../native/index.ts';
 import { describeExecutableContract } from './contract/executables.ts';
 import { describeRuntimeContract, newRunId } from './contract.ts';
@@ -30,4 +31,9 @@ describe.skipIf(whyNotNative() !== undefined)('Linux programs in the simulation'
 		leftovers: () => [],
 	});
 	describeExecutableContract(simulation, newRunId);
+
+	// The contract shuts clusters down twice. A child that may not read the processor's clock ends with SIGSEGV.
+	it('leaves this process able to start children', () => {
+		expect(spawnSync('sh', ['-c', 'exit 7']).status).toBe(7);
+	});
 });
