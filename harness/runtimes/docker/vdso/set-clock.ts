@@ -51,8 +51,7 @@ export function isRewritten(pid: number): boolean | undefined {
 
 async function rewrite(pid: number, condition: ClockCondition): Promise<void> {
 	if (process.arch !== 'x64') throw new Error(`Expected x86-64, whose vDSO is known, got ${process.arch}`);
-	const vdso = findVdso(pid);
-	if (vdso === undefined) throw new Error(`Expected process ${pid} to have a vDSO, got none`);
+	const vdso = await awaitVdso(pid);
 	const memory = new ProcessMemory(pid);
 	try {
 		const base = findPatch(memory.read(vdso)) ?? (await install(pid, memory, vdso));
@@ -63,6 +62,16 @@ async function rewrite(pid: number, condition: ClockCondition): Promise<void> {
 	} finally {
 		memory.close();
 	}
+}
+
+/** A process has no vDSO in the middle of `exec`. */
+async function awaitVdso(pid: number): Promise<Mapping> {
+	for (let attempt = 1; attempt <= attemptsMax; attempt++) {
+		const vdso = findVdso(pid);
+		if (vdso !== undefined) return vdso;
+		await sleep(attempt);
+	}
+	throw new Error(`Expected process ${pid} to have a vDSO, got none`);
 }
 
 /** Resolves to the position of the code. Tries again while a thread executes a function that will be overwritten. */
