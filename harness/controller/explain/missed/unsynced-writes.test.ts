@@ -99,6 +99,12 @@ describe('of a change that was on the disk', () => {
 		expect(told(...rows, { ...lost(58, 1), file: 'names' }, lost(58, 1))).toBe(text);
 	});
 
+	it('does not say that it was acknowledged too early if another write was lost', () => {
+		expect(told(...synced, write(16), ...reply, lost(58, 1))).toBe(
+			'n1 had synced 996, but its power failed 40 ms later, and it lost an unsynced write to log.aof.',
+		);
+	});
+
 	it('says that the file was written again', () => {
 		const rows = [...synced, ...reply, inFile(30, 'add 996 7', 'store.db#4'), { ...lost(58, 1), file: 'store.db#4' }];
 		expect(told(...rows)).toBe(

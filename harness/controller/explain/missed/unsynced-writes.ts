@@ -136,6 +136,9 @@ export class UnsyncedWrites {
 		if (isLater && wasSynced) {
 			return `${node} had synced ${this.#value}, but then wrote ${write.file} again; its power failed before it had synced that.`;
 		}
+		if (wasSynced && write.renaming === undefined) {
+			return `${node} had synced ${this.#value}, but its power failed ${later}, and it lost an unsynced write to ${write.file}.`;
+		}
 		const what = isLater ? `written it to ${write.file}` : `synced ${write.renaming ?? write.file}`;
 		return `${node} acknowledged ${this.#value} before it had ${what}; its power failed ${later}.`;
 	}
