@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { registry } from '../../../registry.ts';
+import { hasGo } from '../../wasi/fixtures/toolchains.ts';
 import { runCli } from '../run-cli.ts';
 
 const before = process.cwd();
@@ -50,6 +51,13 @@ it('writes an example where it finds nothing to test', async () => {
 	expect(await call('init', '--yes')).toBe(0);
 	expect(read('faultline.config.ts')).toContain("import register from './lazy-register.faultline.ts'");
 	expect(existsSync('lazy-register.faultline.ts')).toBe(true);
+});
+
+it.skipIf(!hasGo)('writes no config for a service in Go without an OpenAPI description', async () => {
+	write({ 'go.mod': 'module kv\n\ngo 1.19\n', 'main.go': 'package main\n\nfunc main() {}\n' });
+	expect(await call('init', '--yes')).toBe(0);
+	expect(printed).toContain('main.go has no OpenAPI description, so it needs a client');
+	expect(read('faultline.config.ts')).not.toContain('--openapi');
 });
 
 it('writes only the skill for coding agents', async () => {

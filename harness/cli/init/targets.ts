@@ -1,11 +1,11 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { basename } from 'node:path';
-
+import { served } from '../../model/index.ts';
 import type { Output } from '../output.ts';
 import { systemNameOf } from '../program-name.ts';
 import { findCompose } from '../project/find-compose.ts';
 import { findStart } from '../start/find-start.ts';
-import type { FoundStart } from '../start/found-start.ts';
+import { describeStart, type FoundStart } from '../start/found-start.ts';
 import { manifestIn } from './repository.ts';
 
 /** A service or a Compose project that a campaign can test. */
@@ -52,7 +52,9 @@ async function targetIn(folder: string, output: Output): Promise<Target | undefi
 		if (compose !== undefined) return { folder, found: `the services of ${compose}`, argument: compose, setup: [] };
 		// The `start` script of a workspace's root starts its packages.
 		const start = isWorkspaceRoot() ? undefined : await findStart();
-		return start && targetOfService(folder, start);
+		if (start?.openapi !== served || !start.seemsUndescribed) return start && targetOfService(folder, start);
+		output.note(`${start.file} has no OpenAPI description, so it needs a client: npx faultline docs getting started`);
+		return undefined;
 	} catch (error) {
 		if (!(error instanceof Error)) throw error;
 		output.note(`${folder}: skipped. ${error.message}`);
@@ -67,12 +69,12 @@ function isWorkspaceRoot(): boolean {
 }
 
 function targetOfService(folder: string, start: FoundStart): Target {
-	const { file, folder: main, openapi, port } = start;
+	const { folder: main, openapi, port } = start;
 	const setup = setups.filter(([name]) => existsSync(name)).map(([, command]) => command);
 	const program = main === undefined ? undefined : `./${basename(start.command)}`;
 	return {
 		folder,
-		found: `${file}: ${program ?? start.command}`,
+		found: describeStart({ ...start, command: program ?? start.command }),
 		system: systemNameOf(program ?? start.command, [], { port, openapi }),
 		setup: [...setup, ...(program === undefined ? [] : [`go build -o ${program} ./${main}`])],
 	};

@@ -7,6 +7,8 @@ import { read, type Start } from './found-start.ts';
 
 /** The default port of Go's web frameworks and of Spring Boot. */
 const usualPort = '8080';
+/** Go's libraries that serve an OpenAPI description. */
+const describesApi = /openapi|swag|oapi|huma|fuego|goa\.design|ogen/i;
 
 /** Services in Go, which are compiled first, and those in Java that are. */
 export async function findCompiled(): Promise<Start | undefined> {
@@ -24,7 +26,8 @@ async function findGo(): Promise<Start | undefined> {
 	const { failed, stderr } = await execa('go', ['build', '-o', program, `./${folder}`], { reject: false });
 	if (failed) throw new UsageError(`Expected \`go build ./${folder}\` to compile ${file}:\n${stderr}`);
 	const [, port] = /":(\d{2,5})"/.exec(read(file)) ?? [];
-	return { file, command: quoted(program), port: port ?? usualPort, folder };
+	const seemsUndescribed = !describesApi.test(read(file) + read('go.mod'));
+	return { file, command: quoted(program), port: port ?? usualPort, folder, seemsUndescribed };
 }
 
 function isInGoModule(folder: string): boolean {

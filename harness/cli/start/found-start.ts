@@ -12,10 +12,12 @@ export interface FoundStart {
 	readonly openapi: string;
 	/** The folder of a `main` package that was compiled to `command`. */
 	readonly folder?: string;
+	/** Nothing in its source suggests that it serves a description. */
+	readonly seemsUndescribed?: boolean;
 }
 
 export function describeStart({ file, command, openapi }: FoundStart): string {
-	return `${file}: ${command}, ${openapi === served ? 'which serves its OpenAPI description' : `described by ${openapi}`}`;
+	return `${file}: ${command}, ${openapi === served ? 'which must serve an OpenAPI description' : `described by ${openapi}`}`;
 }
 
 /** A service without its description. */
