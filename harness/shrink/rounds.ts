@@ -27,8 +27,10 @@ export async function untilNothingHelps(
 	for (let round = 0; round < roundsMax; round++) {
 		const before = JSON.stringify(trials.best);
 		for (const [pass, run] of passesOf(round)) {
+			const tell = (): void => onProgress?.({ pass, size: sizeOf(trials.best), candidates: trials.count });
+			trials.onSmaller = tell;
 			await run(trials);
-			onProgress?.({ pass, size: sizeOf(trials.best), candidates: trials.count });
+			tell();
 		}
 		if (JSON.stringify(trials.best) === before) break;
 	}

@@ -57,6 +57,8 @@ export class Trials {
 	settleMs = 0;
 	/** The final operations are part of the proof and must all remain. */
 	keepsFinalOperations = false;
+	/** Called when a candidate has become `best`. */
+	onSmaller: () => void = () => {};
 	/** The size of the smallest cluster to try. */
 	readonly nodeCountMin: number;
 	readonly #judge: Judge;
@@ -106,6 +108,7 @@ export class Trials {
 		}
 		this.best = candidate;
 		this.failure = failure;
+		this.onSmaller();
 		return true;
 	}
 
