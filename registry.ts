@@ -25,6 +25,7 @@ import {
 	partOfCommand,
 	partsOfProject,
 	servers,
+	serviceWorkloads,
 	systems,
 } from './systems/index.ts';
 
@@ -34,6 +35,7 @@ export const registry: Registry = {
 	servers,
 	builtIn: systems,
 	protocol: { workloads: maelstromWorkloads, services: maelstromServices },
+	serviceWorkloads,
 	commandServer: (server, client) => commandServer(server, client ?? clientOf(server), process.cwd()),
 	partsOfProject,
 	partOfCommand: (server) => partOfCommand(server, process.cwd()),

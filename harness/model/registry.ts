@@ -25,6 +25,8 @@ export interface Registry {
 	readonly config?: string;
 	/** The workloads and services for executables that speak Maelstrom's protocol. */
 	readonly protocol: { readonly workloads: readonly Workload[]; readonly services: readonly Service[] };
+	/** The workloads for a service with a client of its own. */
+	readonly serviceWorkloads?: readonly Workload[];
 	/** Returns the system for the command line of a server. Without a client, the command line names its program. */
 	readonly commandServer?: (server: ServerCommand, client: CreateClient | undefined) => System;
 	/** Finds out what the services of a Compose project are. */

@@ -38,8 +38,13 @@ interface Item {
 const itemsOf: Readonly<Record<(typeof kinds)[number], (registry: Registry) => readonly Item[]>> = {
 	systems: ({ systems, servers = [] }) =>
 		[...systems, ...servers].map(({ name, description }) => ({ name, description })),
-	workloads: ({ systems, servers = [], protocol }) =>
-		[...systems, ...servers, { name: 'executable', ...protocol, defaultWorkload: undefined }].flatMap((system) =>
+	workloads: ({ systems, servers = [], protocol, serviceWorkloads = [] }) =>
+		[
+			...systems,
+			...servers,
+			{ name: 'executable', ...protocol, defaultWorkload: undefined },
+			{ name: 'service', workloads: serviceWorkloads, defaultWorkload: undefined },
+		].flatMap((system) =>
 			system.workloads.map(({ name, description, options = [] }) => ({
 				name,
 				description,
