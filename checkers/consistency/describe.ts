@@ -32,7 +32,7 @@ function kept({ strongest, firstBroken, undecided }: DecidedLevels): string {
 		return undecided.length === 0 ? 'Not linearizable, and no weaker consistency level holds' : 'Not linearizable';
 	const words = listOf(strongest.map(titleOf));
 	if (firstBroken === 'linearizable') return `Not linearizable, but ${words}`;
-	return `Not linearizable. Violates ${titleOf(firstBroken)}, but satisfies ${words}`;
+	return `Not linearizable. Levels that hold: ${words}. The next level is violated: ${titleOf(firstBroken)}`;
 }
 
 function howStale({ stalenessMs, stalenessUndecided, versions }: DecidedLevels): string {

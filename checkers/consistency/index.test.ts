@@ -118,7 +118,7 @@ describe('a history that is not linearizable', () => {
 			firstBroken: 'monotonic-reads',
 		});
 		expect(back.remark).toMatch(
-			/^Not linearizable\. Violates monotonic reads, but satisfies read your writes, monotonic writes and /,
+			/^Not linearizable\. Levels that hold: read your writes, monotonic writes and .*\. The next level is violated: monotonic reads\./,
 		);
 		const split = await judge(inTurn('0 w x 1', '1 w y 1', '0 r y nil', '1 r x nil'));
 		expect(split.statistics?.['levels']).toMatchObject({

@@ -202,7 +202,7 @@ class ServerNode implements NodeProgram {
 
 	#gaveUp(how: string): RuntimeError {
 		const { id } = this.#context;
-		const log = `The end of its log:\n${this.#logTail.join('\n')}`;
+		const log = this.#logTail.length === 0 ? 'Its log is empty' : `The end of its log:\n${this.#logTail.join('\n')}`;
 		if (this.#options.firstStarts.haveFailed(id)) {
 			const message = `The server of ${id} does not start: it ${how} before it listened, again and again. ${log}`;
 			return new RuntimeError('node-not-ready', message);
