@@ -41,6 +41,7 @@ check: [{ checker: 'linearizability', options: { model: 'kv' } }],
 npx faultline campaign TARGET --nemesis partition,crash,pause --time 10s --seeds 1..20 --budget 1m --bail
 \`\`\`
 
+- \`--time\` is the time with faults. Clients then continue for \`--recovery 10s\`. \`npx faultline run TARGET --seed 1\` runs one seed, with the same options.
 - \`--nemesis\` names the faults: \`partition\`, \`crash\` (also power failures), \`pause\`, \`loss\`, \`duplicate\`, \`delay\`, \`reorder\`, \`clock-skew\`.
   \`npx faultline list nemeses\` has all. A fault that the program does not promise to survive gives a wrong accusation.
 - A mix can hide a bug. If it is valid, test each promised fault alone: \`--nemesis crash --nemesis partition\` makes two tests.
