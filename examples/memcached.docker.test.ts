@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { describeNightly } from '../harness/runtimes/fixtures/docker-engine.ts';
 import { expectCorrect, expectFound } from '../harness/runtimes/fixtures/expect-verdict.ts';
-import { describeNightly } from '../harness/runtimes/fixtures/server-session.ts';
 import { run } from '../library/run.ts';
 import memcached from './memcached.faultline.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
+import type { System } from '../harness/model/index.ts';
 import { expectCorrect } from '../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../library/run.ts';
-import { systems } from './index.ts';
 
 /**
  * Three-phase commit treats a node that does not answer within 80 ms as failed, which is wrong if the node is only slow
@@ -10,7 +10,7 @@ import { systems } from './index.ts';
 const triesWhereDelaysAreFatal = new Map([['three-phase-commit', 3]]);
 
 /** Runs each correct system on real nodes, under the faults that it tolerates. */
-export function everySystemContract(runtime: 'docker' | 'process', where: string): void {
+export function everySystemContract(systems: readonly System[], runtime: 'docker' | 'process', where: string): void {
 	for (const system of systems) {
 		const retry = (triesWhereDelaysAreFatal.get(system.name) ?? 1) - 1;
 		it(`${system.name} is not accused in ${where} that are cut off, killed and paused`, { retry }, async () => {

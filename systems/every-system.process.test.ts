@@ -1,3 +1,4 @@
 import { everySystemContract } from './every-system.contract.ts';
+import { systems } from './index.ts';
 
-everySystemContract('process', 'processes');
+everySystemContract(systems, 'process', 'processes');

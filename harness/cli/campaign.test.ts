@@ -19,7 +19,7 @@ let outs = 0;
 const newOut = (): string => `out-${outs++}`;
 
 /** Tests of 3 seconds; a core runs several of them per second. */
-const short = ['--time', '3s', '--recovery', '2s'];
+const short = ['--time', '3s', '--recovery', '2s', '--rate', '30'];
 const unshrunk = ['--shrink-budget', '0s'];
 const campaign = (out: string, ...args: readonly string[]) =>
 	start('campaign', ...short, ...unshrunk, '--out', out, ...args);

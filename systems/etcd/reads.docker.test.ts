@@ -1,7 +1,6 @@
 import { it } from 'vitest';
-import { describeWithEngine } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { describeNightly, describeWithEngine } from '../../harness/runtimes/fixtures/docker-engine.ts';
 import { expectCorrect, expectFound } from '../../harness/runtimes/fixtures/expect-verdict.ts';
-import { describeNightly } from '../../harness/runtimes/fixtures/server-session.ts';
 import { run } from '../../library/run.ts';
 
 describeWithEngine('etcd', () => {

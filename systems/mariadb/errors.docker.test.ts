@@ -1,7 +1,8 @@
 import type { Connection } from 'mysql2/promise';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Completion, Invocation } from '../../harness/model/index.ts';
-import { describeNightly, ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
+import { describeNightly } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
 import { mariadbClient } from './client.ts';
 import { connect, disconnect } from './connection.ts';
 import { completionOf } from './errors.ts';

@@ -1,7 +1,8 @@
 import type { Client } from 'pg';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Completion } from '../../harness/model/index.ts';
-import { describeNightly, ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
+import { describeNightly } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
 import { postgresqlClient } from './client.ts';
 import { connect, disconnect } from './connection.ts';
 import { completionOf } from './errors.ts';

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeNightly, ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
+import { describeNightly } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
 import { rabbitmqClient } from './client.ts';
 import { type Connection, connect } from './connection.ts';
 import { completionOf } from './errors.ts';

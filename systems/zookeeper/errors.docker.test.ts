@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { realPlace } from '../../harness/runtimes/connections/real-place.ts';
-import { describeNightly, ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
+import { describeNightly } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
 import { zookeeperClient } from './client.ts';
 import { completionOf } from './errors.ts';
 import { zookeeperServer } from './program.ts';

@@ -1,10 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { execa, type ResultPromise } from 'execa';
-import { afterAll, beforeAll } from 'vitest';
-import { bundlePrograms } from '../../../scripts/bundle-programs.mjs';
+import { afterAll, inject } from 'vitest';
 
 /** Resolves with a result, whatever the exit code. */
 export type RunningProgram = ResultPromise<{ cwd: string; reject: false }>;
@@ -22,26 +20,12 @@ export interface Program {
 	masked(text: unknown): string;
 }
 
-/**
- * Builds the real program, bundled like that of the package, in a folder where it finds the dependencies that are not
- * bundled. It is built before all tests of the calling file, and removed after them.
- */
+/** The real program, in a folder that is removed after the tests of the calling file. */
 export function setUpProgram(env: Record<string, string> = {}): Program {
-	const checkout = fileURLToPath(new URL('../../..', import.meta.url));
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
-	const programs = join(checkout, 'node_modules', '.cache', `faultline-cli-${process.pid}-${folder.slice(-6)}`);
+	const programs = inject('programs');
 	const shims = join(programs, 'shims');
-	beforeAll(async () => {
-		await bundlePrograms(programs);
-		mkdirSync(shims);
-		const program = join(programs, 'faultline.js');
-		const npx = `#!/bin/sh\n[ "$1" = faultline ] || exit 127\nshift\nexec '${process.execPath}' '${program}' "$@"\n`;
-		writeFileSync(join(shims, 'npx'), npx, { mode: 0o755 });
-	});
-	afterAll(() => {
-		rmSync(folder, { recursive: true });
-		rmSync(programs, { recursive: true });
-	});
+	afterAll(() => rmSync(folder, { recursive: true }));
 	const options = {
 		cwd: folder,
 		env: { NO_COLOR: '1', CI: '', GITHUB_STEP_SUMMARY: '', ...env },
