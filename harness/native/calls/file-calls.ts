@@ -37,7 +37,7 @@ function open(
 	if (path === simulatedOutput) {
 		const output = new LineOutput((line) => program.host.log(line));
 		return (fd) => {
-			if (fd >= 0) process.put(fd, { kind: 'output', output, references: 0 }, closesOnExec);
+			if (fd >= 0) process.put(fd, { kind: 'output', output, isLineBuffered: true, references: 0 }, closesOnExec);
 		};
 	}
 	if ((flags & (openFlags.write | openFlags.create | openFlags.truncate)) === 0) {

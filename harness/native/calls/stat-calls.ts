@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { call } from '../call-numbers.ts';
 import { currentFolder } from '../disk/disk-mirror.ts';
 import type { ProcessIdentity } from '../program/identity.ts';
+import type { Open } from '../program/open-files.ts';
 import type { Outcome } from '../program/outcome.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -67,6 +68,12 @@ function correctOwner(facts: Buffer, { owner }: Layout, { user, group }: Process
 	}
 }
 
+/** The C library buffers only lines for a terminal. It recognises one by `st_mode` and by the major number in `st_rdev`. */
+function describeAsTerminal(facts: Buffer): void {
+	facts.writeUInt32LE(0o020644, 24);
+	facts.writeBigUInt64LE(136n << 8n, 40);
+}
+
 /** Replaces what differs between two runs: numbers of devices and of new files, and real times. */
 const corrected =
 	(buffer: number, layout: Layout) =>
@@ -90,9 +97,12 @@ const corrected =
 			}
 			if (machine.hasOneUser) correctOwner(facts, layout, process.identity);
 			if (layout === statx) facts.writeBigUInt64LE(0n, mountOffset);
+			if (layout === stat && isLineBuffered(process.open.get(tracee.int(0)))) describeAsTerminal(facts);
 			tracee.write(at, facts);
 		};
 	};
+
+const isLineBuffered = (open: Open | undefined): boolean => open?.kind === 'output' && open.isLineBuffered === true;
 
 /** Nanoseconds in `timespec`. */
 const keepsTime = (1n << 30n) - 2n;

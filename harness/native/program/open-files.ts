@@ -67,6 +67,8 @@ export interface SignalOpen extends Shared, Edges {
 export interface OutputOpen extends Shared {
 	readonly kind: 'output';
 	readonly output: LineOutput;
+	/** The C library must pass each line on at once. */
+	readonly isLineBuffered?: true;
 }
 
 export interface RandomOpen extends Shared {

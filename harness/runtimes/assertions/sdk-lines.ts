@@ -42,7 +42,8 @@ export function parseAssertion(line: string): AssertionEvent | undefined {
 	const { message, details, location } = assertion;
 	const outcome = outcomeOf(assertion);
 	if (outcome !== 'failed') return outcome && { message, outcome };
-	const where = location?.file ? { location: `${location.file}:${location.begin_line}` } : {};
+	// Without its instrumentor, Java's SDK reports `file:0`.
+	const where = location?.file && location.begin_line ? { location: `${location.file}:${location.begin_line}` } : {};
 	return { message, outcome, ...(details != null && { details }), ...where };
 }
 

@@ -95,3 +95,12 @@ describe.skipIf(!hasGo)("Antithesis's SDK for Go", () => {
 	it('reports from WebAssembly', () =>
 		expectAssertions('sim', (limit) => ({ kind: 'wasi', file: module, args: [limit] })));
 });
+
+it.skipIf(whyNoPython !== undefined)(
+	'the simulation gets assertions that the C library would keep in its buffer',
+	async () => {
+		const program: Program = { kind: 'server', port: 7000, command: () => [python, pathOf('fixtures/buffered.py')] };
+		const { verdict } = await run({ ...short, runtime: 'sim', ...testOf(program) });
+		expect(verdict.checkers['invariants']?.anomalies).toMatchObject([{ type: 'buffered' }]);
+	},
+);
