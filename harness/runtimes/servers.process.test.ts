@@ -28,6 +28,26 @@ describe.skipIf(!support.supported && !isRequired)('servers as processes', { tim
 		leftovers: async (runId) => leftovers(runId),
 	});
 
+	it('find the files of the current folder if that is their data folder, and change only copies', async () => {
+		const script =
+			"require('fs').copyFileSync('package.json', 'copied.json'); require('net').createServer().listen(3001)";
+		const server = {
+			kind: 'server',
+			port: 3001,
+			dataFolder: process.cwd(),
+			command: () => [process.execPath, '-e', script],
+		} as const;
+		const cluster = await processRuntime.deploy({
+			runId: newRunId(),
+			seed: '1',
+			nodes: ['n1'],
+			program: server,
+			faults: [],
+		});
+		await cluster.shutdown();
+		expect(existsSync('copied.json')).toBe(false);
+	});
+
 	it('end with a killed controller, and the next command removes their files', async () => {
 		const runId = newRunId();
 		const before = interfaces();

@@ -22,7 +22,7 @@ export interface ServerProcessOptions {
 	readonly environment: Readonly<Record<string, string>>;
 	/** Texts that it finds, by absolute path. */
 	readonly files: ReadonlyMap<string, string>;
-	/** Empty at its first start. */
+	/** Empty at its first start, unless it is the current folder. */
 	readonly dataFolder: string | undefined;
 	/** Called with the id of the process that leads its group. */
 	readonly spawned: (pid: number) => void;
@@ -32,7 +32,7 @@ export interface ServerProcessOptions {
  * The files of this computer, of which the server changes only its own copies. The shell reaps processes, as an init process does.
  */
 const startScript = `
-folder=$1 data=$2 project=$3; shift 3
+folder=$1 data=$2 project=$3 current=$4; shift 4
 root=$folder/root
 mount --make-rprivate /
 mount -t overlay overlay -o "lowerdir=/,upperdir=$folder/upper,workdir=$folder/work" "$root"
@@ -41,7 +41,7 @@ mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
 mount -t proc proc "$root/proc"
 mount --rbind /sys "$root/sys"
 [ -z "$project" ] || mount -t overlay overlay -o "lowerdir=$project,upperdir=$folder/project,workdir=$folder/project-work" "$root$project"
-[ "$data" = / ] || mount --bind "$folder/data" "$root$data"
+[ "$data" = / ] || [ "$data" = "$current" ] || mount --bind "$folder/data" "$root$data"
 chroot "$root" sh -c 'cd "$1"; shift; exec "$@"' sh "$data" "$@"
 exit $?`;
 
@@ -80,7 +80,7 @@ export class ServerProcess {
 			'--fork',
 			'--kill-child',
 		];
-		const own = [folder, dataFolder, projectElsewhere() ?? '', ...command];
+		const own = [folder, dataFolder, projectElsewhere() ?? '', process.cwd(), ...command];
 		const [file, ...parameters] = [...untilControllerEnds, ...namespaces, 'sh', '-ec', startScript, 'sh', ...own];
 		const assertions = `/tmp/faultline-assertions-${++this.#starts}`;
 		const env = { [outputVariable]: assertions, ...environment };
