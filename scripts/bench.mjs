@@ -1,7 +1,7 @@
 // `npm run --silent bench -- [group…]`: bundles the benchmarks like the package's programs, so that they measure the released code,
 // and starts them.
 import { spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -13,6 +13,7 @@ process.chdir(root);
 
 await Promise.all([buildKernel(), buildReportPage()]);
 const groups = readdirSync('bench').filter((file) => file.endsWith('.bench.ts'));
+const { peerDependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
 const outdir = join('node_modules', '.cache', 'faultline', 'bench');
 await build({
 	entryPoints: [
@@ -33,20 +34,7 @@ await build({
 		'faultline/generator': join(root, 'harness/generator/index.ts'),
 		'faultline/model': join(root, 'harness/model/public.ts'),
 	},
-	external: [
-		'dockerode',
-		'esbuild',
-		'tsx',
-		'tsx/*',
-		'piscina',
-		'playwright-core',
-		'bullmq',
-		'ioredis',
-		'pg',
-		'mysql2',
-		'nats',
-		'amqplib',
-	],
+	external: ['dockerode', 'esbuild', 'tsx', 'tsx/*', 'piscina', 'playwright-core', ...Object.keys(peerDependencies)],
 	banner: {
 		js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
 	},

@@ -1,10 +1,11 @@
-import type {
-	CampaignReporter,
-	CampaignSummary,
-	PlannedRun,
-	Registry,
-	RuntimeName,
-	Thresholds,
+import {
+	type CampaignReporter,
+	type CampaignSummary,
+	closingLine,
+	type PlannedRun,
+	type Registry,
+	type RuntimeName,
+	type Thresholds,
 } from '../model/index.ts';
 import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
@@ -38,7 +39,7 @@ export async function executeCampaign(
 	if (runs === 0) note(whyNothing(campaign));
 	const files = journal && new ProgramFiles(header.builds ?? {}, journal);
 	const startedAt = performance.now() - earlier.millis;
-	let ended = earlier.runs.size;
+	const ended = [...earlier.runs.values()];
 	let stopped = 0;
 	try {
 		const thresholds = ofPart(header.thresholds, campaign.shard);
@@ -58,7 +59,7 @@ export async function executeCampaign(
 					const { usedFiles = [], ...run } = executed;
 					await files?.add(run, usedFiles);
 					journal?.append(run, performance.now() - startedAt);
-					ended++;
+					ended.push(run);
 					return run;
 				},
 			},
@@ -68,8 +69,7 @@ export async function executeCampaign(
 		return summary;
 	} catch (error) {
 		if (signal.aborted && journal !== undefined) {
-			const finished = ended === 1 ? '1 run has finished' : `${ended} runs have finished`;
-			note(`${finished}. Repeat the command to resume the campaign.`);
+			note(`So far: ${closingLine(ended)}. Repeat the command to resume the campaign.`);
 		}
 		throw error;
 	} finally {

@@ -159,7 +159,9 @@ describe('an interrupted campaign', { timeout: 180_000 }, () => {
 		expect(other.exitCode).toBe(254);
 		running.kill('SIGINT');
 		const { exitCode, stderr } = await running;
-		expect(String(stderr)).toContain('Repeat the command to resume the campaign.');
+		expect(String(stderr)).toMatch(
+			/So far: [1-9]\d* valid, 0 invalid, 0 unknown\. Repeat the command to resume the campaign\./,
+		);
 		expect(exitCode).toBe(130);
 		expect(journalOf(out).ended).toBe(false);
 
