@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { execa } from 'execa';
+import { RuntimeError } from '../harness/runtimes/runtime.ts';
 import { run } from '../library/run.ts';
 import type { TestRun } from '../library/test-run.ts';
 import { describedService } from '../systems/index.ts';
@@ -44,15 +45,22 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	}
 }
 
-function runSeed(language: string, bug: string, seed: number): Promise<TestRun> {
+async function runSeed(language: string, bug: string, seed: number): Promise<TestRun> {
 	// Python starts faster with the modules that were compiled at their installation.
 	const env = { BUG: bug, PYTHONPYCACHEPREFIX: '', PYTHONDONTWRITEBYTECODE: '1' };
 	const program = { command: () => commands[language] ?? [], env, port: 8080, dataFolder: '/data' };
 	const system = describedService({ name: language, program, description: 'examples/items/openapi.json' });
 	const nemesis = nemeses[(seed - 1) % nemeses.length] as string;
 	// The idle service is crashed first, after two seconds.
-	const time = nemesis.startsWith('crash') ? '7s' : '3s';
-	return run({ system, runtime: 'sim', nemesis, seed, time, recovery: '200ms' });
+	const seconds = nemesis.startsWith('crash') ? 7 : 3;
+	const test = { system, runtime: 'sim', nemesis, seed, recovery: '200ms' } as const;
+	try {
+		return await run({ ...test, time: `${seconds}s` });
+	} catch (error) {
+		// The preparation of a slow service may take all the time.
+		if (!(error instanceof RuntimeError) || error.reason !== 'fault-not-injected') throw error;
+		return run({ ...test, time: `${3 * seconds}s` });
+	}
 }
 
 async function accusations(language: string): Promise<Measurement> {
