@@ -10,6 +10,8 @@ const places = [
 	/\btype: \w+ \? '[^']+' : '([A-Za-z0-9-]+)'/g,
 	/\b(?:anomaly|add)\(\s*'([A-Za-z0-9-]+)'/g,
 ];
+/** A type whose next field is its `meaning` needs no explanation here. */
+const withOwnMeaning = /'[A-Za-z0-9-]+',\s*(?:\(\) => \(\{\s*)?meaning: /g;
 const eventTypes = ['invoke', 'ok', 'fail', 'info'];
 
 function typesInCheckers(): readonly string[] {
@@ -18,8 +20,7 @@ function typesInCheckers(): readonly string[] {
 		(name) => /\.ts$/.test(name) && !/\.test\.ts$|fixtures|testing|generated|bench|^dist/.test(name),
 	);
 	const types = sources.flatMap((name) => {
-		const text = readFileSync(join(folder, name), 'utf8');
-		if (/\bmeaning: /.test(text) && text.includes('defineChecker')) return [];
+		const text = readFileSync(join(folder, name), 'utf8').replaceAll(withOwnMeaning, '');
 		return places.flatMap((place) => [...text.matchAll(place)].map(([, type]) => type as string));
 	});
 	return [...new Set(types)].filter((type) => !eventTypes.includes(type));
