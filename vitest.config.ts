@@ -40,7 +40,7 @@ const config: ViteUserConfig = defineConfig({
 	},
 	test: {
 		projects: [
-			// Most files share processes. Loading and optimizing the harness costs 5 s of CPU time in each new one.
+			// Most files share processes. Loading and optimizing the harness costs seconds of CPU time in each new one.
 			{ extends: true, test: { name: 'quick', isolate: false, include: quick, exclude: nowhere } },
 			{
 				extends: true,

@@ -3,7 +3,7 @@ import { loadRun } from '../harness/controller/store/load-run.ts';
 import { versions } from '../harness/controller/store/versions.ts';
 import type { RunRecord } from '../harness/model/index.ts';
 import { simulation } from '../harness/runtimes/simulation/index.ts';
-import { statusOf } from '../harness/runtimes/status-of.ts';
+import { isFile } from '../harness/runtimes/status-of.ts';
 import { findingsOf, sameKind } from '../harness/shrink/kind.ts';
 import { replayRepro } from '../harness/shrink/replay-repro.ts';
 import { type OwnParts, registryWith } from './own-parts.ts';
@@ -38,7 +38,7 @@ export async function replay(source: RunRecord | string, options: ReplayOptions 
 	const { signal } = options;
 	const registry = (typeof source === 'string' ? undefined : registryOf(source)) ?? registryWith(options);
 	const environment = { registry, versions, ...(signal && { signal }) };
-	if (typeof source === 'string' && statusOf(source)?.isFile()) {
+	if (typeof source === 'string' && isFile(source)) {
 		const { run, reproduced, identical } = await replayRepro(source, environment);
 		return { run: testRunOf(run, registry), reproduced, identical };
 	}

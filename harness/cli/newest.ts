@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError, type Verdict } from '../model/index.ts';
-import { statusOf } from '../runtimes/status-of.ts';
+import { isFile, statusOf } from '../runtimes/status-of.ts';
 import type { Output } from './output.ts';
 
 /** The default of `--out`. */
@@ -49,10 +49,6 @@ export function newestFirst(folders: readonly string[], file: string): readonly 
 		})
 		.sort((a, b) => b.writtenAt - a.writtenAt || (a.folder < b.folder ? 1 : -1))
 		.map(({ folder }) => folder);
-}
-
-export function isFile(path: string): boolean {
-	return statusOf(path)?.isFile() === true;
 }
 
 /** Undefined for an interrupted or unfinished run. */

@@ -2,6 +2,7 @@ import { loadRun } from '../controller/store/load-run.ts';
 import { versions } from '../controller/store/versions.ts';
 import { outcomeWith, type Registry, worst } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
+import { isFile } from '../runtimes/status-of.ts';
 import type { Candidate } from '../shrink/candidate.ts';
 import { type AnomalyKind, findingsOf } from '../shrink/kind.ts';
 import { candidateOf, type Repetition, repeat, shareOf } from '../shrink/repeat.ts';
@@ -10,7 +11,6 @@ import { type Share, tellShare, wilsonInterval } from '../shrink/share.ts';
 import { tellRun } from './agents/tell-run.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from './exit-codes.ts';
 import { untilInterrupted } from './interrupt.ts';
-import { isFile } from './newest.ts';
 import type { Output } from './output.ts';
 import { startProgress } from './progress.ts';
 

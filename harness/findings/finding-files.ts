@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { writeFileOf } from '../campaign/write-file.ts';
 import { makeFolder } from '../controller/store/output-folder.ts';
 import { didYouMean, UsageError } from '../model/index.ts';
-import { statusOf } from '../runtimes/status-of.ts';
+import { isFile } from '../runtimes/status-of.ts';
 import type { FindingRecord } from '../shrink/finding-record.ts';
 import { formatRepro, type Repro, readAnyRepro } from '../shrink/repro.ts';
 
@@ -29,7 +29,7 @@ export function findingsIn(folder: string): readonly Finding[] {
  * than one.
  */
 export function readFinding(name: string, folder: string): { readonly finding: Finding; readonly file: string } {
-	const isPath = statusOf(name)?.isFile() === true;
+	const isPath = isFile(name);
 	const file = isPath ? name : join(folder, `${idIn(name, folder)}.json`);
 	const repro = readAnyRepro(file);
 	if (isFinding(repro)) return { finding: repro, file };

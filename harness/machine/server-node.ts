@@ -14,6 +14,7 @@ import { RuntimeError } from '../runtimes/runtime.ts';
 import { filesOf } from '../runtimes/server-files.ts';
 import { restartDelayMs, Supervisor } from '../runtimes/supervisor.ts';
 import type { ClientLoop } from '../runtimes/virtual-time/client-loop.ts';
+import { endOfLog } from './end-of-log.ts';
 import { FirstStarts } from './first-starts.ts';
 import { addressOf } from './network/addresses.ts';
 import { NetworkStack } from './network/network-stack.ts';
@@ -202,7 +203,7 @@ class ServerNode implements NodeProgram {
 
 	#gaveUp(how: string): RuntimeError {
 		const { id } = this.#context;
-		const log = this.#logTail.length === 0 ? 'Its log is empty' : `The end of its log:\n${this.#logTail.join('\n')}`;
+		const log = endOfLog(this.#logTail);
 		if (this.#options.firstStarts.haveFailed(id)) {
 			const message = `The server of ${id} does not start: it ${how} before it listened, again and again. ${log}`;
 			return new RuntimeError('node-not-ready', message);

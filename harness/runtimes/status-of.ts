@@ -18,3 +18,7 @@ export function statusOf(path: string): Stats | undefined {
 		throw error;
 	}
 }
+
+export function isFile(path: string): boolean {
+	return statusOf(path)?.isFile() === true;
+}

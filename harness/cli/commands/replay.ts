@@ -17,6 +17,7 @@ import { parseCount } from '../../options/parse.ts';
 import { changesSince, tellChanges } from '../../runtimes/identity/changes.ts';
 import type { Cluster } from '../../runtimes/runtime.ts';
 import { simulation } from '../../runtimes/simulation/index.ts';
+import { isFile } from '../../runtimes/status-of.ts';
 import { replayRepro } from '../../shrink/replay-repro.ts';
 import { optionsOf, readRepro } from '../../shrink/repro.ts';
 import { tellRun } from '../agents/tell-run.ts';
@@ -24,7 +25,7 @@ import { type Command, configOption, defineCommand, flag, jsonOption, text } fro
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
 import { replayAt } from '../halt/replay-at.ts';
 import { interruptible } from '../interrupt.ts';
-import { chooseRun, endedRun, isFile } from '../newest.ts';
+import { chooseRun, endedRun } from '../newest.ts';
 import type { Output } from '../output.ts';
 import { replayRepeatedly, timesDefault } from '../replay-repeatedly.ts';
 import { compareBuild } from '../same-build.ts';

@@ -52,9 +52,11 @@ async function targetIn(folder: string, output: Output): Promise<Target | undefi
 		if (compose !== undefined) return { folder, found: `the services of ${compose}`, argument: compose, setup: [] };
 		// The `start` script of a workspace's root starts its packages.
 		const start = isWorkspaceRoot() ? undefined : await findStart();
-		if (start?.openapi !== served || !start.seemsUndescribed) return start && targetOfService(folder, start);
-		output.note(`${start.file} has no OpenAPI description, so it needs a client: npx faultline docs getting started`);
-		return undefined;
+		if (start?.openapi === served && start.seemsUndescribed) {
+			output.note(`${start.file} has no OpenAPI description, so it needs a client: npx faultline docs getting started`);
+			return undefined;
+		}
+		return start && targetOfService(folder, start);
 	} catch (error) {
 		if (!(error instanceof Error)) throw error;
 		output.note(`${folder}: skipped. ${error.message}`);

@@ -49,7 +49,7 @@ function runOptionSchemas(): { readonly [Field in keyof RunOptionFields]-?: z.Zo
 			.filter(([, { type }]) => type !== 'nodes')
 			.map(([name, option]) => [
 				fieldOf(name, option),
-				'default' in option ? z.number().default(option.default) : schemaOf(option),
+				'default' in option ? schemaOf(option).default(option.default) : schemaOf(option),
 			]),
 	);
 	return schemas as ReturnType<typeof runOptionSchemas>;

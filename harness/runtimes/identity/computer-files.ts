@@ -1,7 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import type { FolderHashes, Hashes, ProgramIdentity } from '../../model/index.ts';
-import { statusOf } from '../status-of.ts';
+import { isFile } from '../status-of.ts';
 import { isWithin } from '../user-code.ts';
 import { hashOf, nameOf } from './hashes.ts';
 
@@ -49,10 +49,6 @@ function sourceOf(path: string): string {
 	const [, folder = '', module = ''] = /^(.*)\/__pycache__\/([^/.]+)\.[^/]*\.pyc$/.exec(path) ?? [];
 	const source = `${folder}/${module}.py`;
 	return module !== '' && existsSync(source) ? source : path;
-}
-
-function isFile(path: string): boolean {
-	return statusOf(path)?.isFile() === true;
 }
 
 /** `/lib` and `/usr/lib` are often one folder. */

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readdirSync, readSync } from 'node:fs';
 import { basename, dirname, join, parse, resolve } from 'node:path';
-import { statusOf } from '../status-of.ts';
+import { isFile, statusOf } from '../status-of.ts';
 
 /** Longer texts are data, and no programs. */
 const textBytesMax = 1 << 18;
@@ -70,7 +70,7 @@ function filesIn(folder: string): readonly string[] {
 
 function isProgramFile(path: string): boolean {
 	if (documents.test(path) || /[\\/]node_modules[\\/]/.test(path)) return false;
-	return statusOf(path)?.isFile() === true;
+	return isFile(path);
 }
 
 /** Empty for binary files. */

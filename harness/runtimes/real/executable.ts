@@ -2,7 +2,7 @@ import { accessSync, closeSync, constants, existsSync, openSync, readSync, statS
 import { basename, delimiter, dirname, extname, isAbsolute, join, resolve } from 'node:path';
 import type { ExecutableProgram } from '../../model/index.ts';
 import type { Support } from '../runtime.ts';
-import { statusOf } from '../status-of.ts';
+import { isFile } from '../status-of.ts';
 
 /** In characters, on Linux. */
 const fileNameMax = 255;
@@ -43,12 +43,12 @@ function namesFile(word: string, isScript: boolean): boolean {
 	if (isPath(word) || word === '.' || word === '..') return existsSync(word);
 	// A shell's script text is no name.
 	if (word.length > fileNameMax) return false;
-	return (isScript || extname(word) !== '') && statusOf(word)?.isFile() === true;
+	return (isScript || extname(word) !== '') && isFile(word);
 }
 
 /** Whether the file begins with `#!`, as programs in text form do. */
 export function isScript(file: string): boolean {
-	return statusOf(file)?.isFile() === true && firstBytes(file).startsWith('#!');
+	return isFile(file) && firstBytes(file).startsWith('#!');
 }
 
 /**
