@@ -328,12 +328,13 @@ export class Connection implements Socket {
 
 	#takeContent(packet: Packet, now: number): void {
 		const stream = this.#in as IncomingStream;
-		const isNew = packet.seq >= stream.expected;
-		if (packet.kind === 'data' && isNew && (this.#isClosed || this.#endsReading)) {
+		const content = packet.kind === 'fin' ? 'fin' : bytesOf(packet);
+		const hasNewBytes = content !== 'fin' && packet.seq + content.length > stream.expected;
+		if (hasNewBytes && (this.#isClosed || this.#endsReading)) {
 			this.abort();
 			return;
 		}
-		const isNext = stream.take(packet.seq, packet.kind === 'fin' ? 'fin' : bytesOf(packet));
+		const isNext = stream.take(packet.seq, content);
 		if (!isNext || packet.kind === 'fin' || ++this.#unacknowledged >= unacknowledgedMax) this.#acknowledge();
 		else this.#acknowledgeAt = Math.min(this.#acknowledgeAt, now + acknowledgementDelay);
 	}

@@ -26,16 +26,17 @@ export class IncomingStream {
 		return Math.max(0, capacity - this.#size);
 	}
 
-	/** Takes a packet. Returns whether it was the next one. */
+	/** Takes a packet. A retransmission may overlap earlier packets. Returns whether it was the next packet, and filled no gap. */
 	take(seq: number, content: Uint8Array | 'fin'): boolean {
 		if (seq > this.expected && seq - this.expected < capacity) this.#early.set(seq, content);
-		if (seq !== this.expected || this.hasEnded || (content !== 'fin' && this.window === 0)) return false;
-		this.#append(content);
-		for (let next = this.#early.get(this.expected); next !== undefined; next = this.#early.get(this.expected)) {
-			this.#early.delete(this.expected);
-			this.#append(next);
+		if (this.hasEnded || (content !== 'fin' && this.window === 0) || !this.#append(seq, content)) return false;
+		if (this.#early.size === 0) return true;
+		for (const [start, early] of [...this.#early].sort(([a], [b]) => a - b)) {
+			if (start > this.expected) break;
+			this.#early.delete(start);
+			this.#append(start, early);
 		}
-		return true;
+		return false;
 	}
 
 	/** Returns the number of bytes. */
@@ -64,14 +65,19 @@ export class IncomingStream {
 		return count;
 	}
 
-	#append(content: Uint8Array | 'fin'): void {
+	/** Returns whether the packet has the expected byte. */
+	#append(seq: number, content: Uint8Array | 'fin'): boolean {
+		const known = this.expected - seq;
+		if (known < 0 || known >= (content === 'fin' ? 1 : content.length)) return false;
 		if (content === 'fin') {
 			this.expected++;
 			this.hasEnded = true;
-			return;
+			return true;
 		}
-		this.expected += content.length;
-		this.#chunks.push(content);
-		this.#size += content.length;
+		const added = known === 0 ? content : content.subarray(known);
+		this.expected += added.length;
+		this.#chunks.push(added);
+		this.#size += added.length;
+		return true;
 	}
 }

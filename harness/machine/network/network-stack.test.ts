@@ -129,6 +129,38 @@ describe('TCP', () => {
 		expect(client.isWritable).toBe(true);
 	});
 
+	it('retransmits after a cut, although the program never stops writing', () => {
+		for (let seed = 1; seed <= 100; seed++) {
+			const world = new TwoMachines({ delay: [0.5, 8] }, seed);
+			const { client, server } = openPair(world);
+			let written = 0;
+			const writeFor = (duration: number): void => {
+				for (const end = world.now + duration; world.now < end; world.pass(world.random.chance(0.8) ? 1 : 50)) {
+					written += client.write(text('x')) as number;
+				}
+			};
+			writeFor(world.random.integer(100, 200));
+			world.deaf = 'n2';
+			writeFor(1_000);
+			world.deaf = undefined;
+			const beforeHeal = written;
+			writeFor(2_000);
+			expect(server.available, `seed ${seed}`).toBeGreaterThan(beforeHeal);
+		}
+	});
+
+	it('retransmits many small writes in one packet', () => {
+		const world = new TwoMachines();
+		const { client, server } = openPair(world);
+		world.isCut = true;
+		const words = Array.from({ length: 1_000 }, (_, i) => `${i} `);
+		for (const word of words) client.write(text(word));
+		world.pass(10);
+		world.isCut = false;
+		world.pass(300);
+		expect(readAll(server).toString()).toBe(words.join(''));
+	});
+
 	/** How long a packet takes that is lost once. */
 	function delayOfLoss(world: TwoMachines, { client, server }: ReturnType<typeof openPair>): number {
 		world.isCut = true;

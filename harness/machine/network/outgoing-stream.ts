@@ -1,4 +1,4 @@
-import { type PacketKind, type Payload, payloadOf } from './packet.ts';
+import { bytesOf, type PacketKind, type Payload, payloadOf } from './packet.ts';
 import { RoundTrip } from './round-trip.ts';
 
 const capacity = 256 * 1024;
@@ -42,7 +42,7 @@ export class OutgoingStream {
 	#end: number;
 	#window = 1;
 	#duplicates = 0;
-	/** After a loss: one packet is repeated for each acknowledgement until everything up to here has arrived. */
+	/** After a loss, each acknowledgement below this byte causes a retransmission. */
 	#recoverUntil = 0;
 
 	constructor(firstSeq: number, transmit: (segment: Segment) => void) {
@@ -130,7 +130,7 @@ export class OutgoingStream {
 			if (next.end - this.#acknowledged > this.#window) break;
 			this.#put(next, now);
 		}
-		// Also when the window is closed: the packet that opens it may be lost.
+		// New data does not restart a running timer (RFC 6298, section 5.1). The timer also runs while the window is closed: its update may be lost.
 		if (!this.isAcknowledged && this.deadline === Number.POSITIVE_INFINITY) {
 			this.deadline = now + this.#roundTrip.timeout;
 		}
@@ -145,7 +145,23 @@ export class OutgoingStream {
 	#repeatFirst(now: number): void {
 		const first = this.#segments[0];
 		if (first === undefined) return;
-		this.#put(first, now);
+		this.deadline = now + this.#roundTrip.timeout;
+		this.#put(this.#collapse(first), now);
+	}
+
+	/**
+	 * Joins the first segment with the data that was sent after it, as Linux does (`tcp_retrans_collapse`). Otherwise each small write
+	 * that a cut has dropped would take a round trip of its own.
+	 */
+	#collapse(first: Segment): Segment {
+		const parts: Uint8Array[] = [];
+		let { end } = first;
+		for (const segment of this.#segments) {
+			if (segment.payload === undefined || segment.end > Math.min(this.#sent, first.seq + segmentSize)) break;
+			parts.push(bytesOf(segment.payload));
+			end = segment.end;
+		}
+		return parts.length < 2 ? first : { ...first, end, payload: payloadOf(Buffer.concat(parts)) };
 	}
 
 	#put(segment: Segment, now: number): void {
@@ -154,7 +170,6 @@ export class OutgoingStream {
 			this.#sentCount++;
 			segment.sentAt = now;
 		} else segment.repeatedAt = now;
-		this.deadline = now + this.#roundTrip.timeout;
 		this.#transmit(segment);
 	}
 }

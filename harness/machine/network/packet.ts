@@ -38,7 +38,7 @@ export function payloadOf(bytes: Uint8Array): Payload {
 	return isText(bytes) ? { text: buffer.toString('latin1') } : { base64: buffer.toString('base64') };
 }
 
-export function bytesOf({ text, base64 }: Packet): Uint8Array {
+export function bytesOf({ text, base64 }: Pick<Packet, 'text' | 'base64'>): Uint8Array {
 	return base64 === undefined ? Buffer.from(text ?? '', 'latin1') : Buffer.from(base64, 'base64');
 }
 
