@@ -16,10 +16,10 @@ export interface Element {
 /** The evidence of a history about one queue. */
 export interface Queue {
 	readonly key: JsonValue | undefined;
-	/** Of the operations that found the queue empty, the one that began last. */
-	lastEmpty: Operation | undefined;
-	/** All operations that found the queue empty, by the index of their `invoke`, in order. */
-	readonly emptyAt: number[];
+	/** The operations that show that the queue was empty, in invocation order. */
+	empty: Operation[];
+	/** Whether the test has tried to drain it. */
+	hasDrain: boolean;
 	/** Crashed dequeues: each may have taken one element. */
 	readonly crashedDequeues: Operation[];
 	/** Crashed drains: each may have taken any number of elements. */
@@ -34,6 +34,9 @@ export interface Evidence {
 /**
  * Collects the evidence of `enqueue`, `dequeue` and `drain` operations. A drain is a series of dequeues until the
  * queue is empty.
+ *
+ * A broker may answer a dequeue with nil while it has elements: its replica lags, or the elements wait for redelivery. So in
+ * a test with drains, only a drain shows that the queue is empty.
  */
 export function evidenceOf(history: History): Evidence {
 	const queues = new Map<string, Queue>();
@@ -42,8 +45,8 @@ export function evidenceOf(history: History): Evidence {
 		const name = canonical(key);
 		const queue = queues.get(name) ?? {
 			key,
-			lastEmpty: undefined,
-			emptyAt: [],
+			empty: [],
+			hasDrain: false,
 			crashedDequeues: [],
 			crashedDrains: [],
 		};
@@ -62,14 +65,15 @@ export function evidenceOf(history: History): Evidence {
 			}
 			case 'dequeue':
 				if (operation.type === 'info') queue.crashedDequeues.push(operation);
-				else if (isEmpty(operation)) noteEmpty(queue, operation);
+				else if (isEmpty(operation)) queue.empty.push(operation);
 				else if (operation.type === 'ok') find(queue, operation.output).taken.push(operation);
 				break;
 			case 'drain':
+				queue.hasDrain = true;
 				if (operation.type === 'info') queue.crashedDrains.push(operation);
 				else if (operation.type === 'ok') {
 					for (const value of listOf(operation)) find(queue, value).taken.push(operation);
-					noteEmpty(queue, operation);
+					queue.empty.push(operation);
 				}
 				break;
 			default:
@@ -78,12 +82,10 @@ export function evidenceOf(history: History): Evidence {
 				);
 		}
 	}
+	for (const queue of queues.values()) {
+		if (queue.hasDrain) queue.empty = queue.empty.filter(({ f }) => f === 'drain');
+	}
 	return { queues: [...queues.values()], elements: [...elements.entries()] };
-}
-
-function noteEmpty(queue: Queue, operation: Operation): void {
-	queue.lastEmpty = operation;
-	queue.emptyAt.push(operation.invoked);
 }
 
 /** The result nil, or a failure because of an empty queue, as Jepsen's clients report it. */

@@ -30,7 +30,8 @@ import {
  *
  * - `lost-element`: an acknowledged element was never dequeued, although the queue was empty afterwards, and no
  *   crashed dequeue can have taken it. If no operation found the queue empty, the element may still be in it: that is
- *   `unknown`, unless `drained: true` states that the history ends with an empty queue.
+ *   `unknown`, unless `drained: true` states that the history ends with an empty queue. In a history with drains, only
+ *   a drain finds the queue empty.
  * - `duplicated-element`: it was dequeued more often than enqueued. `duplicates: 'allowed'` accepts this for queues
  *   with at-least-once delivery, which Jepsen assumes for every queue.
  * - `unexpected-element`: it was dequeued but never enqueued.
@@ -85,10 +86,13 @@ function whyUnknown(missing: readonly Missing[], acknowledged: number): string |
 	if (acknowledged === 0) return 'nothing was tested: no enqueue was acknowledged';
 	const open = missing.find(({ enqueues }) => enqueues.length > 0);
 	if (open === undefined) return undefined;
-	const { enqueues, beforeEmpty, takers } = open;
+	const { enqueues, beforeEmpty, takers, queue } = open;
 	if (beforeEmpty.length < enqueues.length) {
 		const many = enqueues.length - beforeEmpty.length;
-		return `${many} acknowledged elements were never dequeued, but no operation found the queue empty afterwards: end the test with a drain`;
+		const why = queue.hasDrain
+			? 'no drain succeeded afterwards'
+			: 'no operation found the queue empty afterwards: end the test with a drain';
+		return `${many} acknowledged elements were never dequeued, but ${why}`;
 	}
 	return `${enqueues.length} acknowledged elements were never dequeued, but ${takers.length} dequeues crashed and may have taken them`;
 }

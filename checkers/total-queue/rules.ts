@@ -52,9 +52,10 @@ export function missingByQueue({ queues, elements }: Evidence, isDrained: boolea
 	const byQueue = new Map<Queue, Operation[]>(queues.map((queue) => [queue, []]));
 	for (const element of elements) byQueue.get(element.queue)?.push(...missingOf(element));
 	return [...byQueue].map(([queue, enqueues]) => {
-		const seenEmpty = isDrained ? Number.POSITIVE_INFINITY : (queue.lastEmpty?.invoked ?? -1);
+		const lastEmpty = queue.empty.at(-1);
+		const seenEmpty = isDrained ? Number.POSITIVE_INFINITY : (lastEmpty?.invoked ?? -1);
 		const beforeEmpty = enqueues.filter(({ completed }) => completed < seenEmpty);
-		const end = isDrained ? Number.POSITIVE_INFINITY : (queue.lastEmpty?.completed ?? -1);
+		const end = isDrained ? Number.POSITIVE_INFINITY : (lastEmpty?.completed ?? -1);
 		const dequeues = queue.crashedDequeues.filter(({ invoked }) => invoked < end);
 		const drains = queue.crashedDrains.filter(({ invoked }) => invoked < end);
 		const takers = drains.length > 0 ? Number.POSITIVE_INFINITY : dequeues.length;
@@ -69,7 +70,8 @@ export function missingByQueue({ queues, elements }: Evidence, isDrained: boolea
 }
 
 /** Some of these elements are lost, but it is unknown which: crashed dequeues may have taken the others. */
-export function lostAmongMissing({ queue: { lastEmpty }, beforeEmpty, takers: crashed, lostMin }: Missing): Anomaly {
+export function lostAmongMissing({ queue, beforeEmpty, takers: crashed, lostMin }: Missing): Anomaly {
+	const lastEmpty = queue.empty.at(-1);
 	const values = beforeEmpty.slice(0, namedMax).map(({ input }) => JSON.stringify(input));
 	const more = beforeEmpty.length > namedMax ? ', …' : '';
 	return {
@@ -83,9 +85,9 @@ export function lostAmongMissing({ queue: { lastEmpty }, beforeEmpty, takers: cr
 	};
 }
 
-export function lostElement(enqueue: Operation, { emptyAt }: Queue): Anomaly {
+export function lostElement(enqueue: Operation, { empty }: Queue): Anomaly {
 	const { process, input, invoked, completed } = enqueue;
-	const firstEmpty = emptyAt.find((index) => index > completed);
+	const firstEmpty = empty.find((one) => one.invoked > completed)?.invoked;
 	return {
 		type: 'lost-element',
 		message: `Lost element: client ${process} enqueued ${JSON.stringify(input)}. This was acknowledged, but the element was never dequeued, and ${emptiness(firstEmpty)}.`,

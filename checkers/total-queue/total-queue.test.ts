@@ -95,6 +95,19 @@ describe('total-queue', () => {
 		expect(await check(tooLate)).toMatchObject({ valid: false, statistics: { lost: 1 } });
 	});
 
+	it('does not trust a dequeue that returned nil if every drain failed', async () => {
+		const history = historyOf(
+			...enqueue(0, 1),
+			...dequeue(1, null),
+			[1, 'invoke', 'drain', null],
+			[1, 'fail', 'drain', null],
+		);
+		expect(await check(history)).toMatchObject({
+			valid: 'unknown',
+			reason: '1 acknowledged elements were never dequeued, but no drain succeeded afterwards',
+		});
+	});
+
 	it('finds elements that were dequeued twice, unless the queue has at-least-once delivery', async () => {
 		const history = historyOf(...enqueue(0, 1), ...dequeue(1, 1), ...dequeue(2, 1));
 		const { valid, anomalies } = await check(history);
@@ -181,7 +194,8 @@ function bySearch(history: History): boolean | 'unknown' {
 		if (one.f === 'drain') return (one.output as JsonValue[]).map((value) => ({ one, value }));
 		return one.f === 'dequeue' && one.output !== null ? [{ one, value: one.output }] : [];
 	});
-	const empties = done.filter(({ f, output }) => f === 'drain' || (f === 'dequeue' && output === null));
+	const hasDrain = operations.some(({ f }) => f === 'drain');
+	const empties = done.filter(({ f, output }) => (hasDrain ? f === 'drain' : f === 'dequeue' && output === null));
 	const empty = empties.at(-1);
 	const takers = operations.filter(
 		({ f, type, invoked }) => f !== 'enqueue' && type === 'info' && invoked < (empty?.completed ?? -1),
