@@ -1,4 +1,4 @@
-import type { Client } from 'pg';
+import type { Client, QueryResult } from 'pg';
 import {
 	asyncClient,
 	type Completion,
@@ -38,17 +38,22 @@ const statements = {
 	cas: 'UPDATE items SET value = to_jsonb($3::int) WHERE key = $1 AND value = to_jsonb($2::int)',
 } as const;
 
+/** Each session prepares a statement once, as applications do. */
+function execute(client: Client, name: keyof typeof statements, values: unknown[]): Promise<QueryResult> {
+	return client.query({ name, text: statements[name], values });
+}
+
 async function perform(client: Client, { f, key, value }: Invocation): Promise<Completion> {
 	switch (f) {
 		case 'txn':
 			return { type: 'ok', value: await transact(client, value as unknown as readonly Step[]) };
 		case 'read':
-			return { type: 'ok', value: (await client.query(statements.r, [key])).rows[0]?.value ?? null };
+			return { type: 'ok', value: (await execute(client, 'r', [key])).rows[0]?.value ?? null };
 		case 'write':
-			await client.query(statements.w, [key, value]);
+			await execute(client, 'w', [key, value]);
 			return { type: 'ok', value };
 		case 'cas': {
-			const { rowCount } = await client.query(statements.cas, [key, ...(value as readonly number[])]);
+			const { rowCount } = await execute(client, 'cas', [key, ...(value as readonly number[])]);
 			return rowCount === 1 ? { type: 'ok', value } : { type: 'fail', error: 'another value' };
 		}
 		default:
@@ -79,7 +84,7 @@ async function transact(client: Client, steps: readonly Step[]): Promise<JsonVal
 async function carryOut(client: Client, steps: readonly Step[]): Promise<readonly Step[]> {
 	const done: Step[] = [];
 	for (const [f, key, value] of steps) {
-		const { rows } = await client.query(statements[f], f === 'r' ? [key] : [key, value]);
+		const { rows } = await execute(client, f, f === 'r' ? [key] : [key, value]);
 		done.push([f, key, f === 'r' ? (rows[0]?.value ?? null) : value]);
 	}
 	return done;
