@@ -8,6 +8,8 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 		'processes.py',
 		'spinning.py',
 		'sockets.py',
+		'pairs.py',
+		'watching.py',
 		'socket_table.py',
 		'internet.py',
 		'descriptors.py',

@@ -201,6 +201,26 @@ export class Connection implements Socket {
 		return count;
 	}
 
+	isOtherEndOf(other: Connection): boolean {
+		return this.#from === other.#to && this.#to === other.#from;
+	}
+
+	/** Whether both ends are open in this direction, and no byte is on its way. */
+	canPass(reader: Connection): boolean {
+		const reads = reader.#state === 'open' && !reader.#isClosed && !reader.#endsReading;
+		return reads && this.#state === 'open' && !this.#endsWriting && this.#out.end === reader.#in?.expected;
+	}
+
+	/** Copies the bytes to the other end on the same machine, without a packet. Returns false if they need `write`. */
+	pass(bytes: Uint8Array, reader: Connection): boolean {
+		const stream = reader.#in as IncomingStream;
+		if (bytes.length === 0 || !this.canPass(reader) || bytes.length > stream.window - smallWindow) return false;
+		stream.take(stream.expected, new Uint8Array(bytes));
+		this.#out.skip(bytes.length);
+		reader.#changed();
+		return true;
+	}
+
 	endReading(): void {
 		this.#endsReading = true;
 		this.#changed();

@@ -76,6 +76,21 @@ export class OutgoingStream {
 		return count;
 	}
 
+	/** The number of the next byte that the program writes. */
+	get end(): number {
+		return this.#end;
+	}
+
+	/** The peer has all earlier bytes, and has got so many more without a packet. */
+	skip(count: number): void {
+		this.#end += count;
+		this.#sent = this.#end;
+		this.#acknowledged = this.#end;
+		this.#segments.length = 0;
+		this.#sentCount = 0;
+		this.deadline = Number.POSITIVE_INFINITY;
+	}
+
 	mark(kind: 'syn' | 'syn-ack' | 'fin', now: number): void {
 		this.#push(kind, undefined);
 		this.#send(now);

@@ -28,7 +28,7 @@ const harmless = [
 	'setxattr lsetxattr fsetxattr removexattr lremovexattr fremovexattr mknod mknodat',
 	// Descriptors between processes of one machine.
 	'pipe pipe2 socketpair eventfd eventfd2 mq_open mq_unlink mq_getsetattr',
-	'inotify_init inotify_init1 inotify_add_watch inotify_rm_watch',
+	'inotify_init inotify_init1 inotify_rm_watch',
 ] as const;
 
 /** See `harmless`. */

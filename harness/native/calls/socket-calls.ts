@@ -6,6 +6,7 @@ import { Listener } from '../../machine/network/listener.ts';
 import type { NetworkStack } from '../../machine/network/network-stack.ts';
 import { Refusal } from '../../machine/network/socket.ts';
 import { call } from '../call-numbers.ts';
+import { pairUp } from '../inside/pairs.ts';
 import { linux, toLinux } from '../linux-errors.ts';
 import type { SocketOpen } from '../program/open-files.ts';
 import { native, type Outcome } from '../program/outcome.ts';
@@ -69,6 +70,8 @@ function accept(flagsArgument: boolean): (program: ProgramState, thread: Thread)
 		return openPlaceholder(thread, type, () => {
 			const accepted = { ...newSocket(type, isVersion6, connection), options: new Map(options) };
 			applyOptions(accepted);
+			pairUp(process, accepted);
+			if (accepted.otherEnd !== undefined) program.machine.shared.networkChanged();
 			return accepted;
 		});
 	};

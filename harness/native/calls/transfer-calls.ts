@@ -3,6 +3,7 @@ import { DatagramSocket } from '../../machine/network/datagram-socket.ts';
 import { Refusal } from '../../machine/network/socket.ts';
 import { call } from '../call-numbers.ts';
 import { kinds } from '../inside/descriptors.ts';
+import { pass } from '../inside/pairs.ts';
 import { transfer } from '../libc.ts';
 import { linux, toLinux } from '../linux-errors.ts';
 import type { InputOpen, SignalOpen, SocketOpen, TimerOpen } from '../program/open-files.ts';
@@ -126,6 +127,10 @@ export function send(
 	const { socket } = open;
 	const { tracee } = thread;
 	if (socket === undefined) return -linux.ENOTCONN;
+	if (thread.written === 0 && pass(open, bytes)) {
+		program.machine.shared.networkChanged();
+		return bytes.length;
+	}
 	const address = to === 0 ? undefined : readAddress(tracee, to);
 	const result =
 		address !== undefined && socket instanceof DatagramSocket

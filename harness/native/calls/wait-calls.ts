@@ -26,8 +26,10 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 	if (open?.kind !== 'epoll') return -linux.EINVAL;
 	const max = Math.min(tracee.int(2), eventsMax);
 	let count = 0;
-	const file = open.hasNative ? process.file(fd) : undefined;
+	const { shared } = program.machine;
+	const file = open.hasNative && open.quietAt !== shared.kernelGeneration ? process.file(fd) : undefined;
 	if (file !== undefined) count = Math.max(0, epollWait(file.handle, eventMemory.address, max, 0));
+	if (file !== undefined && count === 0) open.quietAt = shared.kernelGeneration;
 	const natives = count;
 	for (const { fd: watched, interest } of open.interests.awake) {
 		if (count >= max) break;
@@ -42,11 +44,11 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 		eventMemory.bytes.writeUInt32LE(ready, count * eventSize);
 		interest.data.copy(eventMemory.bytes, count * eventSize + 4);
 		if (interest.open.kind === 'socket' && process.open.get(watched) === interest.open) {
-			program.machine.shared.share(process, watched, interest.open);
+			shared.share(process, watched, interest.open);
 		}
 		count++;
 	}
-	if (natives === 0 && (count === 0 || !hasEvents(open, thread))) program.machine.shared.setQuiet(process, fd);
+	if (natives === 0 && (count === 0 || !hasEvents(open, thread))) shared.setQuiet(process, fd);
 	if (count > 0) {
 		tracee.write(tracee.arg(1), eventMemory.bytes.subarray(0, count * eventSize));
 		return count;
@@ -55,7 +57,6 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 	if (timeout === 0) return 0;
 	const until = timeout < 0 ? Number.POSITIVE_INFINITY : program.deadline(thread, (timeout + tick) * 1e6);
 	if (program.now >= until) return 0;
-	const { shared } = program.machine;
 	let seen = -1;
 	let seenOfKernel = shared.kernelGeneration;
 	return program.block(thread, {
@@ -102,10 +103,18 @@ function waitForAny(
 	if (happened.some((events) => events !== 0)) return report(happened);
 	const until = delay === Number.POSITIVE_INFINITY ? delay : program.deadline(thread, delay);
 	if (program.now >= until) return report(happened);
+	const { shared } = program.machine;
+	const simulated = watched.filter(({ fd }) => thread.process.open.has(fd));
+	let seenOfKernel = -1;
 	return program.block(thread, {
 		until,
 		stdin: watched.some(({ fd }) => thread.process.open.get(fd)?.kind === 'input'),
-		isReady: () => watched.some((one) => pollOne(thread, one) !== 0),
+		isReady() {
+			const asked = shared.kernelGeneration === seenOfKernel ? simulated : watched;
+			if (asked.some((one) => pollOne(thread, one) !== 0)) return true;
+			seenOfKernel = shared.kernelGeneration;
+			return false;
+		},
 	});
 }
 
@@ -193,6 +202,10 @@ export const waitCalls: Handlers = {
 			epoll.interests.delete(fd);
 			return outcome;
 		}
+		if (open.kind === 'socket') {
+			const { watch = { fd, epollFd: tracee.int(0), epoll } } = open;
+			open.watch = watch !== 'several' && watch.epoll === epoll && watch.fd === fd ? watch : 'several';
+		}
 		const event = Buffer.from(tracee.read(tracee.arg(3), eventSize));
 		epoll.interests.set(fd, {
 			open,
@@ -203,6 +216,10 @@ export const waitCalls: Handlers = {
 			seenArrivals: -1,
 		});
 		return outcome;
+	},
+	[call.inotify_add_watch](program) {
+		program.watchesFiles = true;
+		return native;
 	},
 	[call.epoll_wait]: waitForEpoll,
 	[call.epoll_pwait]: waitForEpoll,
@@ -221,7 +238,15 @@ function opened({ process }: Thread, fd: number, closesOnExec: boolean): undefin
 	if (fd >= 0)
 		process.put(
 			fd,
-			{ kind: 'epoll', interests: new Interests(), hasNative: false, drained: 0, filled: 0, references: 0 },
+			{
+				kind: 'epoll',
+				interests: new Interests(),
+				hasNative: false,
+				quietAt: -1,
+				drained: 0,
+				filled: 0,
+				references: 0,
+			},
 			closesOnExec,
 		);
 	return undefined;

@@ -2,14 +2,15 @@
 // It runs on a stack of its own, because the program's may be full. Only one thread of the machine runs at a time.
 typedef unsigned long u64; typedef long i64; typedef unsigned u32; typedef int i32; typedef unsigned char u8;
 enum { unseen, file, other, socket, epoll, served };
-struct descriptor { u32 kind, generation, at, size, room, unused[3]; };
-struct shared { u32 budget, used, generation, logged; struct descriptor *table; u64 stack, after, number; u32 locksAreAwaited; i32 waiterCount; u64 waiters[32], limit; };
+// A socket of a pair (pairs.ts) has a `reader`: its descriptor plus 1, or -1 if the supervisor has to answer. The reader has `epoll` and `data`.
+struct descriptor { u32 kind, generation; i32 at; u32 size, room; short reader, epoll; u64 data; };
+struct shared { u32 budget, used, generation, logged; struct descriptor *table; u64 stack, after, number; u32 locksAreAwaited; i32 waiterCount; u64 waiters[32], limit; u32 unpolled; };
 #define CLOCK (*(volatile u64 *)0x6fff00000000UL)
 #define S ((struct shared *)0x6fff00001000UL)
 #define LOG ((u8 *)0x6fff00010000UL)
 #define CONTENT ((u8 *)0x6fff00020000UL)
 enum { logSize = 65536, descriptorsMax = 1024, writeMax = 16384, notAnswered = -100000 };
-enum { wasRead = 1, wasEmpty, wasWritten, wasClosed, wasWoken };
+enum { wasRead = 1, wasEmpty, wasWritten, wasClosed, wasWoken, wasPassed, wasPolled };
 enum { pollIn = 1, pollOut = 4 };
 enum { again = 11 };
 
@@ -40,7 +41,7 @@ static inline __attribute__((always_inline)) i64 kernel(i64 number, i64 a, i64 b
 static inline __attribute__((always_inline)) u32 *record(u32 what, u32 fd, u32 size) {
 	u32 *at = (u32 *)(LOG + S->logged);
 	at[0] = what; at[1] = fd; at[2] = size;
-	S->logged += 12 + ((size + 3) & ~3u) * (what == wasWritten);
+	S->logged += 12 + ((size + 3) & ~3u) * (what == wasWritten || what == wasPassed);
 	return at + 3;
 }
 
@@ -62,6 +63,28 @@ static inline __attribute__((always_inline)) i64 wake(u64 address, i32 count) {
 		woken++;
 	}
 	return woken;
+}
+// A write to the other end of a pair. The reader finds the bytes in the log.
+static inline __attribute__((always_inline)) i64 pass(i64 fd, i32 readerFd, const u8 *bytes, u64 size) {
+	struct descriptor *reader = S->table + readerFd;
+	if (readerFd < 0 || S->unpolled || reader->kind != socket || reader->generation != S->generation || reader->size) return notAnswered;
+	u8 *content = (u8 *)record(wasPassed, fd, size);
+	copy(content, bytes, size);
+	reader->at = content - CONTENT;
+	reader->size = size;
+	S->unpolled = readerFd + 1;
+	return size;
+}
+// An epoll without other events, after `pass`.
+static inline __attribute__((always_inline)) i64 report(i64 fd, u8 *events) {
+	i32 readerFd = S->unpolled - 1;
+	struct descriptor *reader = S->table + readerFd;
+	if (reader->epoll != fd || reader->size == 0) return notAnswered;
+	*(u32 *)events = pollIn;
+	*(u64 *)(events + 4) = reader->data;
+	record(wasPolled, readerFd, fd);
+	S->unpolled = 0;
+	return 1;
 }
 
 IN __attribute__((used)) static i64 answer(i64 fd, i64 at, i64 size, i64 fourth, i64 fifth, i64 number) {
@@ -98,6 +121,7 @@ IN __attribute__((used)) static i64 answer(i64 fd, i64 at, i64 size, i64 fourth,
 		// fall through
 	case 1: // write
 		if (d->kind == socket && isKnown && size > 0 && (u64)size <= writeMax && (u64)size <= d->room) {
+			if (d->reader != 0) { result = pass(fd, d->reader - 1, (u8 *)at, size); break; }
 			copy((u8 *)record(wasWritten, fd, size), (u8 *)at, size);
 			d->room -= size;
 			result = size;
@@ -115,7 +139,9 @@ IN __attribute__((used)) static i64 answer(i64 fd, i64 at, i64 size, i64 fourth,
 		if (d->kind <= other) result = kernel(16, fd, at, size);
 		break;
 	case 232: case 281: // epoll_wait, epoll_pwait
-		if (d->kind == epoll && isKnown && (int)fourth == 0) result = 0;
+		if (d->kind != epoll || !isKnown) break;
+		if (S->unpolled && (int)size > 0) result = report(fd, (u8 *)at);
+		else if (!S->unpolled && (int)fourth == 0) result = 0;
 		break;
 	}
 	if (result != notAnswered) { S->used++; CLOCK += 1000; }

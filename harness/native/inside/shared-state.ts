@@ -1,12 +1,13 @@
 import { Connection } from '../../machine/network/connection.ts';
 import { errno, mmap, munmap, transfer, viewAt } from '../libc.ts';
-import type { SocketOpen } from '../program/open-files.ts';
+import type { EpollOpen, Interest, SocketOpen } from '../program/open-files.ts';
 import type { Process, Thread } from '../program/process.ts';
 import { CallSites } from './call-sites.ts';
 import { kinds, type SharedConnections } from './descriptors.ts';
 import { detoursSize, offsets, sharedAddress, sharedSize } from './layout.ts';
+import { pass, readerOf } from './pairs.ts';
 
-const records = { read: 1, empty: 2, written: 3, closed: 4, woken: 5 } as const;
+const records = { read: 1, empty: 2, written: 3, closed: 4, woken: 5, passed: 6, polled: 7 } as const;
 /** Positions of 32-bit words in `struct shared`. */
 const state = {
 	budget: 0,
@@ -18,9 +19,10 @@ const state = {
 	waiterCount: 13,
 	waiters: 14,
 	limit: 78,
+	unpolled: 80,
 } as const;
 /** The same in `struct descriptor`. */
-const field = { kind: 0, generation: 1, at: 2, size: 3, room: 4, count: 8 } as const;
+const field = { kind: 0, generation: 1, at: 2, size: 3, room: 4, pair: 5, data: 6, count: 8 } as const;
 const descriptorsMax = 1024;
 const tableSize = descriptorsMax * field.count * 4;
 const tableCount = Math.floor((offsets.clockCode - offsets.tables) / tableSize);
@@ -116,6 +118,7 @@ export class SharedState {
 		const end = this.#get(state.logged);
 		if (end === 0) return used;
 		this.#set(state.logged, 0);
+		const readers: Connection[] = [];
 		for (let at = offsets.log; at < offsets.log + end; ) {
 			const what = this.#words[at / 4] as number;
 			const fd = this.#words[at / 4 + 1] as number;
@@ -135,9 +138,21 @@ export class SharedState {
 			if (what === records.written) {
 				socket.write(this.#bytes.subarray(at, at + size));
 				at += Math.ceil(size / 4) * 4;
+			} else if (what === records.passed) {
+				if (!pass(open, this.#bytes.subarray(at, at + size)))
+					throw new Error('The machine code has passed bytes to a busy socket');
+				readers.push(open.otherEnd?.socket as Connection);
+				at += Math.ceil(size / 4) * 4;
+			} else if (what === records.polled) {
+				const interest = (process.open.get(size) as EpollOpen).interests.get(fd) as Interest;
+				interest.seenDrained = open.drained;
+				interest.seenArrivals = socket.arrivals;
 			} else if (what === records.read) socket.read(transfer.bytes.subarray(0, size));
 			if (what === records.empty || (fd & isShort) !== 0) open.drained++;
 		}
+		this.#set(state.unpolled, 0);
+		// Their bytes were in the log, and other threads may wait for them.
+		if (readers.some(({ available }) => available > 0)) this.networkChanged();
 		return used;
 	}
 
@@ -178,6 +193,7 @@ export class SharedState {
 			if (isSame) {
 				this.#words[entry + field.generation] = generation;
 				this.#words[entry + field.room] = socket.room;
+				if (open.otherEnd !== undefined) this.#shareReader(process, entry, open);
 			} else {
 				connections.shared.delete(fd);
 				if (process.open.get(fd) === open) this.share(process, fd, open);
@@ -199,7 +215,8 @@ export class SharedState {
 	}
 
 	/** Gives the program what it can read from a connection, and tells it how much it can write. */
-	share({ table, connections }: Process, fd: number, open: SocketOpen): void {
+	share(process: Process, fd: number, open: SocketOpen): void {
+		const { table, connections } = process;
 		if (table === 0 || fd >= descriptorsMax) return;
 		const entry = this.#entry(table, fd);
 		const words = this.#words;
@@ -219,6 +236,18 @@ export class SharedState {
 		words[entry + field.at] = at;
 		words[entry + field.size] = available;
 		words[entry + field.room] = socket.room;
+		this.#shareReader(process, entry, open);
+	}
+
+	#shareReader(process: Process, entry: number, open: SocketOpen): void {
+		const reader = readerOf(process, open);
+		const isKnown = reader !== undefined && Math.max(reader.fd, reader.epoll) < descriptorsMax;
+		const number = open.otherEnd === undefined ? 0 : isKnown ? reader.fd + 1 : -1;
+		this.#bytes.writeInt16LE(number, (entry + field.pair) * 4);
+		if (!isKnown) return;
+		const readerEntry = this.#entry(process.table, reader.fd);
+		this.#bytes.writeInt16LE(reader.epoll, (readerEntry + field.pair) * 4 + 2);
+		reader.interest.data.copy(this.#bytes, (readerEntry + field.data) * 4);
 	}
 
 	/** The programs must not find the bytes any more that others replace. */

@@ -32,6 +32,10 @@ export interface SocketOpen extends Shared, Edges {
 	readonly isVersion6: boolean;
 	/** What the program has set, by level and number: see `socket-options.ts`. */
 	readonly options: Map<string, Buffer>;
+	/** Set if one process has opened both ends of the connection: see `inside/pairs.ts`. */
+	otherEnd?: SocketOpen | undefined;
+	/** The epoll that has watched it, with the descriptors of both. */
+	watch?: { readonly fd: number; readonly epollFd: number; readonly epoll: EpollOpen } | 'several' | undefined;
 }
 
 /** Counts what edge-triggered events need: a new one follows only when the program has emptied, or filled, the descriptor. */
@@ -91,6 +95,8 @@ export interface EpollOpen extends Shared, Edges {
 	readonly kind: 'epoll';
 	readonly interests: Interests<Interest>;
 	hasNative: boolean;
+	/** The `kernelGeneration` in which the kernel's epoll had no event. */
+	quietAt: number;
 }
 
 /** Of `fcntl`. */

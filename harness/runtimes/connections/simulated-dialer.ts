@@ -141,7 +141,7 @@ class SimulatedStream implements Stream {
 	#read(): void {
 		const count = this.#connection.read(arriving);
 		if (count instanceof Refusal) this.#fail(count.code);
-		else if (count > 0) this.#events.data(Buffer.copyBytesFrom(arriving, 0, count));
+		else if (count > 0) this.#events.data(Buffer.from(arriving.subarray(0, count)));
 		else {
 			this.close();
 			this.#events.ended();
