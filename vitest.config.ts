@@ -50,6 +50,9 @@ const config: ViteUserConfig = defineConfig({
 		],
 		// Tests expect the output for people, also in the shell of a coding agent.
 		env: { FAULTLINE_OUTPUT: 'full' },
+		// Vitest transforms only the test files. Node loads the sources.
+		server: { deps: { external: [/(?<!\.test|\/scripts\/[\w-]+)\.tsx?$/] } },
+		execArgv: ['--import', here('./scripts/load-sources/register.mjs'), '--min-semi-space-size=32'],
 		globalSetup: ['scripts/vitest-setup.ts'],
 		reporters: ['default', './scripts/closing-line.ts'],
 		// Many tests wait for containers and processes: three files at a time even on two cores.
