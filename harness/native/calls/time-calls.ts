@@ -39,21 +39,12 @@ function sleep(program: ProgramState, thread: Thread, until: number): Outcome {
 	return program.block(thread, { until });
 }
 
-/**
- * A short sleep. Threads look again and again in this way whether others need them, as Go's monitor does: one of them sleeps on while all
- * others wait for events.
- */
+/** A short sleep. Go's monitor polls in this way, so the sleep takes longer unless another thread waits for the disk. */
 function nap(program: ProgramState, thread: Thread, until: number): Outcome {
-	const { now, switches, scheduler } = program;
+	const { now, scheduler } = program;
 	if (now >= until) return 0;
-	const latest = scheduler.hasOthers ? now + napMaxNanos : until;
-	return program.block(thread, {
-		get until() {
-			const isNeeded =
-				program.switches !== switches || scheduler.waiting.some(({ waiting }) => waiting?.isUninterruptible);
-			return isNeeded ? until : latest;
-		},
-	});
+	const isPunctual = !scheduler.hasOthers || scheduler.waiting.some(({ waiting }) => waiting?.isUninterruptible);
+	return program.block(thread, { until: isPunctual ? until : now + napMaxNanos });
 }
 
 /** Time, randomness, and what differs between machines. */
