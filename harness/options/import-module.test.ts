@@ -67,6 +67,14 @@ it('a CommonJS module exports its whole `module.exports`, or its `default`', asy
 	expect(await importModule(compiled, 'model')).toBe(5);
 });
 
+it('an ES module may declare its own `require`', async () => {
+	const own = write(
+		'own-require.mjs',
+		"import { createRequire } from 'node:module'; const require = createRequire(import.meta.url); export default require('node:path').posix.sep;",
+	);
+	expect(await importModule(own, 'model')).toBe('/');
+});
+
 describe('with linked packages, as npm link and workspaces create them', () => {
 	it('a package finds dependencies that are installed only beside it', async () => {
 		write('workspace/locks/package.json', '{ "name": "locks", "type": "module", "exports": "./index.ts" }');

@@ -13,8 +13,12 @@ export function bundleUserCode(entry: string): Promise<string> {
 	const plugins = [withoutPackages(dirname(resolve(entry))), withPlaces];
 	// Paths in the source map are relative to the folder of the bundle.
 	const map = { sourcemap: 'inline', sourcesContent: false, outfile: `${entry}.mjs` } as const;
-	return bundle({ entryPoints: [entry], define, plugins, ...map });
+	return bundle({ entryPoints: [entry], define, plugins, banner: { js: withRequire }, ...map });
 }
+
+/** CommonJS modules call `require`, which ES modules lack. A module that declares its own `require` gets another name for it. */
+export const withRequire =
+	"import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);";
 
 /** Bundles the module without any path of this machine, so that two bundles are equal exactly if their code is. */
 export function bundleForComparison(entry: string): Promise<string> {

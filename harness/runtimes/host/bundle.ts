@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'esbuild';
 import { stateFolder } from '../real/state-folder.ts';
+import { withRequire } from '../user-code.ts';
 
 /** The program of the node host as one file. */
 export function nodeHostBundle(): Promise<string> {
@@ -67,10 +68,7 @@ async function build(entry: string): Promise<string> {
 		logLevel: 'silent',
 		external: [...notForNodes],
 		plugins: [withoutUnusedParts],
-		// CommonJS parts of the bundle may call `require`, which ES modules lack.
-		banner: {
-			js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
-		},
+		banner: { js: withRequire },
 	});
 	const text = (result.outputFiles[0] as { text: string }).text;
 	const hash = createHash('sha256').update(text).digest('hex').slice(0, 16);
