@@ -21,6 +21,7 @@ export async function bundlePrograms(outdir, { minify = false } = {}) {
 		absWorkingDir: root,
 		logLevel: 'warning',
 		minify,
+		minifyWhitespace: true,
 		// Some dependencies are CommonJS and call `require`.
 		banner: {
 			js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",

@@ -9,6 +9,7 @@ import {
 	writeFileSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { buildSync } from 'esbuild';
 import { describe, expect, test } from 'vitest';
 import { readRecord } from '../campaign/read-record.ts';
 import type { CampaignRun } from '../model/index.ts';
@@ -35,6 +36,15 @@ function outcomes(runs: readonly CampaignRun[]): readonly string[] {
 	return runs.map(({ options, mix, result, traceHash }) => JSON.stringify([options, mix, result, traceHash])).sort();
 }
 
+// Otherwise each load of a config would bundle and compile the whole model.
+buildSync({
+	stdin: {
+		contents: "export { defineSystem } from '../model/index.ts'; export { repeat } from '../generator/index.ts';",
+		resolveDir: import.meta.dirname,
+	},
+	...{ bundle: true, platform: 'node', format: 'esm', outfile: join(folder, 'parts.mjs') },
+});
+
 /** Writes a config with a system. One line of its node program decides whether the system is correct. */
 function writeConfig(name: string, node: string, config: string, checker = 'linearizability'): string {
 	return write(
@@ -51,8 +61,7 @@ function writeConfig(name: string, node: string, config: string, checker = 'line
 		'    inspect: () => ({ value }),',
 		'  };',
 		'};',
-		`import { defineSystem } from '${join(import.meta.dirname, '../model/index.ts')}';`,
-		`import { repeat } from '${join(import.meta.dirname, '../generator/index.ts')}';`,
+		"import { defineSystem, repeat } from './parts.mjs';",
 		'const mine = defineSystem({',
 		"  name: 'mine', nodeCount: 1, nemeses: [], createNode: create,",
 		"  operations: () => repeat((_: any, i: number) => (i % 2 ? { f: 'read', value: null } : { f: 'write', value: i })),",

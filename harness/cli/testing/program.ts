@@ -20,6 +20,9 @@ export interface Program {
 	masked(text: unknown): string;
 }
 
+/** Most commands of tests end before V8's optimizations pay off. Later versions of Node.js lack this option. */
+const optimizeLate = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : [];
+
 /** The real program, in a folder that is removed after the tests of the calling file. */
 export function setUpProgram(env: Record<string, string> = {}): Program {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
@@ -35,7 +38,8 @@ export function setUpProgram(env: Record<string, string> = {}): Program {
 	};
 	return {
 		folder,
-		start: (...args) => execa(process.execPath, [join(programs, 'faultline.js'), ...args], options) as never,
+		start: (...args) =>
+			execa(process.execPath, [...optimizeLate, join(programs, 'faultline.js'), ...args], options) as never,
 		paste: (command) =>
 			execa('sh', ['-c', command], {
 				...options,
