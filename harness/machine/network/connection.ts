@@ -216,7 +216,8 @@ export class Connection implements Socket {
 		const stream = reader.#in as IncomingStream;
 		if (bytes.length === 0 || !this.canPass(reader) || bytes.length > stream.window - smallWindow) return false;
 		stream.take(stream.expected, new Uint8Array(bytes));
-		this.#out.skip(bytes.length);
+		this.#out.skip(bytes.length, stream.window);
+		reader.#toldWindow = stream.window;
 		reader.#changed();
 		return true;
 	}

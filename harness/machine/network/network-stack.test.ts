@@ -284,6 +284,22 @@ describe('TCP', () => {
 		expect(world.packets).toEqual([]);
 	});
 
+	it('sends the rest without a retransmission after bytes have passed directly', () => {
+		const world = new TwoMachines();
+		const listener = listen(world);
+		const client = world.get('n2').connect({ ip: '127.0.0.1', port: 80 }) as Connection;
+		world.pass(1);
+		const server = listener.accept() as Connection;
+		expect(client.pass(Buffer.alloc(131_072), server)).toBe(true);
+		expect(client.write(Buffer.alloc(262_144))).toBe(262_144);
+		let received = 0;
+		for (let i = 0; i < 3; i++) {
+			world.pass(50);
+			received += readAll(server).length;
+		}
+		expect(received).toBe(131_072 + 262_144);
+	});
+
 	it('gives a port once', () => {
 		const world = new TwoMachines();
 		listen(world);

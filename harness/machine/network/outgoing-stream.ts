@@ -81,8 +81,9 @@ export class OutgoingStream {
 		return this.#end;
 	}
 
-	/** The peer has all earlier bytes, and has got so many more without a packet. */
-	skip(count: number): void {
+	/** The peer has all earlier bytes, and has got `count` more without a packet. It has room for `window` bytes. */
+	skip(count: number, window: number): void {
+		this.#window = window;
 		this.#end += count;
 		this.#sent = this.#end;
 		this.#acknowledged = this.#end;

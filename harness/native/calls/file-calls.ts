@@ -86,8 +86,9 @@ export const fileCalls: Handlers = {
 	[call.creat]: (program, thread) => open(program, thread, currentFolder, thread.tracee.arg(0), 0x241),
 	[call.close](program, thread) {
 		const { tracee, process } = thread;
-		// The other end of a pipe may learn of it.
-		if (!process.open.has(tracee.int(0))) thread.changesReadiness = true;
+		const open = process.open.get(tracee.int(0));
+		// The other end of a pipe or of a pair has to learn of it.
+		if (open === undefined || (open.kind === 'socket' && open.otherEnd !== undefined)) thread.changesReadiness = true;
 		process.close(tracee.int(0));
 		return releaseLocks(program);
 	},

@@ -1,5 +1,6 @@
 import { Connection } from '../../machine/network/connection.ts';
-import type { Interest, SocketOpen } from '../program/open-files.ts';
+import { HostLimit } from '../../machine/program.ts';
+import type { EpollOpen, Interest, SocketOpen } from '../program/open-files.ts';
 import type { Process } from '../program/process.ts';
 
 /** `EPOLLIN | EPOLLET` */
@@ -24,6 +25,20 @@ export function pairUp(process: Process, accepted: SocketOpen): void {
 /** Gives the bytes to the other end of a pair. Returns false if they have to travel as packets. */
 export function pass({ socket, otherEnd }: SocketOpen, bytes: Uint8Array): boolean {
 	return otherEnd !== undefined && (socket as Connection).pass(bytes, otherEnd.socket as Connection);
+}
+
+/** Repeats what the machine code has passed. Returns the reader. */
+export function repeatPass(open: SocketOpen, bytes: Uint8Array): Connection {
+	if (!pass(open, bytes)) throw new HostLimit('wrote to a connection to itself that the simulation had lost track of');
+	return open.otherEnd?.socket as Connection;
+}
+
+/** Notes that the machine code has reported the input of `fd` to an epoll. */
+export function repeatEvent(process: Process, fd: number, epollFd: number): void {
+	const open = process.open.get(fd) as SocketOpen;
+	const interest = (process.open.get(epollFd) as EpollOpen).interests.get(fd) as Interest;
+	interest.seenDrained = open.drained;
+	interest.seenArrivals = (open.socket as Connection).arrivals;
 }
 
 /** Where the machine code finds the other end of a pair, and the epoll that reports its input. */

@@ -1,11 +1,11 @@
 import { Connection } from '../../machine/network/connection.ts';
 import { errno, mmap, munmap, transfer, viewAt } from '../libc.ts';
-import type { EpollOpen, Interest, SocketOpen } from '../program/open-files.ts';
+import type { SocketOpen } from '../program/open-files.ts';
 import type { Process, Thread } from '../program/process.ts';
 import { CallSites } from './call-sites.ts';
 import { kinds, type SharedConnections } from './descriptors.ts';
 import { detoursSize, offsets, sharedAddress, sharedSize } from './layout.ts';
-import { pass, readerOf } from './pairs.ts';
+import { readerOf, repeatEvent, repeatPass } from './pairs.ts';
 
 const records = { read: 1, empty: 2, written: 3, closed: 4, woken: 5, passed: 6, polled: 7 } as const;
 /** Positions of 32-bit words in `struct shared`. */
@@ -139,14 +139,10 @@ export class SharedState {
 				socket.write(this.#bytes.subarray(at, at + size));
 				at += Math.ceil(size / 4) * 4;
 			} else if (what === records.passed) {
-				if (!pass(open, this.#bytes.subarray(at, at + size)))
-					throw new Error('The machine code has passed bytes to a busy socket');
-				readers.push(open.otherEnd?.socket as Connection);
+				readers.push(repeatPass(open, this.#bytes.subarray(at, at + size)));
 				at += Math.ceil(size / 4) * 4;
 			} else if (what === records.polled) {
-				const interest = (process.open.get(size) as EpollOpen).interests.get(fd) as Interest;
-				interest.seenDrained = open.drained;
-				interest.seenArrivals = socket.arrivals;
+				repeatEvent(process, fd, size);
 			} else if (what === records.read) socket.read(transfer.bytes.subarray(0, size));
 			if (what === records.empty || (fd & isShort) !== 0) open.drained++;
 		}

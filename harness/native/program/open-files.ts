@@ -114,9 +114,10 @@ export class NativeFile {
 	inode: RegularFile | 'none' | undefined;
 	#facts: BigIntStats | undefined;
 
-	constructor(handle: number, isRegular: boolean) {
+	/** @param isInFolder whether it has a path outside of `/dev`, as a named pipe has too */
+	constructor(handle: number, isInFolder: boolean) {
 		this.handle = handle;
-		this.isRegular = isRegular;
+		this.isRegular = isInFolder && handle >= 0 && !this.#stat().isFIFO();
 	}
 
 	/** Keeps the file open after the program has closed it. */
