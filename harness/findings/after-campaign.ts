@@ -24,7 +24,9 @@ export interface EndedCampaign {
 
 /** What a campaign says about the findings of a folder. Findings that it cannot judge stay as they are. */
 export function afterCampaign(known: readonly Finding[], campaign: EndedCampaign): readonly Finding[] {
-	const seen = new Map(campaign.identified.map((one) => [one.about.id, one]));
+	// Of several failures with one identity, the last one stays: the smallest.
+	const bySize = campaign.identified.toSorted((a, b) => sizeOf(b) - sizeOf(a));
+	const seen = new Map(bySize.map((one) => [one.about.id, one]));
 	const updated = known.map((finding) => {
 		const again = seen.get(finding.finding.id);
 		return again === undefined ? withoutIt(finding, campaign) : withIt(finding, again, campaign);
@@ -32,6 +34,11 @@ export function afterCampaign(known: readonly Finding[], campaign: EndedCampaign
 	const ids = new Set(known.map(({ finding }) => finding.id));
 	const fresh = [...seen.values()].filter(({ about }) => !ids.has(about.id));
 	return [...updated, ...fresh.map((one) => withIt(undefined, one, campaign))];
+}
+
+function sizeOf({ repro }: Identified): number {
+	const { operations, faults } = repro.options.scenario;
+	return operations.length + faults.length;
 }
 
 function withIt(before: Finding | undefined, { run, repro, about }: Identified, campaign: EndedCampaign): Finding {

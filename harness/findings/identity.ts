@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Registry } from '../model/index.ts';
-import type { FindingRecord, FindingTest } from '../shrink/finding-record.ts';
+import type { FindingTest } from '../shrink/finding-record.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
-import type { Finding } from './finding-files.ts';
 import { shapeOf } from './shape.ts';
 
 /** What makes two failures the same finding. Runs of different seeds, times, keys and nodes may have the same identity. */
@@ -24,30 +23,25 @@ export function idOf({ system, mutant, checker, type, shape }: Identity): string
 	return `${words.toLowerCase()}-${hash.slice(0, 8)}`;
 }
 
-/**
- * Identifies a shrunk failure. A run that was not shrunk to its end has no reliable shape: it counts as the known finding of its kind,
- * if there is one.
- */
-export async function identify(
-	shrunk: Shrunk,
-	test: FindingTest,
-	known: readonly Finding[],
-	registry: Registry,
-): Promise<Pick<FindingRecord, 'id' | 'kind' | 'shape'>> {
+/** The identity of a shrunk failure. */
+export async function identify(shrunk: Shrunk, test: FindingTest, registry: Registry): Promise<Failure> {
 	const { system, mutant } = shrunk.repro.options;
-	const { checker } = shrunk.kind;
 	const { type, shape } = await shapeOf(shrunk.run, shrunk.kind, test, registry);
-	const id = idOf({ system, mutant, checker, type, shape });
-	const about = { id, ...(type !== shrunk.kind.type && { kind: type }), shape };
-	if (shrunk.extent === 'fully' || known.some(({ finding }) => finding.id === id)) return about;
-	const alike = known.find(
-		({ options, found, finding }) =>
-			options.system === system &&
-			options.mutant === mutant &&
-			found.checker === checker &&
-			(finding.kind ?? found.type) === type,
-	);
-	return alike === undefined
-		? about
-		: { id: alike.finding.id, shape: alike.finding.shape, ...(alike.finding.kind && { kind: alike.finding.kind }) };
+	return { system, mutant, checker: shrunk.kind.checker, type, shape, isFullyShrunk: shrunk.extent === 'fully' };
+}
+
+export interface Failure extends Identity {
+	readonly isFullyShrunk: boolean;
+}
+
+/**
+ * Returns the identity that counts for each failure of a campaign. A run that was not shrunk to its end has no reliable shape. It counts as
+ * a known finding of its kind, or else as another failure of its kind, first one that was shrunk to its end.
+ */
+export function reliableIdentities(failures: readonly Failure[], known: readonly Identity[]): readonly Identity[] {
+	const candidates = [...known, ...failures.filter(({ isFullyShrunk }) => isFullyShrunk), ...failures];
+	return failures.map((failure) => {
+		if (failure.isFullyShrunk || known.some((one) => idOf(one) === idOf(failure))) return failure;
+		return candidates.find((one) => idOf({ ...one, shape: [] }) === idOf({ ...failure, shape: [] })) ?? failure;
+	});
 }

@@ -7,7 +7,7 @@ import { afterCampaign, courseOf, type Identified } from './after-campaign.ts';
 import { codeVersion } from './code-version.ts';
 import { evidenceOf } from './evidence.ts';
 import { type Finding, findingsIn, writeFinding } from './finding-files.ts';
-import { identify } from './identity.ts';
+import { type Failure, type Identity, identify, idOf, reliableIdentities } from './identity.ts';
 import { reliablyFound } from './planted.ts';
 import { kindOf } from './same-finding.ts';
 import { causesOf, sharedSymptoms } from './symptoms.ts';
@@ -33,16 +33,7 @@ export async function recordCampaign(
 ): Promise<readonly Finding[]> {
 	const { folder, registry } = options;
 	const known = findingsIn(folder);
-	const all: (Identified & ShrunkFailure)[] = [];
-	for (const failure of failures) {
-		const about = await identify(failure.shrunk, failure.run, known, registry);
-		const symptoms = symptomsOf(
-			failure.run,
-			runs,
-			known.find(({ finding }) => finding.id === about.id),
-		);
-		all.push({ ...failure, repro: failure.shrunk.repro, about: { ...about, symptoms } });
-	}
+	const all = await identifyAll(failures, runs, known, registry);
 	const identified = withoutSymptoms(all, known, options);
 	const now = { at: new Date().toISOString(), ...(await codeVersion()) };
 	const changed: Finding[] = [];
@@ -58,6 +49,42 @@ export async function recordCampaign(
 	return changed;
 }
 
+async function identifyAll(
+	failures: readonly ShrunkFailure[],
+	runs: readonly CampaignRun[],
+	known: readonly Finding[],
+	registry: Registry,
+): Promise<readonly (Identified & ShrunkFailure)[]> {
+	const own: Failure[] = [];
+	for (const { shrunk, run } of failures) own.push(await identify(shrunk, run, registry));
+	const identities = reliableIdentities(
+		own,
+		known.map((one) => identityOf(one, one.finding)),
+	);
+	return failures.map((failure, i) => {
+		const identity = identities[i] as Identity;
+		const { type, shape } = identity;
+		const id = idOf(identity);
+		const before = known.find(({ finding }) => finding.id === id);
+		const about = { id, ...(type !== failure.shrunk.kind.type && { kind: type }), shape };
+		return {
+			...failure,
+			repro: failure.shrunk.repro,
+			about: { ...about, symptoms: symptomsOf(failure.run, runs, before) },
+		};
+	});
+}
+
+function identityOf({ options, found }: Repro, about: Identified['about']): Identity & Identified['about'] {
+	return {
+		...about,
+		system: options.system,
+		mutant: options.mutant,
+		checker: found.checker,
+		type: about.kind ?? found.type,
+	};
+}
+
 /** The list only ever gets shorter, so a finding never absorbs a type of anomaly that appears later. */
 function symptomsOf(failed: CampaignRun, runs: readonly CampaignRun[], before: Finding | undefined): readonly string[] {
 	const isAlike = (run: CampaignRun): boolean =>
@@ -68,20 +95,16 @@ function symptomsOf(failed: CampaignRun, runs: readonly CampaignRun[], before: F
 }
 
 /** Leaves out new failures that are only another symptom of an open finding. They become findings when that one is fixed. */
-function withoutSymptoms<Failure extends Identified>(
-	failures: readonly Failure[],
+function withoutSymptoms<One extends Identified>(
+	failures: readonly One[],
 	known: readonly Finding[],
 	{ onSymptom }: RecordOptions,
-): readonly Failure[] {
-	const describe = ({ options, found }: Repro, about: Identified['about']) => ({
-		...{ ...about, system: options.system, mutant: options.mutant },
-		...{ checker: found.checker, type: about.kind ?? found.type },
-	});
-	const open = known.filter(({ finding }) => finding.state !== 'fixed').map((one) => describe(one, one.finding));
+): readonly One[] {
+	const open = known.filter(({ finding }) => finding.state !== 'fixed').map((one) => identityOf(one, one.finding));
 	const fresh = failures.filter(({ about }) => known.every(({ finding }) => finding.id !== about.id));
 	const dropped = new Set<string>();
 	for (const [failure, cause] of causesOf(
-		fresh.map(({ repro, about }) => describe(repro, about)),
+		fresh.map(({ repro, about }) => identityOf(repro, about)),
 		open,
 	)) {
 		if (cause === failure) continue;

@@ -183,6 +183,7 @@ const isolation: Substitute = (nodes, all) => ({
 const substitutions: readonly (readonly [Need, readonly Substitute[]])[] = [
 	['a damaged disk', [crash]],
 	['a restart', [pause, isolation]],
+	['a wrong clock', [pause, isolation]],
 ];
 
 function replacing(candidate: Candidate, need: Need, substitute: Substitute): Candidate {

@@ -1,0 +1,24 @@
+import { expect, it } from 'vitest';
+import { type Failure, type Identity, reliableIdentities } from './identity.ts';
+
+const common = { system: 'raft', mutant: null, checker: 'invariants', type: 'election-safety' };
+const smallest = { ...common, shape: [], isFullyShrunk: true };
+const partly = { ...common, shape: ['a wrong clock'], isFullyShrunk: false };
+const shapesOf = (failures: readonly Failure[], known: readonly Identity[] = []) =>
+	reliableIdentities(failures, known).map(({ shape }) => shape);
+
+it('takes a partly shrunk failure for a fully shrunk one of its kind, in any order', () => {
+	expect(shapesOf([partly, smallest])).toEqual([[], []]);
+	expect(shapesOf([smallest, partly])).toEqual([[], []]);
+});
+
+it('prefers a known finding, and first the one with the same shape', () => {
+	const restart = { ...common, shape: ['a restart'] };
+	expect(shapesOf([partly, smallest], [restart])).toEqual([['a restart'], []]);
+	expect(shapesOf([partly], [restart, partly])).toEqual([['a wrong clock']]);
+});
+
+it('keeps the shape of a fully shrunk failure, and of one with another anomaly', () => {
+	expect(shapesOf([{ ...partly, isFullyShrunk: true }, smallest])).toEqual([['a wrong clock'], []]);
+	expect(shapesOf([{ ...partly, type: 'log-matching' }, smallest])).toEqual([['a wrong clock'], []]);
+});
