@@ -3,6 +3,7 @@ import { anomaliesOf } from '../harness/campaign/run-planned.ts';
 import { mainAnomaly } from '../harness/campaign/shrink-failures.ts';
 import { runTest } from '../harness/controller/run-test.ts';
 import { versions } from '../harness/controller/store/versions.ts';
+import { type Identity, reliableIdentities } from '../harness/findings/identity.ts';
 import { kindOf } from '../harness/findings/same-finding.ts';
 import { shapeOf } from '../harness/findings/shape.ts';
 import { causesOf, sharedSymptoms, type WithSymptoms } from '../harness/findings/symptoms.ts';
@@ -67,6 +68,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 				value: new Set(findingsIn(described)).size,
 				unit: 'findings',
 				as: [...new Set(findingsIn(described))],
+				inOneCampaign: new Set(findingsOfCampaign(described)).size,
 				identities: new Set(described.map(nameOf)).size,
 				failures: described.length,
 				fullyShrunk: described.filter(({ isFullyShrunk }) => isFullyShrunk).length,
@@ -74,6 +76,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 			};
 		}
 	}
+	yield summarize('one-campaign', mutants, findingsOfCampaign);
 	yield summarize('total', mutants, findingsIn);
 	// For comparison: no rule for symptoms, and a finer identity.
 	yield summarize('each-symptom', mutants, (failures) => failures.map(nameOf));
@@ -84,15 +87,26 @@ function nameOf({ checker, type, shape }: Described): string {
 	return [checker, type, ...shape].join(' · ');
 }
 
-/** The finding of each failure of one campaign, by the rules of `identify` and `recordCampaign`. */
-function findingsIn(failures: readonly Described[]): readonly string[] {
-	const mainOf = (failure: Described): string => kindOf(mainAnomaly(failure));
+function mainOf(failure: Described): string {
+	return kindOf(mainAnomaly(failure));
+}
+
+/** The findings that `campaign --findings` writes for these seeds: it shrinks the first failure of each type (`firstOfEachKind`). */
+function findingsOfCampaign(failures: readonly Described[]): readonly string[] {
+	const firsts = failures.filter((failure) => failures.find((one) => mainOf(one) === mainOf(failure)) === failure);
+	return findingsIn(failures, firsts);
+}
+
+/**
+ * The finding of each shrunk failure, by the rules of `recordCampaign`. By default all failures are shrunk, as over many
+ * nights with other seeds.
+ */
+function findingsIn(failures: readonly Described[], shrunk = failures): readonly string[] {
 	const different: Described[] = [];
-	const firsts = failures.map((failure) => {
-		const { checker, type, isFullyShrunk } = failure;
-		const same =
-			different.find((one) => nameOf(one) === nameOf(failure)) ??
-			different.find((one) => !isFullyShrunk && one.checker === checker && one.type === type);
+	const identities = reliableIdentities(shrunk, []);
+	const firsts = shrunk.map((one, i) => {
+		const failure = { ...one, shape: (identities[i] as Identity).shape };
+		const same = different.find((other) => nameOf(other) === nameOf(failure));
 		if (same !== undefined) return same;
 		const first = { ...failure, symptoms: sharedSymptoms(failures.filter((one) => mainOf(one) === mainOf(failure))) };
 		different.push(first);
