@@ -1,6 +1,13 @@
 import { check, prepareChecks } from '../controller/judge/check.ts';
 import { partsOf } from '../controller/prepare/prepare-test.ts';
-import { History, type HistoryEvent, type Registry, type RunRecord, type TestOptions } from '../model/index.ts';
+import {
+	findSystem,
+	History,
+	type HistoryEvent,
+	type Registry,
+	type RunRecord,
+	type TestOptions,
+} from '../model/index.ts';
 import type { AnomalyKind } from '../shrink/kind.ts';
 
 /** Longer histories would make the file of a finding hard to read. */
@@ -14,6 +21,11 @@ export async function evidenceOf(run: RunRecord, kind: AnomalyKind, registry: Re
 	if (run.history.length === 0 || run.history.length > eventsMax) return undefined;
 	const events = [...run.history.events()].map(({ index: _, ...event }) => event);
 	return (await rejects(events, kind, run.options, registry)) === true ? events : undefined;
+}
+
+/** Whether the system declares an invariant with this name. */
+export function hasInvariant(system: string, name: string, registry: Registry): boolean {
+	return findSystem(registry, system).invariants?.some((invariant) => invariant.name === name) ?? false;
 }
 
 /** Whether the checkers of the present workload still reject a history. Undefined if they reach no verdict. */

@@ -5,7 +5,7 @@ import type { CampaignRun, Registry, RuntimeName } from '../model/index.ts';
 import type { Repro } from '../shrink/repro.ts';
 import { afterCampaign, courseOf, type Identified } from './after-campaign.ts';
 import { codeVersion } from './code-version.ts';
-import { evidenceOf } from './evidence.ts';
+import { evidenceOf, hasInvariant } from './evidence.ts';
 import { type Finding, findingsIn, writeFinding } from './finding-files.ts';
 import { type Failure, type Identity, identify, idOf, reliableIdentities } from './identity.ts';
 import { reliablyFound } from './planted.ts';
@@ -135,7 +135,13 @@ async function withProofs(
 	try {
 		const environment = { registry, executor, jobs: jobs ?? jobsDefault(run.runtime) };
 		const planted = await reliablyFound(sameTest, environment);
-		const proofs = { ...(planted && { planted }), ...(evidence && { evidence }) };
+		const { checker, type } = finding.found;
+		const isInvariant = checker === 'invariants' && hasInvariant(run.system, type, registry);
+		const proofs = {
+			...(planted && { planted }),
+			...(evidence && { evidence }),
+			...(isInvariant && { invariant: type }),
+		};
 		return { ...finding, finding: { ...finding.finding, ...proofs } };
 	} finally {
 		await executor.close();

@@ -24,10 +24,10 @@ async function night(system: System, seeds: string): Promise<readonly Finding[]>
 	return findingsIn(findings);
 }
 
-function verifyWith(system: System): Promise<Verification> {
+function verifyWith(system: System, from = findings): Promise<Verification> {
 	const { registry } = joinConfig(builtIn, { systems: [system] }, null);
 	const { signal } = new AbortController();
-	return verify(readFinding('till', findings).finding, {
+	return verify(readFinding('till', from).finding, {
 		...{ registry, signal, jobs: 1, firstSeed: 1000n, budgetMs: null },
 		executor: createLocalExecutor({ registry, versions, signal }),
 		isKnown: () => false,
@@ -58,5 +58,19 @@ describe('a finding', () => {
 		expect((await night(correct, '41..41'))[0]?.finding.cleanRuns).toBe(1);
 		expect((await night(correct, '51..80'))[0]?.finding).toMatchObject({ state: 'fixed' });
 		expect((await night(broken, '1..12'))[0]?.finding).toMatchObject({ state: 'back' });
+	});
+});
+
+it('does not take the removal of the broken invariant for a fix', async () => {
+	const withInvariant = (violation: string | undefined): System => ({
+		...correct,
+		invariants: [{ name: 'balanced', description: 'for this test', watch: () => ({ afterEvent: () => violation }) }],
+	});
+	const own = join(folder, 'invariant');
+	await campaign({ systems: [withInvariant('it is not')], seeds: '1..3', findings: own, out: join(folder, 'runs') });
+	expect(await verifyWith(withInvariant(undefined), own)).toMatchObject({ conclusion: 'fixed' });
+	expect(await verifyWith(correct, own)).toMatchObject({
+		conclusion: 'weaker',
+		reasons: ['The system no longer has the invariant `balanced`.'],
 	});
 });

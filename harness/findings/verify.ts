@@ -8,7 +8,7 @@ import { repeat, shareOf } from '../shrink/repeat.ts';
 import { assertRunnable, optionsOf } from '../shrink/repro.ts';
 import { runsUntilShown, type Share } from '../shrink/share.ts';
 import { chanceOfNone, cleanRunsNeeded, errorMax } from './clean-runs.ts';
-import { rejects } from './evidence.ts';
+import { hasInvariant, rejects } from './evidence.ts';
 import type { Finding } from './finding-files.ts';
 import { freshTest } from './fresh-test.ts';
 import { inLanes, missedNow, type PlantedEnvironment } from './planted.ts';
@@ -108,12 +108,14 @@ function conclude({
 	return unclear.length > 0 ? { conclusion: 'unclear', reasons: unclear } : { conclusion: 'fixed', reasons: [] };
 }
 
-/** A workload without the checker, or a system without the mutant, cannot show the finding any more. */
+/** A workload without the checker, or a system without the mutant or the invariant, cannot show the finding any more. */
 function whyNotRunnable(finding: Finding, { registry }: VerifyEnvironment): string | undefined {
 	try {
 		assertRunnable('The finding', finding, registry);
 		prepareTest(optionsOf(finding), registry, createRuntime(optionsOf(finding)));
-		return undefined;
+		const { invariant } = finding.finding;
+		const isRemoved = invariant !== undefined && !hasInvariant(finding.options.system, invariant, registry);
+		return isRemoved ? `The system no longer has the invariant \`${invariant}\`.` : undefined;
 	} catch (error) {
 		return `${(error as Error).message.replace(/\.?$/, '.')}`;
 	}

@@ -34,6 +34,8 @@ export interface FindingRecord {
 	readonly planted?: readonly string[];
 	/** A short history that the checker rejects, to notice a weaker check. */
 	readonly evidence?: readonly unknown[];
+	/** The invariant of the system that it breaks, to notice its removal. */
+	readonly invariant?: string;
 }
 
 /** A recorded run with another seed, and with its times multiplied by `stretch`. */
@@ -100,4 +102,5 @@ export const findingSchema: z.ZodType<unknown> = z.strictObject({
 	variants: z.array(z.strictObject({ seed: z.string().regex(/^\d+$/), stretch: z.number().positive() })).optional(),
 	planted: z.array(z.string()).optional(),
 	evidence: z.array(z.json()).optional(),
+	invariant: z.string().optional(),
 });
