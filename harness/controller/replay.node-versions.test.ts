@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 import { afterAll, describe, expect, it } from 'vitest';
+import { withRequire } from '../runtimes/user-code.ts';
 
 /** Prints the seed, the trace hash and a hash of the history, for Raft with a swarm of faults. */
 const program = `
@@ -38,9 +39,7 @@ async function bundleProgram(): Promise<void> {
 		target: 'node20',
 		outfile: file,
 		external: ['dockerode', 'execa', 'esbuild'],
-		banner: {
-			js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
-		},
+		banner: { js: withRequire },
 	});
 }
 

@@ -3,7 +3,8 @@ import type { Entry } from '../program/interests.ts';
 import type { EpollOpen, Interest, Open, Watchable } from '../program/open-files.ts';
 import type { Thread } from '../program/process.ts';
 
-const edgeTriggered = 0x80000000;
+/** `EPOLLET` and `EPOLLONESHOT` */
+export const epollFlags = { edgeTriggered: 0x80000000, once: 0x40000000 } as const;
 /** The events of `poll`. */
 export const pollEvents = { in: 1, out: 4, error: 8, hangup: 16, invalid: 32, readHangup: 0x2000 } as const;
 /** Reported even if the program did not ask for them. */
@@ -47,7 +48,7 @@ export function eventsOf(interest: Interest, thread: Thread): number {
 	// The kernel forgets what the program has closed.
 	if (open.references === 0) return 0;
 	const ready = readinessOf(open, thread) & events;
-	if ((events & edgeTriggered) === 0) return ready;
+	if ((events & epollFlags.edgeTriggered) === 0) return ready;
 	// Again only after something has arrived, or the program has emptied, or filled, the socket.
 	const isNew = open.drained > seenDrained || arrivalsOf(open) > seenArrivals;
 	return (isNew ? ready & ~pollEvents.out : 0) | (open.filled > seenFilled ? ready & pollEvents.out : 0);

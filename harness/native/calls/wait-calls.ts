@@ -6,10 +6,18 @@ import { native, type Outcome } from '../program/outcome.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import type { Handlers } from './handlers.ts';
-import { arrivalsOf, eventsOf, hasEvents, isWatchable, pollEvents, readinessOf, unaskedEvents } from './readiness.ts';
+import {
+	arrivalsOf,
+	epollFlags,
+	eventsOf,
+	hasEvents,
+	isWatchable,
+	pollEvents,
+	readinessOf,
+	unaskedEvents,
+} from './readiness.ts';
 import { nanosOf } from './time-calls.ts';
 
-const once = 0x40000000;
 const control = { add: 1, remove: 2, modify: 3 } as const;
 const eventSize = 12;
 /**
@@ -40,7 +48,7 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 			interest.seenArrivals = arrivalsOf(interest.open);
 		}
 		if (ready & pollEvents.out) interest.seenFilled = interest.open.filled;
-		if (interest.events & once) interest.events = 0;
+		if (interest.events & epollFlags.once) interest.events = 0;
 		eventMemory.bytes.writeUInt32LE(ready, count * eventSize);
 		interest.data.copy(eventMemory.bytes, count * eventSize + 4);
 		if (interest.open.kind === 'socket' && process.open.get(watched) === interest.open) {

@@ -1,11 +1,10 @@
 import { Connection } from '../../machine/network/connection.ts';
 import { HostLimit } from '../../machine/program.ts';
+import { epollFlags, pollEvents } from '../calls/readiness.ts';
 import type { EpollOpen, Interest, SocketOpen } from '../program/open-files.ts';
 import type { Process } from '../program/process.ts';
 
-/** `EPOLLIN | EPOLLET` */
-const edgeOfInput = 0x8000_0001;
-const once = 0x4000_0000;
+const edgeOfInput = pollEvents.in | epollFlags.edgeTriggered;
 
 /**
  * Links an accepted socket with its other end, if the same process has that. The ends of such a pair pass bytes without packets, so a
@@ -54,7 +53,8 @@ export function readerOf(process: Process, { socket, otherEnd }: SocketOpen): Re
 	if (otherEnd === undefined || watch === undefined || watch === 'several') return undefined;
 	const { fd, epollFd, epoll } = watch;
 	const interest = epoll.interests.get(fd);
-	if (interest?.open !== otherEnd || (interest.events & (edgeOfInput | once)) >>> 0 !== edgeOfInput) return undefined;
+	if (interest?.open !== otherEnd || (interest.events & (edgeOfInput | epollFlags.once)) !== edgeOfInput)
+		return undefined;
 	if (process.open.get(fd) !== otherEnd || process.open.get(epollFd) !== epoll) return undefined;
 	return (socket as Connection).canPass(otherEnd.socket as Connection) ? { fd, epoll: epollFd, interest } : undefined;
 }
