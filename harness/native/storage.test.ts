@@ -48,6 +48,18 @@ describe.skipIf(whyNoPython !== undefined)('the files of a program for Linux', (
 		expect((await run({ unsynced: 'lost' })).hash).toBe(hash);
 	});
 
+	it('keep in a power failure the order in which threads wrote through one descriptor', async () => {
+		const test = { commands: [[python, '-u', pathOf('shared_writes.py')]], dataFolder: '/data' };
+		const before = await runPrograms(test);
+		expect(before.lines.map((line) => line.split(' ', 2).join(' '))).toEqual([
+			'shared 900',
+			'appended 900',
+			'synced 900',
+		]);
+		const after = await runPrograms({ ...test, fault: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' } });
+		expect(after.lines).toEqual(before.lines);
+	});
+
 	it('may keep a part of what was not synced', async () => {
 		const { lines } = await run({ unsynced: 'torn' });
 		const isSafe = (line: string): boolean => line.startsWith('synced') || line.startsWith('o-');

@@ -25,6 +25,19 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 		expect((await simulate(script)).hash).toBe(hash);
 	});
 
+	it('show the interfaces and routes of the node', async () => {
+		expect((await simulate('interfaces.py')).lines).toEqual([
+			'getifaddrs 0',
+			'lo 127.0.0.1 255.0.0.0',
+			'eth0 10.0.0.1 255.0.0.0',
+			"[(1, 'lo'), (2, 'eth0')] 2 lo",
+			'ioctl 10.0.0.1 02:42:0a:00:00:01',
+			'No such device',
+			'routes True then type 3',
+			'new route -1',
+		]);
+	});
+
 	it('end the run by name where they are not supported, and blame no node', async () => {
 		await expect(simulate('unsupported.py')).rejects.toMatchObject({
 			message: 'The program of n1 calls `process_vm_readv` in `python3`, which the simulation does not support',

@@ -1,7 +1,7 @@
 import { isAnyAddress, type SocketAddress } from '../../machine/network/addresses.ts';
 import type { Tracee } from '../tracee.ts';
 
-export const families = { unspecified: 0, unix: 1, internet: 2, internet6: 10 } as const;
+export const families = { unspecified: 0, unix: 1, internet: 2, internet6: 10, netlink: 16 } as const;
 
 const sizes = { internet: 16, internet6: 28 } as const;
 /** How an address of IPv6 begins that means one of IPv4. */
@@ -30,11 +30,16 @@ export function writeAddress(
 	{ ip, port }: SocketAddress,
 	isVersion6: boolean,
 ): void {
-	if (at === 0 || sizeAt === 0) return;
 	const bytes = Buffer.alloc(isVersion6 ? sizes.internet6 : sizes.internet);
 	bytes.writeUInt16LE(isVersion6 ? families.internet6 : families.internet, 0);
 	bytes.writeUInt16BE(port, 2);
 	bytes.set(bytesOfIp(ip, isVersion6), isVersion6 ? 8 : 4);
+	writeSized(tracee, at, sizeAt, bytes);
+}
+
+/** @param sizeAt has the size of the program's buffer, and gets that of the address */
+export function writeSized(tracee: Tracee, at: number, sizeAt: number, bytes: Uint8Array): void {
+	if (at === 0 || sizeAt === 0) return;
 	const room = tracee.readU32(sizeAt) ?? 0;
 	tracee.write(at, bytes.subarray(0, room));
 	tracee.writeU32(sizeAt, bytes.length);

@@ -12,6 +12,8 @@ import type { ProgramState } from '../program/program-state.ts';
 import { registers } from '../tracee.ts';
 import { noteChange, notePathChange } from './file-writes.ts';
 import type { Handlers } from './handlers.ts';
+import { answerInterfaceRequest } from './interfaces/interface-requests.ts';
+import { interfacesOf } from './interfaces/interfaces.ts';
 import { lockPart, releaseLocks } from './lock-calls.ts';
 import { socketTableFor } from './socket-table.ts';
 
@@ -117,13 +119,16 @@ export const fileCalls: Handlers = {
 		}
 		return native;
 	},
-	[call.ioctl](_, { tracee, process }) {
+	[call.ioctl](program, { tracee, process }) {
+		const answer = answerInterfaceRequest(tracee, () => interfacesOf(program));
+		if (answer !== undefined) return answer;
 		const open = process.open.get(tracee.int(0));
 		if (open?.kind === 'output') return -linux.ENOTTY;
-		if (open?.kind !== 'socket') return native;
+		if (open === undefined) return native;
 		const request = tracee.int(1);
-		if (request === nonblockRequest) open.isNonblocking = tracee.readU32(tracee.arg(2)) !== 0;
-		if (request === availableRequest) {
+		if (request === nonblockRequest && 'isNonblocking' in open)
+			open.isNonblocking = tracee.readU32(tracee.arg(2)) !== 0;
+		if (request === availableRequest && open.kind === 'socket') {
 			tracee.writeU32(tracee.arg(2), open.socket instanceof Connection ? open.socket.available : 0);
 			return 0;
 		}

@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import type { DiskRefusal } from '../../model/index.ts';
+import { kinds } from '../inside/descriptors.ts';
 import { linux } from '../linux-errors.ts';
 import type { NativeFile } from '../program/open-files.ts';
 import { native, type Outcome } from '../program/outcome.ts';
@@ -8,6 +9,7 @@ import type { ProgramState } from '../program/program-state.ts';
 
 /** `O_DSYNC`, which `O_SYNC` contains. */
 const syncFlag = 0x1000;
+const appendFlag = 0x400;
 
 /** The file has the present as its time. */
 export function noteChange(program: ProgramState, { identity }: NativeFile): void {
@@ -40,7 +42,8 @@ export function waitForSync(
 }
 
 /**
- * A write to a file. The simulated disk gets the bytes first, and syncs them if the program has opened the file so.
+ * A write to a file, with a sync if the program has opened the file so. The supervisor writes, so that no other thread and no kill comes
+ * between the kernel's file and the simulated disk.
  *
  * @param at nothing for the position of the descriptor
  */
@@ -51,15 +54,30 @@ export function writeToFile(
 	bytes: () => Uint8Array,
 	at?: number,
 ): Outcome {
+	if (thread.isWoken) return thread.syncResult < 0 ? thread.syncResult : thread.written;
 	const { process, tracee } = thread;
 	const fd = tracee.int(0);
-	if (thread.isWoken) {
-		const { syncResult } = thread;
-		return () => (syncResult < 0 ? syncResult : undefined);
+	const isOnDisk = program.disk.has(process, fd);
+	const { flags } = file;
+	const waitsForSync = isOnDisk && (flags & syncFlag) !== 0;
+	program.machine.shared.setKind(
+		process,
+		fd,
+		waitsForSync || file.inode === undefined ? kinds.file : kinds.writtenFile,
+	);
+	if (!isOnDisk) {
+		noteChange(program, file);
+		return native;
 	}
-	program.disk.written(process, fd, bytes, at);
-	noteChange(program, file);
-	if ((file.flags & syncFlag) === 0) return native;
+	const position = (flags & appendFlag) === 0 ? (at ?? file.position) : file.size;
+	const content = bytes().subarray(0, Math.max(0, process.fileSizeLimit - position));
+	// The kernel has nothing to write either, and knows the error.
+	if (content.length === 0) return native;
+	const count = file.writeAll(content, at);
+	if (count <= 0) return count;
+	program.fileWritten(process, fd, content.subarray(0, count), position, program.now);
+	if (!waitsForSync) return count;
+	thread.written = count;
 	const outcome = waitForSync(program, thread, (then) => program.disk.sync(process, fd, then));
-	return outcome === 0 ? native : outcome;
+	return outcome === 0 ? count : outcome;
 }

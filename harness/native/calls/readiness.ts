@@ -19,6 +19,8 @@ export function readinessOf(open: Watchable, thread: Thread): number {
 	switch (open.kind) {
 		case 'input':
 			return open.input.isReadable ? pollEvents.in : 0;
+		case 'routes':
+			return pollEvents.out | (open.answers.length > 0 ? pollEvents.in : 0);
 		case 'timer':
 			return open.expirations > 0 ? pollEvents.in : 0;
 		case 'signals':

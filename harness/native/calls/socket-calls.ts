@@ -14,6 +14,7 @@ import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import { asTarget, families, readAddress, writeAddress } from './addresses.ts';
 import type { Handlers } from './handlers.ts';
+import { configureRouteSocket, openRouteSocket } from './interfaces/route-sockets.ts';
 import { transferNatively } from './native-transfer.ts';
 import { openPlaceholder } from './placeholder.ts';
 import { pollEvents } from './readiness.ts';
@@ -45,6 +46,7 @@ type OnSocket = (program: ProgramState, thread: Thread, open: SocketOpen) => Out
 function onSocket(handle: OnSocket): (program: ProgramState, thread: Thread) => Outcome {
 	return (program, thread) => {
 		const open = thread.process.open.get(thread.tracee.int(0));
+		if (open?.kind === 'routes') return configureRouteSocket(thread, open);
 		return open?.kind === 'socket' ? handle(program, thread, open) : native;
 	};
 }
@@ -142,6 +144,7 @@ export const socketCalls: Handlers = {
 		const { tracee } = thread;
 		const family = tracee.int(0);
 		if (family === families.unix) return native;
+		if (family === families.netlink) return openRouteSocket(thread);
 		if (family !== families.internet && family !== families.internet6) return -linux.EAFNOSUPPORT;
 		const type = tracee.int(1);
 		return openPlaceholder(thread, type, () => newSocket(type, family === families.internet6));
@@ -174,6 +177,9 @@ export const socketCalls: Handlers = {
 		writeAddress(tracee, tracee.arg(1), tracee.arg(2), socket.remote, isVersion6);
 		return 0;
 	}),
-	[call.setsockopt]: onSocket((_, thread, open) => setOption(thread, open)),
+	[call.setsockopt]: onSocket((_, { tracee }, open) => {
+		setOption(open, tracee.int(1), tracee.int(2), tracee.read(tracee.arg(3), Math.max(0, tracee.int(4))));
+		return 0;
+	}),
 	[call.getsockopt]: onSocket((_, thread, open) => getOption(thread, open)),
 };

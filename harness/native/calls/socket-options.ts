@@ -33,7 +33,7 @@ const optionSizes: ReadonlyMap<number, number> = new Map([
 const bufferSize = 262_144;
 const protocols = { tcp: 6, udp: 17 } as const;
 
-const keyOf = (level: number, option: number): string => `${level} ${option}`;
+const keyOf = (level: number, option: number): number => level * 0x1_0000 + option;
 
 function numberOf({ options }: SocketOpen, level: number, option: number): number {
 	const value = options.get(keyOf(level, option));
@@ -57,15 +57,9 @@ export function portOptionsOf(open: SocketOpen): PortOptions {
 	};
 }
 
-export function setOption({ tracee }: Thread, open: SocketOpen): number {
-	const level = tracee.int(1);
-	const option = tracee.int(2);
-	open.options.set(
-		keyOf(level, option),
-		Buffer.from(tracee.read(tracee.arg(3), Math.min(tracee.int(4), optionSizeMax))),
-	);
+export function setOption(open: SocketOpen, level: number, option: number, value: Uint8Array): void {
+	open.options.set(keyOf(level, option), Buffer.from(value.subarray(0, optionSizeMax)));
 	applyOptions(open);
-	return 0;
 }
 
 /** A connection behaves as its socket's options say, also if they were set before it began. */

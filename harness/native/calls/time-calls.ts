@@ -1,6 +1,7 @@
 import { call } from '../call-numbers.ts';
 import { codeAddress } from '../clock/clock-page.ts';
-import type { Outcome } from '../program/outcome.ts';
+import { MonitorSleep, monitorSleepNanos } from '../program/monitor-sleep.ts';
+import { blocked, type Outcome } from '../program/outcome.ts';
 import { shortSleepNanos } from '../program/pace.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -40,11 +41,14 @@ function sleep(program: ProgramState, thread: Thread, until: number): Outcome {
 }
 
 /** A short sleep. Go's monitor polls in this way, so the sleep takes longer unless another thread waits for the disk. */
-function nap(program: ProgramState, thread: Thread, until: number): Outcome {
+function nap(program: ProgramState, thread: Thread, nanos: number, until: number): Outcome {
 	const { now, scheduler } = program;
 	if (now >= until) return 0;
 	const isPunctual = !scheduler.hasOthers || scheduler.waiting.some(({ waiting }) => waiting?.isUninterruptible);
-	return program.block(thread, { until: isPunctual ? until : now + napMaxNanos });
+	if (isPunctual || nanos !== monitorSleepNanos)
+		return program.block(thread, { until: isPunctual ? until : now + napMaxNanos });
+	thread.waiting = new MonitorSleep(thread, program.clock, napMaxNanos);
+	return blocked;
 }
 
 /** Time, randomness, and what differs between machines. */
@@ -60,7 +64,9 @@ export const timeCalls: Handlers = {
 	[call.nanosleep](program, thread) {
 		const nanos = nanosOf(thread, thread.tracee.arg(0));
 		thread.deadline ??= program.now + program.pace.sleep(nanos);
-		return nanos < shortSleepNanos ? nap(program, thread, thread.deadline) : sleep(program, thread, thread.deadline);
+		return nanos < shortSleepNanos
+			? nap(program, thread, nanos, thread.deadline)
+			: sleep(program, thread, thread.deadline);
 	},
 	[call.clock_nanosleep](program, thread) {
 		const { tracee } = thread;

@@ -2,11 +2,10 @@ import { Connection } from '../../machine/network/connection.ts';
 import { DatagramSocket } from '../../machine/network/datagram-socket.ts';
 import { Refusal } from '../../machine/network/socket.ts';
 import { call } from '../call-numbers.ts';
-import { kinds } from '../inside/descriptors.ts';
 import { pass } from '../inside/pairs.ts';
 import { transfer } from '../libc.ts';
 import { linux, toLinux } from '../linux-errors.ts';
-import type { InputOpen, SignalOpen, SocketOpen, TimerOpen } from '../program/open-files.ts';
+import type { InputOpen, RouteOpen, SignalOpen, SocketOpen, TimerOpen } from '../program/open-files.ts';
 import { blocked, native, type Outcome } from '../program/outcome.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -14,12 +13,13 @@ import type { Tracee } from '../tracee.ts';
 import { readAddress, writeAddress } from './addresses.ts';
 import { writeToFile } from './file-writes.ts';
 import type { Handlers } from './handlers.ts';
+import { sendRouteRequest, writeRouteAddress } from './interfaces/route-sockets.ts';
 import { transferNatively } from './native-transfer.ts';
 import { pollEvents, readinessOf } from './readiness.ts';
 import { openDatagrams } from './socket-calls.ts';
 import { receiveTimeoutOf, sendTimeoutOf } from './socket-options.ts';
 
-const messageFlags = { peek: 0x2, dontWait: 0x40, waitAll: 0x100 } as const;
+const messageFlags = { peek: 0x2, truncated: 0x20, dontWait: 0x40, waitAll: 0x100 } as const;
 /** A connection takes no more until the program has read. */
 const waitAllMax = 131_072;
 
@@ -163,6 +163,23 @@ function readInput(program: ProgramState, thread: Thread, open: InputOpen, parts
 	return count;
 }
 
+function readRoutes(
+	program: ProgramState,
+	thread: Thread,
+	open: RouteOpen,
+	parts: readonly Part[],
+	flags: number,
+): Outcome {
+	const answer = (flags & messageFlags.peek) === 0 ? open.answers.shift() : open.answers[0];
+	if (open.answers.length === 0) open.drained++;
+	if (answer === undefined) {
+		if (open.isNonblocking || (flags & messageFlags.dontWait) !== 0) return -linux.EAGAIN;
+		return program.block(thread, { isReady: () => open.answers.length > 0 });
+	}
+	scatter(thread.tracee, parts, answer);
+	return (flags & messageFlags.truncated) === 0 ? Math.min(answer.length, sizeOf(parts)) : answer.length;
+}
+
 function readEvent(program: ProgramState, thread: Thread, open: TimerOpen | SignalOpen): Outcome {
 	const isReady = (): boolean => readinessOf(open, thread) !== 0;
 	open.drained++;
@@ -217,6 +234,10 @@ export function read(
 		return outcome;
 	}
 	thread.changesReadiness = true;
+	if (open.kind === 'routes') {
+		writeRouteAddress(tracee, address, addressSize, 0);
+		return readRoutes(program, thread, open, parts(), flags);
+	}
 	if (open.kind === 'input') return readInput(program, thread, open, parts());
 	if (open.kind === 'timer' || open.kind === 'signals') return readEvent(program, thread, open);
 	if (open.kind !== 'random') return -linux.EINVAL;
@@ -234,7 +255,6 @@ export function write(program: ProgramState, thread: Thread, parts: () => readon
 	if (open === undefined) {
 		const file = process.file(fd);
 		if (!file?.isRegular) return writeNatively(program, thread, parts());
-		shared.setKind(process, fd, kinds.file);
 		return writeToFile(program, thread, file, () => gather(tracee, parts()));
 	}
 	if (open.kind === 'socket') {
@@ -243,6 +263,10 @@ export function write(program: ProgramState, thread: Thread, parts: () => readon
 		if (open.filled !== filled) thread.changesReadiness = true;
 		shared.share(process, fd, open);
 		return outcome;
+	}
+	if (open.kind === 'routes') {
+		thread.changesReadiness = true;
+		return sendRouteRequest(program, open, gather(tracee, parts()));
 	}
 	if (open.kind !== 'output') return -linux.EINVAL;
 	const bytes = gather(tracee, parts());
@@ -284,5 +308,6 @@ export const transferCalls: Handlers = {
 		return writeToFile(program, thread, file, () => gather(tracee, single(thread)()), tracee.arg(3));
 	},
 	[call.pwritev]: writeVector,
-	[call.pwritev2]: writeVector,
+	// Its flags ask for a sync or an append. Programs then do as on kernels that lack them.
+	[call.pwritev2]: (program, thread) => (thread.tracee.int(5) === 0 ? writeVector(program, thread) : -linux.EOPNOTSUPP),
 };

@@ -227,6 +227,7 @@ export const waitCalls: Handlers = {
 	},
 	[call.inotify_add_watch](program) {
 		program.watchesFiles = true;
+		program.machine.shared.watchesFiles = true;
 		return native;
 	},
 	[call.epoll_wait]: waitForEpoll,

@@ -23,7 +23,6 @@ function isVolatile(path: string): boolean {
 
 /** In the place of a descriptor: the folder of the process. */
 export const currentFolder = -100;
-const appendFlag = 0x400;
 /** What the kernel adds to the name of an open file that has none any more, or none yet. */
 const unnamed = ' (deleted)';
 
@@ -66,14 +65,16 @@ export class DiskMirror {
 		if (file.inode !== undefined && file.inode !== 'none' && isTruncated) this.#files.resize(file.inode, 0);
 	}
 
-	/** Call it before the kernel writes. */
-	written(process: Process, fd: number, bytes: () => Uint8Array, at?: number): void {
+	/** Whether the simulated disk repeats the changes of the file. Call it before the first write: it copies what the file has so far. */
+	has(process: Process, fd: number): boolean {
+		return this.#fileOf(process, fd) !== undefined;
+	}
+
+	written(process: Process, fd: number, bytes: Uint8Array, position: number): void {
 		const inode = this.#fileOf(process, fd);
-		const file = process.file(fd);
-		if (inode === undefined || file === undefined) return;
-		const content = bytes();
-		useMemory(content.length);
-		this.#files.write(inode, at ?? ((file.flags & appendFlag) === 0 ? file.position : inode.size), content);
+		if (inode === undefined) return;
+		useMemory(bytes.length);
+		this.#files.write(inode, position, bytes);
 	}
 
 	/** The kernel has changed a range by a call whose bytes are not those of the program's memory. */

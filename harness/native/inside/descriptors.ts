@@ -1,7 +1,24 @@
-import type { SocketOpen } from '../program/open-files.ts';
+import type { Open, SocketOpen } from '../program/open-files.ts';
 
-/** `enum` in `answer.c`: what a descriptor is. The kernel alone serves the first three. */
-export const kinds = { unseen: 0, file: 1, other: 2, socket: 3, epoll: 4, served: 5 } as const;
+/** `enum` in `answer.c`: what a descriptor is. The kernel serves the first four. */
+export const kinds = {
+	unseen: 0,
+	file: 1,
+	/** The simulated disk knows the file, and a write to it does not wait for a sync. */
+	writtenFile: 2,
+	other: 3,
+	/** The machine code knows what it can read and write. */
+	socket: 4,
+	unsharedSocket: 5,
+	epoll: 6,
+	output: 7,
+	served: 8,
+} as const;
+
+/** The kind of a descriptor that the supervisor has just opened. */
+export function kindOf({ kind }: Open): number {
+	return kind === 'socket' ? kinds.unsharedSocket : kind === 'output' ? kinds.output : kinds.served;
+}
 
 /** The connections of a process that its machine code knows, by descriptor. */
 export class SharedConnections {

@@ -18,6 +18,9 @@ export const detoursSize: number = 1 << 20;
 export const sharedSize: number = offsets.detours + detoursSize;
 export const answerAddress: number = sharedAddress + offsets.answerCode;
 
+export const isInAnswerCode = (address: number): boolean =>
+	address >= answerAddress && address < sharedAddress + offsets.end;
+
 if (answerCode.length > offsets.end - offsets.answerCode) throw new Error('answer.c has become too large');
 
 /** A jump reaches 2 GB. Libraries are at the end of the address space, and programs with a fixed address at its start. */

@@ -1,13 +1,13 @@
 import { Connection } from '../../machine/network/connection.ts';
-import { errno, mmap, munmap, transfer, viewAt } from '../libc.ts';
+import { errno, mmap, munmap, viewAt } from '../libc.ts';
 import type { SocketOpen } from '../program/open-files.ts';
 import type { Process, Thread } from '../program/process.ts';
 import { CallSites } from './call-sites.ts';
 import { kinds, type SharedConnections } from './descriptors.ts';
 import { detoursSize, offsets, sharedAddress, sharedSize } from './layout.ts';
-import { readerOf, repeatEvent, repeatPass } from './pairs.ts';
+import { type LoggingProgram, repeatLog } from './log.ts';
+import { readerOf } from './pairs.ts';
 
-const records = { read: 1, empty: 2, written: 3, closed: 4, woken: 5, passed: 6, polled: 7 } as const;
 /** Positions of 32-bit words in `struct shared`. */
 const state = {
 	budget: 0,
@@ -20,6 +20,7 @@ const state = {
 	waiters: 14,
 	limit: 78,
 	unpolled: 80,
+	watchesFiles: 81,
 } as const;
 /** The same in `struct descriptor`. */
 const field = { kind: 0, generation: 1, at: 2, size: 3, room: 4, pair: 5, data: 6, count: 8 } as const;
@@ -30,13 +31,6 @@ const contentSize = offsets.tables - offsets.content;
 /** More is read with a stop, which costs little in comparison. */
 const sharedReadMax = 16_384;
 const waitersMax = 32;
-const isShort = 0x8000_0000;
-
-/** The threads that the calls of another one may wake: see `ProgramState`. */
-interface WaitingThreads {
-	wakeFutex(word: string, count: number): number;
-	readonly locks: { happened(): void };
-}
 
 /** Another descriptor of the same socket would not know what was read. */
 function isShareable({ socket, isNonblocking, references }: SocketOpen): boolean {
@@ -54,6 +48,7 @@ export class SharedState {
 	readonly #address: number;
 	#bytes: Buffer;
 	#words: Uint32Array;
+	#log: Buffer;
 	#contentUsed = 0;
 	#networkChanges = 0;
 	readonly #users = new Set<SharedConnections>();
@@ -64,6 +59,7 @@ export class SharedState {
 		if (this.#address < 0) throw new Error(`mmap: errno ${errno()}`);
 		this.#bytes = viewAt(this.#address, sharedSize);
 		this.#words = new Uint32Array(this.#bytes.buffer, this.#bytes.byteOffset, sharedSize / 4);
+		this.#log = this.#bytes.subarray(offsets.log, offsets.content);
 		this.sites = new CallSites(this.#bytes.subarray(offsets.detours, offsets.detours + detoursSize));
 		this.#set(state.generation, 1);
 	}
@@ -112,40 +108,17 @@ export class SharedState {
 		this.#set(state.locksAreAwaited, Number(areAwaited));
 	}
 
+	set watchesFiles(isWatching: boolean) {
+		this.#set(state.watchesFiles, Number(isWatching));
+	}
+
 	/** Carries out what the machine code has answered. Returns how many calls that were. */
-	apply(program: WaitingThreads, process: Process): number {
+	apply(program: LoggingProgram, process: Process): number {
 		const used = this.#get(state.used);
 		const end = this.#get(state.logged);
 		if (end === 0) return used;
 		this.#set(state.logged, 0);
-		const readers: Connection[] = [];
-		for (let at = offsets.log; at < offsets.log + end; ) {
-			const what = this.#words[at / 4] as number;
-			const fd = this.#words[at / 4 + 1] as number;
-			const size = this.#words[at / 4 + 2] as number;
-			at += 12;
-			if (what === records.woken) {
-				program.wakeFutex(process.nameOwnWord(size * 2 ** 32 + fd), 1);
-				continue;
-			}
-			if (what === records.closed) {
-				process.close(fd);
-				program.locks.happened();
-				continue;
-			}
-			const open = process.open.get(fd & ~isShort) as SocketOpen;
-			const socket = open.socket as Connection;
-			if (what === records.written) {
-				socket.write(this.#bytes.subarray(at, at + size));
-				at += Math.ceil(size / 4) * 4;
-			} else if (what === records.passed) {
-				readers.push(repeatPass(open, this.#bytes.subarray(at, at + size)));
-				at += Math.ceil(size / 4) * 4;
-			} else if (what === records.polled) {
-				repeatEvent(process, fd, size);
-			} else if (what === records.read) socket.read(transfer.bytes.subarray(0, size));
-			if (what === records.empty || (fd & isShort) !== 0) open.drained++;
-		}
+		const readers = repeatLog(program, process, this.#log, end);
 		this.#set(state.unpolled, 0);
 		// Their bytes were in the log, and other threads may wait for them.
 		if (readers.some(({ available }) => available > 0)) this.networkChanged();
@@ -216,7 +189,7 @@ export class SharedState {
 		if (table === 0 || fd >= descriptorsMax) return;
 		const entry = this.#entry(table, fd);
 		const words = this.#words;
-		words[entry + field.kind] = kinds.served;
+		words[entry + field.kind] = kinds.unsharedSocket;
 		connections.shared.delete(fd);
 		if (!isShareable(open)) return;
 		const socket = open.socket as Connection;
@@ -256,6 +229,7 @@ export class SharedState {
 	dispose(): void {
 		// An access to the memory itself would end this process.
 		this.#bytes = Buffer.alloc(0);
+		this.#log = this.#bytes;
 		this.#words = new Uint32Array(0);
 		munmap(this.#address, sharedSize);
 	}

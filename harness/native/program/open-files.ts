@@ -14,7 +14,7 @@ import type { Timer } from './timers.ts';
 /** What a descriptor refers to, where the supervisor and not the kernel serves it. Copies of the descriptor share it. */
 export type Open = Watchable | OutputOpen | RandomOpen;
 /** Something may come from it later. */
-export type Watchable = SocketOpen | InputOpen | TimerOpen | SignalOpen | EpollOpen;
+export type Watchable = SocketOpen | RouteOpen | InputOpen | TimerOpen | SignalOpen | EpollOpen;
 
 interface Shared {
 	/** Descriptors in all processes. */
@@ -31,7 +31,7 @@ export interface SocketOpen extends Shared, Edges {
 	local: SocketAddress;
 	readonly isVersion6: boolean;
 	/** What the program has set, by level and number: see `socket-options.ts`. */
-	readonly options: Map<string, Buffer>;
+	readonly options: Map<number, Buffer>;
 	/** Set if one process has opened both ends of the connection: see `inside/pairs.ts`. */
 	otherEnd?: SocketOpen | undefined;
 	/** The epoll that has watched it, with the descriptors of both. */
@@ -42,6 +42,15 @@ export interface SocketOpen extends Shared, Edges {
 export interface Edges {
 	drained: number;
 	filled: number;
+}
+
+/** A netlink socket, by which a program asks for its interfaces and routes. */
+export interface RouteOpen extends Shared, Edges {
+	readonly kind: 'routes';
+	port: number;
+	/** Datagrams that the program has not read. */
+	readonly answers: Buffer[];
+	isNonblocking: boolean;
 }
 
 /** stdin */
@@ -204,6 +213,24 @@ export class NativeFile {
 		pollMemory.bytes.writeInt32LE(this.handle, 0);
 		pollMemory.bytes.writeInt32LE(events, 4);
 		return poll(pollMemory.address, 1, 0) > 0 ? pollMemory.bytes.readInt16LE(6) : 0;
+	}
+
+	/**
+	 * Writes to a regular file. Returns the number of bytes, or a negative error number.
+	 *
+	 * @param at nothing for the position of the descriptor
+	 */
+	writeAll(bytes: Uint8Array, at?: number): number {
+		let done = 0;
+		do {
+			const part = bytes.subarray(done, done + transferSize);
+			transfer.bytes.set(part);
+			const number = at === undefined ? call.write : call.pwrite64;
+			const count = syscall(number, this.handle, transfer.address, part.length, (at ?? 0) + done);
+			if (count <= 0) return done > 0 || count === 0 ? done : -errno();
+			done += count;
+		} while (done < bytes.length);
+		return done;
 	}
 
 	/** Writes what fits without waiting. Returns the number of bytes, or a negative error number. */

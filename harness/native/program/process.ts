@@ -1,8 +1,8 @@
 import { readFileSync, readlinkSync } from 'node:fs';
 import type { RegularFile } from '../../machine/files/inode.ts';
 import { call } from '../call-numbers.ts';
-import { kinds, SharedConnections, type SharedDescriptors } from '../inside/descriptors.ts';
-import { close, syscall } from '../libc.ts';
+import { kindOf, kinds, SharedConnections, type SharedDescriptors } from '../inside/descriptors.ts';
+import { close, syscall, vectors } from '../libc.ts';
 import { requests, Tracee } from '../tracee.ts';
 import { type ProcessIdentity, rootIdentity } from './identity.ts';
 import { Occasions } from './occasions.ts';
@@ -89,7 +89,7 @@ export class Process {
 		open.references++;
 		this.open.set(fd, open);
 		if (closesOnExec) this.closeOnExec.add(fd);
-		this.#machine.shared.setKind(this, fd, kinds.served);
+		this.#machine.shared.setKind(this, fd, kindOf(open));
 	}
 
 	/** The number was closed or replaced. */
@@ -160,6 +160,13 @@ export class Process {
 
 	get ownGroup(): number {
 		return lastNumber(this.pid, this.pid, 'NSpgid');
+	}
+
+	/** `RLIMIT_FSIZE`, in bytes. */
+	get fileSizeLimit(): number {
+		const resource = 1;
+		const isKnown = syscall(call.prlimit64, this.pid, resource, 0, vectors.address) === 0;
+		return isKnown ? Number(vectors.bytes.readBigUInt64LE(0)) : Number.POSITIVE_INFINITY;
 	}
 
 	/** How many signals it may have got. */
@@ -258,7 +265,7 @@ export class Thread implements Stallable {
 	/** What wakes it has happened: a futex, a sync. */
 	isWoken = false;
 	isInterrupted = false;
-	/** The bytes of its `write` that a pipe has taken already. */
+	/** The bytes of its `write` that a pipe or a file has taken already. */
 	written = 0;
 	/** Called when the kernel has executed the call. */
 	finish: Finish | undefined;

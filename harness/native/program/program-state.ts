@@ -6,6 +6,7 @@ import type { DiskMirror } from '../disk/disk-mirror.ts';
 import { kill } from '../libc.ts';
 import type { NativeMachine } from '../machine/native-machine.ts';
 import { Occasions } from './occasions.ts';
+import type { NativeFile } from './open-files.ts';
 import { blocked } from './outcome.ts';
 import { Pace } from './pace.ts';
 import { PassedFiles } from './passed-files.ts';
@@ -48,6 +49,7 @@ export class ProgramState {
 		this.trace = trace;
 		this.pace = new Pace(host.random, this.clock);
 		this.disk = disk;
+		machine.shared.watchesFiles = false;
 	}
 
 	/** Nanoseconds of the program's monotonic clock. */
@@ -70,6 +72,16 @@ export class ProgramState {
 	deadline(thread: Thread, delay: number): number {
 		thread.deadline ??= this.now + delay;
 		return thread.deadline;
+	}
+
+	/**
+	 * Repeats on the simulated disk what the kernel has written.
+	 *
+	 * @param time nanoseconds of the program's clock
+	 */
+	fileWritten(process: Process, fd: number, bytes: Uint8Array, position: number, time: number): void {
+		this.disk.written(process, fd, bytes, position);
+		this.machine.identities.changed((process.file(fd) as NativeFile).identity, BigInt(time) + this.clock.real);
 	}
 
 	/** Returns how many threads it has woken. */

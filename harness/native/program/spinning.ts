@@ -1,4 +1,5 @@
 import type { ClockPage } from '../clock/clock-page.ts';
+import { isInAnswerCode } from '../inside/layout.ts';
 import { pointers, registers, requests, stops, type Tracee } from '../tracee.ts';
 import type { Thread } from './process.ts';
 import type { ProgramState } from './program-state.ts';
@@ -30,6 +31,7 @@ export function spins(tracee: Tracee, clock: ClockPage): boolean | number {
 	let reference = tracee.save();
 	let memory = nearbyMemory(tracee);
 	for (let step = 1; step < stepsMax; step++) {
+		if (isInAnswerCode(tracee.get(registers.rip))) return false;
 		const code = tracee.read(tracee.get(registers.rip), 2);
 		if (code[0] === 0x0f && leavesLoop.has(code[1] as number)) return false;
 		tracee.resume(requests.singleStep, 0);

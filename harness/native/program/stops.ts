@@ -4,6 +4,7 @@ import { handlers } from '../calls/index.ts';
 import { locksAreAwaited } from '../calls/lock-calls.ts';
 import { upNanos } from '../clock/clock-page.ts';
 import { emulateClock } from '../clock/processor-clock.ts';
+import { isInAnswerCode } from '../inside/layout.ts';
 import { linux, restarts } from '../linux-errors.ts';
 import { registers, requests, type Tracee } from '../tracee.ts';
 import { ended, executed, forked } from './life.ts';
@@ -13,11 +14,13 @@ import type { ProgramState } from './program-state.ts';
 import { mayBeFatal, temporaryMaskAt } from './signal-state.ts';
 import { spins, waitForOthers } from './spinning.ts';
 import { unsupported } from './unsupported.ts';
-import { type Alarm, isBeingStopped, takeAlarm, watched } from './watchdog.ts';
+import { type Alarm, dismissAlarm, isBeingStopped, takeAlarm, watched } from './watchdog.ts';
 
 /** Calls that `answer.c` may answer. */
 const answered: ReadonlySet<number> = new Set(
-	words(['read recvfrom write sendto close ioctl epoll_wait epoll_pwait futex']).map((name) => call[name]),
+	words(['read recvfrom write pwrite64 sendto close ioctl fcntl setsockopt epoll_wait epoll_pwait futex']).map(
+		(name) => call[name],
+	),
 );
 /** Calls after which descriptors are as ready as before, and those that see to it themselves. */
 const changesNothing: ReadonlySet<number> = new Set(
@@ -59,7 +62,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		if (thread.changesReadiness) shared.forget();
 		shared.begin(thread, thread.quantum, hasOthers ? 0 : program.limit);
 		const isAlive = tracee.resume(request, signal);
-		const status = isAlive ? watched(thread, () => waitForStop(program, thread, signal)) : tracee.wait(1);
+		const status = isAlive ? waitOutsideAnswers(program, thread, request, signal) : tracee.wait(1);
 		thread.quantum -= shared.apply(program, thread.process);
 		if (thread.changesReadiness) shared.forget();
 		thread.changesReadiness = false;
@@ -86,6 +89,23 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 			}
 			request = requests.cont;
 		}
+	}
+}
+
+/** The watchdog may stop a thread in `answer.c`, when half of a record is in the log. That thread does not spin, so it goes on. */
+function waitOutsideAnswers(
+	program: ProgramState,
+	thread: Thread,
+	request: number,
+	signal: number,
+): number | undefined {
+	const { tracee } = thread;
+	for (;;) {
+		const status = watched(thread, () => waitForStop(program, thread, signal));
+		if (status !== ((signals.stop << 8) | 0x7f)) return status;
+		tracee.load();
+		if (!isInAnswerCode(tracee.get(registers.rip)) || !dismissAlarm()) return status;
+		tracee.resume(request, 0);
 	}
 }
 
