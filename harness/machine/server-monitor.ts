@@ -1,7 +1,9 @@
-import { type NodeContext, type NodeId, type Place, UsageError } from '../model/index.ts';
+import { type NodeContext, type NodeId, type Place, type SendRequest, UsageError } from '../model/index.ts';
 import { openConnection } from '../runtimes/connections/byte-connection.ts';
 import { requestsOver } from '../runtimes/connections/http-request.ts';
+import { KeptConnections } from '../runtimes/connections/kept-connections.ts';
 import { SimulatedDialer } from '../runtimes/connections/simulated-dialer.ts';
+import type { Dialer } from '../runtimes/connections/stream.ts';
 import type { ClientLoop } from '../runtimes/virtual-time/client-loop.ts';
 import { SimulatedWorld } from '../runtimes/virtual-time/simulated-world.ts';
 import { outside } from '../runtimes/virtual-time/world.ts';
@@ -27,12 +29,22 @@ const requestTimeoutMs = 500;
 const waitsForRealTime =
 	'`isReady` or `inspect` of the program waits for something that does not happen in the simulation';
 
+/** A request keeps its connection only if it says so: an idle connection would block a server that serves one at a time. */
+function requestsOf(dialer: () => Dialer, portOf: MonitorOptions['portOf'], kept: KeptConnections): SendRequest {
+	const defaults = { timeoutMs: requestTimeoutMs };
+	const closing = requestsOver(dialer, portOf, defaults);
+	const keeping = requestsOver(dialer, portOf, defaults, kept);
+	return (node, method, path, body, options) =>
+		(options?.headers?.['Connection'] === 'keep-alive' ? keeping : closing)(node, method, path, body, options);
+}
+
 /** Asks the server of a node about its state, over the network of its machine. The questions are ordinary code in virtual time. */
 export class ServerMonitor {
 	readonly place: Place;
 	readonly #options: MonitorOptions;
 	readonly #dialer: SimulatedDialer;
 	readonly #world: SimulatedWorld;
+	readonly #kept = new KeptConnections(() => this.#dialer);
 	readonly #asking = new Set<AbortController>();
 	/** Whether the node is down. */
 	isClosed = false;
@@ -59,7 +71,7 @@ export class ServerMonitor {
 			node: context.id,
 			nodes,
 			address: (node) => ({ host: addressOf(node), port: portOf(node) }),
-			http: requestsOver(() => this.#dialer, portOf, { timeoutMs: requestTimeoutMs }),
+			http: requestsOf(() => this.#dialer, portOf, this.#kept),
 			connect: (node, to = portOf(node)) => openConnection(this.#dialer, node, to),
 		};
 	}
@@ -91,7 +103,7 @@ export class ServerMonitor {
 				end(undefined);
 			});
 		loop.expect({
-			isMet: () => !this.#asking.has(limit) || this.#world.hasTimers || this.#dialer.openCount > 0,
+			isMet: () => !this.#asking.has(limit) || this.#world.hasTimers || this.#dialer.openCount > this.#kept.idleCount,
 			otherwise: waitsForRealTime,
 		});
 	}

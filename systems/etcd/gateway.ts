@@ -1,4 +1,4 @@
-import type { NodeId, SendRequest } from '../../harness/model/index.ts';
+import type { HttpOptions, NodeId, SendRequest } from '../../harness/model/index.ts';
 
 /** The fields of answers that are used here. Those with default values are left out by etcd; numbers of 64 bits are strings. */
 export interface Answer {
@@ -28,8 +28,14 @@ export class EtcdError extends Error {
  *
  * @param method as in `kv/range`
  */
-export async function post(http: SendRequest, node: NodeId, method: string, body: object): Promise<Answer> {
-	const { status, json } = await http(node, 'POST', `/v3/${method}`, JSON.stringify(body));
+export async function post(
+	http: SendRequest,
+	node: NodeId,
+	method: string,
+	body: object,
+	options?: HttpOptions,
+): Promise<Answer> {
+	const { status, json } = await http(node, 'POST', `/v3/${method}`, JSON.stringify(body), options);
 	const answer = json() as Answer & { readonly code?: number; readonly message?: string };
 	if (status === 200) return answer;
 	throw new EtcdError(answer.code ?? 0, answer.message ?? `status ${status}`);

@@ -2,6 +2,7 @@ import type { Inspection, Place, ServerProgram } from '../../harness/model/index
 import { post } from './gateway.ts';
 
 const peerPort = 2_380;
+const keepAlive = { headers: { Connection: 'keep-alive' } };
 
 /** A static cluster. Everything it needs to know is on its command line, also after a restart. */
 export const etcdServer: ServerProgram = etcdWith();
@@ -41,6 +42,6 @@ export function etcdWith(...flags: readonly string[]): ServerProgram {
 }
 
 async function inspect({ node, http }: Place): Promise<Inspection> {
-	const { header, leader = '0', raftTerm = '0' } = await post(http, node, 'maintenance/status', {});
+	const { header, leader = '0', raftTerm = '0' } = await post(http, node, 'maintenance/status', {}, keepAlive);
 	return { role: leader === header?.member_id ? 'leader' : 'follower', term: Number(raftTerm) };
 }
