@@ -17,12 +17,18 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 		'times.py',
 		'polling.py',
 		'signal_in_call.py',
+		'shared_locks.py',
 	])('do the same as on this machine, twice alike: %s', { timeout: 180_000 }, async (script) => {
 		const { lines, hash } = await simulate(script);
 		expect(lines.length).toBeGreaterThan(1);
 		// The scripts print how long they have waited, and on a busy machine that is sometimes longer.
 		await expect.poll(() => runPythonHere(script), { timeout: 60_000, interval: 1_000 }).toEqual(lines);
 		expect((await simulate(script)).hash).toBe(hash);
+	});
+
+	it('log what a program writes to any name of its output', async () => {
+		const names = ['/dev/stdout', '/dev/stderr', '/dev/fd/1', '/proc/self/fd/2', '/tmp/error.log'];
+		expect((await simulate('outputs.py')).lines).toEqual(['found', ...names]);
 	});
 
 	it('show the interfaces and routes of the node', async () => {

@@ -15,9 +15,17 @@ import type { Handlers } from './handlers.ts';
 import { answerInterfaceRequest } from './interfaces/interface-requests.ts';
 import { interfacesOf } from './interfaces/interfaces.ts';
 import { lockPart, releaseLocks } from './lock-calls.ts';
+import { outputNamed } from './output-names.ts';
 import { socketTableFor } from './socket-table.ts';
 
-const openFlags = { write: 0x3, create: 0x40, truncate: 0x200, closeOnExec: 0x80000, unnamed: 0x400000 } as const;
+const openFlags = {
+	writeOnly: 0x1,
+	write: 0x3,
+	create: 0x40,
+	truncate: 0x200,
+	closeOnExec: 0x80000,
+	unnamed: 0x400000,
+} as const;
 const controls = { duplicate: 0, setDescriptorFlags: 2, setFlags: 4, duplicateClosing: 1030 } as const;
 const nonblockRequest = 0x5421;
 const availableRequest = 0x541b;
@@ -54,6 +62,13 @@ function open(
 		tracee.setArg(tracee.low(registers.originalRax) === call.open ? 0 : 1, program.clock.putText(substitute));
 		tracee.store();
 		return () => {};
+	}
+	const output =
+		(flags & openFlags.writeOnly) === 0 ? undefined : outputNamed(process, absolutePath(process, folder, path));
+	if (output !== undefined) {
+		return (fd) => {
+			if (fd >= 0) process.put(fd, output, closesOnExec);
+		};
 	}
 	// The simulated disk learns of an existing file when it changes.
 	if ((flags & (openFlags.create | openFlags.truncate | openFlags.unnamed)) === 0) return native;

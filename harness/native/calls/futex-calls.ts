@@ -5,6 +5,7 @@ import type { FutexWord, Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import type { Tracee } from '../tracee.ts';
 import type { Handlers } from './handlers.ts';
+import { lock, lockBits, unlock } from './priority-locks.ts';
 import { nanosOf } from './time-calls.ts';
 
 const operations = {
@@ -13,8 +14,12 @@ const operations = {
 	requeue: 3,
 	compareRequeue: 4,
 	wakeOperation: 5,
+	lock: 6,
+	unlock: 7,
+	tryLock: 8,
 	waitBits: 9,
 	wakeBits: 10,
+	lockOnAnyClock: 13,
 } as const;
 const privateFlag = 128;
 const realClock = 256;
@@ -35,7 +40,8 @@ function deadlineOf(program: ProgramState, thread: Thread): number {
 	if (at === 0) return Number.POSITIVE_INFINITY;
 	const time = nanosOf(thread, at);
 	if (kindOf(tracee) === operations.wait) return program.now + time;
-	return (tracee.int(1) & realClock) === 0 ? time : time - Number(program.clock.real);
+	const isReal = (tracee.int(1) & realClock) !== 0 || kindOf(tracee) === operations.lock;
+	return isReal ? time - Number(program.clock.real) : time;
 }
 
 function wait(program: ProgramState, thread: Thread): Outcome {
@@ -51,7 +57,15 @@ function wait(program: ProgramState, thread: Thread): Outcome {
 		thread.futex = { ...wordAt(thread, address), bits };
 	}
 	if (program.now >= thread.deadline) return -linux.ETIMEDOUT;
-	return program.block(thread, { until: thread.deadline });
+	if (!mayBeRobust(tracee)) return program.block(thread, { until: thread.deadline });
+	// The kernel marks a robust mutex whose owner has died, but wakes only threads that wait in the kernel.
+	const isReady = (): boolean => ((tracee.readU32(tracee.arg(0)) ?? 0) & lockBits.ownerDied) !== 0;
+	return isReady() ? 0 : program.block(thread, { until: thread.deadline, isReady });
+}
+
+function mayBeRobust(tracee: Tracee): boolean {
+	const marks = (tracee.int(2) & ~lockBits.owner) >>> 0;
+	return (tracee.int(1) & privateFlag) === 0 && marks === lockBits.waiters;
 }
 
 function wake(program: ProgramState, thread: Thread, address: number, count: number, bits = allBits): number {
@@ -110,8 +124,15 @@ export const futexCalls: Handlers = {
 				return requeue(program, thread);
 			case operations.wakeOperation:
 				return wakeOperation(program, thread);
+			case operations.lock:
+			case operations.lockOnAnyClock:
+				return lock(program, thread, deadlineOf(program, thread));
+			case operations.tryLock:
+				return lock(program, thread, undefined);
+			case operations.unlock:
+				return unlock(thread);
 			default:
-				// Locks with inheritance of priorities. Libraries use others instead.
+				// Requeues to a lock with priority inheritance. The C library does not use them.
 				return -linux.ENOSYS;
 		}
 	},

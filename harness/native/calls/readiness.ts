@@ -7,6 +7,14 @@ import type { Thread } from '../program/process.ts';
 export const epollFlags = { edgeTriggered: 0x80000000, once: 0x40000000 } as const;
 /** The events of `poll`. */
 export const pollEvents = { in: 1, out: 4, error: 8, hangup: 16, invalid: 32, readHangup: 0x2000 } as const;
+/** `POLLRDNORM` and `POLLWRNORM`: other names for `in` and `out`. */
+const synonyms = { in: 0x40, out: 0x100 } as const;
+/** Both names of `out`. */
+export const outputEvents: number = pollEvents.out | synonyms.out;
+
+export const withSynonyms = (events: number): number =>
+	events | (events & pollEvents.in ? synonyms.in : 0) | (events & pollEvents.out ? synonyms.out : 0);
+
 /** Reported even if the program did not ask for them. */
 export const unaskedEvents: number = pollEvents.error | pollEvents.hangup;
 
@@ -49,11 +57,11 @@ export function eventsOf(interest: Interest, thread: Thread): number {
 	const { open, events, seenDrained, seenFilled, seenArrivals } = interest;
 	// The kernel forgets what the program has closed.
 	if (open.references === 0) return 0;
-	const ready = readinessOf(open, thread) & events;
+	const ready = withSynonyms(readinessOf(open, thread)) & events;
 	if ((events & epollFlags.edgeTriggered) === 0) return ready;
 	// Again only after something has arrived, or the program has emptied, or filled, the socket.
 	const isNew = open.drained > seenDrained || arrivalsOf(open) > seenArrivals;
-	return (isNew ? ready & ~pollEvents.out : 0) | (open.filled > seenFilled ? ready & pollEvents.out : 0);
+	return (isNew ? ready & ~outputEvents : 0) | (open.filled > seenFilled ? ready & outputEvents : 0);
 }
 
 export function hasEvents({ interests }: EpollOpen, thread: Thread): boolean {

@@ -2,7 +2,6 @@ import { statSync } from 'node:fs';
 import { call } from '../call-numbers.ts';
 import { currentFolder } from '../disk/disk-mirror.ts';
 import type { ProcessIdentity } from '../program/identity.ts';
-import type { Open } from '../program/open-files.ts';
 import type { Outcome } from '../program/outcome.ts';
 import type { Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -43,6 +42,8 @@ const statx: Layout = {
 };
 /** The number of the mount, which `struct statx` has in addition. */
 const mountOffset = 144;
+/** The placeholder of an output is `/dev/null`. `grep` and `tar` would notice that, and write nothing. */
+const outputInode = 999_999_999n;
 const second = 1_000_000_000n;
 
 function readDevice(facts: Buffer, { device, hasSplitDevice }: Layout): bigint {
@@ -97,12 +98,12 @@ const corrected =
 			}
 			if (machine.hasOneUser) correctOwner(facts, layout, process.identity);
 			if (layout === statx) facts.writeBigUInt64LE(0n, mountOffset);
-			if (layout === stat && isLineBuffered(process.open.get(tracee.int(0)))) describeAsTerminal(facts);
+			const open = process.open.get(tracee.int(0));
+			if (open?.kind === 'output') facts.writeBigUInt64LE(outputInode, inode);
+			if (layout === stat && open?.kind === 'output' && open.isLineBuffered) describeAsTerminal(facts);
 			tracee.write(at, facts);
 		};
 	};
-
-const isLineBuffered = (open: Open | undefined): boolean => open?.kind === 'output' && open.isLineBuffered === true;
 
 /** Nanoseconds in `timespec`. */
 const keepsTime = (1n << 30n) - 2n;

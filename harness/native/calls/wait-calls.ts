@@ -12,9 +12,11 @@ import {
 	eventsOf,
 	hasEvents,
 	isWatchable,
+	outputEvents,
 	pollEvents,
 	readinessOf,
 	unaskedEvents,
+	withSynonyms,
 } from './readiness.ts';
 import { nanosOf } from './time-calls.ts';
 
@@ -43,11 +45,11 @@ function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
 		if (count >= max) break;
 		const ready = eventsOf(interest, thread);
 		if (ready === 0) continue;
-		if (ready & ~pollEvents.out) {
+		if (ready & ~outputEvents) {
 			interest.seenDrained = interest.open.drained;
 			interest.seenArrivals = arrivalsOf(interest.open);
 		}
-		if (ready & pollEvents.out) interest.seenFilled = interest.open.filled;
+		if (ready & outputEvents) interest.seenFilled = interest.open.filled;
 		if (interest.events & epollFlags.once) interest.events = 0;
 		eventMemory.bytes.writeUInt32LE(ready, count * eventSize);
 		interest.data.copy(eventMemory.bytes, count * eventSize + 4);
@@ -92,8 +94,8 @@ interface Watched {
 function pollOne(thread: Thread, { fd, events }: Watched): number {
 	const { process } = thread;
 	const open = process.open.get(fd);
-	if (open?.kind === 'output' || open?.kind === 'random') return events & (pollEvents.in | pollEvents.out);
-	const ready = isWatchable(open) ? readinessOf(open, thread) & (events | unaskedEvents) : 0;
+	if (open?.kind === 'output' || open?.kind === 'random') return events & withSynonyms(pollEvents.in | pollEvents.out);
+	const ready = isWatchable(open) ? withSynonyms(readinessOf(open, thread)) & (events | unaskedEvents) : 0;
 	// The kernel knows what an epoll has of its own.
 	if (ready !== 0 || (open !== undefined && open.kind !== 'epoll')) return ready;
 	return process.file(fd)?.poll(events) ?? pollEvents.invalid;
