@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import { optimizeLate } from './scripts/optimize-late.ts';
 import { TestOrder } from './scripts/test-order.ts';
 
 const here = (file: string) => new URL(file, import.meta.url).pathname;
@@ -52,7 +53,7 @@ const config: ViteUserConfig = defineConfig({
 		env: { FAULTLINE_OUTPUT: 'full' },
 		// Vitest transforms only the test files. Node loads the sources.
 		server: { deps: { external: [/(?<!\.test|\/scripts\/[\w-]+)\.tsx?$/] } },
-		execArgv: ['--import', here('./scripts/load-sources/register.mjs'), '--min-semi-space-size=32'],
+		execArgv: ['--import', here('./scripts/load-sources/register.mjs'), '--min-semi-space-size=32', ...optimizeLate],
 		globalSetup: ['scripts/vitest-setup.ts'],
 		reporters: ['default', './scripts/closing-line.ts'],
 		// Many tests wait for containers and processes: three files at a time even on two cores.

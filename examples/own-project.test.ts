@@ -1,4 +1,4 @@
-import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -28,16 +28,26 @@ interface Packed {
 /** The build keeps these files if their sources are the same. */
 const generated = ['checkers/linearizability/kernel/kernel.generated.ts', 'reports/html/page.generated.ts'];
 
-/** Packs a copy, so that concurrent tests keep the checkout's `dist`. `prepare` builds it, as for `npm publish`. */
+const changedAt = (file: string): number => statSync(join(checkout, file), { throwIfNoEntry: false })?.mtimeMs ?? 0;
+
+/** Packs a copy, so that concurrent tests keep the checkout's `dist`. If that is outdated, `prepare` builds the copy, as for `npm publish`. */
 async function pack(): Promise<Packed> {
 	const copy = join(folder, 'copy');
-	const { stdout: files } = await execa('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
+	const { stdout: listed } = await execa('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
 		cwd: checkout,
 	});
-	for (const file of files.split('\0').filter((name) => name !== '')) cpSync(join(checkout, file), join(copy, file));
+	const files = listed.split('\0').filter((name) => name !== '');
+	for (const file of files) cpSync(join(checkout, file), join(copy, file));
 	for (const file of generated) cpSync(join(checkout, file), join(copy, file));
 	symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
-	const { stdout } = await execa('npm', ['pack', '--json', '--pack-destination', folder], { cwd: copy });
+	const builtAt = changedAt('dist/bin/faultline.js');
+	const isBuilt = files.every((file) => changedAt(file) < builtAt);
+	if (isBuilt) cpSync(join(checkout, 'dist'), join(copy, 'dist'), { recursive: true });
+	const { stdout } = await execa(
+		'npm',
+		['pack', '--json', `--ignore-scripts=${isBuilt}`, '--pack-destination', folder],
+		{ cwd: copy },
+	);
 	return (JSON.parse(stdout) as [Packed])[0];
 }
 

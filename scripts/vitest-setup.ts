@@ -5,6 +5,7 @@ import type { TestProject } from 'vitest/node';
 import { buildKernel } from './build-kernel.mjs';
 import { buildReportPage } from './build-report-page.mjs';
 import { bundlePrograms } from './bundle-programs.mjs';
+import { optimizeLate } from './optimize-late.ts';
 
 declare module 'vitest' {
 	export interface ProvidedContext {
@@ -28,6 +29,6 @@ export default async function setup(project: TestProject): Promise<(() => void) 
 
 function writeNpx(folder: string, program: string): void {
 	mkdirSync(folder, { recursive: true });
-	const npx = `#!/bin/sh\n[ "$1" = faultline ] || exit 127\nshift\nexec '${process.execPath}' '${program}' "$@"\n`;
+	const npx = `#!/bin/sh\n[ "$1" = faultline ] || exit 127\nshift\nexec '${process.execPath}' ${optimizeLate.join(' ')} '${program}' "$@"\n`;
 	writeFileSync(join(folder, 'npx'), npx, { mode: 0o755 });
 }

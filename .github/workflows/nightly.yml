@@ -35,12 +35,11 @@ jobs:
       - run: npm ci
       - run: FAULTLINE_FUZZ=100000 FAULTLINE_FUZZ_RUNS=100000 npx vitest run checkers --test-timeout 3600000
 
-  containers:
+  tests:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
-      - run: npm ci
-      - run: sudo --preserve-env=PATH env FAULTLINE_REQUIRE_DOCKER=1 FAULTLINE_NIGHTLY=1 npx vitest run docker.test
+      - run: sudo --preserve-env=PATH env FAULTLINE_NIGHTLY=1 bash .ci/run

@@ -7,7 +7,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { versions } from '../../harness/controller/store/versions.ts';
 import { ensureBaseImage } from '../../harness/runtimes/docker/base-image.ts';
 import { tar } from '../../harness/runtimes/docker/tar.ts';
-import { describeNightly, describeWithEngine, engine } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import {
+	describeNightlyWithEngine,
+	describeWithEngine,
+	engine,
+} from '../../harness/runtimes/fixtures/docker-engine.ts';
 import { expectCorrect, expectFound } from '../../harness/runtimes/fixtures/expect-verdict.ts';
 import { createRuntime } from '../../harness/runtimes/index.ts';
 import { replayRepro } from '../../harness/shrink/replay-repro.ts';
@@ -51,7 +55,7 @@ describeWithEngine('executables in an image of the user', () => {
 		expectCorrect(verdict);
 	}, 120_000);
 
-	describeNightly('with a bug', () => {
+	describeNightlyWithEngine('with a bug', () => {
 		it('have findings that are shrunk, and repeated without a seed', async () => {
 			const found = await test('txn-rw-register.mjs buggy', 'txn-rw-register');
 			expectFound(found.verdict, 'rw-register');

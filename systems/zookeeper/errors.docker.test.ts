@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { realPlace } from '../../harness/runtimes/connections/real-place.ts';
-import { describeNightly } from '../../harness/runtimes/fixtures/docker-engine.ts';
+import { describeNightlyWithEngine } from '../../harness/runtimes/fixtures/docker-engine.ts';
 import { ServerSession } from '../../harness/runtimes/fixtures/server-session.ts';
 import { zookeeperClient } from './client.ts';
 import { completionOf } from './errors.ts';
@@ -15,7 +15,7 @@ const rows: readonly (readonly [error: string, write: (session: Session) => Prom
 	['nodeExists', (session) => session.create('/register', '2')],
 ];
 
-describeNightly('errors of ZooKeeper', () => {
+describeNightlyWithEngine('errors of ZooKeeper', () => {
 	let server: ServerSession;
 	let session: Session;
 

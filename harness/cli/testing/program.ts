@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa, type ResultPromise } from 'execa';
 import { afterAll, inject } from 'vitest';
+import { optimizeLate } from '../../../scripts/optimize-late.ts';
 
 /** Resolves with a result, whatever the exit code. */
 export type RunningProgram = ResultPromise<{ cwd: string; reject: false }>;
@@ -19,9 +20,6 @@ export interface Program {
 	/** Replaces text that differs from run to run, such as times and folders. */
 	masked(text: unknown): string;
 }
-
-/** Most commands of tests end before V8's optimizations pay off. Later versions of Node.js lack this option. */
-const optimizeLate = process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : [];
 
 /** The real program, in a folder that is removed after the tests of the calling file. */
 export function setUpProgram(env: Record<string, string> = {}): Program {
