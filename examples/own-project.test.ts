@@ -1,6 +1,6 @@
 import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -41,7 +41,9 @@ async function pack(): Promise<Packed> {
 	for (const file of generated) cpSync(join(checkout, file), join(copy, file));
 	symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
 	const builtAt = changedAt('dist/bin/faultline.js');
-	const isBuilt = files.every((file) => changedAt(file) < builtAt);
+	// A removed file changes only its folder. Tests change the top folder.
+	const folders = files.map(dirname).filter((name) => name !== '.');
+	const isBuilt = [...files, ...folders].every((name) => changedAt(name) < builtAt);
 	if (isBuilt) cpSync(join(checkout, 'dist'), join(copy, 'dist'), { recursive: true });
 	const { stdout } = await execa(
 		'npm',

@@ -38,8 +38,11 @@ jobs:
   tests:
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix: { shard: [1, 2, 3] }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 20, cache: npm }
-      - run: sudo --preserve-env=PATH env FAULTLINE_NIGHTLY=1 bash .ci/run
+      - run: sudo --preserve-env=CI,PATH env FAULTLINE_NIGHTLY=1 bash .ci/run --shard ${{ matrix.shard }}/3

@@ -27,7 +27,7 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 	});
 
 	it('log what a program writes to any name of its output', async () => {
-		const names = ['/dev/stdout', '/dev/stderr', '/dev/fd/1', '/proc/self/fd/2', '/tmp/error.log'];
+		const names = ['/dev/stdout', '/dev/stderr', '/dev/fd/1', '/proc/self/fd/2', '/var/run/error.log'];
 		expect((await simulate('outputs.py')).lines).toEqual(['found', ...names]);
 	});
 

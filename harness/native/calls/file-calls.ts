@@ -20,6 +20,7 @@ import { socketTableFor } from './socket-table.ts';
 
 const openFlags = {
 	writeOnly: 0x1,
+	append: 0x400,
 	write: 0x3,
 	create: 0x40,
 	truncate: 0x200,
@@ -64,7 +65,9 @@ function open(
 		return () => {};
 	}
 	const output =
-		(flags & openFlags.writeOnly) === 0 ? undefined : outputNamed(process, absolutePath(process, folder, path));
+		(flags & (openFlags.writeOnly | openFlags.append)) === 0
+			? undefined
+			: outputNamed(process, absolutePath(process, folder, path));
 	if (output !== undefined) {
 		return (fd) => {
 			if (fd >= 0) process.put(fd, output, closesOnExec);

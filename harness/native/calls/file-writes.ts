@@ -42,8 +42,8 @@ export function waitForSync(
 }
 
 /**
- * A write to a file, with a sync if the program has opened the file so. The supervisor writes, so that no other thread and no kill comes
- * between the kernel's file and the simulated disk.
+ * A write to a file, with a sync if the program has opened the file so. The supervisor writes to the kernel's file and to the simulated
+ * disk at once, so that no other thread and no kill comes between. `store` in `answer.c` takes later small writes.
  *
  * @param at nothing for the position of the descriptor
  */

@@ -58,14 +58,15 @@ function wait(program: ProgramState, thread: Thread): Outcome {
 	}
 	if (program.now >= thread.deadline) return -linux.ETIMEDOUT;
 	if (!mayBeRobust(tracee)) return program.block(thread, { until: thread.deadline });
-	// The kernel marks a robust mutex whose owner has died, but wakes only threads that wait in the kernel.
-	const isReady = (): boolean => ((tracee.readU32(tracee.arg(0)) ?? 0) & lockBits.ownerDied) !== 0;
+	// The kernel releases a robust mutex whose owner has died, but wakes only threads that wait in the kernel.
+	const isReady = (): boolean => ((tracee.readU32(tracee.arg(0)) ?? 0) & lockBits.owner) === 0;
 	return isReady() ? 0 : program.block(thread, { until: thread.deadline, isReady });
 }
 
 function mayBeRobust(tracee: Tracee): boolean {
-	const marks = (tracee.int(2) & ~lockBits.owner) >>> 0;
-	return (tracee.int(1) & privateFlag) === 0 && marks === lockBits.waiters;
+	const expected = tracee.int(2);
+	const isContended = (expected & lockBits.waiters) !== 0 && (expected & lockBits.owner) !== 0;
+	return (tracee.int(1) & privateFlag) === 0 && isContended;
 }
 
 function wake(program: ProgramState, thread: Thread, address: number, count: number, bits = allBits): number {
@@ -107,6 +108,11 @@ function wakeOperation(program: ProgramState, thread: Thread): number {
 	return woken + (comparisons[(code >> 24) & 15] ? wake(program, thread, second, tracee.int(3)) : 0);
 }
 
+/** Whether the `futex` call takes a lock with priority inheritance. No signal makes it fail. */
+export function takesLock(tracee: Tracee): boolean {
+	return kindOf(tracee) === operations.lock || kindOf(tracee) === operations.lockOnAnyClock;
+}
+
 /** Threads that wait for a word in memory to change: locks, conditions and semaphores are made of it. */
 export const futexCalls: Handlers = {
 	[call.futex](program, thread) {
@@ -130,7 +136,7 @@ export const futexCalls: Handlers = {
 			case operations.tryLock:
 				return lock(program, thread, undefined);
 			case operations.unlock:
-				return unlock(thread);
+				return unlock(program, thread);
 			default:
 				// Requeues to a lock with priority inheritance. The C library does not use them.
 				return -linux.ENOSYS;

@@ -23,7 +23,8 @@ export function realFolderOf(root: string, path: string): string {
 	return real;
 }
 
-function targetOf(path: string): string | undefined {
+/** Where a symbolic link leads; nothing for other files. */
+export function targetOf(path: string): string | undefined {
 	try {
 		// An error takes longer than a second question, and most folders are no links.
 		return lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() ? readlinkSync(path) : undefined;

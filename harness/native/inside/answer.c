@@ -12,7 +12,7 @@ struct shared { u32 budget, used, generation, logged; struct descriptor *table; 
 enum { logSize = 65536, descriptorsMax = 1024, writeMax = 16384, notAnswered = -100000 };
 enum { wasRead = 1, wasEmpty, wasWritten, wasClosed, wasWoken, wasPassed, wasPolled, wasStored, wasPrinted, wasSet };
 enum { pollIn = 1, pollOut = 4 };
-enum { again = 11 };
+enum { again = 11, tooLarge = 27 };
 
 __asm__(".section .text.answer,\"ax\"\n"
 	"cmp $281, %rax\n ja 2f\n"
@@ -92,7 +92,7 @@ static inline __attribute__((always_inline)) i64 store(i64 number, i64 fd, i64 a
 	if (size > writeMax || S->watchesFiles) return notAnswered;
 	if (number == 18 && (kernel(72, fd, 3, 0, 0) & 0x400) != 0) return notAnswered; // O_APPEND overrides the position
 	i64 count = kernel(number, fd, at, size, position);
-	if (count <= 0) return notAnswered;
+	if (count <= 0) return count == -tooLarge ? count : notAnswered; // A second try would raise SIGXFSZ again.
 	u64 *content = (u64 *)record(wasStored, fd, 16 + count);
 	content[0] = number == 1 ? kernel(8, fd, 0, 1, 0) - count : position; // lseek
 	content[1] = CLOCK + 1000;

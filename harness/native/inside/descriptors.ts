@@ -4,7 +4,7 @@ import type { Open, SocketOpen } from '../program/open-files.ts';
 export const kinds = {
 	unseen: 0,
 	file: 1,
-	/** The simulated disk knows the file, and a write to it does not wait for a sync. */
+	/** The supervisor has seen a write to the file, and such a write does not wait for a sync. */
 	writtenFile: 2,
 	other: 3,
 	/** The machine code knows what it can read and write. */

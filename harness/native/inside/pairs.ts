@@ -1,6 +1,6 @@
 import { Connection } from '../../machine/network/connection.ts';
 import { HostLimit } from '../../machine/program.ts';
-import { epollFlags, pollEvents } from '../calls/readiness.ts';
+import { epollFlags, pollEvents, withSynonyms } from '../calls/readiness.ts';
 import type { EpollOpen, Interest, SocketOpen } from '../program/open-files.ts';
 import type { Process } from '../program/process.ts';
 
@@ -53,7 +53,7 @@ export function readerOf(process: Process, { socket, otherEnd }: SocketOpen): Re
 	if (otherEnd === undefined || watch === undefined || watch === 'several') return undefined;
 	const { fd, epollFd, epoll } = watch;
 	const interest = epoll.interests.get(fd);
-	if (interest?.open !== otherEnd || (interest.events & (edgeOfInput | epollFlags.once)) !== edgeOfInput)
+	if (interest?.open !== otherEnd || (interest.events & (withSynonyms(edgeOfInput) | epollFlags.once)) !== edgeOfInput)
 		return undefined;
 	if (process.open.get(fd) !== otherEnd || process.open.get(epollFd) !== epoll) return undefined;
 	return (socket as Connection).canPass(otherEnd.socket as Connection) ? { fd, epoll: epollFd, interest } : undefined;

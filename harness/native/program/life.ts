@@ -1,4 +1,6 @@
+import { readFileSync } from 'node:fs';
 import { call } from '../call-numbers.ts';
+import { syscall } from '../libc.ts';
 import { requests, waitForEnds } from '../tracee.ts';
 import type { Thread } from './process.ts';
 import { Process } from './process.ts';
@@ -92,6 +94,8 @@ function processEnded(program: ProgramState, process: Process, status: number): 
 export function leaderExits(program: ProgramState, thread: Thread): void {
 	thread.isZombie = true;
 	thread.tracee.resume(requests.cont, 0);
+	// Others must find what the kernel writes at the end of a thread: its robust mutexes, and the word that `pthread_join` waits for.
+	while (!/\) [ZX] /.test(readFileSync(`/proc/${thread.tracee.tid}/stat`, 'latin1'))) syscall(call.sched_yield);
 	wakeJoining(program, thread);
 }
 

@@ -86,7 +86,7 @@ export class ProgramState {
 
 	/** Returns how many threads it has woken. */
 	wakeFutex(word: string, count: number, bits = -1): number {
-		const woken = this.#waitersFor(word)
+		const woken = this.waitersFor(word)
 			.filter((thread) => ((thread.futex?.bits ?? 0) & bits) !== 0)
 			.slice(0, Math.max(0, count));
 		for (const thread of woken) thread.isWoken = true;
@@ -95,7 +95,7 @@ export class ProgramState {
 
 	/** Returns how many threads wait for the other word now. */
 	moveFutex(from: string, to: FutexWord, count: number): number {
-		const moved = this.#waitersFor(from).slice(0, Math.max(0, count));
+		const moved = this.waitersFor(from).slice(0, Math.max(0, count));
 		for (const thread of moved) thread.futex = { ...to, bits: thread.futex?.bits ?? 0 };
 		return moved.length;
 	}
@@ -111,7 +111,8 @@ export class ProgramState {
 		return addresses;
 	}
 
-	#waitersFor(word: string): readonly Thread[] {
+	/** The threads that wait for a futex, in order. */
+	waitersFor(word: string): readonly Thread[] {
 		return this.scheduler.waiting.filter((thread) => {
 			return thread.call === call.futex && !thread.isWoken && thread.futex?.word === word;
 		});

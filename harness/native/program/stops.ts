@@ -1,5 +1,6 @@
 import { HostLimit } from '../../machine/program.ts';
 import { call, nameOf, words } from '../call-numbers.ts';
+import { takesLock } from '../calls/futex-calls.ts';
 import { handlers } from '../calls/index.ts';
 import { locksAreAwaited } from '../calls/lock-calls.ts';
 import { upNanos } from '../clock/clock-page.ts';
@@ -252,6 +253,7 @@ function interruptedResult({ now }: ProgramState, { call: number, tracee, deadli
 		tracee.writeNumbers(tracee.arg(1), Math.floor(left / 1e9), left % 1e9);
 	}
 	if (written > 0) return written;
+	if (number === call.futex && takesLock(tracee)) return restarts.always;
 	const hasTimeout = number === call.futex && tracee.arg(3) !== 0;
 	return restartable.has(number) && !hasTimeout ? restarts.unlessAsked : restarts.unlessHandled;
 }
