@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { complaints } from '../harness/cli/testing/program.ts';
 
 /**
  * A user's project outside this repository, with the package as npm would publish it. Slow, for it packs and installs: but nothing
@@ -119,7 +120,7 @@ describe.skipIf(!hasRegistry && !required)('a project with a system of its own',
 
 	it('has its campaign, with its projects and reports', async () => {
 		const { stdout, stderr, exitCode } = await faultline('campaign');
-		expect(stderr).toBe('');
+		expect(complaints({ stderr })).toBe('');
 		expect(stdout).toContain('✓ healthy, lazy-register/default with no nemesis, seed 1');
 		expect(stdout).toContain('✗ broken, lazy-register/default with partition,pause, seed 2  invalid: stale-read');
 		expect(stdout.split('\n').at(-1)).toBe('2 valid, 4 invalid, 0 unknown');

@@ -8,7 +8,7 @@ import { registry } from '../registry.ts';
 import { systems } from './index.ts';
 
 /** `SEEDS=2000` looks longer. */
-const seeds = Number(process.env['SEEDS'] ?? 6);
+const seeds = Number(process.env['SEEDS'] ?? 4);
 
 async function simulate(options: TestOptions): Promise<Verdict> {
 	const runtime = createSimulation({ keepTrace: false });

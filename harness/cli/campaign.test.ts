@@ -22,8 +22,10 @@ const newOut = (): string => `out-${outs++}`;
 /** Tests of 3 seconds; a core runs several of them per second. */
 const short = ['--time', '3s', '--recovery', '2s', '--rate', '30'];
 const unshrunk = ['--shrink-budget', '0s'];
+/** Each thread loads and compiles the harness. The tests of shards use all cores. */
+const oneThread = ['--jobs', '1'];
 const campaign = (out: string, ...args: readonly string[]) =>
-	start('campaign', ...short, ...unshrunk, '--out', out, ...args);
+	start('campaign', ...short, ...unshrunk, ...oneThread, '--out', out, ...args);
 
 const journalOf = (out: string) => readRecord(join(folder, out, 'journal.jsonl'));
 
@@ -348,7 +350,7 @@ describe('an error of a system ends its run, but not the campaign', () => {
 			"if (lives > 1 && message.body.type === 'read') value++;",
 			"seeds: '1..2'",
 		);
-		const { stdout, stderr, exitCode } = await campaign(newOut(), name, '--jobs', '1', '--json');
+		const { stdout, stderr, exitCode } = await campaign(newOut(), name, '--json');
 		const { errors, failures } = JSON.parse(String(stdout));
 		expect(errors).toBeGreaterThan(0);
 		expect(failures[0]).toMatchObject({

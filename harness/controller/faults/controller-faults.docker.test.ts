@@ -1,11 +1,11 @@
 import { raft } from '../../../systems/raft/index.ts';
 import { dockerRuntime } from '../../runtimes/docker/index.ts';
-import { describeWithEngine } from '../../runtimes/fixtures/docker-engine.ts';
+import { describeNightlyWithEngine } from '../../runtimes/fixtures/docker-engine.ts';
 import { describeLoadFaults } from '../drive/load.contract.ts';
 import { describeRepeatedFaults } from './fault-injector.contract.ts';
 import { describeMembershipFaults } from './membership.contract.ts';
 
-describeWithEngine('faults of the controller in docker', () => {
+describeNightlyWithEngine('faults of the controller in docker', () => {
 	describeRepeatedFaults(dockerRuntime);
 	describeLoadFaults(dockerRuntime);
 	describeMembershipFaults(dockerRuntime, raft);
