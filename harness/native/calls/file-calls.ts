@@ -6,6 +6,7 @@ import { call } from '../call-numbers.ts';
 import { absolutePath, currentFolder } from '../disk/disk-mirror.ts';
 import { linux } from '../linux-errors.ts';
 import { substituteFor } from '../machine/stable-files.ts';
+import type { Open } from '../program/open-files.ts';
 import { native, type Outcome } from '../program/outcome.ts';
 import type { Process, Thread } from '../program/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -39,17 +40,15 @@ function open(
 	flags: number,
 ): Outcome {
 	const path = tracee.readText(pathAt);
-	const closesOnExec = (flags & openFlags.closeOnExec) !== 0;
-	if (path === '/dev/urandom' || path === '/dev/random') {
-		return (fd) => {
-			if (fd >= 0) process.put(fd, { kind: 'random', references: 0 }, closesOnExec);
+	const servedAs =
+		(served: Open): Outcome =>
+		(fd) => {
+			if (fd >= 0) process.put(fd, served, (flags & openFlags.closeOnExec) !== 0);
 		};
-	}
+	if (path === '/dev/urandom' || path === '/dev/random') return servedAs({ kind: 'random', references: 0 });
 	if (path === simulatedOutput) {
 		const output = new LineOutput((line) => program.host.log(line));
-		return (fd) => {
-			if (fd >= 0) process.put(fd, { kind: 'output', output, isLineBuffered: true, references: 0 }, closesOnExec);
-		};
+		return servedAs({ kind: 'output', output, isLineBuffered: true, references: 0 });
 	}
 	if ((flags & (openFlags.write | openFlags.create | openFlags.truncate)) === 0) {
 		const substitute = substituteFor(path, process.root) ?? socketTableFor(program, process, path);
@@ -68,11 +67,7 @@ function open(
 		(flags & (openFlags.writeOnly | openFlags.append)) === 0
 			? undefined
 			: outputNamed(process, absolutePath(process, folder, path));
-	if (output !== undefined) {
-		return (fd) => {
-			if (fd >= 0) process.put(fd, output, closesOnExec);
-		};
-	}
+	if (output !== undefined) return servedAs(output);
 	// The simulated disk learns of an existing file when it changes.
 	if ((flags & (openFlags.create | openFlags.truncate | openFlags.unnamed)) === 0) return native;
 	return (fd) => {

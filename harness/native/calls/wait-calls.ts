@@ -228,7 +228,6 @@ export const waitCalls: Handlers = {
 		return outcome;
 	},
 	[call.inotify_add_watch](program) {
-		program.watchesFiles = true;
 		program.machine.shared.watchesFiles = true;
 		return native;
 	},

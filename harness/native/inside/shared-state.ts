@@ -108,6 +108,11 @@ export class SharedState {
 		this.#set(state.locksAreAwaited, Number(areAwaited));
 	}
 
+	/** The program uses inotify, so any system call may make a descriptor ready. */
+	get watchesFiles(): boolean {
+		return this.#get(state.watchesFiles) !== 0;
+	}
+
 	set watchesFiles(isWatching: boolean) {
 		this.#set(state.watchesFiles, Number(isWatching));
 	}

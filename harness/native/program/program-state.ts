@@ -36,8 +36,6 @@ export class ProgramState {
 	readonly pace: Pace;
 	/** Gets each system call that stopped the program. */
 	readonly trace: ((line: string) => void) | undefined;
-	/** The program uses inotify, so any system call may make a descriptor ready. */
-	watchesFiles = false;
 	/** Set when its first process has ended. */
 	exitCode: number | undefined;
 	#threadCount = 0;

@@ -190,7 +190,7 @@ function enter(program: ProgramState, thread: Thread): number {
 function perform(program: ProgramState, thread: Thread): number {
 	const { tracee } = thread;
 	thread.isInCall = false;
-	if (program.watchesFiles || !changesNothing.has(thread.call)) thread.changesReadiness = true;
+	if (program.machine.shared.watchesFiles || !changesNothing.has(thread.call)) thread.changesReadiness = true;
 	const outcome = outcomeOf(program, thread);
 	if (thread.changesReadiness) program.machine.shared.forget();
 	if (thread.call === call.futex) program.machine.shared.setWaiters(program.waitersOf(thread.process));
