@@ -73,7 +73,8 @@ export interface ServerProgram {
 	readonly env?: Readonly<Record<string, string>>;
 	/**
 	 * A command that makes the first files of a node; nothing for a node that begins without any. The simulation runs it once, with fixed random
-	 * numbers and times, and keeps the files for later runs, so they may not depend on addresses or on other nodes. Other runtimes do not run it:
+	 * numbers and times, and keeps the files for later runs, so they may not depend on addresses or on other nodes. It can reach only
+	 * `localhost`. Other runtimes do not run it:
 	 * `command` must also work without these files, as after the loss of a disk.
 	 */
 	setup?(place: Pick<Place, 'node' | 'nodes'>): readonly string[] | undefined;

@@ -6,6 +6,7 @@ import type { FirstFiles } from '../../../native/disk/first-files.ts';
 import { nativePrograms } from '../../../native/index.ts';
 import { createRandom } from '../../random.ts';
 import { RuntimeError } from '../../runtime.ts';
+import { Loopback } from './loopback.ts';
 
 /** The files with which nodes begin. */
 export type Setups = ReadonlyMap<NodeId, Setup>;
@@ -47,8 +48,10 @@ export async function runSetup(command: SetupCommand, signal?: AbortSignal): Pro
 	const programs = nativePrograms(command.folder);
 	const log: string[] = [];
 	const clock = { nanos: 0 };
+	const loopback = new Loopback('n1', clock);
 	try {
-		const end = await untilEnd(programs.start(hostOf(command, clock, log)), clock, signal);
+		const execution = programs.start({ ...hostOf(command, clock, log), network: loopback.network });
+		const end = await untilEnd(execution, clock, loopback, signal);
 		if (end === undefined) throw failed(`did not end within ${virtualNanosMax / 1e9} s`, log);
 		if (!('exitCode' in end) || end.exitCode !== 0) throw failed(describeEnd(end), log);
 		return { ...programs.copyFiles(name), usedFiles: programs.usedFiles() };
@@ -79,15 +82,18 @@ function hostOf({ args, env }: SetupCommand, clock: { readonly nanos: number }, 
 async function untilEnd(
 	execution: Execution,
 	clock: { nanos: number },
+	loopback: Loopback,
 	signal: AbortSignal | undefined,
 ): Promise<ProgramEnd | undefined> {
 	try {
 		execution.start();
-		while (execution.end === undefined && clock.nanos <= virtualNanosMax) {
+		while (execution.end === undefined) {
 			await setImmediate();
 			if (signal?.aborted) throw new Error('Interrupted');
-			clock.nanos = Math.max(execution.wait?.until ?? 0, clock.nanos + stepMinNanos);
-			if (clock.nanos <= virtualNanosMax) execution.resume();
+			clock.nanos = Math.max(Math.min(execution.wait?.until ?? 0, loopback.nextNanos), clock.nanos + stepMinNanos);
+			if (clock.nanos > virtualNanosMax) break;
+			loopback.fireDueTimers();
+			execution.resume();
 		}
 		return execution.end;
 	} finally {

@@ -61,6 +61,22 @@ describe.skipIf(whyNoPython !== undefined)('the files of a setup', () => {
 		expect(await names({ unsynced: 'lost' })).toEqual(['link', 'old/moved']);
 	});
 
+	it('may come from a server that the setup starts and asks', async () => {
+		const script = [
+			'import socket',
+			"server = socket.create_server(('127.0.0.1', 5432))",
+			"socket.create_connection(('localhost', 5432)).sendall(b'CREATE TABLE\\n')",
+			"open('/data/tables', 'wb').write(server.accept()[0].recv(100))",
+		].join('\n');
+		const setup = [python, '-c', script];
+		const { lines } = await runPrograms({
+			commands: [['sh', '-c', 'cat tables; sleep 9']],
+			setup,
+			dataFolder: '/data',
+		});
+		expect(lines).toEqual(['CREATE TABLE']);
+	});
+
 	it('are missing if it fails, which ends the run with its log', async () => {
 		const setup = ['sh', '-c', 'echo no space; exit 3'];
 		await expect(runPrograms({ commands: [command('show')], setup })).rejects.toThrow(/exited with code 3.*no space/s);
