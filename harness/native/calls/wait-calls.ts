@@ -110,10 +110,14 @@ function waitForAny(
 	report: (happened: readonly number[]) => number,
 ): Outcome {
 	const happened = watched.map((one) => pollOne(thread, one));
+	const { shared } = program.machine;
+	for (const [i, { fd }] of watched.entries()) {
+		const open = ((happened[i] as number) & pollEvents.in) === 0 ? undefined : thread.process.open.get(fd);
+		if (open?.kind === 'socket') shared.share(thread.process, fd, open);
+	}
 	if (happened.some((events) => events !== 0)) return report(happened);
 	const until = delay === Number.POSITIVE_INFINITY ? delay : program.deadline(thread, delay);
 	if (program.now >= until) return report(happened);
-	const { shared } = program.machine;
 	const simulated = watched.filter(({ fd }) => thread.process.open.has(fd));
 	let seenOfKernel = -1;
 	return program.block(thread, {

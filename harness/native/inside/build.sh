@@ -4,7 +4,7 @@ set -e
 cd "$(dirname "$0")"
 folder=$(mktemp -d)
 gcc -Os -fno-pic -fcf-protection=none -fno-asynchronous-unwind-tables -mgeneral-regs-only -mno-red-zone -fno-stack-protector \
-	-fno-jump-tables -fno-tree-switch-conversion -c answer.c -o "$folder/answer.o"
+	-Wno-multichar -fno-jump-tables -fno-tree-switch-conversion -c answer.c -o "$folder/answer.o"
 objcopy -O binary -j .text.answer "$folder/answer.o" "$folder/answer.bin"
 base64 -w0 "$folder/answer.bin"
 echo

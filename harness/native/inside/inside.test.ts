@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { run } from '../../../library/run.ts';
 import { etcd } from '../../../systems/etcd/index.ts';
+import { mariadb } from '../../../systems/mariadb/index.ts';
 import { redis } from '../../../systems/redis/index.ts';
 import { describeInSimulation } from '../../runtimes/fixtures/installed-server.ts';
 
@@ -12,6 +13,8 @@ afterEach(() => {
 for (const { system, nodes } of [
 	{ system: redis, nodes: 1 },
 	{ system: etcd, nodes: 3 },
+	// Reads the processor's clock, and has blocking sockets.
+	{ system: mariadb, nodes: 1 },
 ]) {
 	describeInSimulation(system, () => {
 		it('takes the same course if the supervisor answers all system calls itself', async () => {

@@ -17,11 +17,13 @@ export const offsets = {
 export const detoursSize: number = 1 << 20;
 export const sharedSize: number = offsets.detours + detoursSize;
 export const answerAddress: number = sharedAddress + offsets.answerCode;
+/** The part of it that answers `rdtsc`. */
+export const counterAddress: number = answerAddress + 0x70;
 
 export const isInAnswerCode = (address: number): boolean =>
 	address >= answerAddress && address < sharedAddress + offsets.end;
 
 if (answerCode.length > offsets.end - offsets.answerCode) throw new Error('answer.c has become too large');
 
-/** A jump reaches 2 GB. Libraries are at the end of the address space, and programs with a fixed address at its start. */
-export const detourAddresses: readonly number[] = [0x7fff_8000_0000, 0x7000_0000];
+/** A jump reaches 2 GB. These areas are near libraries, programs with a fixed address, and position-independent programs. */
+export const detourAddresses: readonly number[] = [0x7fff_8000_0000, 0x7000_0000, 0x5555_5000_0000];

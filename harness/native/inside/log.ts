@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import type { Connection } from '../../machine/network/connection.ts';
 import { setOption } from '../calls/socket-options.ts';
 import { transfer } from '../libc.ts';
@@ -17,6 +18,7 @@ const records = {
 	stored: 8,
 	printed: 9,
 	set: 10,
+	opened: 11,
 } as const;
 const headSize = 12;
 /** Marks the descriptor of a read that got fewer bytes than it asked for. */
@@ -26,6 +28,7 @@ const isShort = 0x8000_0000;
 export interface LoggingProgram {
 	wakeFutex(word: string, count: number): number;
 	fileWritten(process: Process, fd: number, bytes: Uint8Array, position: number, time: number): void;
+	readonly machine: { readonly usedFiles: { opened(path: string): void } };
 	readonly locks: { happened(): void };
 }
 
@@ -43,6 +46,7 @@ export function repeatLog(program: LoggingProgram, process: Process, log: Buffer
 		}
 		const content = log.subarray(at, at + size);
 		if (what === records.passed) readers.push(repeatPass(process.open.get(fd) as SocketOpen, content));
+		else if (what === records.opened) program.machine.usedFiles.opened(posix.normalize(content.toString()));
 		else repeatWrite(program, process, what, fd, content);
 		at += Math.ceil(size / 4) * 4;
 	}

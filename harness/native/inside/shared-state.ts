@@ -33,9 +33,13 @@ const sharedReadMax = 16_384;
 const waitersMax = 32;
 
 /** Another descriptor of the same socket would not know what was read. */
-function isShareable({ socket, isNonblocking, references }: SocketOpen): boolean {
-	return socket instanceof Connection && isNonblocking && references === 1 && socket.isOpenForReading;
+function isShareable({ socket, references }: SocketOpen): boolean {
+	return socket instanceof Connection && references === 1 && socket.isOpenForReading;
 }
+
+/** The word with `room` and `isBlocking`. */
+const roomOf = ({ socket, isNonblocking }: SocketOpen): number =>
+	(socket as Connection).room + (isNonblocking ? 0 : 2 ** 31);
 
 /**
  * What the machine code in `answer.c` knows: how the next `read`, `write` or `epoll_wait` of a descriptor will end. It logs what it has
@@ -166,7 +170,7 @@ export class SharedState {
 				socket.available === this.#words[entry + field.size];
 			if (isSame) {
 				this.#words[entry + field.generation] = generation;
-				this.#words[entry + field.room] = socket.room;
+				this.#words[entry + field.room] = roomOf(open);
 				if (open.otherEnd !== undefined) this.#shareReader(process, entry, open);
 			} else {
 				connections.shared.delete(fd);
@@ -209,7 +213,7 @@ export class SharedState {
 		words[entry + field.generation] = this.generation;
 		words[entry + field.at] = at;
 		words[entry + field.size] = available;
-		words[entry + field.room] = socket.room;
+		words[entry + field.room] = roomOf(open);
 		this.#shareReader(process, entry, open);
 	}
 

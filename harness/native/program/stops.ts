@@ -19,15 +19,17 @@ import { type Alarm, dismissAlarm, isBeingStopped, takeAlarm, watched } from './
 
 /** Calls that `answer.c` may answer. */
 const answered: ReadonlySet<number> = new Set(
-	words(['read recvfrom write pwrite64 sendto close ioctl fcntl setsockopt epoll_wait epoll_pwait futex']).map(
-		(name) => call[name],
-	),
+	words([
+		'read recvfrom write writev pwrite64 sendto setsockopt epoll_wait epoll_pwait',
+		'openat newfstatat close ioctl fcntl futex times',
+	]).map((name) => call[name]),
 );
 /** Calls after which descriptors are as ready as before, and those that see to it themselves. */
 const changesNothing: ReadonlySet<number> = new Set(
 	words([
 		'read recvfrom write sendto close accept accept4 epoll_wait epoll_pwait futex nanosleep clock_nanosleep sched_yield getrandom',
 		'fsync fdatasync pwrite64 setsockopt getsockname getpeername newfstatat fstat stat lstat openat getrusage',
+		'readv writev poll ppoll select pselect6 statx times sysinfo getsockopt',
 	]).map((name) => call[name]),
 );
 /** Virtual time of a system call. */
@@ -83,7 +85,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		else {
 			signal = stop === signals.stop ? look(program, thread, takeAlarm() ?? 'computes') : stop;
 			if (thread.waiting !== undefined) return;
-			if (signal === signals.segmentation && emulateClock(program.clock, tracee)) signal = 0;
+			if (signal === signals.segmentation && answerReading(program, thread)) signal = 0;
 			if (signal === signals.trap && shared.sites.recover(tracee, thread.process)) {
 				signal = 0;
 				thread.quantum++;
@@ -91,6 +93,13 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 			request = requests.cont;
 		}
 	}
+}
+
+/** Returns whether the thread has tried to read the processor's clock. */
+function answerReading({ clock, machine, trace }: ProgramState, { tracee, process }: Thread): boolean {
+	const instruction = emulateClock(clock, tracee);
+	if (instruction === 'rdtsc' && trace === undefined) machine.shared.sites.patchReading(tracee, process);
+	return instruction !== undefined;
 }
 
 /** The watchdog may stop a thread in `answer.c`, when half of a record is in the log. That thread does not spin, so it goes on. */
@@ -182,7 +191,7 @@ function enter(program: ProgramState, thread: Thread): number {
 	program.clock.now += callNanos;
 	if (thread.quantum <= 1 && program.scheduler.hasOthers && stalls(program, thread)) return 0;
 	if (answered.has(thread.call) && program.trace === undefined)
-		program.machine.shared.sites.patch(tracee, thread.process);
+		program.machine.shared.sites.patchCall(tracee, thread.process);
 	return perform(program, thread);
 }
 
