@@ -10,7 +10,8 @@ import type { Measurement } from './measurement.ts';
 const folder = resolve('examples/orders');
 const wanted = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',');
 const wantedBugs = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',');
-const [firstSeed, seedsMax] = (process.env['FAULTLINE_BENCH_SEEDS'] ?? '1..50').split('..').map(Number) as [
+const shrinkBudget = process.env['FAULTLINE_BENCH_SHRINK_BUDGET'] ?? '5m';
+const [firstSeed, seedsMax] = (process.env['FAULTLINE_BENCH_SEEDS'] ?? '1..100').split('..').map(Number) as [
 	number,
 	number,
 ];
@@ -43,7 +44,7 @@ async function hunt(system: System, mutant: string): Promise<Measurement> {
 		const failed = await run({ system, runtime: 'sim', mutant, seed });
 		if (failed.result !== 'invalid') continue;
 		const again = await run({ system, runtime: 'sim', mutant, seed });
-		const { after, repro, candidates } = await shrink(failed, { budget: '5m' });
+		const { after, repro, candidates } = await shrink(failed, { budget: shrinkBudget });
 		return {
 			bench,
 			value: seed,

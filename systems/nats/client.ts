@@ -10,7 +10,7 @@ import {
 } from '../../harness/model/index.ts';
 import { connectedClient } from '../servers/connected-client.ts';
 import { connect, disconnect } from './connection.ts';
-import { completionOf } from './errors.ts';
+import { completionOf, isAnswer } from './errors.ts';
 import { subjects } from './program.ts';
 import { Store } from './store.ts';
 
@@ -25,6 +25,7 @@ export function natsClient(reads: Reads): CreateClient {
 	return connectedClient({
 		connect,
 		disconnect,
+		recover: async (_, error) => isAnswer(error),
 		completionOf,
 		perform: (connection, invocation, context) => perform(connection, reads, invocation, context),
 	});

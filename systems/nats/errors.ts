@@ -12,6 +12,12 @@ export function hasErrorCode(error: unknown, code: number): boolean {
 	return (error as Partial<NatsError>).api_error?.err_code === code;
 }
 
+/** Whether the server has answered with this error. The connection is then in order. */
+export function isAnswer(error: Error): boolean {
+	const { code, api_error: refusal } = error as Partial<NatsError>;
+	return refusal !== undefined || code === noResponders;
+}
+
 /** What became of a message that was published and ended in this error. Everything that is not listed leaves it open. */
 export function completionOf(error: Error): Exclude<Completion, { readonly type: 'ok' }> {
 	const { code, api_error: refusal } = error as Partial<NatsError>;

@@ -36,6 +36,26 @@ const definitions = {
 	],
 };
 
+/** The first folder in the code path. */
+const modules = '/usr/lib/rabbitmq/plugins/modules/ebin';
+
+/**
+ * Erlang searches 90 folders for each of 1,500 modules. It finds their links in one folder at the first attempt. `rabbit_env` finds the
+ * installation by its own path.
+ */
+const linkModules = `
+mkdir -p ${modules}
+for installation in /usr/lib/erlang/lib /usr/lib/rabbitmq/lib/*/plugins; do
+	find "$installation" -path '*/ebin/*.beam' ! -name rabbit_env.beam -exec ln -sf -t ${modules} {} +
+done`;
+
+const erlangOptions = [
+	// Threads that spin would take the time of other nodes.
+	'+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none',
+	// A scheduler that polls sockets itself makes six system calls more for each operation on a file.
+	'+IOs false',
+];
+
 /** One broker, or a cluster. The first node starts alone, and the others join it. */
 export const rabbitmqServer: ServerProgram = {
 	kind: 'server',
@@ -49,6 +69,7 @@ export const rabbitmqServer: ServerProgram = {
 		[files.plugins]: '[].\n',
 	}),
 	command: (place) => ['sh', '-c', startScript(place)],
+	setup: () => ['sh', '-ec', linkModules],
 	isReady,
 };
 
@@ -60,8 +81,7 @@ function startScript(place: Place): string {
 		`export RABBITMQ_USE_LONGNAME=true RABBITMQ_NODENAME=rabbit@${host} RABBITMQ_LOGS=-`,
 		'export RABBITMQ_MNESIA_BASE=/data/mnesia RABBITMQ_GENERATED_CONFIG_DIR=/data/config',
 		`export RABBITMQ_CONFIG_FILE=${files.configuration} RABBITMQ_ENABLED_PLUGINS_FILE=${files.plugins}`,
-		// Threads that wait for work without sleeping would take the time of other nodes.
-		'export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="+S 1:1 +sbwt none +sbwtdcpu none +sbwtdio none"',
+		`export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="${erlangOptions.join(' ')}"`,
 		'umask 077',
 		'printf faultline >.erlang.cookie',
 		...(place.node === place.nodes[0] ? [] : [untilFirstIsUp(place)]),

@@ -4,6 +4,25 @@ const configuration = '/etc/zoo.cfg';
 const peerPort = 2_888;
 const electionPort = 3_888;
 const firstSnapshot = 'state/version-2/snapshot.0';
+const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
+const classArchive = '/data/classes.jsa';
+
+/** In Debian's packages, or in the official image. Debian's jar names those that it needs. */
+const findJava = `
+classes=/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar
+for jars in /apache-zookeeper-*/lib; do [ -d $jars ] && classes="$jars/*"; done
+for java in /opt/java/openjdk/bin/java /usr/lib/jvm/*/bin/java; do [ -x $java ] && break; done`;
+const java =
+	'$java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:-UsePerfData -cp "$classes"';
+
+/** Runs a server for a moment, and archives the classes that it loads (class data sharing). Without the archive, Java reads the jars. */
+const archiveClasses = `${findJava}
+mkdir /tmp/state
+echo 1 >/tmp/state/myid
+printf '%s\\n' initLimit=20 syncLimit=4 dataDir=/tmp/state clientPort=2181 admin.enableServer=false standaloneEnabled=false \\
+	server.1=127.0.0.1:${peerPort}:${electionPort} >/tmp/zoo.cfg
+timeout 3 ${java} -XX:DumpLoadedClassList=/tmp/classes ${mainClass} /tmp/zoo.cfg
+${java} -Xshare:dump -XX:SharedClassListFile=/tmp/classes -XX:SharedArchiveFile=${classArchive}`;
 
 /** An ensemble. The ticks are short, so that a lost leader is noticed after two seconds. */
 export const zookeeperServer: ServerProgram = {
@@ -14,6 +33,7 @@ export const zookeeperServer: ServerProgram = {
 	dataFolder: '/data',
 	files: (place) => ({ [configuration]: settings(place).join('\n') }),
 	command: (place) => ['sh', '-c', startScript(place)],
+	setup: () => ['sh', '-c', archiveClasses],
 	isReady: async (place) => (await inspect(place))['role'] !== undefined,
 	inspect,
 };
@@ -26,12 +46,8 @@ function startScript(place: Place): string {
 		`echo ${id} >state/myid`,
 		// It does not sync its first snapshot, and never starts again without one. A server that has run for a while has it on its disk.
 		`(until [ -s ${firstSnapshot} ]; do sleep 0.05; done; sync ${firstSnapshot}) &`,
-		// Where the official image and Debian's packages have them.
-		'for jars in /apache-zookeeper-*/lib /usr/share/java; do [ -d $jars ] && break; done',
-		'for java in /opt/java/openjdk/bin/java /usr/lib/jvm/*/bin/java; do [ -x $java ] && break; done',
-		// Debian has several loggers, and the first one is used.
-		`exec $java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp "$jars/slf4j-simple.jar:$jars/*" \\
-			org.apache.zookeeper.server.quorum.QuorumPeerMain ${configuration}`,
+		findJava,
+		`exec ${java} -XX:SharedArchiveFile=${classArchive} ${mainClass} ${configuration}`,
 	].join('\n');
 }
 
