@@ -30,6 +30,8 @@ export interface ProgramHost extends NodeClocks {
 	readonly provided?: ReadonlyMap<string, string>;
 	/** Absent where a program reaches others through stdin and stdout alone. */
 	readonly network?: NetworkStack;
+	/** Whether it is a server that has not opened its port for clients yet. */
+	isStarting?(): boolean;
 	readonly random: Random;
 	fillRandom(bytes: Uint8Array): void;
 	/** A line that the program wrote to stdout. */

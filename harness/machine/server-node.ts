@@ -136,7 +136,8 @@ class ServerNode implements NodeProgram {
 
 	#launch(): void {
 		const { id, log } = this.#context;
-		const { program, epochMs, processIds } = this.#options;
+		const { program, epochMs, processIds, portOf } = this.#options;
+		const port = portOf?.(id) ?? program.port;
 		const write = (line: string): void => {
 			this.#logTail = [...this.#logTail, line].slice(-logLinesKept);
 			log(line);
@@ -154,6 +155,7 @@ class ServerNode implements NodeProgram {
 			env: { HOSTNAME: id, TZ: 'UTC', ...program.env },
 			processId: processIds.next(id),
 			network: this.#network,
+			isStarting: () => port !== 0 && !this.#network.serves(port),
 			output: write,
 			log: write,
 			wake: () => this.#resume(),

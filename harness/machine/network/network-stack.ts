@@ -89,6 +89,11 @@ export class NetworkStack {
 		return { toAll: portsOf(false), toItself: portsOf(true) };
 	}
 
+	/** Whether a program listens on the port, or receives datagrams there. */
+	serves(port: number): boolean {
+		return [...this.#listeners.owners, ...this.#datagramSockets.owners].some(({ local }) => local.port === port);
+	}
+
 	/** All sockets except those that only wait for a connection's end to be forgotten. */
 	get sockets(): readonly OpenSocket[] {
 		const listening = this.#listeners.owners.map(({ local }) => view('tcp', 'listening', local));

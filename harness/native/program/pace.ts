@@ -29,6 +29,9 @@ const habits: readonly Habit[] = [
 /** A thread that has lost so much more time than it has had runs without stalls: otherwise a start that takes no time would take minutes. */
 const debtMaxNanos = 100_000_000;
 
+/** Threads that take turns rest while the other one stalls. So all stalls of a server's start have a limit too. */
+const startStallsMaxNanos = 1_000_000_000;
+
 /** Of the times that a thread gives way at a system call, the share in which others get the processor for longer. */
 const stallShare = 0.25;
 
@@ -43,8 +46,12 @@ export class Pace {
 	readonly #random: Random;
 	readonly #clock: Pick<ClockPage, 'now' | 'left'>;
 	readonly #habit: Habit;
+	#isStarting: (() => boolean) | undefined;
+	#lostNanos = 0;
 
-	constructor(random: Random, clock: Pick<ClockPage, 'now' | 'left'>) {
+	/** @param isStarting see `ProgramHost` */
+	constructor(random: Random, clock: Pick<ClockPage, 'now' | 'left'>, isStarting?: () => boolean) {
+		this.#isStarting = isStarting;
 		this.#random = random;
 		this.#clock = clock;
 		this.#habit = random.pick(habits);
@@ -78,9 +85,17 @@ export class Pace {
 		// Most stalls are short.
 		const stall = Math.round(longest * this.#random.next() ** 3);
 		const { now } = this.#clock;
-		if (thread.restedAt - now > debtMaxNanos) return 0;
+		if (thread.restedAt - now > debtMaxNanos || this.#isLate()) return 0;
+		this.#lostNanos += stall;
 		thread.restedAt = Math.max(thread.restedAt, now) + 2 * stall;
 		return stall;
+	}
+
+	#isLate(): boolean {
+		if (this.#lostNanos < startStallsMaxNanos) return false;
+		if (this.#isStarting?.()) return true;
+		this.#isStarting = undefined;
+		return false;
 	}
 
 	#renew(): void {

@@ -45,7 +45,7 @@ export class ProgramState {
 		this.machine = machine;
 		this.clock = machine.clock;
 		this.trace = trace;
-		this.pace = new Pace(host.random, this.clock);
+		this.pace = new Pace(host.random, this.clock, host.isStarting);
 		this.disk = disk;
 		machine.shared.watchesFiles = false;
 	}
