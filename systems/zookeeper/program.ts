@@ -47,7 +47,8 @@ function startScript(place: Place): string {
 		// It does not sync its first snapshot, and never starts again without one. A server that has run for a while has it on its disk.
 		`(until [ -s ${firstSnapshot} ]; do sleep 0.05; done; sync ${firstSnapshot}) &`,
 		findJava,
-		`exec ${java} -XX:SharedArchiveFile=${classArchive} ${mainClass} ${configuration}`,
+		`[ -f ${classArchive} ] && archive=-XX:SharedArchiveFile=${classArchive}`,
+		`exec ${java} $archive ${mainClass} ${configuration}`,
 	].join('\n');
 }
 
