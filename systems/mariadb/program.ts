@@ -41,7 +41,7 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 
 /** Servers exclude one that is silent for 2 s; by default they wait for 5 s. */
 const providerOptions =
-	'"evs.keepalive_period=PT0.5S; evs.suspect_timeout=PT2S; evs.inactive_timeout=PT4S; evs.install_timeout=PT4S; gcache.size=32M"';
+	'"evs.keepalive_period=PT0.5S; evs.suspect_timeout=PT2S; evs.inactive_timeout=PT4S; evs.install_timeout=PT4S; gcache.size=16M"';
 
 const flushModes = { 'at-commit': 1, 'each-second': 0 } as const;
 /** Reads, updates and inserts. */

@@ -35,7 +35,7 @@ const common = {
 	// Without a line for each connection that a client has dropped.
 	log_warnings: 1,
 	innodb_buffer_pool_size: '64M',
-	innodb_log_file_size: '32M',
+	innodb_log_file_size: '8M',
 } as const;
 
 /** Becomes the owner of the data. Galera's scripts call awk, whose link a package's script creates, which did not run. */
@@ -57,7 +57,7 @@ sync_when_up() {
 	echo yes >${syncedFile}
 }
 install() {
-	mariadb-install-db --no-defaults --datadir=. --innodb-log-file-size=32M --innodb-flush-log-at-trx-commit=0 || exit
+	mariadb-install-db --no-defaults --datadir=. --innodb-log-file-size=8M --innodb-flush-log-at-trx-commit=0 || exit
 	# A power failure must not lose it: the installation syncs only a part.
 	sync -f .
 }`;
