@@ -6,7 +6,7 @@ import { detourAddresses, detoursSize } from './layout.ts';
 const jumpMax = 2 ** 31 - detoursSize;
 
 /** A breakpoint: its place is the byte after the replaced instruction. */
-const breakpoint = 0xcc;
+export const breakpoint = 0xcc;
 const granule = 16;
 const block = 0x1_0000;
 /** The replaced instruction, and the longest that may follow it. */

@@ -39,6 +39,8 @@ function argumentsOf({ tracee, call: number }: Thread): { cloneFlags: number; cl
 
 export function executed(program: ProgramState, thread: Thread): number {
 	thread.process.executed();
+	// It has closed descriptors.
+	program.machine.shared.forget();
 	thread.clearAddress = 0;
 	endVfork(program, thread.process.pid);
 	thread.process.sites = new Map();

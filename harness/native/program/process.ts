@@ -279,7 +279,7 @@ export class Thread implements Stallable {
 	vforkChild = 0;
 	/** What other descriptors can do may change with its system call, before or after the kernel has executed it. */
 	changesReadiness = false;
-	/** Its system call would not wait now, but might after others have run: it keeps the processor until the kernel has executed the call. */
+	/** It keeps the processor until its next stop. For example, its system call would not wait now, but might after others have run. */
 	isUrgent = false;
 	/** It has called `exit`, but its process goes on. */
 	isZombie = false;

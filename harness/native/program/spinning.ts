@@ -1,4 +1,5 @@
 import type { ClockPage } from '../clock/clock-page.ts';
+import { breakpoint } from '../inside/call-sites.ts';
 import { isInAnswerCode } from '../inside/layout.ts';
 import { pointers, registers, requests, stops, type Tracee } from '../tracee.ts';
 import type { Thread } from './process.ts';
@@ -33,6 +34,8 @@ export function spins(tracee: Tracee, clock: ClockPage): boolean | number {
 	for (let step = 1; step < stepsMax; step++) {
 		if (isInAnswerCode(tracee.get(registers.rip))) return false;
 		const code = tracee.read(tracee.get(registers.rip), 2);
+		// A step would take the breakpoint of a patch for its own end.
+		if (code[0] === breakpoint) return false;
 		if (code[0] === 0x0f && leavesLoop.has(code[1] as number)) return false;
 		tracee.resume(requests.singleStep, 0);
 		const status = tracee.wait();

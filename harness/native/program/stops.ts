@@ -66,7 +66,9 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		shared.begin(thread, thread.quantum, hasOthers ? 0 : program.limit);
 		const isAlive = tracee.resume(request, signal);
 		const status = isAlive ? waitOutsideAnswers(program, thread, request, signal) : tracee.wait(1);
-		thread.quantum -= shared.apply(program, thread.process);
+		const answers = shared.apply(program, thread.process);
+		thread.quantum -= answers;
+		if (answers > 0) thread.spinsSince = undefined;
 		if (thread.changesReadiness) shared.forget();
 		thread.changesReadiness = false;
 		if (!isAlive || status === undefined || (status & 0x7f) !== 0x7f) {
@@ -76,7 +78,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		const stop = (status >> 8) & 0xff;
 		const event = status >> 16;
 		signal = 0;
-		if (event === events.seccomp) request = isBeingStopped(tracee.tid) ? postpone(thread) : enter(program, thread);
+		if (event === events.seccomp) request = enter(program, thread);
 		else if (event === events.clone || event === events.fork || event === events.vfork) {
 			request = forked(program, thread, event === events.vfork);
 		} else if (event === events.exec) request = executed(program, thread);
@@ -88,7 +90,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 			if (signal === signals.segmentation && answerReading(program, thread)) signal = 0;
 			if (signal === signals.trap && shared.sites.recover(tracee, thread.process)) {
 				signal = 0;
-				thread.quantum++;
+				overlook(thread);
 			}
 			request = requests.cont;
 		}
@@ -96,10 +98,13 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 }
 
 /** Returns whether the thread has tried to read the processor's clock. */
-function answerReading({ clock, machine, trace }: ProgramState, { tracee, process }: Thread): boolean {
+function answerReading({ clock, machine, trace }: ProgramState, thread: Thread): boolean {
+	const { tracee, process } = thread;
 	const instruction = emulateClock(clock, tracee);
+	if (instruction === undefined) return false;
+	thread.spinsSince = undefined;
 	if (instruction === 'rdtsc' && trace === undefined) machine.shared.sites.patchReading(tracee, process);
-	return instruction !== undefined;
+	return true;
 }
 
 /** The watchdog may stop a thread in `answer.c`, when half of a record is in the log. That thread does not spin, so it goes on. */
@@ -144,20 +149,24 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 		const where = alarm === 'waits in the kernel' ? `, in \`${nameOf.get(thread.call) ?? thread.call}\`` : '';
 		throw new HostLimit(`${alarm}${where}: the process \`${process.name}\``);
 	}
-	// A run must not depend on when this happens.
-	thread.quantum++;
 	const found = spins(tracee, program.clock);
+	if (found === true) waitForOthers(program, thread);
+	else overlook(thread);
 	if (typeof found === 'number') return found;
 	thread.hasSpun = found;
-	if (found) waitForOthers(program, thread);
 	return 0;
+}
+
+/** Some stops occur only in some repetitions of a run. They do not count, and the thread does not give way at them. */
+function overlook(thread: Thread): void {
+	thread.quantum++;
+	thread.isUrgent = true;
 }
 
 /** A signal that waits would change what the call does: the thread gets it first, and then begins the call again. */
 function postpone(thread: Thread): number {
 	const { tracee } = thread;
 	tracee.load();
-	thread.quantum++;
 	beginAgain(tracee, tracee.get(registers.originalRax));
 	return requests.cont;
 }
@@ -184,6 +193,10 @@ function beginAgain(tracee: Tracee, number: number): void {
 
 function enter(program: ProgramState, thread: Thread): number {
 	const { tracee } = thread;
+	if (isBeingStopped(tracee.tid)) {
+		overlook(thread);
+		return postpone(thread);
+	}
 	tracee.load();
 	thread.call = tracee.low(registers.originalRax);
 	thread.spinsSince = undefined;
