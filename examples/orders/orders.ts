@@ -1,7 +1,7 @@
 import { defineSystem, type System } from 'faultline';
 import { fromFunction, limit, repeat } from 'faultline/generator';
 import { asyncClient, type ServerProgram } from 'faultline/model';
-import { databases, schema } from './databases.ts';
+import { databases, postgresqlSetup } from './databases.ts';
 import { phpFiles } from './php-files.ts';
 
 const descriptions = {
@@ -51,7 +51,8 @@ function programOf({ command, database, files }: Service, bug: string): Omit<Ser
 		port: 8080,
 		dataFolder: '/data',
 		env: { BUG: bug, DATABASE: 'n2' },
-		files: () => ({ '/etc/orders/schema.sql': schema, ...files }),
+		files: () => files ?? {},
+		setup: ({ node }) => (node === 'n2' && database === 'postgresql' ? postgresqlSetup : undefined),
 	};
 }
 
