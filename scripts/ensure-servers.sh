@@ -1,6 +1,7 @@
 #!/bin/sh
 # Makes sure that the servers are there which tests run in the simulation: Redis, etcd, PostgreSQL, MariaDB, NATS, memcached, MongoDB,
-# and PHP-FPM with nginx. Installs what is missing (Debian, Ubuntu), and starts none of them as a service. Needs root for that.
+# and PHP-FPM with nginx; for the nightly tests also ZooKeeper and RabbitMQ.
+# Installs what is missing (Debian, Ubuntu), and starts none of them as a service. Needs root for that.
 set -eu
 
 here=$(dirname "$0")
@@ -11,17 +12,22 @@ command -v etcd >/dev/null 2>&1 || missing="$missing etcd-server"
 [ -n "$(ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null)" ] || missing="$missing postgresql"
 command -v mariadbd >/dev/null 2>&1 || missing="$missing mariadb-server"
 [ -n "$(ls /usr/sbin/php-fpm* 2>/dev/null)" ] || missing="$missing php-fpm php-sqlite3 nginx"
-
-# Debian's version cannot sync before it answers.
-if ! command -v nats-server >/dev/null 2>&1 && command -v go >/dev/null 2>&1; then
-	GOFLAGS=-mod=mod GOBIN=/usr/local/bin go install github.com/nats-io/nats-server/v2@v2.12.1
+if [ "${FAULTLINE_NIGHTLY:-}" = 1 ]; then
+	[ -e /usr/share/java/zookeeper.jar ] || missing="$missing libzookeeper-java default-jre-headless"
+	[ -d /usr/lib/rabbitmq ] || missing="$missing rabbitmq-server"
 fi
+
+# Debian's version cannot sync before it answers. The build runs while the other servers are installed.
+if ! command -v nats-server >/dev/null 2>&1 && command -v go >/dev/null 2>&1; then
+	GOFLAGS=-mod=mod GOBIN=/usr/local/bin go install -gcflags=all=-dwarf=false -ldflags=-w github.com/nats-io/nats-server/v2@v2.12.1
+fi &
+nats=$!
 # Debian has no MongoDB.
 if ! command -v mongod >/dev/null 2>&1 && command -v micromamba >/dev/null 2>&1; then
 	micromamba create --yes --quiet --prefix /opt/mongodb --channel conda-forge mongodb=8.0
 	ln -sf /opt/mongodb/bin/mongod /usr/local/bin/mongod
 fi
-[ -n "$missing" ] || exit 0
+[ -n "$missing" ] || { wait "$nats"; exit; }
 
 # Packages ask this program whether they may start services. 101 forbids it.
 policy=/usr/sbin/policy-rc.d
@@ -31,3 +37,4 @@ if [ ! -e "$policy" ]; then
 	chmod 755 "$policy"
 fi
 sh "$here/apt-install.sh" $missing
+wait "$nats"
