@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { resolveDrawn } from '../harness/controller/exploration/resolve-drawn.ts';
 import { runTest } from '../harness/controller/run-test.ts';
 import { drawSeed, versions } from '../harness/controller/store/versions.ts';
@@ -29,7 +30,8 @@ type Server = (typeof measured)[number];
 /**
  * Unmodified servers in the simulation with their default faults: virtual time by real time, on an idle machine. `value` counts from
  * the start of the nodes to their removal. `withVerdict` adds the checks and the explanation of an anomaly, which may repeat the run:
- * Redis with Sentinel loses writes with most seeds.
+ * Redis with Sentinel loses writes with most seeds. `ceiling` leaves out the CPU time of the simulation's thread: what remains is that of the
+ * servers and of their stops.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
 	const reason = whyNotNative();
@@ -45,21 +47,30 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		for (let seed = 1; seed <= seedCount; seed++) runs.push(await speedsOf(server, seed));
 		const bySeed = runs.map(({ simulation }) => simulation);
 		const withVerdict = median(runs.map((one) => one.withVerdict));
-		yield { bench: `native/${server.name}`, value: median(bySeed), unit: '× real time', withVerdict, bySeed };
+		const ceiling = median(runs.map((one) => one.ceiling));
+		yield { bench: `native/${server.name}`, value: median(bySeed), unit: '× real time', withVerdict, ceiling, bySeed };
 	}
 }
 
-async function speedsOf({ system, words }: Server, seed: number): Promise<{ simulation: number; withVerdict: number }> {
+type Speeds = Readonly<Record<'simulation' | 'withVerdict' | 'ceiling', number>>;
+
+const ownCpuMs = (): number => Number.parseInt(readFileSync('/proc/thread-self/schedstat', 'latin1'), 10) / 1e6;
+
+async function speedsOf({ system, words }: Server, seed: number): Promise<Speeds> {
 	const all = { ...words, runtime: 'sim', time: '50s', recovery: '10s', seed: String(seed) } as const;
 	const runtime = createRuntime({ runtime: 'sim' });
 	const given = singleTestOptions(system, all, registry);
 	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
 	const start = performance.now();
-	const speed = (): number => Math.round((virtualSeconds * 10_000) / (performance.now() - start)) / 10;
+	const cpuAtStart = ownCpuMs();
+	const speed = (lessMs = 0): number =>
+		Math.round((virtualSeconds * 10_000) / (performance.now() - start - lessMs)) / 10;
 	let simulation = 0;
+	let ceiling = 0;
 	const onRemoved = (): void => {
 		simulation = speed();
+		ceiling = speed(ownCpuMs() - cpuAtStart);
 	};
 	await runTest(options, { registry, runtime, versions, onRemoved });
-	return { simulation, withVerdict: speed() };
+	return { simulation, withVerdict: speed(), ceiling };
 }
