@@ -13,7 +13,7 @@ import { blocked, native, type Outcome } from './outcome.ts';
 import type { Thread } from './process.ts';
 import type { ProgramState } from './program-state.ts';
 import { mayBeFatal, temporaryMaskAt } from './signal-state.ts';
-import { spins, waitForOthers } from './spinning.ts';
+import { pauseForOthers, sameStack, sameState, spins, waitForOthers } from './spinning.ts';
 import { unsupported } from './unsupported.ts';
 import { type Alarm, dismissAlarm, isBeingStopped, takeAlarm, watched } from './watchdog.ts';
 
@@ -145,13 +145,15 @@ function waitForStop(program: ProgramState, thread: Thread, signal: number): num
 /** The thread has computed for long: lets others run if it waits for one of them in a loop. Returns a signal that has arrived. */
 function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	const { tracee, process } = thread;
-	if (alarm !== 'computes') {
+	if (alarm === 'computes without end' || alarm === 'waits in the kernel') {
 		const where = alarm === 'waits in the kernel' ? `, in \`${nameOf.get(thread.call) ?? thread.call}\`` : '';
 		throw new HostLimit(`${alarm}${where}: the process \`${process.name}\``);
 	}
-	const found = spins(tracee, program.clock);
-	if (found === true) waitForOthers(program, thread);
-	else overlook(thread);
+	const isSuspect = alarm === 'computes for long' && process.threads.size > 1;
+	const found = spins(tracee, program.clock, isSuspect ? sameStack(tracee) : sameState(tracee));
+	if (found !== true) overlook(thread);
+	else if (isSuspect) pauseForOthers(program, thread);
+	else waitForOthers(program, thread);
 	if (typeof found === 'number') return found;
 	thread.hasSpun = found;
 	return 0;
