@@ -19,7 +19,7 @@ const asPostgres = (script: string): readonly string[] => [
 ];
 
 /** Their command lines, with port 8080 and data in the current folder. */
-export const databases = {
+export const databases: Readonly<Record<'redis' | 'postgresql', readonly string[]>> = {
 	redis: [
 		'redis-server',
 		'--port',
@@ -37,7 +37,7 @@ export const databases = {
 # A power failure may leave the file empty, and PostgreSQL then refuses to start.
 [ -s postmaster.pid ] || rm -f postmaster.pid
 exec postgres -D . -p 8080 -c listen_addresses="*" -c unix_socket_directories=/tmp`),
-} as const;
+};
 
 /** The simulation runs this once, and keeps the files for all seeds. */
 export const postgresqlSetup: readonly string[] = asPostgres(install);

@@ -70,7 +70,7 @@ describe.skipIf(whyNoPython !== undefined)('the files of a setup', () => {
 		].join('\n');
 		const setup = [python, '-c', script];
 		const { lines } = await runPrograms({
-			commands: [['sh', '-c', 'cat tables; sleep 9']],
+			commands: [['sh', '-c', 'cat tables; echo done; sleep 9999']],
 			setup,
 			dataFolder: '/data',
 		});
