@@ -70,7 +70,13 @@ export function createWorkerPool(
 				throw limit.reached === 'cpu' ? tookTooLong(runTimeoutMs) : error;
 			}
 		},
-		close: async () => (await pool)?.destroy(),
+		async close() {
+			const threads = await pool;
+			if (threads === undefined) return;
+			// The thread of an aborted run may exit later. Piscina would replace it, and nothing would end the new one.
+			threads.options.minThreads = 0;
+			await threads.destroy();
+		},
 	};
 }
 
