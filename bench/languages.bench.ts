@@ -10,6 +10,8 @@ import type { Measurement } from './measurement.ts';
 const folder = resolve('examples/orders');
 const wanted = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',');
 const wantedBugs = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',');
+/** A bug that needs more seeds counts as missed. */
+const huntSeeds = 50;
 const shrinkBudget = process.env['FAULTLINE_BENCH_SHRINK_BUDGET'] ?? '5m';
 const [firstSeed, seedsMax] = (process.env['FAULTLINE_BENCH_SEEDS'] ?? '1..100').split('..').map(Number) as [
 	number,
@@ -40,7 +42,7 @@ async function accusations(system: System): Promise<Measurement> {
 
 async function hunt(system: System, mutant: string): Promise<Measurement> {
 	const bench = `languages/${system.name}/${mutant}`;
-	for (let seed = firstSeed; seed <= seedsMax; seed++) {
+	for (let seed = firstSeed; seed <= Math.min(seedsMax, firstSeed + huntSeeds - 1); seed++) {
 		const failed = await run({ system, runtime: 'sim', mutant, seed });
 		if (failed.result !== 'invalid') continue;
 		const again = await run({ system, runtime: 'sim', mutant, seed });

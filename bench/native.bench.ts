@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { resolveDrawn } from '../harness/controller/exploration/resolve-drawn.ts';
 import { runTest } from '../harness/controller/run-test.ts';
 import { drawSeed, versions } from '../harness/controller/store/versions.ts';
 import { findByName, type ServerProgram } from '../harness/model/index.ts';
 import { whyNotNative } from '../harness/native/index.ts';
 import { singleTestOptions } from '../harness/options/test-options.ts';
+import { measureThread } from '../harness/runtimes/cpu-time.ts';
 import { createRuntime } from '../harness/runtimes/index.ts';
 import { areInstalled } from '../harness/runtimes/simulation/installed-programs.ts';
 import { registry } from '../registry.ts';
@@ -54,22 +54,20 @@ export async function* bench(): AsyncGenerator<Measurement> {
 
 type Speeds = Readonly<Record<'simulation' | 'withVerdict' | 'ceiling', number>>;
 
-const ownCpuMs = (): number => Number.parseInt(readFileSync('/proc/thread-self/schedstat', 'latin1'), 10) / 1e6;
-
 async function speedsOf({ system, words }: Server, seed: number): Promise<Speeds> {
 	const all = { ...words, runtime: 'sim', time: '50s', recovery: '10s', seed: String(seed) } as const;
 	const runtime = createRuntime({ runtime: 'sim' });
 	const given = singleTestOptions(system, all, registry);
 	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
 	const start = performance.now();
-	const cpuAtStart = ownCpuMs();
+	const ownCpuMs = measureThread();
 	const speed = (lessMs = 0): number =>
 		Math.round((virtualSeconds * 10_000) / (performance.now() - start - lessMs)) / 10;
 	let simulation = 0;
 	let ceiling = 0;
 	const onRemoved = (): void => {
 		simulation = speed();
-		ceiling = speed(ownCpuMs() - cpuAtStart);
+		ceiling = speed(ownCpuMs());
 	};
 	await runTest(options, { registry, runtime, versions, onRemoved });
 	return { simulation, withVerdict: speed(), ceiling };
