@@ -2,7 +2,8 @@ import type { Anomaly, FaultEvent, History, NodeId, Operation, StoryStep, System
 import { chooseSteps, type Story, type WeighedStep } from './choose-steps.ts';
 import { decisiveOperations, isRead, lastAcknowledged } from './decisive-operations.ts';
 import { ForwardedRequests, type PacketRow } from './forwarded-requests.ts';
-import { nameOf, UnsyncedWrites } from './missed/unsynced-writes.ts';
+import { Losses } from './losses.ts';
+import { UnsyncedWrites } from './missed/unsynced-writes.ts';
 import { NodeStates } from './node-states.ts';
 import { type MessageRow, Replies, type Reply } from './replies.ts';
 import { faultStep, separatingFaults } from './separating-faults.ts';
@@ -91,7 +92,7 @@ interface ReadTrace {
 
 function readTrace({ system, history }: StorySource, { missed }: Anomaly, trace: Iterable<string>): ReadTrace {
 	const steps: StoryStep[] = [];
-	const losses: StoryStep[] = [];
+	const losses = new Losses();
 	const unsynced =
 		missed && new UnsyncedWrites(history.operation(missed.change), history.operation(missed.by).completedAt);
 	const states = new NodeStates();
@@ -104,18 +105,13 @@ function readTrace({ system, history }: StorySource, { missed }: Anomaly, trace:
 			if (text !== undefined) steps.push({ time, kind: 'state', subject, text });
 		};
 		if (row.body) tell(dest, requests.read(row as unknown as PacketRow));
-		if (kind === 'lost') losses.push({ time, kind: 'state', subject: node, text: tellLoss(row) });
+		if (kind === 'lost') losses.read(row);
 		unsynced?.read(row);
 		replies.read(row, states);
 		const change = states.read(row);
 		if (kind === 'state' && change !== undefined) tell(node, tellState(system, change));
 	}
-	return { states: steps, losses, replies, unsynced };
-}
-
-function tellLoss({ node, file = '', detail }: MessageRow & { readonly file?: string }): string {
-	const writes = detail === 1 ? 'an unsynced write' : `${detail} unsynced writes`;
-	return `${node} loses ${writes} to ${nameOf(file)}`;
+	return { states: steps, losses: losses.steps(), replies, unsynced };
 }
 
 function withCause(step: StoryStep, cause: string | undefined): StoryStep {

@@ -1,0 +1,33 @@
+import type { NodeId, StoryStep } from '../../model/index.ts';
+import { nameOf } from './missed/unsynced-writes.ts';
+import type { MessageRow } from './replies.ts';
+
+interface Loss {
+	readonly time: number;
+	readonly node: NodeId;
+	readonly file: string;
+	readonly writes: number;
+}
+
+/** The writes that power failures took. A file has several records on the disk, but one step in a story. */
+export class Losses {
+	readonly #losses = new Map<string, Loss>();
+
+	/** @param row a `lost` row of the trace. That of a sync that the disk refused has the error instead of a count */
+	read({ time, node = '', file: record = '', detail }: MessageRow & { readonly file?: string }): void {
+		if (typeof detail !== 'number') return;
+		const file = nameOf(record);
+		const key = JSON.stringify([time, node, file]);
+		const writes = (this.#losses.get(key)?.writes ?? 0) + detail;
+		this.#losses.set(key, { time, node, file, writes });
+	}
+
+	steps(): readonly StoryStep[] {
+		return [...this.#losses.values()].map(({ time, node, file, writes }) => ({
+			time,
+			kind: 'state',
+			subject: node,
+			text: `${node} loses ${writes === 1 ? 'an unsynced write' : `${writes} unsynced writes`} to ${file}`,
+		}));
+	}
+}
