@@ -1,11 +1,11 @@
 import { writeFileOf } from '../harness/campaign/write-file.ts';
 import { loadRun } from '../harness/controller/store/load-run.ts';
 import { versions } from '../harness/controller/store/versions.ts';
-import { type RunRecord, traitsOf } from '../harness/model/index.ts';
+import type { RunRecord } from '../harness/model/index.ts';
 import { parseDurationMs } from '../harness/options/parse.ts';
 import { createRuntime } from '../harness/runtimes/index.ts';
 import { formatRepro } from '../harness/shrink/repro.ts';
-import { type Shrunk, shrink as shrinkRun } from '../harness/shrink/shrink.ts';
+import { defaultBudget, type Shrunk, shrink as shrinkRun } from '../harness/shrink/shrink.ts';
 import { type OwnParts, registryWith } from './own-parts.ts';
 import { registryOf, type TestRun, testRunOf } from './test-run.ts';
 
@@ -15,8 +15,8 @@ import { registryOf, type TestRun, testRunOf } from './test-run.ts';
  */
 export interface ShrinkOptions extends OwnParts {
 	/**
-	 * The time limit. The result is the smallest run found by then. Default: `'60s'`, and `'5m'` outside the
-	 * simulation.
+	 * The time limit. The result is the smallest run found by then. Default: `'60s'`, and `'5m'` for Linux programs and
+	 * outside the simulation.
 	 */
 	readonly budget?: string;
 	/** The type of the anomaly to keep. Default: the first. */
@@ -46,11 +46,10 @@ export async function shrink(source: RunRecord | string, options: ShrinkOptions 
 	const { budget, anomaly, output, signal } = options;
 	const run = typeof source === 'string' ? loadRun(source) : source;
 	const registry = registryOf(run) ?? registryWith(options);
-	const usualBudget = traitsOf(run.options.runtime).deterministic ? '60s' : '5m';
 	const shrunk = await shrinkRun(
 		run,
 		{ registry, runtime: createRuntime(run.options), versions, ...(signal && { signal }) },
-		{ budgetMs: parseDurationMs('budget', budget ?? usualBudget), anomaly },
+		{ budgetMs: parseDurationMs('budget', budget ?? defaultBudget(run, registry)), anomaly },
 	);
 	if (output !== undefined) writeFileOf('the repro', output, formatRepro(shrunk.repro));
 	return { ...shrunk, run: testRunOf(shrunk.run, registry) };

@@ -6,6 +6,17 @@ import type { Candidate } from './candidate.ts';
 import type { AnomalyKind } from './kind.ts';
 import { assertOfControlRun } from './trials.ts';
 
+/** These checkers accept every beginning of a valid run, so shrinking can remove its final operations. */
+export const checkersOfBeginnings: ReadonlySet<string> = new Set([
+	'linearizability',
+	'consistency',
+	'transactions',
+	'list-append',
+	'rw-register',
+	'unique-ids',
+	'echo',
+]);
+
 /**
  * Whether the checker rejects every run without its final operations. A checker of lost elements may do so, because
  * it counts everything as lost that no final read returns. Then shrinking must keep the final operations. Otherwise
@@ -25,7 +36,8 @@ export async function isJudgedByItsEnd(
 	if (choices.length === 0) return false;
 	try {
 		const healthy = await runTest({ ...candidate, scenario: { ...scenario, faults: [] } }, environment);
-		if (healthy.verdict.valid === false) return false;
+		// The bug needs no fault. The correct program of a mutant decides about each candidate.
+		if (healthy.verdict.valid === false) return candidate.mutant === null && !checkersOfBeginnings.has(checker);
 		for (const length of lengthsToJudge(healthy, scenario.finalOperations.length)) {
 			environment.signal?.throwIfAborted();
 			const input = { history: beginningOf(healthy, length), faults: [] };

@@ -5,7 +5,7 @@ import { type RunEnvironment, runTest } from '../controller/run-test.ts';
 import { versions } from '../controller/store/versions.ts';
 import type { Registry, System } from '../model/index.ts';
 import { createSimulation } from '../runtimes/simulation/index.ts';
-import { allIsRead, lossyGossip, rightGossip } from './fixtures/gossip.ts';
+import { allIsRead, lossyGossip, muteGossip, rightGossip } from './fixtures/gossip.ts';
 import { optionsOf } from './repro.ts';
 import { type Shrunk, shrink } from './shrink.ts';
 
@@ -39,6 +39,7 @@ describe('a shrunk scenario fails only because of the bug', () => {
 		{ wrong: lossyGossip, right: rightGossip, workload: 'own-checker' },
 		{ wrong: lossyGossip, right: rightGossip, workload: 'set-full' },
 		{ wrong: lossyGossip, right: rightGossip, workload: 'mixed' },
+		{ wrong: muteGossip, right: rightGossip, workload: 'mixed' },
 		{ wrong: strangerOf('raft', 'reply-before-commit'), right: correct('raft'), workload: 'kv' },
 		{
 			wrong: strangerOf('message-transactions', 'removed-at-delivery'),

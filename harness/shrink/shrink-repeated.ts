@@ -4,6 +4,7 @@ import { countOf } from '../model/support/words.ts';
 import { measureTime } from '../runtimes/cpu-time.ts';
 import { changesSince, tellChanges } from '../runtimes/identity/changes.ts';
 import { type Candidate, sizeOf } from './candidate.ts';
+import { checkersOfBeginnings } from './control-runs.ts';
 import { extentOf } from './extent.ts';
 import { judgeRepeatedly } from './judge-repeatedly.ts';
 import { type AnomalyKind, chooseFinding } from './kind.ts';
@@ -18,23 +19,12 @@ import { candidateOf, type Repetition, repeat, shareOf } from './repeat.ts';
 import { reproOf } from './repro.ts';
 import { type Pass, search, untilNothingHelps } from './rounds.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
-import { type Failure, failuresIn, Trials } from './trials.ts';
+import { failuresIn, shortest, Trials } from './trials.ts';
 
 /** The share of the budget for the search. The rest is for measuring how often the smallest run fails. */
 const searchShare = 0.7;
 const confirmationsMin = 3;
 const confirmationsMax = 20;
-
-/** These checkers accept every beginning of a valid run, so shrinking can remove its final operations. */
-const checkersOfBeginnings: ReadonlySet<string> = new Set([
-	'linearizability',
-	'consistency',
-	'transactions',
-	'list-append',
-	'rw-register',
-	'unique-ids',
-	'echo',
-]);
 
 /**
  * Shrinks a run outside the simulation. A candidate is accepted if it fails twice in a few runs. At the end the
@@ -81,11 +71,6 @@ export async function shrinkRepeated(
 		share,
 		correctFails: false,
 	};
-}
-
-/** The failure that takes the least time to repeat. */
-function shortest(failures: readonly Failure[]): Failure {
-	return failures.reduce((best, next) => (next.to - next.from < best.to - best.from ? next : best));
 }
 
 /**

@@ -8,10 +8,13 @@ import { failsWithoutFaults, isJudgedByItsEnd, needsEveryOperation } from './con
 import { Deadline } from './deadline.ts';
 import { extentOf } from './extent.ts';
 import { chooseFinding } from './kind.ts';
+import { aimAFault, aimARival } from './passes/aim.ts';
+import { guessTheCause } from './passes/cause.ts';
 import { fewerClients } from './passes/clients.ts';
 import { simplerDelays } from './passes/delays.ts';
 import { fewerFaults, fewerOperations, fewFaultsByLuck } from './passes/events.ts';
 import { fewerNodes } from './passes/nodes.ts';
+import { keepTheProof } from './passes/proof.ts';
 import { simplerFaults } from './passes/simpler-faults.ts';
 import { simplerOperations } from './passes/simpler-operations.ts';
 import { rounderTimes } from './passes/times.ts';
@@ -21,7 +24,17 @@ import { candidateOf } from './repeat.ts';
 import { reproOf } from './repro.ts';
 import { type Pass, search, untilNothingHelps } from './rounds.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
-import { correctProgramFails, type Guard, judgeOnce, runAndJudge, Trials, trialEnvironment } from './trials.ts';
+import {
+	correctProgramFails,
+	failuresIn,
+	type Guard,
+	hasSlowTrials,
+	judgeOnce,
+	runAndJudge,
+	shortest,
+	Trials,
+	trialEnvironment,
+} from './trials.ts';
 
 /** About a minute of processor time. */
 const nodeSecondsMax = 60_000;
@@ -58,7 +71,9 @@ export async function shrinkSimulation(
 	const trial = { ...undisturbed, signal: deadline.signal };
 	const guards: Guard[] = [];
 	const limits = { budgetMs, usedMs, nodeSecondsMax, triesSeeds: true };
-	const trials = new Trials(first, failure, judgeOnce(kind, trial, guards), trial, limits);
+	const isSlow = hasSlowTrials(first, environment.registry);
+	const start = isSlow ? shortest(failuresIn(failure.record, kind)) : failure;
+	const trials = new Trials(first, start, judgeOnce(kind, trial, guards), trial, limits);
 	let correctFails = false;
 	const ended = await search(async () => {
 		trials.assertTimeLeft();
@@ -66,7 +81,7 @@ export async function shrinkSimulation(
 		if (!correctFails) guards.push((candidate) => correctProgramFails(candidate, trial));
 		if (await needsEveryOperation(first, trial)) guards.push((candidate) => failsWithoutFaults(candidate, trial));
 		trials.keepsFinalOperations = await isJudgedByItsEnd(first, kind, trial);
-		await untilNothingHelps(trials, passesOf, options);
+		await untilNothingHelps(trials, isSlow ? slowPassesOf : passesOf, options);
 	}, deadline.signal);
 	const smallest = { ...trials.best, timeMs: Math.max(1, Math.ceil(trials.best.scenario.endMs)) };
 	const extent = extentOf(trials.best !== first, ended);
@@ -84,21 +99,42 @@ export async function shrinkSimulation(
 	};
 }
 
-/**
- * The first passes shorten the run, which makes the later ones faster. The fewer events are left, the more seeds are
- * tried.
- */
+/** The first passes shorten the run, which makes the later ones faster. */
 function passesOf(round: number): readonly Pass[] {
-	const seedCount = round === 0 ? 2 : 6 * round;
 	const opening: readonly Pass[] = [
 		['time', cutTheEnd],
 		['time', letItSettle],
 		['keys', keepTheKeys],
 		['time', cutTheBeginning],
 	];
+	return [...(round === 0 ? opening : []), ...reductionsOf(round)];
+}
+
+/** A trial of a Linux program takes up to seconds, most of them for its starts. So guesses of small runs come first, and then the faults. */
+function slowPassesOf(round: number): readonly Pass[] {
+	const opening: readonly Pass[] = [
+		['operations', guessTheCause],
+		['faults', aimAFault],
+		['operations', aimARival],
+		['time', cutTheEnd],
+		['time', letItSettle],
+		['faults', (trials) => fewerFaults(trials, 0)],
+		['operations', (trials) => keepTheProof(trials, 4)],
+		['keys', keepTheKeys],
+		['time', cutTheBeginning],
+	];
+	return [...(round === 0 ? opening : []), ...reductionsOf(round)];
+}
+
+/** The fewer events are left, the more seeds are tried. */
+function reductionsOf(round: number): readonly Pass[] {
+	const seedCount = round === 0 ? 2 : 6 * round;
+	const again: readonly Pass[] = [
+		['time', cutTheEnd],
+		['operations', (trials) => simplerOperations(trials, seedCount)],
+	];
 	return [
-		...(round === 0 ? opening : [['time', cutTheEnd] as const]),
-		...(round === 0 ? [] : [['operations', (trials: Trials) => simplerOperations(trials, seedCount)] as const]),
+		...(round === 0 ? [] : again),
 		['operations', (trials) => fewerOperations(trials, seedCount)],
 		['faults', (trials) => fewerFaults(trials, seedCount)],
 		...(round === 0 ? [] : [['faults', fewFaultsByLuck] as const]),

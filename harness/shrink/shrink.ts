@@ -1,8 +1,9 @@
 import type { RunEnvironment } from '../controller/run-test.ts';
-import { type RunRecord, traitsOf } from '../model/index.ts';
+import { type Registry, type RunRecord, traitsOf } from '../model/index.ts';
 import { shrinkRepeated } from './shrink-repeated.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
+import { hasSlowTrials } from './trials.ts';
 
 export type { ShrinkOptions, ShrinkProgress, Shrunk } from './shrunk.ts';
 
@@ -16,4 +17,9 @@ export type { ShrinkOptions, ShrinkProgress, Shrunk } from './shrunk.ts';
 export function shrink(run: RunRecord, environment: RunEnvironment, options: ShrinkOptions): Promise<Shrunk> {
 	const { deterministic } = traitsOf(run.options.runtime);
 	return deterministic ? shrinkSimulation(run, environment, options) : shrinkRepeated(run, environment, options);
+}
+
+/** The budget for a user who gives none. */
+export function defaultBudget({ options }: RunRecord, registry: Registry): string {
+	return hasSlowTrials(options, registry) ? '5m' : '60s';
 }

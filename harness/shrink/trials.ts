@@ -1,8 +1,17 @@
 import { partsOf } from '../controller/prepare/prepare-test.ts';
 import { AbortedError, type RunEnvironment, runTest } from '../controller/run-test.ts';
-import { type Anomaly, type RunRecord, UsageError } from '../model/index.ts';
+import {
+	type Anomaly,
+	programOf,
+	type Registry,
+	type RunRecord,
+	type TestOptions,
+	traitsOf,
+	UsageError,
+} from '../model/index.ts';
 import type { Stopwatch } from '../runtimes/cpu-time.ts';
 import { createSimulation } from '../runtimes/simulation/index.ts';
+import { isNative } from '../runtimes/simulation/programs.ts';
 import { type Candidate, tidy } from './candidate.ts';
 import { type AnomalyKind, findingsOf, sameKind } from './kind.ts';
 
@@ -62,7 +71,7 @@ export class Trials {
 	/** The size of the smallest cluster to try. */
 	readonly nodeCountMin: number;
 	readonly #judge: Judge;
-	readonly #signal: AbortSignal | undefined;
+	readonly #environment: RunEnvironment;
 	readonly #limits: TrialLimits;
 	/** Candidates that did not fail. */
 	readonly #refuted = new Set<string>();
@@ -72,7 +81,7 @@ export class Trials {
 		this.best = first;
 		this.failure = failure;
 		this.#judge = judge;
-		this.#signal = environment.signal;
+		this.#environment = environment;
 		this.#limits = limits;
 		const { swarmNodeCounts = [usualNodeCountMin] } = partsOf(first, environment.registry).system;
 		this.nodeCountMin = Math.min(...swarmNodeCounts);
@@ -97,11 +106,8 @@ export class Trials {
 		const { timeMs: _, ...decisive } = candidate;
 		const key = JSON.stringify(decisive);
 		if (this.#refuted.has(key)) return false;
-		const assertTimeLeft = (): void => this.assertTimeLeft();
-		assertTimeLeft();
-		this.count++;
-		this.#nodeSeconds += (candidate.nodeCount * candidate.scenario.endMs) / 1000;
-		const failure = await this.#judge(candidate, assertTimeLeft);
+		this.#charge(candidate);
+		const failure = await this.#judge(candidate, () => this.assertTimeLeft());
 		if (failure === undefined) {
 			this.#refuted.add(key);
 			return false;
@@ -112,12 +118,31 @@ export class Trials {
 		return true;
 	}
 
+	/** Runs a candidate that is not expected to fail. Returns undefined if it cannot run. */
+	observe(candidate: Candidate): Promise<RunRecord | undefined> {
+		this.#charge(candidate);
+		return unlessImpossible(runTest(tidy(candidate, this.settleMs), this.#environment));
+	}
+
+	#charge({ nodeCount, scenario }: Candidate): void {
+		this.assertTimeLeft();
+		this.count++;
+		this.#nodeSeconds += (nodeCount * scenario.endMs) / 1000;
+	}
+
 	/** Throws if no further run may begin. */
 	assertTimeLeft(): void {
-		this.#signal?.throwIfAborted();
+		this.#environment.signal?.throwIfAborted();
 		if (this.#limits.usedMs() > this.#limits.budgetMs) throw new TrialsEnded('budget');
 		if (this.#nodeSeconds > this.#limits.nodeSecondsMax) throw new TrialsEnded('effort');
 	}
+}
+
+/** Whether a trial takes seconds instead of milliseconds: it runs in real time, or starts Linux programs. */
+export function hasSlowTrials(options: TestOptions, registry: Registry): boolean {
+	if (!traitsOf(options.runtime).deterministic) return true;
+	const { system } = partsOf(options, registry);
+	return isNative(programOf(system.mutants.find(({ name }) => name === options.mutant) ?? system));
 }
 
 /** The environment of trials: they write no files, and run only the checker that found the failure. */
@@ -158,17 +183,19 @@ export function assertOfControlRun(error: unknown): void {
 	if (error instanceof AbortedError || error instanceof UsageError) throw error;
 }
 
-/**
- * Returns undefined if the reduced run does not fail in this way, or if it cannot run, for example because the cluster
- * is too small for its system. The complete run was possible, so an error is a result of the reduction.
- */
-export async function judgeReduced(
+/** Returns undefined if the reduced run does not fail in this way, or if it cannot run. */
+export function judgeReduced(
 	candidate: Candidate,
 	kind: AnomalyKind,
 	environment: RunEnvironment,
 ): Promise<Failure | undefined> {
+	return unlessImpossible(runAndJudge(candidate, kind, environment));
+}
+
+/** The complete run was possible, so an error is a result of the reduction: for example, the cluster is too small for its system. */
+async function unlessImpossible<T>(run: Promise<T>): Promise<T | undefined> {
 	try {
-		return await runAndJudge(candidate, kind, environment);
+		return await run;
 	} catch (error) {
 		if (error instanceof AbortedError) throw error;
 		return undefined;
@@ -189,6 +216,11 @@ export function failuresIn(record: RunRecord, kind: AnomalyKind): readonly Failu
 	return findingsOf(record)
 		.filter((finding) => sameKind(finding.kind, kind))
 		.map(({ anomaly }) => ({ record, anomaly, ...spanOf(anomaly, record) }));
+}
+
+/** The failure that takes the least time to repeat. */
+export function shortest(failures: readonly Failure[]): Failure {
+	return failures.reduce((best, next) => (next.to - next.from < best.to - best.from ? next : best));
 }
 
 function spanOf({ operations, at }: Anomaly, { history }: RunRecord): { from: number; to: number } {

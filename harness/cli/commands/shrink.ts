@@ -4,7 +4,7 @@ import { writeFileOf } from '../../campaign/write-file.ts';
 import { assertFolder, loadRun } from '../../controller/store/load-run.ts';
 import { makeFolder } from '../../controller/store/output-folder.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { commandLine, type RunRecord, traitsOf } from '../../model/index.ts';
+import { commandLine, type RunRecord } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseDurationMs } from '../../options/parse.ts';
@@ -13,7 +13,7 @@ import type { Size } from '../../shrink/candidate.ts';
 import { reportWithRepro } from '../../shrink/report-with-repro.ts';
 import { formatRepro } from '../../shrink/repro.ts';
 import { tellShare } from '../../shrink/share.ts';
-import { type ShrinkProgress, type Shrunk, shrink as shrinkRun } from '../../shrink/shrink.ts';
+import { defaultBudget, type ShrinkProgress, type Shrunk, shrink as shrinkRun } from '../../shrink/shrink.ts';
 import { shortText } from '../agents/short-text.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
@@ -28,7 +28,7 @@ export const shrink: Command = defineCommand({
 	positionals: { run: { type: 'string', describe: "A run's folder [default: the newest run that failed]" } },
 	options: {
 		budget: text(
-			'Stop after this time (CPU time in sim) with the smallest run so far; Ctrl-C does the same [default: 60s; outside sim 5m]',
+			'Stop after this time (CPU time in sim) with the smallest run so far; Ctrl-C does the same [default: 60s; 5m for Linux programs and outside sim]',
 		),
 		anomaly: text('The type of anomaly to keep [default: the first]'),
 		output: text("The file for the repro [default: repro.json in the run's folder]"),
@@ -46,8 +46,7 @@ export const shrink: Command = defineCommand({
 		const folder = realpathSync(chosen);
 		const run = withConfigOf(args, loadRun(folder));
 		const { registry } = await withConfig(builtIn, run.options.config);
-		const usualBudget = traitsOf(run.options.runtime).deterministic ? '60s' : '5m';
-		const budgetMs = parseDurationMs('--budget', args.budget ?? usualBudget);
+		const budgetMs = parseDurationMs('--budget', args.budget ?? defaultBudget(run, registry));
 		const { result: shrunk, interrupted } = await withProgress(output, 'shrinking', (show) =>
 			untilInterrupted(output.note, (signal) =>
 				shrinkRun(

@@ -55,6 +55,11 @@ export function mustBecomeReady(program: DeployedProgram): boolean {
 	);
 }
 
+/** Whether the simulation runs a program as processes of Linux. */
+export function isNative(program: Program): boolean {
+	return program.kind === 'server' ? !isWasi(program) : program.kind === 'executable' || program.kind === 'compose';
+}
+
 export function isWasi({ wasi }: ServerProgram): boolean {
 	return wasi !== undefined && existsSync(wasi);
 }

@@ -3,24 +3,23 @@ import { withScenario } from '../candidate.ts';
 import type { Failure, Trials } from '../trials.ts';
 
 /**
- * Keeps only the operations that prove the anomaly. In real time, each trial is slow, and this is one step instead of
- * many.
+ * Keeps only the operations that prove the anomaly. Where each trial is slow, this is one step instead of many.
  */
-export async function keepTheProof(trials: Trials): Promise<void> {
+export async function keepTheProof(trials: Trials, seedCount = 0): Promise<void> {
 	const { best, failure } = trials;
 	const { operations, finalOperations } = best.scenario;
 	const isProof = proofOf(failure, best.concurrency);
 	const kept = operations.filter(isProof);
 	const keptInTheEnd = trials.keepsFinalOperations ? finalOperations : finalOperations.filter(isProof);
 	if (kept.length === operations.length || kept.length + keptInTheEnd.length === 0) return;
-	await trials.accepts(withScenario(best, { operations: kept, finalOperations: keptInTheEnd }));
+	await trials.accepts(withScenario(best, { operations: kept, finalOperations: keptInTheEnd }), seedCount);
 }
 
 /**
  * Returns whether an operation is part of the proof. The n-th operation of a client in the scenario is the n-th in
  * the history, so operations must be passed in order.
  */
-function proofOf({ anomaly, record }: Failure, concurrency: number): (operation: ScenarioOperation) => boolean {
+export function proofOf({ anomaly, record }: Failure, concurrency: number): (operation: ScenarioOperation) => boolean {
 	const byClient = new Map<number, boolean[]>();
 	const proof = new Set(anomaly.operations);
 	for (const { index, process, type } of record.history.events()) {
