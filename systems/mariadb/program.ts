@@ -14,10 +14,11 @@ export interface MariadbSettings {
 }
 
 const dataFolder = '/var/lib/mysql';
+const galeraLibrary = '/usr/lib/galera/libgalera_smm.so';
 
 /** One server. */
 export function mariadbServer(settings: MariadbSettings): ServerProgram {
-	return { ...galeraServer(settings), executables: { mariadbd: 'mariadb-server' } };
+	return { ...galeraServer(settings), executables: { mariadbd: 'mariadb-server' }, needs: {} };
 }
 
 /** A Galera cluster. */
@@ -27,6 +28,7 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 		image: 'mariadb:10.11',
 		// Galera's scripts call `find`.
 		packages: ['mariadb-server', 'galera-4', 'findutils'],
+		needs: { mariadbd: 'mariadb-server', [galeraLibrary]: 'galera-4', rsync: 'rsync' },
 		// Later ones have another default for snapshots.
 		debianRelease: 'bookworm',
 		port,
@@ -60,7 +62,7 @@ function optionsOf({ node, nodes, address }: Place, { isolation, flushLog, syncW
 		binlog_format: 'ROW',
 		innodb_autoinc_lock_mode: 2,
 		wsrep_on: 'ON',
-		wsrep_provider: '/usr/lib/galera/libgalera_smm.so',
+		wsrep_provider: galeraLibrary,
 		wsrep_provider_options: providerOptions,
 		wsrep_cluster_address: `gcomm://${nodes.map((other) => address(other).host).join(',')}`,
 		wsrep_node_name: node,

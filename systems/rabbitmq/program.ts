@@ -61,6 +61,7 @@ export const rabbitmqServer: ServerProgram = {
 	kind: 'server',
 	image: 'rabbitmq:3.13',
 	packages: ['rabbitmq-server'],
+	needs: { '/usr/lib/rabbitmq/bin/rabbitmq-server': 'rabbitmq-server' },
 	port: 5_672,
 	dataFolder: '/data',
 	files: (place) => ({

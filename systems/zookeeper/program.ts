@@ -29,6 +29,7 @@ export const zookeeperServer: ServerProgram = {
 	kind: 'server',
 	image: 'zookeeper:3.9',
 	packages: ['libzookeeper-java', 'openjdk-17-jre-headless'],
+	needs: { '/usr/share/java/zookeeper.jar': 'libzookeeper-java', java: 'openjdk-17-jre-headless' },
 	port: 2_181,
 	dataFolder: '/data',
 	files: (place) => ({ [configuration]: settings(place).join('\n') }),

@@ -3,12 +3,9 @@ import { describeInSimulation } from '../../harness/runtimes/fixtures/installed-
 import { describeNightly } from '../../harness/runtimes/fixtures/nightly.ts';
 import { run } from '../../library/run.ts';
 import { zookeeper } from './index.ts';
-import { zookeeperServer } from './program.ts';
-
-const executables = { '/usr/share/java/zookeeper.jar': 'libzookeeper-java' };
 
 describeNightly('ZooKeeper', () => {
-	describeInSimulation({ ...zookeeper, program: { ...zookeeperServer, executables } }, () => {
+	describeInSimulation(zookeeper, () => {
 		it('answers stale reads without `sync` while a server is cut off, and the same ones again', async () => {
 			const schedule = 'at 1s cut n2 from others for 5s';
 			const test = { runtime: 'sim', schedule, time: '6s', recovery: '4s', rate: 30, seed: 1 } as const;

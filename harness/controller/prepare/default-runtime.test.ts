@@ -26,4 +26,12 @@ describe.skipIf(whyNotNative() !== undefined)('the default runtime of a server',
 			reason: expect.stringMatching(/^`storage-server` is not installed .* storage-server`$/),
 		});
 	});
+
+	it('does not depend on what else it needs, but the simulation says what is missing', () => {
+		expect(defaultRuntimeOf({ ...server, needs: { sh: 'dash' } })).toBe('docker');
+		expect(simulation.runs({ ...server, needs: { '/nowhere/storage.jar': 'libstorage-java' } })).toEqual({
+			supported: false,
+			reason: expect.stringMatching(/^`storage.jar` is not installed .* libstorage-java`$/),
+		});
+	});
 });

@@ -60,6 +60,7 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		image: true,
 		packages: true,
 		executables: true,
+		needs: true,
 		debianRelease: true,
 		port: true,
 		forwardsPort: true,

@@ -70,6 +70,8 @@ export interface ServerProgram {
 	 * them, where they are installed.
 	 */
 	readonly executables?: Readonly<Record<string, string>>;
+	/** Further programs and files that it needs outside containers, in the same form. They do not decide the default runtime. */
+	readonly needs?: Readonly<Record<string, string>>;
 	readonly env?: Readonly<Record<string, string>>;
 	/**
 	 * A command that makes the first files of a node; nothing for a node that begins without any. The simulation runs it once, with fixed random

@@ -14,12 +14,13 @@ const standardFolders: readonly string[] = [
 	'/bin',
 ];
 
-/** Whether the executables of a server are on this computer. */
-export function areInstalled({ executables = {} }: Pick<ServerProgram, 'executables'>): Support {
-	const missing = Object.keys(executables).filter((program) => locate(program) === undefined);
+/** Whether the executables of a server, and what else it needs, are on this computer. */
+export function areInstalled({ executables, needs }: Pick<ServerProgram, 'executables' | 'needs'>): Support {
+	const packageOf = { ...executables, ...needs };
+	const missing = Object.keys(packageOf).filter((program) => locate(program) === undefined);
 	if (missing.length === 0) return { supported: true };
 	const names = missing.map((program) => `\`${basename(program)}\``).join(' and ');
-	const packages = new Set(missing.map((program) => executables[program] as string));
+	const packages = new Set(missing.map((program) => packageOf[program] as string));
 	return {
 		supported: false,
 		reason: `${names} ${missing.length === 1 ? 'is' : 'are'} not installed on this computer. On Debian: \`${installCommand([...packages])}\``,
