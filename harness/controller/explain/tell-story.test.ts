@@ -8,13 +8,18 @@ const nodes = ['n1', 'n2', 'n3'];
 
 type Event = Omit<HistoryEvent, 'index'>;
 
-function storyOf(events: readonly Event[], trace: readonly object[], failing: number): readonly string[] {
+function storyOf(
+	events: readonly Event[],
+	trace: readonly object[],
+	failing: number,
+	operations = [failing],
+): readonly string[] {
 	const history = new History();
 	for (const event of events) history.append(event);
 	const anomaly: Anomaly = {
 		type: 'nonlinearizable',
 		message: 'wrong',
-		operations: [failing],
+		operations,
 		witness: witnessAbout(failing),
 	};
 	const checkers = { linearizability: { valid: false, anomalies: [anomaly], millis: 0 } } as const;
@@ -36,6 +41,23 @@ const write = (time: number, process: number, type: 'invoke' | 'ok', value: numb
 });
 
 describe('a story', () => {
+	it('says that two changes of the proof were concurrent', () => {
+		const events = [
+			write(1, 1, 'invoke', 7),
+			write(2, 2, 'invoke', 8),
+			write(3, 1, 'ok', 7),
+			write(4, 2, 'ok', 8),
+			read(5, 1, 'invoke', null),
+			read(6, 1, 'ok', 7),
+			read(7, 1, 'invoke', null),
+			read(8, 1, 'ok', 8),
+		];
+		expect(storyOf(events, [], 6, [0, 1, 4, 6]).slice(0, 2)).toEqual([
+			'   0.003 s  client 1 writes x = 7: acknowledged',
+			'   0.004 s  client 2 writes x = 8: acknowledged (concurrent with client 1)',
+		]);
+	});
+
 	it('includes an operation that is still pending when the anomaly is complete', () => {
 		const events = [
 			write(1, 1, 'invoke', 7),

@@ -131,10 +131,20 @@ function operationSteps(
 		const reply = replies.to(operation);
 		const time = fails ? operation.completedAt : timeOf(operation, reply, faults);
 		const told = tellOperation(operation, reply?.node);
-		const text = fails ? contradicted(told, operation, history, anomaly) : told;
+		const text = fails ? contradicted(told, operation, history, anomaly) : withOverlap(told, operation, decisive);
 		const step: StoryStep = { time, kind: fails ? 'anomaly' : 'operation', subject: operation.process, text };
 		return { step, weight: decisive.has(operation.invoked) ? 'decides' : 'surrounds' };
 	});
+}
+
+/** Steps stand at their results, which hides that two changes raced. */
+function withOverlap(told: string, operation: Operation, decisive: Decisive): string {
+	const isChange = (one: Operation): boolean => one.type === 'ok' && !isRead(one);
+	if (!decisive.has(operation.invoked) || !isChange(operation)) return told;
+	const earlier = [...decisive.values()].find(
+		(other) => isChange(other) && other.completedAt > operation.invokedAt && other.completed < operation.completed,
+	);
+	return earlier === undefined ? told : `${told} (concurrent with client ${earlier.process})`;
 }
 
 /** The time of the result; that of the reply if a fault began while it was under way, because the reply came before. */
