@@ -5,10 +5,12 @@ import { proofOf } from './proof.ts';
 import { startingNear } from './window.ts';
 
 const suspectsMax = 4;
+const seedCount = 5;
 
 /**
  * Guesses a small run in one step: the operations of the proof and their neighbours, with no fault, with one of the nearest faults, or with
- * all of these. The neighbours race with the proof, and open the connections that it uses.
+ * all of these. The neighbours race with the proof, and open the connections that it uses. The last guess is the proof alone with several
+ * seeds, for a race between its own operations.
  */
 export async function guessTheCause(trials: Trials): Promise<void> {
 	const { best, failure } = trials;
@@ -19,6 +21,20 @@ export async function guessTheCause(trials: Trials): Promise<void> {
 		const guess = runOf(best, operations, faults);
 		if (eventCountOf(guess) < eventCountOf(best) && (await trials.accepts(guess))) return;
 	}
+	const proof = runOf(best, startedTogether(aroundTheProof(best, failure, 0), failure), []);
+	if (eventCountOf(proof) < eventCountOf(best)) await trials.accepts(proof, seedCount);
+}
+
+/** An operation that overlapped the one before it starts with that one. A stall may have made them overlap, and another run lacks it. */
+function startedTogether(
+	proof: readonly ScenarioOperation[],
+	{ anomaly, record }: Failure,
+): readonly ScenarioOperation[] {
+	const ends = anomaly.operations.toSorted((a, b) => a - b).map((index) => record.history.operation(index).completedAt);
+	return proof.map((one, index) => {
+		const before = proof[index - 1];
+		return before !== undefined && one.atMs < (ends[index - 1] ?? 0) / 1e6 ? { ...one, atMs: before.atMs } : one;
+	});
 }
 
 /** The operations of the proof, without final ones, and so many before and after each. */
