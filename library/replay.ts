@@ -27,7 +27,7 @@ export interface Replayed {
 
 /**
  * Repeats a simulation: a run of this process, the folder of a run, or a `repro.json`. A repro of real nodes is
- * repeated until it fails, at most five times. Rejects with a `UsageError` if the run does not exist, or cannot be
+ * repeated until it fails, at most 30 times. Rejects with a `UsageError` if the run does not exist, or cannot be
  * repeated from its seed.
  *
  * ```ts

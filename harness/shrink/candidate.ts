@@ -59,6 +59,11 @@ export function replaceFault(candidate: Candidate, index: number, changes: Parti
 	});
 }
 
+/** Returns the fault with another beginning, and the same length. */
+export function movedTo({ atMs: formerMs, untilMs, ...rest }: ScenarioFault, atMs: number): ScenarioFault {
+	return { atMs, ...(untilMs !== undefined && { untilMs: atMs + untilMs - formerMs }), ...rest };
+}
+
 function hitsNothing(fault: Fault): boolean {
 	return ('nodes' in fault && fault.nodes.length === 0) || ('links' in fault && fault.links.length === 0);
 }

@@ -5,6 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { registry } from '../../registry.ts';
 import { versions } from '../controller/store/versions.ts';
 import { UsageError } from '../model/index.ts';
+import { type CartBug, cartWith } from './fixtures/cart.ts';
 import { replayRepro } from './replay-repro.ts';
 import { formatRepro, type Repro, readRepro } from './repro.ts';
 
@@ -163,5 +164,28 @@ describe('replaying a repro', () => {
 		const { reproduced, run } = await replayRepro(fileOf(fixed), environment);
 		expect(reproduced).toBe(false);
 		expect(run.verdict.valid).toBe(true);
+	});
+});
+
+describe('a repro whose power failure now comes before the acknowledgement', () => {
+	const scenario = {
+		operations: [{ atMs: 0, client: 0, f: 'add', value: 1 }],
+		finalOperations: [{ atMs: 0, client: 0, f: 'read', value: null }],
+		faults: [{ atMs: 107, untilMs: 108, fault: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' } }],
+		endMs: 108,
+	};
+	const replayWith = (bug: CartBug) => {
+		const system = cartWith(bug);
+		const options = { ...repro.options, system: system.name, workload: system.defaultWorkload, mutant: null, scenario };
+		const file = fileOf({ ...repro, found: { checker: 'set-full', type: 'lost-element', f: null }, options });
+		return replayRepro(file, { registry: { ...registry, systems: [system] }, versions });
+	};
+
+	it('still fails if the program does not sync', async () => {
+		expect(await replayWith('unsynced')).toMatchObject({ reproduced: true, stretch: 2 });
+	});
+
+	it('passes if it does', async () => {
+		expect(await replayWith('race')).toMatchObject({ reproduced: false });
 	});
 });

@@ -19,7 +19,7 @@ import type { Cluster } from '../../runtimes/runtime.ts';
 import { simulation } from '../../runtimes/simulation/index.ts';
 import { isFile } from '../../runtimes/status-of.ts';
 import { replayRepro } from '../../shrink/replay-repro.ts';
-import { optionsOf, readRepro } from '../../shrink/repro.ts';
+import { optionsOf, type Repro, readRepro } from '../../shrink/repro.ts';
 import { tellRun } from '../agents/tell-run.ts';
 import { type Command, configOption, defineCommand, flag, jsonOption, text } from '../command.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
@@ -32,6 +32,8 @@ import { compareBuild } from '../same-build.ts';
 
 const lookHint =
 	'With `--at anomaly`, the replay halts there, and shows the state, the files and the processes of each node.';
+
+const hasChanged = 'The system has changed since the file was written.';
 
 export const replay: Command = defineCommand({
 	usage: 'replay [run]',
@@ -80,6 +82,11 @@ export const replay: Command = defineCommand({
 			return interruptible(output.note, async (signal) => {
 				const recorded =
 					repro === undefined ? loadRun(chosen) : { ...(await runTraced(options, registry, signal)), repro: chosen };
+				if (repro !== undefined && recorded.verdict.traceHash !== repro.traceHash) {
+					output.note(
+						`This is another run than that of the repro. ${(await whyAnother(repro, registry)) ?? hasChanged}`,
+					);
+				}
 				const { shell, json } = args;
 				return replayAt({ recorded, at, shell, json, command: programArguments, registry, output, signal });
 			});
@@ -130,14 +137,18 @@ async function runTraced(options: TestOptions, registry: Registry, signal: Abort
 	return { ...(await runTest(options, { registry, runtime: simulation, versions, signal, onDeployed })), trace };
 }
 
+async function whyAnother(repro: Repro, registry: Registry): Promise<string | undefined> {
+	const changes = tellChanges(await changesSince(repro.build, optionsOf(repro), registry));
+	return changes && `Since the file was written, ${changes}.`;
+}
+
 /** Replays a repro as a regression test: it exits with 0 if the failure does not occur any more. */
 async function replayOfRepro(file: string, registry: Registry, json: boolean, output: Output): Promise<ExitCode> {
-	const { repro, run, reproduced, identical } = await interruptible(output.note, (signal) =>
+	const { repro, run, reproduced, identical, stretch } = await interruptible(output.note, (signal) =>
 		replayRepro(file, { registry, versions, signal }),
 	);
 	const { valid, traceHash, story = [] } = run.verdict;
-	const changes = identical ? undefined : tellChanges(await changesSince(repro.build, run.options, registry));
-	const reason = changes && `Since the file was written, ${changes}.`;
+	const reason = identical ? undefined : await whyAnother(repro, registry);
 	const { id = null, state = null } = repro.finding ?? {};
 	const outcomes = [{ ...registry.reports.outcome(run), finding: id, state }];
 	if (json)
@@ -150,10 +161,17 @@ async function replayOfRepro(file: string, registry: Registry, json: boolean, ou
 	}
 	for (const step of story) output.line(`  ${tellStep(step)}`);
 	output.line();
+	if (stretch !== undefined) {
+		output.line(
+			`Reproduced: ${type}, but only with the start of each event multiplied by ${stretch}. ${reason ?? hasChanged}`,
+		);
+		output.line('Find and shrink the failure again for a repro that fits the program.');
+		return exitCodes.invalid;
+	}
 	output.line(
 		identical
 			? `Reproduced: ${type}, identical event by event, trace hash ${traceHash}`
-			: `Reproduced: ${type}. ${reason ?? 'The system has changed since the file was written.'} The trace hash was ${repro.traceHash} and is now ${traceHash}`,
+			: `Reproduced: ${type}. ${reason ?? hasChanged} The trace hash was ${repro.traceHash} and is now ${traceHash}`,
 	);
 	if (traitsOf(run.options.runtime).deterministic) output.line(lookHint);
 	return exitCodes.invalid;

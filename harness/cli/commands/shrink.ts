@@ -85,7 +85,7 @@ function withConfigOf({ config }: { readonly config?: string | undefined }, run:
 function tell({ repro, before, after, candidates, ended, extent, share }: Shrunk, file: string, output: Output): void {
 	const { chalk } = output;
 	const { checker, type } = repro.found;
-	output.line(`${chalk.bold(type)} found by ${checker}, ${extent === 'not' ? notShrunk : howSmall[ended]}:`);
+	output.line(`${chalk.bold(type)} found by ${checker}, ${extent === 'not' ? notShrunk(ended) : howSmall[ended]}:`);
 	output.line();
 	for (const step of repro.story) output.line(`  ${step}`);
 	output.line();
@@ -95,7 +95,9 @@ function tell({ repro, before, after, candidates, ended, extent, share }: Shrunk
 	output.line(`replay  ${chalk.cyan(commandLine('replay', file))}`);
 }
 
-const notShrunk = 'not shrunk: the search ended too early (a larger --budget may help)';
+function notShrunk(ended: Shrunk['ended']): string {
+	return `not shrunk: the search ${ended === 'interrupted' ? 'was interrupted' : 'ended too early (a larger --budget may help)'}`;
+}
 
 const howSmall: Readonly<Record<Shrunk['ended'], string>> = {
 	smallest: 'as small as possible',

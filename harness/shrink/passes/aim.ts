@@ -1,5 +1,5 @@
-import type { ScenarioFault, ScenarioOperation } from '../../model/index.ts';
-import { type Candidate, withScenario } from '../candidate.ts';
+import type { ScenarioOperation } from '../../model/index.ts';
+import { type Candidate, movedTo, withScenario } from '../candidate.ts';
 import type { Failure, Trials } from '../trials.ts';
 import { aroundTheProof, eventCountOf, nearestFaults, runOf } from './cause.ts';
 
@@ -107,8 +107,4 @@ function nearestRivals({ scenario }: Candidate, kept: readonly ScenarioOperation
 		.filter((one) => !kept.includes(one) && one.client !== first.client && JSON.stringify(one.key) === key)
 		.toSorted((a, b) => Math.abs(a.atMs - first.atMs) - Math.abs(b.atMs - first.atMs))
 		.filter((one, index, all) => all.findIndex(({ f }) => f === one.f) === index);
-}
-
-function movedTo({ atMs: formerMs, untilMs, ...rest }: ScenarioFault, atMs: number): ScenarioFault {
-	return { atMs, ...(untilMs !== undefined && { untilMs: atMs + untilMs - formerMs }), ...rest };
 }
