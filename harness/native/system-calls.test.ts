@@ -31,6 +31,12 @@ describe.skipIf(whyNoPython !== undefined)('system calls in the simulation', () 
 		expect((await simulate('outputs.py')).lines).toEqual(['found', ...names]);
 	});
 
+	it('show the same mounts in each run', async () => {
+		const { lines } = await simulate('mounts.py');
+		expect(lines.at(-1)).toBe('df 0');
+		expect((await simulate('mounts.py')).lines).toEqual(lines);
+	});
+
 	it('show the interfaces and routes of the node', async () => {
 		expect((await simulate('interfaces.py')).lines).toEqual([
 			'getifaddrs 0',
