@@ -4,7 +4,7 @@ import { versions } from '../harness/controller/store/versions.ts';
 import type { RunRecord } from '../harness/model/index.ts';
 import { simulation } from '../harness/runtimes/simulation/index.ts';
 import { isFile } from '../harness/runtimes/status-of.ts';
-import { findingsOf, sameKind } from '../harness/shrink/kind.ts';
+import { findingsOf, showsKind } from '../harness/shrink/kind.ts';
 import { replayRepro } from '../harness/shrink/replay-repro.ts';
 import { type OwnParts, registryWith } from './own-parts.ts';
 import { registryOf, type TestRun, testRunOf } from './test-run.ts';
@@ -49,5 +49,5 @@ export async function replay(source: RunRecord | string, options: ReplayOptions 
 
 function failsAlike(recorded: RunRecord, replayed: RunRecord): boolean {
 	const [first] = findingsOf(recorded);
-	return first !== undefined && findingsOf(replayed).some(({ kind }) => sameKind(kind, first.kind));
+	return first !== undefined && showsKind(replayed, first.kind);
 }

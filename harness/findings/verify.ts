@@ -3,7 +3,7 @@ import { runTest } from '../controller/run-test.ts';
 import { versions } from '../controller/store/versions.ts';
 import { type CampaignRun, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
-import { findingsOf, sameKind } from '../shrink/kind.ts';
+import { showsKind } from '../shrink/kind.ts';
 import { repeat, shareOf } from '../shrink/repeat.ts';
 import { assertRunnable, optionsOf } from '../shrink/repro.ts';
 import { runsUntilShown, type Share } from '../shrink/share.ts';
@@ -146,7 +146,7 @@ async function repeatRecorded(finding: Finding, { registry, signal }: VerifyEnvi
 	for (const one of [...seeds.map((seed) => ({ ...candidate, seed })), ...variants]) {
 		runs++;
 		const run = await runTest(one, environment);
-		if (findingsOf(run).some(({ kind }) => sameKind(kind, finding.found))) return { shown: 1, runs };
+		if (showsKind(run, finding.found)) return { shown: 1, runs };
 	}
 	return { shown: 0, runs };
 }

@@ -37,6 +37,11 @@ export function chooseFinding(run: RunRecord, type: string | undefined): Finding
 	);
 }
 
+/** Whether a run has an anomaly of this kind. */
+export function showsKind(run: Pick<RunRecord, 'verdict' | 'history'>, wanted: AnomalyKind): boolean {
+	return findingsOf(run).some(({ kind }) => sameKind(kind, wanted));
+}
+
 export function sameKind(a: AnomalyKind, b: AnomalyKind): boolean {
 	return a.checker === b.checker && a.type === b.type && a.f === b.f;
 }

@@ -2,7 +2,7 @@ import { type RunEnvironment, runTest } from '../controller/run-test.ts';
 import { type RunRecord, type Scenario, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { movedTo } from './candidate.ts';
-import { findingsOf, sameKind } from './kind.ts';
+import { showsKind } from './kind.ts';
 import { repeat } from './repeat.ts';
 import { assertRunnable, optionsOf, type Repro, readRepro } from './repro.ts';
 import { runsUntilShown } from './share.ts';
@@ -35,15 +35,11 @@ export async function replayRepro(file: string, environment: Omit<RunEnvironment
 	assertRunnable(file, repro, environment.registry);
 	const followed = await follow(repro, environment);
 	const run = { ...followed, repro: file };
-	const reproduced = shows(run, repro);
+	const reproduced = showsKind(run, repro.found);
 	const identical = repro.traceHash !== null && run.verdict.traceHash === repro.traceHash;
 	const slower = reproduced || !mayComeTooEarly(run) ? undefined : await failWhenStretched(repro, environment);
 	if (slower === undefined) return { repro, run, reproduced, identical };
 	return { repro, run: { ...slower.run, repro: file }, reproduced: true, identical, stretch: slower.stretch };
-}
-
-function shows(run: RunRecord, { found }: Repro): boolean {
-	return findingsOf(run).some(({ kind }) => sameKind(kind, found));
 }
 
 /** Shrinking leaves no slack. If the program has become slower, a fault may end the operation that it should follow. */
@@ -59,7 +55,7 @@ async function failWhenStretched(
 	for (const stretch of stretches) {
 		const scenario = stretched(repro.options.scenario, stretch);
 		const run = await follow({ ...repro, options: { ...repro.options, scenario } }, environment);
-		if (shows(run, repro)) return { run, stretch };
+		if (showsKind(run, repro.found)) return { run, stretch };
 	}
 	return undefined;
 }
