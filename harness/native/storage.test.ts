@@ -60,6 +60,23 @@ describe.skipIf(whyNoPython !== undefined)('the files of a program for Linux', (
 		expect(after.lines).toEqual(before.lines);
 	});
 
+	it('keep truncations and rewritten files after a sync of another file, as ext4 and XFS do', async () => {
+		const { lines } = await runPrograms({
+			commands: [[python, '-u', pathOf('truncations.py')]],
+			dataFolder: '/data',
+			fault: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' },
+		});
+		expect(lines).toEqual([
+			'appended [old]',
+			'by-descriptor [old]',
+			'by-name [old]',
+			'by-shell [new]',
+			'late [old text]',
+			'left-open []',
+			'rewritten [new]',
+		]);
+	});
+
 	it('may keep a part of what was not synced', async () => {
 		const { lines } = await run({ unsynced: 'torn' });
 		const isSafe = (line: string): boolean => line.startsWith('synced') || line.startsWith('o-');

@@ -14,8 +14,8 @@ const compactMin = 1000;
 const nameLengthMax = 60;
 
 export interface FileStoreOptions {
-	/** Whether a sync of a file also syncs all names, as on ext4 and XFS. */
-	readonly journalsNames?: boolean;
+	/** Whether a sync of a file also syncs all names and truncations, as on ext4 and XFS. */
+	readonly journalsMetadata?: boolean;
 }
 
 /**
@@ -24,13 +24,13 @@ export interface FileStoreOptions {
  */
 export class FileStore {
 	readonly #storage: Storage;
-	readonly #journalsNames: boolean;
+	readonly #journalsMetadata: boolean;
 	/** The name of each file's stored content: its first name and its inode, `log#3`, so that a trace is readable. */
 	readonly #names: Map<number, string>;
 
-	constructor(storage: Storage, { journalsNames = false }: FileStoreOptions = {}) {
+	constructor(storage: Storage, { journalsMetadata = false }: FileStoreOptions = {}) {
 		this.#storage = storage;
-		this.#journalsNames = journalsNames;
+		this.#journalsMetadata = journalsMetadata;
 		const stored = storage.list().filter((name) => name !== journal);
 		this.#names = new Map(stored.map((name) => [Number(name.slice(name.lastIndexOf('#') + 1)), name]));
 	}
@@ -71,6 +71,11 @@ export class FileStore {
 		file.changeCount++;
 	}
 
+	/** With `journalsMetadata`, the next sync of any file makes the file's changes so far durable. */
+	addToJournal(file: RegularFile): void {
+		if (this.#journalsMetadata) this.#storage.joinNextSync?.(this.#nameOf(file.id));
+	}
+
 	/** Replaces a long list of writes by their resulting content. Returns how many changes are stored then. */
 	compact(file: RegularFile, changes: readonly ContentChange[]): number {
 		const [first] = changes;
@@ -90,7 +95,7 @@ export class FileStore {
 	/** `fsync`: the content of a file, or the names of all directories. */
 	sync(inode: Inode, then: (refusal?: DiskRefusal) => void): void {
 		this.#storage.sync(() => then(), {
-			files: inode.kind === 'file' ? [this.#nameOf(inode.id), ...(this.#journalsNames ? [journal] : [])] : [journal],
+			files: inode.kind === 'file' ? [this.#nameOf(inode.id), ...(this.#journalsMetadata ? [journal] : [])] : [journal],
 			refused: then,
 		});
 	}

@@ -45,11 +45,12 @@ class Machine {
 	}
 
 	/** Returns why the disk refused, if it did. */
-	sync(inode: Inode): string | undefined {
+	sync(inode: Inode, meanwhile?: () => void): string | undefined {
 		let result: { readonly refusal: string | undefined } | undefined;
 		this.files.sync(inode, (refusal) => {
 			result = { refusal };
 		});
+		meanwhile?.();
 		while (result === undefined) this.#due.shift()?.();
 		return result.refusal;
 	}
@@ -139,8 +140,61 @@ describe('after a crash', () => {
 			replace(machine);
 			machine.sync(machine.write('other', ''));
 		};
-		expect(outcomes(course, { journalsNames: true })).toEqual(['{"/state":"new","/other":""}']);
+		expect(outcomes(course, { journalsMetadata: true })).toEqual(['{"/state":"new","/other":""}']);
 		expect(outcomes(course).length).toBeGreaterThan(1);
+	});
+
+	// ZooKeeper truncates its log without a sync, and continues in a new file. The removed transactions must not return.
+	const truncate = (machine: Machine): RegularFile => {
+		const log = machine.write('log', 'kept, removed');
+		machine.sync(log);
+		machine.files.resize(log, 4);
+		return log;
+	};
+	const journaled = { journalsMetadata: true };
+
+	it('keeps a truncation after a sync of any file, where the file system journals it', () => {
+		const course = (machine: Machine): void => {
+			truncate(machine);
+			machine.sync(machine.write('other', ''));
+		};
+		expect(outcomes(course, journaled)).toEqual(['{"/log":"kept","/other":""}']);
+		expect(outcomes(course)).toContain('{"/log":"kept, removed","/other":""}');
+	});
+
+	it('may undo a truncation that no sync has followed', () => {
+		expect(outcomes(truncate, journaled)).toEqual(['{"/log":"kept"}', '{"/log":"kept, removed"}']);
+	});
+
+	it('may undo a truncation that happened during the last sync', () => {
+		const left = outcomes((machine) => {
+			const log = truncate(machine);
+			machine.sync(machine.files.root, () => machine.files.resize(log, 1));
+		}, journaled);
+		expect(left).toEqual(['{"/log":"k"}', '{"/log":"kept"}']);
+	});
+
+	it('may lose the writes after a truncation, although another file was synced', () => {
+		const left = outcomes((machine) => {
+			machine.files.write(truncate(machine), 4, Buffer.from(' and more'));
+			machine.sync(machine.files.root);
+		}, journaled);
+		expect(left).toEqual(['{"/log":"kept and more"}', '{"/log":"kept"}']);
+	});
+
+	// ZooKeeper rewrites its only snapshot without a sync, and never starts again if that is empty.
+	it('keeps a rewritten file after a sync of any file, but only once it was closed', () => {
+		const rewrite = (isClosed: boolean) => (machine: Machine) => {
+			const state = machine.write('state', 'old');
+			machine.sync(state);
+			machine.files.resize(state, 0);
+			machine.write('state', 'new');
+			if (isClosed) machine.files.closed(state);
+			machine.sync(machine.files.root);
+		};
+		expect(outcomes(rewrite(true), journaled)).toEqual(['{"/state":"new"}']);
+		expect(outcomes(rewrite(false), journaled)).toEqual(['{"/state":""}', '{"/state":"new"}']);
+		expect(outcomes(rewrite(true))).toHaveLength(3);
 	});
 
 	it('keeps a file under its second name when the first one is removed', () => {

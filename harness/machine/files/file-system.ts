@@ -21,7 +21,9 @@ export interface Place {
  * - `fsync` of a file makes its content durable, and the name under which it was created.
  * - `fsync` of a directory makes earlier changes of names durable: creations, renames, removals.
  * - `rename` is atomic. It is durable only after an `fsync` of the directory.
- * - With `journalsNames`, `fsync` of any file also makes all earlier changes of names durable, as on ext4 and XFS.
+ * - With `journalsMetadata`, `fsync` of any file also makes all earlier changes of names and all truncations durable, as on ext4 and XFS.
+ *   A truncation takes the earlier writes of its file along, but not the later ones. A file that was truncated to nothing, written and
+ *   closed keeps its new content too.
  * - Of all other changes a part may survive: for names a prefix of the changes, for each file a prefix of its writes.
  */
 export class FileSystem {
@@ -114,8 +116,18 @@ export class FileSystem {
 
 	resize(file: RegularFile, size: number): void {
 		if (size === file.size) return;
+		const isTruncation = size < file.size;
 		file.resize(size);
 		this.#store.resize(file, size);
+		if (isTruncation) this.#store.addToJournal(file);
+		if (size === 0) file.isRewritten = true;
+	}
+
+	/** A program has closed a descriptor through which it changed the file. ext4 (`auto_da_alloc`) and XFS flush a rewritten file then. */
+	closed(file: RegularFile): void {
+		if (!file.isRewritten || file.size === 0) return;
+		file.isRewritten = false;
+		this.#store.addToJournal(file);
 	}
 
 	/** `then` gets the reason if the disk reports an error. */

@@ -156,4 +156,6 @@ export interface Storage {
 	 * Calls back once all writes made before this call are durable. Callbacks come in the order of the calls.
 	 */
 	sync(then: () => void, options?: SyncOptions): void;
+	/** The next `sync` of any file also covers this file's writes so far. Only a simulated disk has it. */
+	joinNextSync?(file: string): void;
 }

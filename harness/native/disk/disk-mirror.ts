@@ -178,7 +178,10 @@ export class DiskMirror {
 		const file = process.file(fd);
 		if (!file?.isRegular) return undefined;
 		file.inode ??= this.#known.get(nameOfIdentity(file.identity)) ?? this.#adopt(process.pathOf(fd), file);
-		return file.inode === undefined || file.inode === 'none' || file.inode.linkCount === 0 ? undefined : file.inode;
+		const { inode } = file;
+		if (inode === undefined || inode === 'none' || inode.linkCount === 0) return undefined;
+		file.onClose ??= () => this.#files.closed(inode);
+		return inode;
 	}
 
 	/** The simulated file with this path. Makes it if only the kernel has it. */

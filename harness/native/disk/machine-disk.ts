@@ -45,7 +45,7 @@ export class MachineDisk {
 
 	/** Gives the files the content of the simulated disk. The machine must be off. */
 	load(host: ProgramHost): void {
-		const files = host.openDisk({ journalsNames: true }, this.#files);
+		const files = host.openDisk({ journalsMetadata: true }, this.#files);
 		this.restoreIn(this.#folder, files);
 		for (const [path, content] of host.provided ?? []) writeReadable(join(this.#folder, path), content);
 		this.#files = files;

@@ -42,6 +42,8 @@ export class SimulatedDisk implements Storage {
 	readonly #pending: (Write | undefined)[] = [];
 	/** The number of durable writes so far. Pending write `i` is number `#flushed + i`. */
 	#flushed = 0;
+	/** For each file, the numbers below which its writes join a sync of any file, ascending. */
+	readonly #joined = new Map<string, number[]>();
 	/** Syncs in progress, the oldest first. */
 	readonly #syncs: (() => void)[] = [];
 	#condition: DiskCondition = healthyDisk;
@@ -120,6 +122,10 @@ export class SimulatedDisk implements Storage {
 		});
 	}
 
+	joinNextSync(file: string): void {
+		this.#joined.set(file, [...(this.#joined.get(file) ?? []), this.#flushed + this.#pending.length]);
+	}
+
 	/** The program died. If its machine goes on, the next program finds all writes, synced or not. */
 	abandonSyncs(): void {
 		this.#syncs.length = 0;
@@ -132,6 +138,7 @@ export class SimulatedDisk implements Storage {
 		for (const file of new Set(writes.map((write) => write.file))) this.#crashFile(file, writes, fate);
 		this.#flushed += this.#pending.length;
 		this.#pending.length = 0;
+		this.#joined.clear();
 		this.#forget();
 	}
 
@@ -190,14 +197,28 @@ export class SimulatedDisk implements Storage {
 	#settle(upTo: number, files: readonly string[] | undefined, isDurable: boolean): void {
 		const count = upTo - this.#flushed;
 		if (count <= 0 || this.#condition.losesSyncs) return;
+		const joined = isDurable && this.#joined.size > 0 ? this.#takeJoined(upTo) : undefined;
 		for (let i = 0; i < count; i++) {
 			const write = this.#pending[i];
-			if (write === undefined || files?.includes(write.file) === false) continue;
+			if (write === undefined) continue;
+			if (files?.includes(write.file) === false && this.#flushed + i >= (joined?.get(write.file) ?? 0)) continue;
 			if (isDurable) apply(write, this.#durable);
 			this.#pending[i] = undefined;
 		}
 		const done = files === undefined ? count : this.#pending.findIndex((write) => write !== undefined);
 		this.#flushed += this.#pending.splice(0, done === -1 ? this.#pending.length : done).length;
+	}
+
+	/** Returns for each file the number below which its writes join this sync. Later requests wait for a later sync. */
+	#takeJoined(upTo: number): ReadonlyMap<string, number> {
+		const taken = new Map<string, number>();
+		for (const [file, limits] of this.#joined) {
+			const later = limits.filter((limit) => limit > upTo);
+			taken.set(file, limits.findLast((limit) => limit <= upTo) ?? 0);
+			if (later.length > 0) this.#joined.set(file, later);
+			else this.#joined.delete(file);
+		}
+		return taken;
 	}
 
 	/** The reason why the disk rejects the pending writes; undefined if it accepts them. */
