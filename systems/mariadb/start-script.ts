@@ -43,7 +43,7 @@ const prepare = `
 if [ "$(id -u)" = 0 ]; then
 	command -v awk >/dev/null || ln -s gawk /usr/bin/awk
 	mkdir -p ${dataFolder}
-	chown -R ${userId}:${userId} /var/lib/mysql
+	chown ${userId}:${userId} /var/lib/mysql ${dataFolder}
 	exec setpriv --reuid=${userId} --regid=${userId} --clear-groups bash -c "$BASH_EXECUTION_STRING"
 fi
 start() {
