@@ -7,10 +7,15 @@ const firstSnapshot = 'state/version-2/snapshot.0';
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 const classArchive = '/data/classes.jsa';
 
-/** In Debian's packages, or in the official image. Debian's jar names those that it needs. */
+const debianJar = '/usr/share/java/zookeeper.jar';
+
+/** In Debian's packages, in the official image, or in a release of Apache whose `bin` is in PATH. Debian's jar names those that it needs. */
 const findJava = `
-classes=/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar
-for jars in /apache-zookeeper-*/lib; do [ -d $jars ] && classes="$jars/*"; done
+classes=/usr/share/java/slf4j-simple.jar:${debianJar}
+script=$(command -v zkServer.sh)
+for jars in /apache-zookeeper-*/lib "\${script%bin/zkServer.sh}lib"; do
+	for jar in "$jars"/zookeeper-[0-9]*.jar; do [ -f "$jar" ] && classes="$jars/*"; done
+done
 for java in /opt/java/openjdk/bin/java /usr/lib/jvm/*/bin/java; do [ -x $java ] && break; done`;
 const java =
 	'$java -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UseDynamicNumberOfCompilerThreads -XX:-UsePerfData -cp "$classes"';
@@ -29,7 +34,8 @@ export const zookeeperServer: ServerProgram = {
 	kind: 'server',
 	image: 'zookeeper:3.9',
 	packages: ['libzookeeper-java', 'openjdk-17-jre-headless'],
-	needs: { '/usr/share/java/zookeeper.jar': 'libzookeeper-java', java: 'openjdk-17-jre-headless' },
+	needs: { [debianJar]: 'libzookeeper-java', java: 'openjdk-17-jre-headless' },
+	alternatives: { [debianJar]: 'zkServer.sh' },
 	port: 2_181,
 	dataFolder: '/data',
 	files: (place) => ({ [configuration]: settings(place).join('\n') }),

@@ -72,6 +72,11 @@ export interface ServerProgram {
 	readonly executables?: Readonly<Record<string, string>>;
 	/** Further programs and files that it needs outside containers, in the same form. They do not decide the default runtime. */
 	readonly needs?: Readonly<Record<string, string>>;
+	/**
+	 * For a file of `needs`, an executable of another build that replaces it: `{ '/usr/share/java/zookeeper.jar': 'zkServer.sh' }`. If the user's
+	 * PATH has the executable, the server's PATH has it too.
+	 */
+	readonly alternatives?: Readonly<Record<string, string>>;
 	readonly env?: Readonly<Record<string, string>>;
 	/**
 	 * A command that makes the first files of a node; nothing for a node that begins without any. The simulation runs it once, with fixed random

@@ -42,7 +42,7 @@ function filesOfServer(program: ServerProgram): readonly string[] {
 	const address = () => ({ host: '127.0.0.1', port });
 	const [name] = command?.({ node, nodes: [node], address, http: refuse, connect: refuse }) ?? [];
 	const path = name === undefined || isPath(name) ? name : locateProgram(name);
-	return path === undefined ? [] : [path];
+	return [...(path === undefined ? [] : [path]), ...installedFiles(program)];
 }
 
 /** The program, the files among its arguments, and what these name. Not the interpreter, which belongs to the machine. */

@@ -14,10 +14,13 @@ const standardFolders: readonly string[] = [
 	'/bin',
 ];
 
+type Installation = Pick<ServerProgram, 'executables' | 'needs' | 'alternatives'>;
+
 /** Whether the executables of a server, and what else it needs, are on this computer. */
-export function areInstalled({ executables, needs }: Pick<ServerProgram, 'executables' | 'needs'>): Support {
+export function areInstalled({ executables, needs, alternatives = {} }: Installation): Support {
 	const packageOf = { ...executables, ...needs };
-	const missing = Object.keys(packageOf).filter((program) => locate(program) === undefined);
+	const isThere = (program: string | undefined): boolean => program !== undefined && locate(program) !== undefined;
+	const missing = Object.keys(packageOf).filter((program) => !isThere(program) && !isThere(alternatives[program]));
 	if (missing.length === 0) return { supported: true };
 	const names = missing.map((program) => `\`${basename(program)}\``).join(' and ');
 	const packages = new Set(missing.map((program) => packageOf[program] as string));
@@ -28,12 +31,12 @@ export function areInstalled({ executables, needs }: Pick<ServerProgram, 'execut
 }
 
 /** The executables of a server, as this computer has them. */
-export function installedFiles({ executables = {} }: Pick<ServerProgram, 'executables'>): readonly string[] {
-	return Object.keys(executables).flatMap((program) => locate(program) ?? []);
+export function installedFiles({ executables = {}, alternatives = {} }: Installation): readonly string[] {
+	return [...Object.keys(executables), ...Object.values(alternatives)].flatMap((program) => locate(program) ?? []);
 }
 
 /** The variable PATH for a server, with the folders of executables that are elsewhere; nothing if all have their usual place. */
-export function ownPath(program: Pick<ServerProgram, 'executables'>): { readonly PATH?: string } {
+export function ownPath(program: Installation): { readonly PATH?: string } {
 	const others = new Set(installedFiles(program).map((file) => dirname(file)));
 	for (const folder of standardFolders) others.delete(folder);
 	return others.size === 0 ? {} : { PATH: [...others, ...standardFolders].join(':') };

@@ -1,0 +1,28 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { areInstalled, installedFiles, ownPath } from './installed-programs.ts';
+
+describe('another build of a server', () => {
+	const folder = mkdtempSync(join(tmpdir(), 'faultline-build-'));
+	const script = join(folder, 'start-store.sh');
+	writeFileSync(script, '');
+	const jar = '/usr/share/java/no-such-store.jar';
+	const server = { needs: { [jar]: 'libstore-java' }, alternatives: { [jar]: 'start-store.sh' } };
+
+	afterEach(() => void vi.unstubAllEnvs());
+	afterAll(() => rmSync(folder, { recursive: true }));
+
+	it('replaces a missing package if it is in PATH', () => {
+		vi.stubEnv('PATH', folder);
+		expect(areInstalled(server)).toEqual({ supported: true });
+		expect(installedFiles(server)).toEqual([script]);
+		expect(ownPath(server).PATH?.split(':')[0]).toBe(folder);
+	});
+
+	it('does not count outside of PATH', () => {
+		expect(areInstalled(server)).toEqual({ supported: false, reason: expect.stringContaining('libstore-java') });
+		expect(ownPath(server)).toEqual({});
+	});
+});
