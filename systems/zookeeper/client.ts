@@ -10,8 +10,10 @@ import { type Connection, connect } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { errorCodes, hasCode, type Session } from './session.ts';
 
-/** What a server does before it answers a read: it catches up with the leader, or nothing. */
-export type Reads = 'synced' | 'local';
+/** What a client does before a read: a write, a `sync`, or nothing. */
+export type Reads = 'after-write' | 'after-sync' | 'local';
+
+const barrierPath = '/barrier';
 
 /** Each process talks to one server. */
 export function zookeeperClient(reads: Reads): CreateClient {
@@ -27,7 +29,8 @@ async function perform(session: Session, reads: Reads, { f, key, value }: Invoca
 	const path = `/${key}`;
 	switch (f) {
 		case 'read':
-			if (reads === 'synced') await session.sync(path);
+			if (reads === 'after-write') await catchUp(session);
+			else if (reads === 'after-sync') await session.sync(path);
 			return { type: 'ok', value: await read(session, path) };
 		case 'write':
 			await write(session, path, JSON.stringify(value));
@@ -42,6 +45,14 @@ async function perform(session: Session, reads: Reads, { f, key, value }: Invoca
 		default:
 			throw unknownOperation(f, ['read', 'write', 'cas']);
 	}
+}
+
+/**
+ * Makes the session's next read linearizable. That takes a write, because `sync` is no quorum operation (ZooKeeper Internals, "Consistency
+ * Guarantees").
+ */
+export function catchUp(session: Session): Promise<void> {
+	return write(session, barrierPath, '');
 }
 
 /** Resolves with null if there is no such node. */

@@ -10,13 +10,19 @@ export const zookeeper: System = {
 	description: 'ZooKeeper 3: a replicated tree of small files for coordination',
 	program: zookeeperServer,
 	nodeCount: 3,
-	createClient: zookeeperClient('synced'),
+	createClient: zookeeperClient('after-write'),
 	workloads: [
 		register,
 		{
 			...register,
+			name: 'register-sync',
+			description: 'The same with `sync` instead of a write before a read: the leader may answer with a stale value',
+			createClient: zookeeperClient('after-sync'),
+		},
+		{
+			...register,
 			name: 'register-local',
-			description: 'The same without `sync` before a read: a server answers from what it has, which may be stale',
+			description: 'The same with nothing before a read: a server answers from what it has, which may be stale',
 			createClient: zookeeperClient('local'),
 		},
 		{ ...lock, createClient: zookeeperLockClient },

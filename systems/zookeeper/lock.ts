@@ -8,7 +8,7 @@ import {
 } from '../../harness/model/index.ts';
 import { connectedClient } from '../servers/connected-client.ts';
 import { holderPauseMs } from '../servers/workloads.ts';
-import { read, write } from './client.ts';
+import { catchUp, read, write } from './client.ts';
 import { type Connection, connect } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { errorCodes, hasCode, type Session } from './session.ts';
@@ -58,6 +58,6 @@ async function acquire(session: Session, sleep: ClientContext['sleep']): Promise
 }
 
 async function readList(session: Session): Promise<readonly JsonValue[]> {
-	await session.sync(listPath);
+	await catchUp(session);
 	return ((await read(session, listPath)) ?? []) as readonly JsonValue[];
 }

@@ -89,7 +89,7 @@ export class Session {
 		await this.#request('delete', new Writer().text(path).int(-1));
 	}
 
-	/** Resolves when the server has everything that the leader had when it was asked. */
+	/** A follower answers when it has what the leader had committed. The leader answers at once, even before it has applied that. */
 	async sync(path: string): Promise<void> {
 		await this.#request('sync', new Writer().text(path));
 	}

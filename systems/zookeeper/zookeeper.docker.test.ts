@@ -4,7 +4,7 @@ import { expectCorrect } from '../../harness/runtimes/fixtures/expect-verdict.ts
 import { run } from '../../library/run.ts';
 
 describeNightlyWithEngine('ZooKeeper', () => {
-	it('is linearizable with `sync` before each read, while a server is cut off', async () => {
+	it('is linearizable with a write before each read, while a server is cut off', async () => {
 		const schedule = 'at 2s cut n2 from others for 3s';
 		const { verdict } = await run({ system: 'zookeeper', runtime: 'docker', time: '8s', recovery: '5s', schedule });
 		expectCorrect(verdict);

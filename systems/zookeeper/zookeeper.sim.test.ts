@@ -6,7 +6,7 @@ import { zookeeper } from './index.ts';
 
 describeNightly('ZooKeeper', () => {
 	describeInSimulation(zookeeper, () => {
-		it('answers stale reads without `sync` while a server is cut off, and the same ones again', async () => {
+		it('answers stale local reads while a server is cut off, and the same ones again', async () => {
 			const schedule = 'at 1s cut n2 from others for 5s';
 			const test = { runtime: 'sim', schedule, time: '6s', recovery: '4s', rate: 30, seed: 1 } as const;
 			const judge = async () => (await run({ system: zookeeper, workload: 'register-local', ...test })).verdict;
