@@ -7,6 +7,7 @@ import { faultStep, separates } from '../separating-faults.ts';
 import { appliedOf } from '../tell-state.ts';
 import type { StorySource } from '../tell-story.ts';
 import { ChangeNarrator } from './change-narrator.ts';
+import { chooseFaults } from './choose-faults.ts';
 import { Leadership } from './leadership.ts';
 import { relevantFaults, tellPowerFailure } from './relevant-faults.ts';
 import { UnsyncedWrites } from './unsynced-writes.ts';
@@ -17,19 +18,12 @@ export type MissedSource = Pick<StorySource, 'system' | 'nodes' | 'history' | 'f
 
 /** The maximum number of steps between the change and the operation that missed it, unless more of them decide. */
 const stepsMax = 9;
-/** The maximum number of faults of each sort. */
-const faultsMax = 30;
 
 interface StepsBetween {
 	readonly deciding: readonly StoryStep[];
 	readonly others: readonly StoryStep[];
 	/** The number of faults that are in neither list. */
 	readonly omitted: number;
-}
-
-/** A change is most often lost just after it was made, or just before it is missed. */
-function firstAndLast(faults: readonly FaultEvent[]): readonly FaultEvent[] {
-	return faults.filter((_, i) => i < faultsMax / 2 || i >= faults.length - faultsMax / 2);
 }
 
 /** Describes what happened to a change from its call until an operation missed it. */
@@ -109,7 +103,7 @@ export class MissedChange {
 		// What led to the second leader matters too.
 		const faults = this.#relevantFaults(Math.min(since, ...leaders.map(({ time }) => time)), until);
 		const [separating, harmless] = [true, false].map((isWanted) =>
-			firstAndLast(faults.filter((event) => separates(event) === isWanted)).map((event) =>
+			chooseFaults(faults.filter((event) => separates(event) === isWanted)).map((event) =>
 				faultStep(event, this.#source.nodes),
 			),
 		) as [StoryStep[], StoryStep[]];
