@@ -68,9 +68,12 @@ describe.skipIf(whyNoPython !== undefined)('the files of a program for Linux', (
 		});
 		expect(lines).toEqual([
 			'appended [old]',
+			'by-children [new]',
 			'by-descriptor [old]',
 			'by-name [old]',
 			'by-shell [new]',
+			'copy-left-open []',
+			'emptied-earlier []',
 			'late [old text]',
 			'left-open []',
 			'rewritten [new]',

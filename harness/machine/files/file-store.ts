@@ -71,9 +71,16 @@ export class FileStore {
 		file.changeCount++;
 	}
 
-	/** With `journalsMetadata`, the next sync of any file makes the file's changes so far durable. */
-	addToJournal(file: RegularFile): void {
-		if (this.#journalsMetadata) this.#storage.joinNextSync?.(this.#nameOf(file.id));
+	/**
+	 * With `journalsMetadata`, the next sync of any file makes the file's sizes so far durable.
+	 *
+	 * @param from the writes to the block with this byte, and to later blocks, become durable too
+	 */
+	addToJournal(file: RegularFile, from: number): void {
+		if (!this.#journalsMetadata) return;
+		const firstByte = from - (from % blockSize);
+		const isEarlier = (change: JsonValue): boolean => ((change as { readonly at?: number }).at ?? from) < firstByte;
+		this.#storage.joinNextSync?.(this.#nameOf(file.id), isEarlier);
 	}
 
 	/** Replaces a long list of writes by their resulting content. Returns how many changes are stored then. */

@@ -182,14 +182,53 @@ describe('after a crash', () => {
 		expect(left).toEqual(['{"/log":"kept and more"}', '{"/log":"kept"}']);
 	});
 
+	it('may lose the writes before a truncation, although another file was synced', () => {
+		const left = outcomes((machine) => {
+			const segment = machine.write('segment', '');
+			machine.files.resize(segment, 8192);
+			machine.sync(segment);
+			machine.write('segment', 'record');
+			machine.files.resize(segment, 4096);
+			machine.sync(machine.files.root);
+		}, journaled);
+		expect(left.map((tree) => JSON.parse(tree)['/segment'])).toEqual(
+			['', 'record'].map((text) => text.padEnd(4096, '\0')),
+		);
+	});
+
+	it('has the same content after a sync, in whatever order truncations have made the writes durable', () => {
+		const position = fc.nat(3 * 4096);
+		const step = fc.oneof(
+			fc.record({ at: position, text: fc.stringMatching(/^[a-z]{1,3}$/).map((text) => text.repeat(900)) }),
+			fc.record({ size: position }),
+			fc.constant('sync another file' as const),
+		);
+		fc.assert(
+			fc.property(fc.array(step, { minLength: 5, maxLength: 20 }), (steps) => {
+				const machine = new Machine(1, journaled);
+				const file = machine.write('file', '');
+				for (const one of steps) {
+					if (one === 'sync another file') machine.sync(machine.files.root);
+					else if ('size' in one) machine.files.resize(file, one.size);
+					else machine.files.write(file, one.at, Buffer.from(one.text));
+				}
+				machine.sync(file);
+				const before = machine.tree();
+				machine.crash();
+				expect(machine.tree()).toEqual(before);
+			}),
+			{ numRuns: 500 },
+		);
+	});
+
 	// ZooKeeper rewrites its only snapshot without a sync, and never starts again if that is empty.
-	it('keeps a rewritten file after a sync of any file, but only once it was closed', () => {
-		const rewrite = (isClosed: boolean) => (machine: Machine) => {
+	it('keeps a rewritten file after a sync of any file, but only once it was flushed', () => {
+		const rewrite = (isFlushed: boolean) => (machine: Machine) => {
 			const state = machine.write('state', 'old');
 			machine.sync(state);
 			machine.files.resize(state, 0);
 			machine.write('state', 'new');
-			if (isClosed) machine.files.closed(state);
+			if (isFlushed) machine.files.flush(state);
 			machine.sync(machine.files.root);
 		};
 		expect(outcomes(rewrite(true), journaled)).toEqual(['{"/state":"new"}']);

@@ -22,8 +22,7 @@ export interface Place {
  * - `fsync` of a directory makes earlier changes of names durable: creations, renames, removals.
  * - `rename` is atomic. It is durable only after an `fsync` of the directory.
  * - With `journalsMetadata`, `fsync` of any file also makes all earlier changes of names and all truncations durable, as on ext4 and XFS.
- *   A truncation takes the earlier writes of its file along, but not the later ones. A file that was truncated to nothing, written and
- *   closed keeps its new content too.
+ *   A truncation takes only the earlier writes to the file's last block along.
  * - Of all other changes a part may survive: for names a prefix of the changes, for each file a prefix of its writes.
  */
 export class FileSystem {
@@ -119,15 +118,12 @@ export class FileSystem {
 		const isTruncation = size < file.size;
 		file.resize(size);
 		this.#store.resize(file, size);
-		if (isTruncation) this.#store.addToJournal(file);
-		if (size === 0) file.isRewritten = true;
+		if (isTruncation) this.#store.addToJournal(file, size);
 	}
 
-	/** A program has closed a descriptor through which it changed the file. ext4 (`auto_da_alloc`) and XFS flush a rewritten file then. */
-	closed(file: RegularFile): void {
-		if (!file.isRewritten || file.size === 0) return;
-		file.isRewritten = false;
-		this.#store.addToJournal(file);
+	/** Starts the writeback of a file. With `journalsMetadata`, the next sync of any file waits for it. */
+	flush(file: RegularFile): void {
+		this.#store.addToJournal(file, 0);
 	}
 
 	/** `then` gets the reason if the disk reports an error. */

@@ -12,8 +12,6 @@ export class RegularFile {
 	changeCount = 0;
 	/** A program may have changed it since the machine's disk was read. */
 	hasChanged = false;
-	/** It was truncated to nothing, and no descriptor has been closed since it has new content. */
-	isRewritten = false;
 	/** A power failure has not changed it, and neither had the programs before that. */
 	isAsBefore = false;
 	/** Its beginning, with space to grow. All further bytes are zeros: databases allocate files long before they fill them. */

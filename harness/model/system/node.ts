@@ -156,6 +156,10 @@ export interface Storage {
 	 * Calls back once all writes made before this call are durable. Callbacks come in the order of the calls.
 	 */
 	sync(then: () => void, options?: SyncOptions): void;
-	/** The next `sync` of any file also covers this file's writes so far. Only a simulated disk has it. */
-	joinNextSync?(file: string): void;
+	/**
+	 * The next `sync` of any file also covers this file's writes so far. Only a simulated disk has it.
+	 *
+	 * @param staysBehind excludes appended records. They may become durable after the others, so their order must not matter.
+	 */
+	joinNextSync?(file: string, staysBehind?: (record: JsonValue) => boolean): void;
 }

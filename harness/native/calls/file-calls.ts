@@ -90,6 +90,7 @@ function duplicated({ process }: Thread, from: number, closesOnExec: boolean): (
 		const open = process.open.get(from);
 		if (open === undefined) process.close(fd);
 		else process.put(fd, open, closesOnExec);
+		process.lastCloses.duplicated(from, fd);
 	};
 }
 
@@ -109,7 +110,9 @@ export const fileCalls: Handlers = {
 	},
 	[call.close_range](program, { tracee, process }) {
 		if ((tracee.int(2) & 4) !== 0) return -linux.EINVAL;
-		for (const fd of [...process.open.keys()]) if (fd >= tracee.int(0) && fd <= tracee.arg(1)) process.close(fd);
+		const isInRange = (fd: number): boolean => fd >= tracee.int(0) && fd <= tracee.arg(1);
+		for (const fd of [...process.open.keys()].filter(isInRange)) process.close(fd);
+		process.lastCloses.closedAll(isInRange);
 		process.forgetFiles();
 		return releaseLocks(program);
 	},

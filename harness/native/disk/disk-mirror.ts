@@ -62,7 +62,7 @@ export class DiskMirror {
 		const file = process.file(fd);
 		if (!file?.isRegular) return;
 		file.inode = this.#adopt(process.pathOf(fd), file);
-		if (file.inode !== undefined && file.inode !== 'none' && isTruncated) this.#files.resize(file.inode, 0);
+		if (file.inode !== undefined && file.inode !== 'none' && isTruncated) this.#resize(process, fd, file.inode, 0);
 	}
 
 	/** Whether the simulated disk repeats the changes of the file. Call it before the first write: it copies what the file has so far. */
@@ -82,14 +82,17 @@ export class DiskMirror {
 		const inode = this.#fileOf(process, fd);
 		const file = process.file(fd);
 		if (inode === undefined || file === undefined) return;
+		const isCollapsed = file.size < inode.size;
 		this.#files.resize(inode, file.size);
 		for (const { at, bytes } of file.contents(from, Math.min(size, file.size - from)))
 			this.#files.write(inode, at, bytes);
+		// The kernel moves the blocks and changes the size in one transaction.
+		if (isCollapsed) this.#files.flush(inode);
 	}
 
 	resized(process: Process, fd: number, size: number): void {
 		const inode = this.#fileOf(process, fd);
-		if (inode !== undefined) this.#files.resize(inode, size);
+		if (inode !== undefined) this.#resize(process, fd, inode, size);
 	}
 
 	/** Like `resized`, for a file that is not open. */
@@ -173,15 +176,18 @@ export class DiskMirror {
 		this.#mapped.clear();
 	}
 
+	/** ext4 (`auto_da_alloc`) and XFS flush a file when the descriptor that emptied it is closed. */
+	#resize(process: Process, fd: number, inode: RegularFile, size: number): void {
+		if (size === 0 && inode.size > 0) process.lastCloses.watch(fd, () => this.#files.flush(inode));
+		this.#files.resize(inode, size);
+	}
+
 	/** Nothing for files that do not outlive the machine's power, or have no name. */
 	#fileOf(process: Process, fd: number): RegularFile | undefined {
 		const file = process.file(fd);
 		if (!file?.isRegular) return undefined;
 		file.inode ??= this.#known.get(nameOfIdentity(file.identity)) ?? this.#adopt(process.pathOf(fd), file);
-		const { inode } = file;
-		if (inode === undefined || inode === 'none' || inode.linkCount === 0) return undefined;
-		file.onClose ??= () => this.#files.closed(inode);
-		return inode;
+		return file.inode === undefined || file.inode === 'none' || file.inode.linkCount === 0 ? undefined : file.inode;
 	}
 
 	/** The simulated file with this path. Makes it if only the kernel has it. */

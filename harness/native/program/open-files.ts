@@ -121,7 +121,6 @@ export class NativeFile {
 	readonly isRegular: boolean;
 	/** The file in the node's simulated disk that repeats all changes. `none` if a power failure removes it anyway. */
 	inode: RegularFile | 'none' | undefined;
-	onClose: (() => void) | undefined;
 	#facts: BigIntStats | undefined;
 
 	/** @param isInFolder whether it has a path outside of `/dev`, as a named pipe has too */
@@ -248,6 +247,5 @@ export class NativeFile {
 
 	close(): void {
 		close(this.handle);
-		this.onClose?.();
 	}
 }

@@ -5,6 +5,7 @@ import { kindOf, kinds, SharedConnections, type SharedDescriptors } from '../ins
 import { close, syscall, vectors } from '../libc.ts';
 import { requests, Tracee } from '../tracee.ts';
 import { type ProcessIdentity, rootIdentity } from './identity.ts';
+import { LastCloses } from './last-closes.ts';
 import { Occasions } from './occasions.ts';
 import { NativeFile, type Open } from './open-files.ts';
 import type { Finish } from './outcome.ts';
@@ -45,6 +46,7 @@ export class Process {
 	readonly threads: Map<number, Thread> = new Map();
 	readonly open: Map<number, Open> = new Map();
 	readonly closeOnExec: Set<number> = new Set();
+	readonly lastCloses: LastCloses = new LastCloses();
 	readonly #files = new Map<number, NativeFile>();
 	readonly #pidfd: number;
 	/** A child has ended. */
@@ -82,6 +84,7 @@ export class Process {
 		this.mappings = parent.mappings;
 		this.sites = sharesMemory ? parent.sites : new Map(parent.sites);
 		for (const [fd, open] of parent.open) this.put(fd, open, parent.closeOnExec.has(fd));
+		this.lastCloses.inherit(parent.lastCloses);
 	}
 
 	put(fd: number, open: Open, closesOnExec = false): void {
@@ -96,6 +99,7 @@ export class Process {
 	close(fd: number): void {
 		this.#files.get(fd)?.close();
 		this.#files.delete(fd);
+		this.lastCloses.closed(fd);
 		this.#machine.shared.setKind(this, fd, kinds.unseen);
 		const open = this.open.get(fd);
 		if (open === undefined) return;
@@ -198,6 +202,7 @@ export class Process {
 		this.mappings = [];
 		this.identity = { ...this.identity, mayChoose: this.identity.user.effective === 0 };
 		for (const fd of [...this.closeOnExec]) this.close(fd);
+		this.lastCloses.closedAll((fd) => this.pathOf(fd) === undefined);
 		this.forgetFiles();
 	}
 
@@ -211,6 +216,7 @@ export class Process {
 
 	dispose(): void {
 		for (const fd of [...this.open.keys()]) this.close(fd);
+		this.lastCloses.closedAll(() => true);
 		this.forgetFiles();
 		close(this.#pidfd);
 		this.#machine.shared.releaseTable(this);

@@ -20,10 +20,15 @@ export interface DiskEnvironment {
 	): JsonValue;
 }
 
-type Write =
+type Change =
 	| { readonly kind: 'append'; readonly file: string; readonly record: JsonValue }
 	| { readonly kind: 'replace'; readonly file: string; readonly records: readonly JsonValue[] }
 	| { readonly kind: 'remove'; readonly file: string };
+
+type Write = Change & {
+	/** A sync of any file covers it too, if the sync begins after this number of writes. */
+	joinsFrom?: number;
+};
 
 /**
  * The disk of one node. It outlives the node's program: `crash` drops unsynced writes, and the next program reads the
@@ -42,8 +47,8 @@ export class SimulatedDisk implements Storage {
 	readonly #pending: (Write | undefined)[] = [];
 	/** The number of durable writes so far. Pending write `i` is number `#flushed + i`. */
 	#flushed = 0;
-	/** For each file, the numbers below which its writes join a sync of any file, ascending. */
-	readonly #joined = new Map<string, number[]>();
+	/** For each file, a number below which all its writes are durable or join the next sync. */
+	readonly #joinedBelow = new Map<string, number>();
 	/** Syncs in progress, the oldest first. */
 	readonly #syncs: (() => void)[] = [];
 	#condition: DiskCondition = healthyDisk;
@@ -122,8 +127,16 @@ export class SimulatedDisk implements Storage {
 		});
 	}
 
-	joinNextSync(file: string): void {
-		this.#joined.set(file, [...(this.#joined.get(file) ?? []), this.#flushed + this.#pending.length]);
+	joinNextSync(file: string, staysBehind?: (record: JsonValue) => boolean): void {
+		const end = this.#flushed + this.#pending.length;
+		let firstLeft = end;
+		for (let number = Math.max(this.#flushed, this.#joinedBelow.get(file) ?? 0); number < end; number++) {
+			const write = this.#pending[number - this.#flushed];
+			if (write?.file !== file || write.joinsFrom !== undefined) continue;
+			if (write.kind === 'append' && staysBehind?.(write.record)) firstLeft = Math.min(firstLeft, number);
+			else write.joinsFrom = end;
+		}
+		this.#joinedBelow.set(file, firstLeft);
 	}
 
 	/** The program died. If its machine goes on, the next program finds all writes, synced or not. */
@@ -138,7 +151,6 @@ export class SimulatedDisk implements Storage {
 		for (const file of new Set(writes.map((write) => write.file))) this.#crashFile(file, writes, fate);
 		this.#flushed += this.#pending.length;
 		this.#pending.length = 0;
-		this.#joined.clear();
 		this.#forget();
 	}
 
@@ -197,28 +209,16 @@ export class SimulatedDisk implements Storage {
 	#settle(upTo: number, files: readonly string[] | undefined, isDurable: boolean): void {
 		const count = upTo - this.#flushed;
 		if (count <= 0 || this.#condition.losesSyncs) return;
-		const joined = isDurable && this.#joined.size > 0 ? this.#takeJoined(upTo) : undefined;
 		for (let i = 0; i < count; i++) {
 			const write = this.#pending[i];
 			if (write === undefined) continue;
-			if (files?.includes(write.file) === false && this.#flushed + i >= (joined?.get(write.file) ?? 0)) continue;
+			const joins = isDurable && write.joinsFrom !== undefined && write.joinsFrom <= upTo;
+			if (!joins && files?.includes(write.file) === false) continue;
 			if (isDurable) apply(write, this.#durable);
 			this.#pending[i] = undefined;
 		}
 		const done = files === undefined ? count : this.#pending.findIndex((write) => write !== undefined);
 		this.#flushed += this.#pending.splice(0, done === -1 ? this.#pending.length : done).length;
-	}
-
-	/** Returns for each file the number below which its writes join this sync. Later requests wait for a later sync. */
-	#takeJoined(upTo: number): ReadonlyMap<string, number> {
-		const taken = new Map<string, number>();
-		for (const [file, limits] of this.#joined) {
-			const later = limits.filter((limit) => limit > upTo);
-			taken.set(file, limits.findLast((limit) => limit <= upTo) ?? 0);
-			if (later.length > 0) this.#joined.set(file, later);
-			else this.#joined.delete(file);
-		}
-		return taken;
 	}
 
 	/** The reason why the disk rejects the pending writes; undefined if it accepts them. */

@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { areInstalled, installedFiles, ownPath } from './installed-programs.ts';
 
 describe('another build of a server', () => {
-	const folder = mkdtempSync(join(tmpdir(), 'faultline-build-'));
+	const folder = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-build-')));
 	const script = join(folder, 'start-store.sh');
 	writeFileSync(script, '');
 	const jar = '/usr/share/java/no-such-store.jar';
@@ -18,6 +18,14 @@ describe('another build of a server', () => {
 		vi.stubEnv('PATH', folder);
 		expect(areInstalled(server)).toEqual({ supported: true });
 		expect(installedFiles(server)).toEqual([script]);
+		expect(ownPath(server).PATH?.split(':')[0]).toBe(folder);
+	});
+
+	it('is where a link in PATH leads', () => {
+		const links = join(folder, 'links');
+		mkdirSync(links);
+		symlinkSync(script, join(links, 'start-store.sh'));
+		vi.stubEnv('PATH', links);
 		expect(ownPath(server).PATH?.split(':')[0]).toBe(folder);
 	});
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, delimiter, dirname, isAbsolute, join } from 'node:path';
 import type { ServerProgram } from '../../model/index.ts';
 import { installCommand } from '../docker/local-programs.ts';
@@ -32,7 +32,12 @@ export function areInstalled({ executables, needs, alternatives = {} }: Installa
 
 /** The executables of a server, as this computer has them. */
 export function installedFiles({ executables = {}, alternatives = {} }: Installation): readonly string[] {
-	return [...Object.keys(executables), ...Object.values(alternatives)].flatMap((program) => locate(program) ?? []);
+	const located = (programs: readonly string[]): readonly string[] => programs.flatMap((one) => locate(one) ?? []);
+	// The other files of a build are beside the target of a link.
+	return [
+		...located(Object.keys(executables)),
+		...located(Object.values(alternatives)).map((file) => realpathSync(file)),
+	];
 }
 
 /** The variable PATH for a server, with the folders of executables that are elsewhere; nothing if all have their usual place. */
