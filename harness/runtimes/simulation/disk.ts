@@ -30,6 +30,13 @@ type Write = Change & {
 	joinsFrom?: number;
 };
 
+interface Sync {
+	/** It covers the writes with lower numbers. */
+	readonly upTo: number;
+	readonly files: readonly string[] | undefined;
+	complete(): void;
+}
+
 /**
  * The disk of one node. It outlives the node's program: `crash` drops unsynced writes, and the next program reads the
  * rest.
@@ -50,7 +57,7 @@ export class SimulatedDisk implements Storage {
 	/** For each file, a number below which all its writes are durable or join the next sync. */
 	readonly #joinedBelow = new Map<string, number>();
 	/** Syncs in progress, the oldest first. */
-	readonly #syncs: (() => void)[] = [];
+	readonly #syncs: Sync[] = [];
 	#condition: DiskCondition = healthyDisk;
 	/** The records in durable files with a wrong checksum. */
 	#flipped: readonly { readonly file: string; readonly index: number }[] = [];
@@ -117,14 +124,15 @@ export class SimulatedDisk implements Storage {
 		const upTo = this.#flushed + this.#pending.length;
 		const which = files?.join(',') ?? '';
 		this.#environment.record('sync', which, upTo);
-		this.#inOrder(Math.max(this.#drawLatency(), 1), () => {
+		const complete = (): void => {
 			const refusal = this.#refusal(upTo);
 			if (refusal !== undefined && refused === undefined) throw refusal;
 			this.#settle(upTo, files, refusal === undefined);
 			this.#environment.record(refusal === undefined ? 'synced' : 'lost', which, refusal?.message ?? upTo);
 			if (refusal === undefined) then();
 			else refused?.(refusal.reason);
-		});
+		};
+		this.#inOrder(Math.max(this.#drawLatency(), 1), { upTo, files, complete });
 	}
 
 	joinNextSync(file: string, staysBehind?: (record: JsonValue) => boolean): void {
@@ -137,6 +145,13 @@ export class SimulatedDisk implements Storage {
 			else write.joinsFrom = end;
 		}
 		this.#joinedBelow.set(file, firstLeft);
+	}
+
+	/** The program is killed, and its machine goes on. No signal cancels a sync that the kernel has begun, but nobody learns its result. */
+	finishSyncs(): void {
+		const { full, writeErrorProbability } = this.#condition;
+		if (full || writeErrorProbability > 0) return;
+		for (const { upTo, files } of this.#syncs.splice(0)) this.#settle(upTo, files, true);
 	}
 
 	/** The program died. If its machine goes on, the next program finds all writes, synced or not. */
@@ -195,9 +210,9 @@ export class SimulatedDisk implements Storage {
 	}
 
 	/** Syncs call back in the order of their calls: each completion runs the oldest pending one. */
-	#inOrder(delay: number, task: () => void): void {
-		this.#syncs.push(task);
-		this.#environment.schedule(delay, () => this.#syncs.shift()?.());
+	#inOrder(delay: number, sync: Sync): void {
+		this.#syncs.push(sync);
+		this.#environment.schedule(delay, () => this.#syncs.shift()?.complete());
 	}
 
 	#write(write: Write): void {

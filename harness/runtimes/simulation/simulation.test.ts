@@ -427,3 +427,46 @@ describe('timers and clocks', () => {
 		await expect(pass(cluster, 10)).rejects.toThrow(/a timer restarts itself immediately.*`timer n\d spin`/);
 	});
 });
+
+describe('a kill of a program whose machine goes on', () => {
+	const kill: ClusterFault = { kind: 'crash', nodes: ['n1'] };
+	const powerFailure: ClusterFault = { ...kill, unsynced: 'lost' };
+
+	/** What the node has after the faults. It has written two records, and begun to sync the first. */
+	async function leftAfter(...faults: readonly ClusterFault[]): Promise<readonly JsonValue[]> {
+		let left: readonly JsonValue[] = [];
+		let isFirst = true;
+		const create: CreateNode = ({ storage }) => ({
+			start() {
+				left = storage.read('log');
+				if (!isFirst) return;
+				isFirst = false;
+				storage.append('log', 'in the sync');
+				storage.sync(() => storage.append('log', 'answered'));
+				storage.append('log', 'after it');
+			},
+			receive() {},
+			inspect: () => ({}),
+			killed: () => undefined,
+		});
+		const cluster = await deploy(create, { syncLatency: { kind: 'constant', ms: 50 } }, '1', { nodes: ['n1'] });
+		await pass(cluster, 10);
+		for (const fault of faults) {
+			const heal = inject(cluster, fault);
+			await pass(cluster, 1);
+			heal();
+			await pass(cluster, 100);
+		}
+		await cluster.shutdown();
+		return left;
+	}
+
+	it('does not cancel a sync in progress', async () => {
+		expect(await leftAfter(kill)).toEqual(['in the sync', 'after it']);
+		expect(await leftAfter(kill, powerFailure)).toEqual(['in the sync']);
+	});
+
+	it('does not save what a power failure during the sync has taken', async () => {
+		expect(await leftAfter(powerFailure, kill)).toEqual([]);
+	});
+});
