@@ -12,10 +12,13 @@ interface Loss {
 /** The writes that power failures took. A file has several records on the disk, but one step in a story. */
 export class Losses {
 	readonly #losses = new Map<string, Loss>();
+	/** Files of Linux programs whose removal is durable. No program can miss what they lose. */
+	readonly #unnamed = new Set<string>();
 
-	/** @param row a `lost` row of the trace. That of a sync that the disk refused has the error instead of a count */
-	read({ time, node = '', file: record = '', detail }: MessageRow & { readonly file?: string }): void {
-		if (typeof detail !== 'number') return;
+	/** @param row of the trace. The `lost` row of a sync that the disk refused has the error instead of a count */
+	read({ time, kind, node = '', file: record = '', detail }: MessageRow & { readonly file?: string }): void {
+		if (kind === 'remove' && nameOf(record) !== record) this.#unnamed.add(`${node} ${record}`);
+		if (kind !== 'lost' || typeof detail !== 'number' || this.#unnamed.delete(`${node} ${record}`)) return;
 		const file = nameOf(record);
 		const key = JSON.stringify([time, node, file]);
 		const writes = (this.#losses.get(key)?.writes ?? 0) + detail;

@@ -105,7 +105,7 @@ function readTrace({ system, history }: StorySource, { missed }: Anomaly, trace:
 			if (text !== undefined) steps.push({ time, kind: 'state', subject, text });
 		};
 		if (row.body) tell(dest, requests.read(row as unknown as PacketRow));
-		if (kind === 'lost') losses.read(row);
+		losses.read(row);
 		unsynced?.read(row);
 		replies.read(row, states);
 		const change = states.read(row);
