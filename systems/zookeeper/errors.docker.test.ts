@@ -36,7 +36,7 @@ describeNightlyWithEngine('errors of ZooKeeper', () => {
 
 	it('no connection: nothing was sent', async () => {
 		const write = { f: 'write', key: 'x', value: 1 };
-		const completion = await server.invoke(zookeeperClient('synced'), write, { ...server.address, port: 1 });
+		const completion = await server.invoke(zookeeperClient('after-write'), write, { ...server.address, port: 1 });
 		expect(completion).toMatchObject({ type: 'fail', error: expect.stringContaining('no connection') });
 	});
 });

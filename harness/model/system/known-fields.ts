@@ -61,6 +61,7 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		packages: true,
 		executables: true,
 		needs: true,
+		alternatives: true,
 		debianRelease: true,
 		port: true,
 		forwardsPort: true,
