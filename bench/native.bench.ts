@@ -14,6 +14,7 @@ import { type Measurement, median } from './measurement.ts';
 const seedCount = Number(process.env['FAULTLINE_BENCH_SEEDS'] ?? 5);
 const wanted = process.env['FAULTLINE_BENCH_SERVERS']?.split(',');
 const virtualSeconds = 60;
+const slowServers: readonly string[] = ['zookeeper', 'rabbitmq'];
 
 const measured = [
 	{ name: 'redis', system: 'redis', words: { nodes: '1', nemesis: 'crash,pause' } },
@@ -41,8 +42,8 @@ export async function* bench(): AsyncGenerator<Measurement> {
 			console.error(`native/${server.name} is skipped: the server is not installed`);
 			continue;
 		}
-		// The first run also loads the client library.
-		await speedsOf(server, 0);
+		// The first run loads the client library and makes the first files. Servers that take minutes need no warm simulation.
+		await speedsOf(server, 0, slowServers.includes(server.name) ? '1s' : undefined);
 		const runs = [];
 		for (let seed = 1; seed <= seedCount; seed++) runs.push(await speedsOf(server, seed));
 		const bySeed = runs.map(({ simulation }) => simulation);
@@ -54,15 +55,15 @@ export async function* bench(): AsyncGenerator<Measurement> {
 
 type Speeds = Readonly<Record<'simulation' | 'withVerdict' | 'ceiling', number>>;
 
-async function speedsOf({ system, words }: Server, seed: number): Promise<Speeds> {
-	const all = { ...words, runtime: 'sim', time: '50s', recovery: '10s', seed: String(seed) } as const;
+async function speedsOf({ system, words }: Server, seed: number, time = '50s'): Promise<Speeds> {
+	const all = { ...words, runtime: 'sim', time, recovery: '10s', seed: String(seed) } as const;
 	const runtime = createRuntime({ runtime: 'sim' });
 	const given = singleTestOptions(system, all, registry);
 	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
 	const start = performance.now();
 	const ownCpuMs = measureThread();
 	const speed = (lessMs = 0): number =>
-		Math.round((virtualSeconds * 10_000) / (performance.now() - start - lessMs)) / 10;
+		Number(((virtualSeconds * 1_000) / (performance.now() - start - lessMs)).toPrecision(2));
 	let simulation = 0;
 	let ceiling = 0;
 	const onRemoved = (): void => {
