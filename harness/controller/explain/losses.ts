@@ -12,7 +12,7 @@ interface Loss {
 /** The writes that power failures took. A file has several records on the disk, but one step in a story. */
 export class Losses {
 	readonly #losses = new Map<string, Loss>();
-	/** Files of Linux programs whose removal is durable. No program can miss what they lose. */
+	/** Files of Linux programs whose removal is durable. The story omits their lost writes. */
 	readonly #unnamed = new Set<string>();
 
 	/** @param row of the trace. The `lost` row of a sync that the disk refused has the error instead of a count */

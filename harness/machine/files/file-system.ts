@@ -22,7 +22,7 @@ export interface Place {
  * - `fsync` of a directory makes earlier changes of names durable: creations, renames, removals.
  * - `rename` is atomic. It is durable only after an `fsync` of the directory.
  * - With `journalsMetadata`, `fsync` of any file also makes all earlier changes of names and all truncations durable, as on ext4 and XFS.
- *   A truncation takes only the earlier writes to the file's last block along.
+ *   Of the writes before a truncation, only those to the file's last block become durable with it.
  * - Of all other changes a part may survive: for names a prefix of the changes, for each file a prefix of its writes.
  */
 export class FileSystem {

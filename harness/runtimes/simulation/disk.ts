@@ -147,7 +147,7 @@ export class SimulatedDisk implements Storage {
 		this.#joinedBelow.set(file, firstLeft);
 	}
 
-	/** The program is killed, and its machine goes on. No signal cancels a sync that the kernel has begun, but nobody learns its result. */
+	/** Completes the syncs in progress without their callbacks. Call it when a process is killed: Linux does not cancel its `fsync`. */
 	finishSyncs(): void {
 		const { full, writeErrorProbability } = this.#condition;
 		if (full || writeErrorProbability > 0) return;
