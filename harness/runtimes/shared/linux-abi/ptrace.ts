@@ -3,11 +3,12 @@ export const PTRACE_POKEDATA = 5;
 export const PTRACE_CONT = 7;
 export const PTRACE_SINGLESTEP = 9;
 export const PTRACE_SYSCALL = 24;
-export const PTRACE_SETOPTIONS = 0x4200;
 export const PTRACE_GETEVENTMSG = 0x4201;
 export const PTRACE_GETSIGINFO = 0x4202;
 export const PTRACE_SEIZE = 0x4206;
-export const PTRACE_LISTEN = 0x4208;
+export const PTRACE_PEEKSIGINFO = 0x4209;
+export const PTRACE_GETSIGMASK = 0x420a;
+export const PTRACE_SETSIGMASK = 0x420b;
 export const PTRACE_GET_SYSCALL_INFO = 0x420e;
 export const PTRACE_SYSCALL_INFO_ENTRY = 1;
 

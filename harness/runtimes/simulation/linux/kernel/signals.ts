@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { ptrace, syscall, transfer } from '../../../shared/linux-abi/libc.ts';
+import { PTRACE_GETSIGMASK, PTRACE_PEEKSIGINFO, PTRACE_SETSIGMASK } from '../../../shared/linux-abi/ptrace.ts';
 import { SI_TIMER, SIGCHLD, SIGCONT, SIGSTOP, SIGTRAP, SIGURG, SIGWINCH } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
-import { requests, type Tracee } from './tracee.ts';
+import type { Tracee } from './tracee.ts';
 
 /** Sets of signals: bit 0 is signal 1. */
 export type SignalSet = bigint;
@@ -99,7 +100,7 @@ export function isQueued(pid: number, tid: number | undefined, timer: number): b
 	bytes.writeBigUInt64LE(0n, 0);
 	bytes.writeUInt32LE(tid === undefined ? 1 : 0, 8);
 	bytes.writeInt32LE(peekedMax, 12);
-	const count = ptrace(requests.peekSignals, tid ?? pid, address, address + informationSize);
+	const count = ptrace(PTRACE_PEEKSIGINFO, tid ?? pid, address, address + informationSize);
 	for (let at = informationSize; at <= count * informationSize; at += informationSize) {
 		if (bytes.readInt32LE(at + 8) === SI_TIMER && bytes.readInt32LE(at + 16) === timer) return true;
 	}
@@ -109,16 +110,16 @@ export function isQueued(pid: number, tid: number | undefined, timer: number): b
 /** Sets the signal mask of a stopped thread. */
 export function setMask({ tid }: Tracee, mask: SignalSet): void {
 	transfer.bytes.writeBigInt64LE(BigInt.asIntN(64, mask), 0);
-	ptrace(requests.setSignalMask, tid, 8, transfer.address);
+	ptrace(PTRACE_SETSIGMASK, tid, 8, transfer.address);
 }
 
 /** Keeps signals pending while syscalls are injected into a stopped thread: single-stepping would discard them. */
 export function withSignalsBlocked({ tid }: Tracee, inject: () => void): void {
 	const setMask = (mask: SignalSet): void => {
 		transfer.bytes.writeBigUInt64LE(mask);
-		ptrace(requests.setSignalMask, tid, 8, transfer.address);
+		ptrace(PTRACE_SETSIGMASK, tid, 8, transfer.address);
 	};
-	ptrace(requests.getSignalMask, tid, 8, transfer.address);
+	ptrace(PTRACE_GETSIGMASK, tid, 8, transfer.address);
 	const before = transfer.bytes.readBigUInt64LE();
 	setMask(BigInt.asUintN(64, ~signalBit(SIGTRAP)));
 	inject();

@@ -3,6 +3,7 @@ import { O_CLOEXEC } from '../../../shared/linux-abi/fcntl.ts';
 import { allocate, errno, kill, spawn, syscall, waitpid } from '../../../shared/linux-abi/libc.ts';
 import { __WALL } from '../../../shared/linux-abi/process.ts';
 import {
+	PTRACE_CONT,
 	PTRACE_O_EXITKILL,
 	PTRACE_O_TRACECLONE,
 	PTRACE_O_TRACEEXEC,
@@ -10,11 +11,12 @@ import {
 	PTRACE_O_TRACESECCOMP,
 	PTRACE_O_TRACESYSGOOD,
 	PTRACE_O_TRACEVFORK,
+	PTRACE_SEIZE,
 } from '../../../shared/linux-abi/ptrace.ts';
 import { SIGKILL, SIGSTOP } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { MachineError } from './machine-error.ts';
-import { requests, Tracee } from './tracee.ts';
+import { Tracee } from './tracee.ts';
 
 /** The tracee ends with its tracer, and stops at syscalls, forks, threads, `exec` and the filter. */
 const traceOptions =
@@ -51,7 +53,7 @@ export function startStoppedProcess(): Tracee {
 	const { pid, output } = spawnUntraced();
 	const tracee = new Tracee(pid);
 	try {
-		if (!tracee.resume(requests.seize, traceOptions)) {
+		if (!tracee.resume(PTRACE_SEIZE, traceOptions)) {
 			const code = errno();
 			kill(pid, SIGKILL);
 			waitpid(pid, 0, __WALL);
@@ -61,7 +63,7 @@ export function startStoppedProcess(): Tracee {
 	} finally {
 		closeSync(output);
 	}
-	while (tracee.wait()! >> 8 !== SIGSTOP) tracee.resume(requests.cont, 0);
+	while (tracee.wait()! >> 8 !== SIGSTOP) tracee.resume(PTRACE_CONT, 0);
 	tracee.load();
 	return tracee;
 }

@@ -14,27 +14,17 @@ import {
 	writeRemote,
 } from '../../../shared/linux-abi/libc.ts';
 import { __WALL } from '../../../shared/linux-abi/process.ts';
+import {
+	PTRACE_CONT,
+	PTRACE_GETEVENTMSG,
+	PTRACE_POKEDATA,
+	PTRACE_SINGLESTEP,
+	PTRACE_SYSCALL,
+} from '../../../shared/linux-abi/ptrace.ts';
 import { SIGSTOP } from '../../../shared/linux-abi/signal.ts';
+import { PTRACE_GETREGS, PTRACE_SETREGS } from '../../../shared/linux-abi/x86-64/ptrace.ts';
 import { argumentRegisters, registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import { hostInterrupt } from './host-interrupt.ts';
-
-/** Requests of `ptrace`. */
-export const requests = {
-	poke: 5,
-	cont: 7,
-	singleStep: 9,
-	getRegisters: 12,
-	setRegisters: 13,
-	syscall: 24,
-	setOptions: 0x4200,
-	eventMessage: 0x4201,
-	getSignalInfo: 0x4202,
-	seize: 0x4206,
-	listen: 0x4208,
-	peekSignals: 0x4209,
-	getSignalMask: 0x420a,
-	setSignalMask: 0x420b,
-} as const;
 
 /** What `waitpid` reports, without the signal's last byte. */
 export const stops = { trap: 5, fork: 0x105, execute: 0x405 } as const;
@@ -80,13 +70,13 @@ export class Tracee {
 	}
 
 	load(): void {
-		ptrace(requests.getRegisters, this.tid, 0, registerMemory.address);
+		ptrace(PTRACE_GETREGS, this.tid, 0, registerMemory.address);
 		this.#words.set(registerMemory.words);
 	}
 
 	store(): void {
 		registerMemory.words.set(this.#words);
-		ptrace(requests.setRegisters, this.tid, 0, registerMemory.address);
+		ptrace(PTRACE_SETREGS, this.tid, 0, registerMemory.address);
 	}
 
 	save(): Uint32Array {
@@ -176,7 +166,7 @@ export class Tracee {
 
 	/** Writes 8 bytes, also where the program itself cannot write. */
 	poke(at: number, value: bigint): void {
-		ptrace(requests.poke, this.tid, at, value);
+		ptrace(PTRACE_POKEDATA, this.tid, at, value);
 	}
 
 	readText(at: number): string {
@@ -212,7 +202,7 @@ export class Tracee {
 	}
 
 	eventMessage(): number {
-		ptrace(requests.eventMessage, this.tid, 0, status.address);
+		ptrace(PTRACE_GETEVENTMSG, this.tid, 0, status.address);
 		return Number(status.bytes.readBigUInt64LE(0));
 	}
 
@@ -258,7 +248,7 @@ export class Tracee {
 			this.load();
 			return -this.result;
 		}
-		this.resume(requests.syscall, 0);
+		this.resume(PTRACE_SYSCALL, 0);
 		this.wait();
 		this.load();
 		return 0;
@@ -273,7 +263,7 @@ export class Tracee {
 	}
 
 	#step(call: number): number {
-		if (!this.resume(requests.singleStep, 0)) throw new Error(`Syscall ${call}: errno ${errno()}`);
+		if (!this.resume(PTRACE_SINGLESTEP, 0)) throw new Error(`Syscall ${call}: errno ${errno()}`);
 		const stopped = this.wait();
 		if (stopped === undefined || (stopped & 0x7f) !== 0x7f)
 			throw new Error(`Syscall ${call}: the program ended with status ${stopped}`);
@@ -289,7 +279,7 @@ export function waitForExits(tracees: readonly Tracee[], leaders: ReadonlySet<nu
 	for (const tracee of ordered) {
 		let status = tracee.wait();
 		while (status !== undefined && (status & 0x7f) === 0x7f) {
-			tracee.resume(requests.cont, 0);
+			tracee.resume(PTRACE_CONT, 0);
 			status = tracee.wait();
 		}
 		if (status !== undefined) ends.set(tracee.tid, status);

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { PATH_MAX } from '../../../shared/linux-abi/fs.ts';
 import { close, syscall, vectors } from '../../../shared/linux-abi/libc.ts';
 import { RLIMIT_FSIZE } from '../../../shared/linux-abi/process.ts';
+import { PTRACE_CONT } from '../../../shared/linux-abi/ptrace.ts';
 import { descriptorKinds } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { CpuClock } from '../clock/cpu-clock.ts';
@@ -17,7 +18,7 @@ import {
 	signalStateOf,
 	temporaryMaskAt,
 } from '../kernel/signals.ts';
-import { requests, Tracee } from '../kernel/tracee.ts';
+import { Tracee } from '../kernel/tracee.ts';
 import { type Credentials, rootCredentials } from './credentials.ts';
 import type { Finish } from './outcome.ts';
 import type { Stallable } from './preemption.ts';
@@ -337,7 +338,7 @@ export class Thread implements Stallable {
 	/** Arguments to restore when the syscall has finished. */
 	changed: Uint32Array | undefined;
 	/** How it continues: a request of `ptrace`. */
-	request: number = requests.cont;
+	request: number = PTRACE_CONT;
 	/** The kernel writes 0 there and wakes a futex when the thread ends. */
 	clearAddress = 0;
 	/** The child for which a `vfork` waits. */

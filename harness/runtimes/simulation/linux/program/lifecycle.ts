@@ -1,9 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { syscall } from '../../../shared/linux-abi/libc.ts';
 import { CLONE_CHILD_CLEARTID, CLONE_THREAD, CLONE_VM } from '../../../shared/linux-abi/process.ts';
+import { PTRACE_CONT, PTRACE_SYSCALL } from '../../../shared/linux-abi/ptrace.ts';
 import { SIGKILL } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
-import { requests, waitForExits } from '../kernel/tracee.ts';
+import { waitForExits } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import { Process } from '../process/process.ts';
 import type { ProgramState } from './program-state.ts';
@@ -29,7 +30,7 @@ export function forked(program: ProgramState, thread: Thread, waitsForChild: boo
 		thread.vforkChild = tid;
 		return 0;
 	}
-	return thread.finish === undefined ? requests.cont : requests.syscall;
+	return thread.finish === undefined ? PTRACE_CONT : PTRACE_SYSCALL;
 }
 
 function argumentsOf({ tracee, call: number }: Thread): { cloneFlags: number; clearAddress: number } {
@@ -46,7 +47,7 @@ export function executed(program: ProgramState, thread: Thread): number {
 	endVfork(program, thread.process.pid);
 	thread.process.sites = new Map();
 	thread.finish = () => program.prepare(thread);
-	return requests.syscall;
+	return PTRACE_SYSCALL;
 }
 
 /** A thread has ended, and perhaps its process. */
@@ -96,7 +97,7 @@ function processEnded(program: ProgramState, process: Process, status: number): 
 /** The first thread has called `exit`. The kernel does not report that while others go on. */
 export function leaderExits(program: ProgramState, thread: Thread): void {
 	thread.isZombie = true;
-	thread.tracee.resume(requests.cont, 0);
+	thread.tracee.resume(PTRACE_CONT, 0);
 	// Others must find what the kernel writes at the end of a thread: its robust mutexes, and the word that `pthread_join` waits for.
 	while (!/\) [ZX] /.test(readFileSync(`/proc/${thread.tracee.tid}/stat`, 'latin1'))) syscall(call.sched_yield);
 	wakeJoining(program, thread);

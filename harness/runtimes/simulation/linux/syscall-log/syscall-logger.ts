@@ -1,11 +1,15 @@
 import { ptrace, status } from '../../../shared/linux-abi/libc.ts';
-import { PTRACE_GET_SYSCALL_INFO, PTRACE_SYSCALL_INFO_ENTRY } from '../../../shared/linux-abi/ptrace.ts';
+import {
+	PTRACE_GET_SYSCALL_INFO,
+	PTRACE_SYSCALL,
+	PTRACE_SYSCALL_INFO_ENTRY,
+} from '../../../shared/linux-abi/ptrace.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import type { SyscallListener } from '../../../shared/syscall-log.ts';
 import { type ClockPage, upNanos } from '../clock/clock-page.ts';
 import { restarts } from '../kernel/errors.ts';
-import { requests, Tracee } from '../kernel/tracee.ts';
+import { Tracee } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import { type CallFormatter, formatCall } from './format-call.ts';
 
@@ -47,9 +51,9 @@ export class SyscallLogger {
 			if (stop !== syscallStop) return stop;
 			ptrace(PTRACE_GET_SYSCALL_INFO, thread.tracee.tid, 1, status.address);
 			if (status.bytes[0] === PTRACE_SYSCALL_INFO_ENTRY) this.#entered(thread);
-			else if (request === requests.syscall) return stop;
+			else if (request === PTRACE_SYSCALL) return stop;
 			else this.returned(thread);
-			thread.tracee.resume(requests.syscall, 0);
+			thread.tracee.resume(PTRACE_SYSCALL, 0);
 		}
 	}
 

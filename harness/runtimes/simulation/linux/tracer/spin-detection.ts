@@ -1,3 +1,4 @@
+import { PTRACE_SINGLESTEP } from '../../../shared/linux-abi/ptrace.ts';
 import {
 	breakpointInstruction,
 	cpuidInstruction,
@@ -9,7 +10,7 @@ import { startsWith } from '../../../shared/linux-abi/stubs/stub.ts';
 import { pointers, registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import type { ClockPage } from '../clock/clock-page.ts';
 import { isInFastPath } from '../fast-path/layout.ts';
-import { requests, stops, type Tracee } from '../kernel/tracee.ts';
+import { stops, type Tracee } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import { chargeWhileSpinning } from '../program/cpu-time.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -91,7 +92,7 @@ export function spins(tracee: Tracee, clock: ClockPage, detector: LoopDetector):
 		// A step would take the breakpoint of a patch for its own end.
 		if (startsWith(code, breakpointInstruction)) return undefined;
 		if (leavesLoop.some((start) => start.equals(code))) return undefined;
-		tracee.resume(requests.singleStep, 0);
+		tracee.resume(PTRACE_SINGLESTEP, 0);
 		const status = tracee.wait();
 		if (status === undefined || (status & 0x7f) !== 0x7f) return undefined;
 		if (status >> 8 !== stops.trap) return (status >> 8) & 0xff;

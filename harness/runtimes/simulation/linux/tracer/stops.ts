@@ -1,11 +1,13 @@
 import { syscall } from '../../../shared/linux-abi/libc.ts';
 import {
+	PTRACE_CONT,
 	PTRACE_EVENT_CLONE,
 	PTRACE_EVENT_EXEC,
 	PTRACE_EVENT_FORK,
 	PTRACE_EVENT_SECCOMP,
 	PTRACE_EVENT_STOP,
 	PTRACE_EVENT_VFORK,
+	PTRACE_SYSCALL,
 } from '../../../shared/linux-abi/ptrace.ts';
 import { SIGSEGV, SIGSTOP, SIGSYS, SIGTRAP } from '../../../shared/linux-abi/signal.ts';
 import { nanos } from '../../../shared/linux-abi/stubs/layout.generated.ts';
@@ -18,7 +20,7 @@ import { isInFastPath } from '../fast-path/layout.ts';
 import { linux } from '../kernel/errors.ts';
 import { hostInterrupt } from '../kernel/host-interrupt.ts';
 import { mayBeFatal, setMask } from '../kernel/signals.ts';
-import { requests, type Tracee } from '../kernel/tracee.ts';
+import type { Tracee } from '../kernel/tracee.ts';
 import { blocked, type Outcome, passthrough } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import { stopsProcess } from '../program/job-control.ts';
@@ -60,7 +62,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	if (!thread.isInCall && !thread.isAfterCall) thread.isInterrupted = false;
 	thread.quantum = program.preemption.quantum();
 	let request = thread.isInCall ? perform(program, thread) : thread.isAfterCall ? repeat(thread) : thread.request;
-	thread.request = requests.cont;
+	thread.request = PTRACE_CONT;
 	let signal = 0;
 	const { shared } = program.machine;
 	shared.locksAreAwaited = locksAreAwaited(program);
@@ -81,7 +83,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		program.deliverLoopback();
 		if (program.usesTerminals) shared.begin(thread, 0, 0);
 		else shared.begin(thread, thread.quantum, hasOthers ? 0 : program.limit);
-		const isAlive = tracee.resume(program.trace === undefined ? request : requests.syscall, signal);
+		const isAlive = tracee.resume(program.trace === undefined ? request : PTRACE_SYSCALL, signal);
 		const status = isAlive ? waitOutsideFastPath(program, thread, request, signal) : tracee.wait(1);
 		const answers = shared.apply(program, thread.process);
 		thread.quantum -= answers;
@@ -102,7 +104,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		else if (stop === (SIGTRAP | 0x80)) {
 			request = finish(program, thread);
 			if (request !== 0) program.trace?.returned(thread);
-		} else if (event === PTRACE_EVENT_STOP) request = thread.finish === undefined ? requests.cont : requests.syscall;
+		} else if (event === PTRACE_EVENT_STOP) request = thread.finish === undefined ? PTRACE_CONT : PTRACE_SYSCALL;
 		else {
 			signal = stop === SIGSTOP ? look(program, thread, takeAlarm() ?? 'computes') : stop;
 			if (thread.waiting !== undefined) return;
@@ -116,7 +118,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 			const emulated = signal === SIGTRAP ? handleHostInstruction(program, thread) : undefined;
 			if (emulated !== undefined) signal = 0;
 			if (emulated === 'free') ignoreStop(thread);
-			request = requests.cont;
+			request = PTRACE_CONT;
 		}
 	}
 }
@@ -167,7 +169,7 @@ function waitForStop(program: ProgramState, thread: Thread, signal: number): num
 		for (const other of others) {
 			const end = other.tracee.wait(1);
 			if (end === undefined) continue;
-			if ((end & 0x7f) === 0x7f) other.tracee.resume(requests.cont, 0);
+			if ((end & 0x7f) === 0x7f) other.tracee.resume(PTRACE_CONT, 0);
 			else program.removeThread(other);
 		}
 		// The tracee runs on the same CPU.
@@ -207,7 +209,7 @@ function postpone(thread: Thread): number {
 	const { tracee } = thread;
 	tracee.load();
 	restartSyscall(tracee, tracee.get(registers.originalRax));
-	return requests.cont;
+	return PTRACE_CONT;
 }
 
 /**
@@ -267,15 +269,15 @@ function perform(program: ProgramState, thread: Thread): number {
 	program.endWait(thread);
 	thread.isWoken = false;
 	thread.written = 0;
-	if (outcome === passthrough) return requests.cont;
+	if (outcome === passthrough) return PTRACE_CONT;
 	if (typeof outcome === 'number') {
 		tracee.set(registers.originalRax, -1);
 		tracee.set(registers.rax, outcome);
 		tracee.store();
-		return requests.cont;
+		return PTRACE_CONT;
 	}
 	thread.finish = outcome;
-	return requests.syscall;
+	return PTRACE_SYSCALL;
 }
 
 /** As on Linux, a syscall that can complete does so, even if a signal is pending. */
@@ -300,7 +302,7 @@ function finish(program: ProgramState, thread: Thread): number {
 	const { finish, changed, tracee } = thread;
 	thread.finish = undefined;
 	thread.changed = undefined;
-	if (finish === undefined) return requests.cont;
+	if (finish === undefined) return PTRACE_CONT;
 	tracee.load();
 	const { result } = tracee;
 	if (changed !== undefined) tracee.restoreCall(changed);
@@ -313,7 +315,7 @@ function finish(program: ProgramState, thread: Thread): number {
 	}
 	if (typeof other === 'number') tracee.set(registers.rax, other);
 	if (typeof other === 'number' || changed !== undefined) tracee.store();
-	if (other !== blocked) return requests.cont;
+	if (other !== blocked) return PTRACE_CONT;
 	thread.isAfterCall = true;
 	program.scheduler.makeWait(thread);
 	return 0;
@@ -330,5 +332,5 @@ function repeat(thread: Thread): number {
 	}
 	restartSyscall(tracee, thread.call);
 	thread.isInterrupted = false;
-	return requests.cont;
+	return PTRACE_CONT;
 }

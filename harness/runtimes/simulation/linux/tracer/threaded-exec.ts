@@ -1,6 +1,7 @@
 import { syscall } from '../../../shared/linux-abi/libc.ts';
+import { PTRACE_CONT } from '../../../shared/linux-abi/ptrace.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
-import { requests, Tracee } from '../kernel/tracee.ts';
+import { Tracee } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 
@@ -37,7 +38,7 @@ export function waitForThreadedExec(program: ProgramState, thread: Thread): numb
 function reap(program: ProgramState, thread: Thread): void {
 	const status = thread.tracee.wait(WNOHANG);
 	if (status === undefined) return;
-	if ((status & 0x7f) === 0x7f) thread.tracee.resume(requests.cont, 0);
+	if ((status & 0x7f) === 0x7f) thread.tracee.resume(PTRACE_CONT, 0);
 	else program.removeThread(thread);
 }
 
