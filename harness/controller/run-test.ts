@@ -20,6 +20,7 @@ import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import type { Clock, Cluster } from '../runtimes/cluster.ts';
 import { claimOwnException, withBugReport } from '../runtimes/defect.ts';
 import type { Deployment, SimulationSettings, StateObserver } from '../runtimes/deployment.ts';
+import type { PlaceObserver } from '../runtimes/place-observer.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
 import { EventStarvedError, RuntimeError } from '../runtimes/runtime-error.ts';
 import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
@@ -55,6 +56,8 @@ export interface RunEnvironment {
 	readonly checkers?: readonly string[];
 	/** Called after every change of a node's state. Simulation only. */
 	readonly stateObserver?: StateObserver;
+	/** Sees the places that the programs reach. Simulation only. */
+	readonly placeObserver?: PlaceObserver;
 	/** Returns the library call that replays a run, if the command line cannot name its parts. */
 	readonly callOf?: ((options: TestOptions) => string) | undefined;
 	/** Ends the run early. The promise rejects with an `AbortedError` after all nodes were removed. */
@@ -262,7 +265,7 @@ async function locateLoop(
 /** A control run leaves only its history in the run's folder. */
 function controlRuns(
 	test: PreparedTest,
-	{ stateObserver: _, ...environment }: RunEnvironment,
+	{ stateObserver: _, placeObserver: __, ...environment }: RunEnvironment,
 	folder: RunFolder | undefined,
 	limits: EventLimits,
 ): ControlRunEnvironment {
@@ -281,7 +284,7 @@ async function repeatRun(
 	limits: EventLimits,
 	{ signal, onDeployed }: ReplayInspection = {},
 ): Promise<void> {
-	const { stateObserver: _, ...unobserved } = environment;
+	const { stateObserver: _, placeObserver: __, ...unobserved } = environment;
 	const plan = planTest(test, environment.schedule);
 	// Without an assertion log, assertion lines would become trace events.
 	const assertions = new AssertionLog([], () => 0);
@@ -331,7 +334,7 @@ class Recorder implements Recording {
 async function deploy(
 	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
 	plan: TestPlan,
-	{ runtime, registry, checkers, stateObserver, signal }: RunEnvironment,
+	{ runtime, registry, checkers, stateObserver, placeObserver, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
 	{ assertions, ...limits }: EventLimits & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
@@ -351,6 +354,7 @@ async function deploy(
 		...(signal && { signal }),
 		...(recoveryLimitMs !== undefined && { recoveryLimitMs }),
 		simulation: {
+			placeObserver,
 			branches: options.branches,
 			fileSystem: options.fileSystem,
 			sectorSize: options.sectorSize && Number(options.sectorSize),

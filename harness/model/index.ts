@@ -103,6 +103,25 @@ export {
 	nodeChoiceWords,
 	parseNodeChoice,
 } from './fault/node-choice.ts';
+export type {
+	FaultPlace,
+	InjectedError,
+	PlaceCall,
+	PlaceEffect,
+	PlaceFault,
+	PlacePhase,
+	PlaceTrigger,
+	PowerOutcome,
+} from './fault/place.ts';
+export {
+	describePlace,
+	injectedErrors,
+	isInjectedError,
+	placeCalls,
+	placePhases,
+	powerOutcomes,
+	statementOf,
+} from './fault/place.ts';
 export { defaultWorkloadOf, findSystem, systemOf } from './find-system.ts';
 export type { Generator, GeneratorContext, GeneratorEvent, Next, ProcessId, Scheduled } from './generator.ts';
 export { eventTypes } from './history/event-columns.ts';

@@ -16,6 +16,7 @@ import {
 	type Service,
 	type System,
 } from '../model/index.ts';
+import type { CrashState, PlaceObserver } from './place-observer.ts';
 
 /** What a runtime needs to start the nodes of one run. */
 export interface Deployment<Deployed extends DeployedProgram = DeployedProgram> {
@@ -59,6 +60,9 @@ export interface SimulationSettings {
 	/** Invariants to check after every event. */
 	readonly invariants?: readonly Invariant[] | undefined;
 	readonly stateObserver?: StateObserver | undefined;
+	readonly placeObserver?: PlaceObserver | undefined;
+	/** The disk with which the only node starts, instead of its initial files. Its first start is then a recovery. */
+	readonly crashState?: CrashState | undefined;
 	/** Environment variables for client programs. In real time they inherit the whole environment. */
 	readonly clientVariables?: Readonly<Record<string, string>>;
 	/** The `event` of an earlier run's `endless-loop`. The simulation stops there and samples the stack. */

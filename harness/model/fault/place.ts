@@ -1,0 +1,92 @@
+/**
+ * The part of a node's life in which a call happens:
+ * - `first-start`: from the first start of the node until it serves.
+ * - `recovery`: from each later start until it serves.
+ * - `serving`
+ * - `shutdown`: from the request to stop until the program has exited.
+ */
+export type PlacePhase = (typeof placePhases)[number];
+export const placePhases = ['first-start', 'recovery', 'serving', 'shutdown'] as const;
+
+/**
+ * A kind of call. `create` is an `open` that creates or truncates a file. `answer` sends data to a client, and `request`
+ * to another node. All others are syscalls on a node's own files.
+ */
+export type PlaceCall = (typeof placeCalls)[number];
+export const placeCalls = [
+	'create',
+	'open',
+	'read',
+	'write',
+	'sync',
+	'truncate',
+	'allocate',
+	'rename',
+	'link',
+	'unlink',
+	'mkdir',
+	'answer',
+	'request',
+] as const;
+
+/** Where a fault can strike a simulated Linux program. The name is the same for all seeds, and mostly for all builds. */
+export interface FaultPlace {
+	readonly phase: PlacePhase;
+	readonly call: PlaceCall;
+	/**
+	 * The file, with `N` for each number or hash: `wal/N-N.wal`. For an `answer`, the function of the operation: `put`.
+	 * For a `request`, the first word of the message.
+	 */
+	readonly target: string;
+}
+
+/**
+ * The moment of a fault at a place. A crash strikes right after the call, or during a `sync`. An error replaces the
+ * result of the call.
+ */
+export interface PlaceTrigger extends FaultPlace {
+	/** Which call at this place is hit. 1 is the node's first one after the fault was ordered. */
+	readonly occurrence: number;
+}
+
+/** An error that one syscall returns. `short-write` writes a part of the data, and fails the next write with `ENOSPC`. */
+export type InjectedError = (typeof injectedErrors)[number];
+export const injectedErrors = ['ENOSPC', 'short-write', 'EIO', 'EMFILE'] as const;
+
+/**
+ * A kind of state that a power failure leaves. The pages are those of the file that was changed last.
+ * - `lost`: only synced data and names survive.
+ * - `names`: all changes of names survive, but no unsynced data.
+ * - `last-page`: everything survives except the last page.
+ * - `first-page`: everything survives except the first page.
+ * - `middle-page`: everything survives except a page between the first and the last.
+ * - `zeros`: the new size survives without the pages.
+ * - `one-file`: only the data of that file survives.
+ */
+export type PowerOutcome = (typeof powerOutcomes)[number];
+export const powerOutcomes = ['lost', 'names', 'last-page', 'first-page', 'middle-page', 'zeros', 'one-file'] as const;
+
+/** What happens at a place: the process is killed, the power fails, or the call fails. */
+export type PlaceEffect = 'kill' | PowerOutcome | InjectedError;
+
+/** A fault at a place of one node. */
+export interface PlaceFault {
+	readonly node: string;
+	readonly at: PlaceTrigger;
+	readonly effect: PlaceEffect;
+}
+
+/** `serving write wal/N-N.wal` */
+export function describePlace({ phase, call, target }: FaultPlace): string {
+	return `${phase} ${call} ${target}`;
+}
+
+/** The statement of a schedule that injects the fault: `when n1 reaches "serving write journal" #3: power-failure lost`. */
+export function statementOf({ node, at, effect }: PlaceFault): string {
+	const action = effect === 'kill' ? 'kill' : `${isInjectedError(effect) ? 'fail' : 'power-failure'} ${effect}`;
+	return `when ${node} reaches ${JSON.stringify(describePlace(at))} #${at.occurrence}: ${action}`;
+}
+
+export function isInjectedError(effect: PlaceEffect): effect is InjectedError {
+	return injectedErrors.some((error) => error === effect);
+}

@@ -1,0 +1,38 @@
+import type { ClientId, FaultPlace, FileSystemName, InjectedError, NodeId, PowerOutcome } from '../model/index.ts';
+import type { JsonValue } from '../model/support/json.ts';
+
+/** Sees each place that a simulated Linux program reaches. Observing changes nothing that the program can notice. */
+export interface PlaceObserver {
+	/** Called at the moment at which a crash would strike. The functions of the visit work only during this call. */
+	visit(visit: PlaceVisit): void;
+}
+
+/** One call at a place. */
+export interface PlaceVisit {
+	readonly node: NodeId;
+	readonly place: FaultPlace;
+	/** The number of calls at this place on this node since the cluster was deployed, including this one. */
+	readonly occurrence: number;
+	/** Nanoseconds since the start of the run; negative before it. */
+	readonly time: number;
+	/** The client that gets an `answer`. */
+	readonly client?: ClientId;
+	/** The errors that Linux can return for this call. An overwrite, for example, cannot fail with `ENOSPC`. */
+	readonly errors: readonly InjectedError[];
+	/** The innermost frames of the calling thread. They are the same in all runs of one build. */
+	stack(): readonly string[];
+	/** The outcomes of a power failure at this moment that differ from those of a kill and from each other. */
+	outcomes(): readonly PowerOutcome[];
+	/** The files that a crash at this moment leaves. */
+	stateAfter(crash: 'kill' | PowerOutcome): CrashState;
+}
+
+/** The disk of a node after a crash. It stays valid after the run. */
+export interface CrashState {
+	/** Equal for states with the same names and contents. */
+	readonly hash: string;
+	/** The file systems that can leave this state. */
+	readonly fileSystems: readonly FileSystemName[];
+	/** The records of the disk, by file. */
+	readonly records: Readonly<Record<string, readonly JsonValue[]>>;
+}
