@@ -81,10 +81,11 @@ export function describePlace({ phase, call, target }: FaultPlace): string {
 	return `${phase} ${call} ${target}`;
 }
 
-/** The statement of a schedule that injects the fault: `when n1 reaches "serving write journal" #3: power-failure lost`. */
+/** The statement of a schedule that injects the fault: `when n1 reaches "serving write journal" 3 times: power-failure lost`. */
 export function statementOf({ node, at, effect }: PlaceFault): string {
 	const action = effect === 'kill' ? 'kill' : `${isInjectedError(effect) ? 'fail' : 'power-failure'} ${effect}`;
-	return `when ${node} reaches ${JSON.stringify(describePlace(at))} #${at.occurrence}: ${action}`;
+	const count = at.occurrence === 1 ? '' : ` ${at.occurrence} times`;
+	return `when ${node} reaches ${JSON.stringify(describePlace(at))}${count}: ${action}`;
 }
 
 export function isInjectedError(effect: PlaceEffect): effect is InjectedError {
