@@ -72,6 +72,7 @@ export { hintPatterns, splitHints } from './client/hint-lines.ts';
 export { createRpcClient } from './client/rpc-client.ts';
 export type { Distribution } from './fault/distribution.ts';
 export type {
+	AimedFault,
 	ClockFault,
 	ClusterFault,
 	ClusterFaultKind,
@@ -91,7 +92,7 @@ export type {
 	RepeatedFault,
 	TraitorFault,
 } from './fault/fault.ts';
-export { familyOf, faultKinds, faultsBeyondDurability, isClusterFault, needsOf } from './fault/fault.ts';
+export { familyOf, faultKinds, faultsBeyondDurability, isAimed, isClusterFault, needsOf } from './fault/fault.ts';
 export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
 export {
 	chosenNodes,

@@ -1,5 +1,6 @@
 import type {
 	Address,
+	AimedFault,
 	ClientId,
 	ClusterFault,
 	FaultEvent,
@@ -33,6 +34,12 @@ export interface Cluster {
 	connect(client: ClientId, receive: (message: Message) => void): Connection;
 	/** Injects a fault. `done` is called when it has taken effect, or with the reason why it failed. */
 	inject(fault: ClusterFault, done: FaultDone): void;
+	/**
+	 * Injects a fault when its node reaches the place `fault.at`. Calls are counted from now on. Arming changes nothing
+	 * in the run. `struck` is called at the time of the strike, after the fault has taken effect; it may arm and heal
+	 * faults. The fault is then active until it is healed. Only the simulation of Linux programs has places.
+	 */
+	arm?(fault: AimedFault, struck: () => void): ArmedFault;
 	/** If the last injected fault cut the power of simulated Linux programs: see `FaultEvent.fileSystems`. */
 	fileSystemsOfLastFault?(): FaultEvent['fileSystems'];
 	/**
@@ -65,6 +72,14 @@ export interface Cluster {
 	traceHash(): string | null;
 	/** The trace so far, one JSON object per line, in order. */
 	trace(): Iterable<string>;
+}
+
+/** A fault that waits for its place. */
+export interface ArmedFault {
+	/** Cancels the fault. It does nothing after the strike. */
+	cancel(): void;
+	/** The number of calls at each place (`describePlace`) that the node has reached since the fault was armed. */
+	reached(): ReadonlyMap<string, number>;
 }
 
 /** Receives events of the protocol as they happen. */

@@ -1,4 +1,4 @@
-import type { ClusterFault, Distribution, Link, NodeId } from '../model/index.ts';
+import type { ClusterFault, Distribution, Link, NodeId, PowerOutcome } from '../model/index.ts';
 
 /** The faults currently in effect on a link. */
 export interface LinkCondition {
@@ -54,7 +54,7 @@ export type Unsynced = 'lost' | 'torn';
 
 /** A change that a runtime must apply to match the active faults. */
 export type Change =
-	| { readonly kind: 'kill'; readonly node: NodeId; readonly unsynced?: Unsynced }
+	| { readonly kind: 'kill'; readonly node: NodeId; readonly unsynced?: Unsynced; readonly outcome?: PowerOutcome }
 	| { readonly kind: 'start' | 'pause' | 'resume'; readonly node: NodeId }
 	| { readonly kind: 'link'; readonly link: Link; readonly condition: LinkCondition }
 	| { readonly kind: 'clock'; readonly node: NodeId; readonly condition: ClockCondition }

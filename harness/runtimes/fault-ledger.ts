@@ -121,6 +121,7 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 	const { clock, disk, treason } = condition;
 	switch (fault.kind) {
 		case 'crash':
+		case 'stop':
 			return { ...condition, down: true };
 		case 'pause':
 			return { ...condition, paused: true };
@@ -151,6 +152,7 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 		case 'disk-bit-flip':
 		case 'disk-truncate':
 		case 'disk-wipe':
+		case 'syscall-error':
 			return condition;
 	}
 }
@@ -198,7 +200,9 @@ function endsNodes({ kind }: NodeFault): boolean {
 
 function kill(node: NodeId, fault: NodeFault): Change {
 	const unsynced = fault.kind === 'crash' ? fault.unsynced : fault.kind === 'disk-lost-sync' ? 'lost' : undefined;
-	return unsynced === undefined ? { kind: 'kill', node } : { kind: 'kill', node, unsynced };
+	if (unsynced === undefined) return { kind: 'kill', node };
+	const outcome = fault.kind === 'crash' ? fault.outcome : undefined;
+	return { kind: 'kill', node, unsynced, ...(outcome !== undefined && { outcome }) };
 }
 
 function damageOf(fault: NodeFault): DiskDamage | undefined {

@@ -21,6 +21,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	bandwidth: 'These links have low bandwidth: messages are queued or dropped.',
 	crash: 'The nodes are killed and lose unsynced writes. They restart when the fault is healed.',
 	'crash-loop': 'The nodes are killed repeatedly, shortly after each start.',
+	stop: 'The nodes are shut down with SIGTERM. They restart when the fault is healed.',
 	pause: 'The nodes are paused. They continue when the fault is healed, as if no time had passed.',
 	'clock-step': 'The wall clock of these nodes is wrong.',
 	'clock-skew': 'The wall clocks of these nodes are wrong, each by a different amount.',
@@ -38,6 +39,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	'disk-wipe': 'The nodes restart with empty disks.',
 	'disk-lost-sync':
 		'Syncs of these nodes have no effect. Healing causes a power failure, which loses the writes since the fault began.',
+	'syscall-error': 'One syscall of this node fails.',
 	traitor: 'These nodes are Byzantine: they drop, falsify, replay or delay messages.',
 	twins: 'These nodes run twice under one name. Some nodes and clients know one twin, the rest the other.',
 	'member-remove': 'The nodes leave the cluster. They join it again when the fault is healed.',

@@ -39,6 +39,10 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 			return `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}`;
 		case 'crash-loop':
 			return `${these(fault, 'crashes', 'crash')} repeatedly, down for ${fault.downMs} ms each time`;
+		case 'stop':
+			return these(fault, 'is shut down', 'are shut down');
+		case 'syscall-error':
+			return `a syscall of ${listOf(fault.nodes)} fails with ${fault.error}`;
 		case 'pause':
 			return these(fault, 'is paused', 'are paused');
 		case 'clock-step':
@@ -95,6 +99,7 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'bandwidth':
 			return `the network ${where(fault.links, nodes)} recovers`;
 		case 'crash':
+		case 'stop':
 			return these(fault, 'restarts', 'restart');
 		case 'crash-loop':
 			return these(fault, 'restarts and stays up', 'restart and stay up');
@@ -114,6 +119,7 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'disk-full':
 		case 'disk-write-error':
 		case 'disk-read-error':
+		case 'syscall-error':
 			return `the disk of ${listOf(fault.nodes)} recovers`;
 		case 'disk-bit-flip':
 			return `the disk of ${listOf(fault.nodes)} flips no more bits`;

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { injectedErrors, placeCalls, placePhases, powerOutcomes } from '../../model/fault/place.ts';
 import type { Fault, FaultKind, Link } from '../../model/index.ts';
 
 /** The schema of `NodeId` in files: `n1`, or the name of a service. Whether the cluster has this node depends on the run. */
@@ -19,6 +20,13 @@ const distribution = z.discriminatedUnion('kind', [
 	z.strictObject({ kind: z.literal('long-tail'), minMs: time, maxMs: time }),
 ]);
 
+const at = z.strictObject({
+	phase: z.enum(placePhases),
+	call: z.enum(placeCalls),
+	target: z.string(),
+	occurrence: z.number().int().positive(),
+});
+
 /** The fields of each kind of fault. The compiler checks that no kind is missing. */
 const fields = {
 	cut: { links },
@@ -27,8 +35,14 @@ const fields = {
 	delay: { links, delay: distribution },
 	reorder: { links, probability, holdMs: time },
 	bandwidth: { links, bytesPerSecond: z.number().positive() },
-	crash: { nodes, unsynced: z.enum(['lost', 'torn']).exactOptional() },
+	crash: {
+		nodes,
+		unsynced: z.enum(['lost', 'torn']).exactOptional(),
+		outcome: z.enum(powerOutcomes).exactOptional(),
+		at: at.exactOptional(),
+	},
 	'crash-loop': { nodes, downMs: time, up: distribution },
+	stop: { nodes },
 	pause: { nodes },
 	'clock-step': { nodes, offsetMs: z.number() },
 	'clock-skew': { nodes, offsetsMs: z.array(z.number()) },
@@ -42,6 +56,7 @@ const fields = {
 	'disk-truncate': { nodes, records: z.number().int().positive() },
 	'disk-wipe': { nodes },
 	'disk-lost-sync': { nodes },
+	'syscall-error': { nodes, error: z.enum(injectedErrors), at },
 	traitor: {
 		nodes,
 		conduct: z.enum(['silent', 'lie', 'contradict', 'replay', 'delay']),

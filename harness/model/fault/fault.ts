@@ -1,5 +1,6 @@
 import type { NodeId } from '../node/message.ts';
 import type { Distribution } from './distribution.ts';
+import type { InjectedError, PlaceTrigger, PowerOutcome } from './place.ts';
 
 /** One direction of the network between two nodes. */
 export interface Link {
@@ -36,7 +37,20 @@ export type ProcessFault =
 	 * SIGKILL. Healing restarts the node. Writes that were not synced are all lost (`lost`), or a prefix of each
 	 * file's writes survives and may end within an append (`torn`). Without `unsynced` the runtime chooses.
 	 */
-	| { readonly kind: 'crash'; readonly nodes: readonly NodeId[]; readonly unsynced?: 'lost' | 'torn' }
+	| {
+			readonly kind: 'crash';
+			readonly nodes: readonly NodeId[];
+			readonly unsynced?: 'lost' | 'torn';
+			/** The state that the power failure leaves, instead of a random one. It requires `unsynced`. */
+			readonly outcome?: PowerOutcome;
+			/** The crash waits until its only node reaches this place. Without `unsynced` it is a kill. */
+			readonly at?: PlaceTrigger;
+	  }
+	/**
+	 * A clean shutdown: SIGTERM, and SIGKILL if the program has not exited after a grace period. Healing restarts the
+	 * node.
+	 */
+	| { readonly kind: 'stop'; readonly nodes: readonly NodeId[] }
 	/** SIGSTOP. Healing resumes the node, which then receives all messages that arrived meanwhile. */
 	| { readonly kind: 'pause'; readonly nodes: readonly NodeId[] };
 
@@ -83,7 +97,14 @@ export type DiskFault =
 	 * Syncs report success but do nothing. A crash during the fault loses all writes since the injection. Healing is
 	 * a power failure: it loses them too, and restarts the nodes with a correct disk.
 	 */
-	| { readonly kind: 'disk-lost-sync'; readonly nodes: readonly NodeId[] };
+	| { readonly kind: 'disk-lost-sync'; readonly nodes: readonly NodeId[] }
+	/** One syscall of a simulated Linux program fails, when the only node of the fault reaches this place. */
+	| {
+			readonly kind: 'syscall-error';
+			readonly nodes: readonly NodeId[];
+			readonly error: InjectedError;
+			readonly at: PlaceTrigger;
+	  };
 
 /**
  * A Byzantine node (Lamport, Shostak and Pease 1982). Its own state stays correct, but what it sends is wrong. A
@@ -116,6 +137,15 @@ export type Conduct = 'silent' | 'lie' | 'contradict' | 'replay' | 'delay';
 
 /** Faults that a runtime injects itself. The faults below are composed of these, or do not affect the cluster. */
 export type ClusterFault = LinkFault | ProcessFault | ClockFault | DiskFault | TraitorFault;
+
+/** A fault that waits until its node reaches a place. */
+export type AimedFault = Extract<ClusterFault, { readonly kind: 'crash' | 'syscall-error' }> & {
+	readonly at: PlaceTrigger;
+};
+
+export function isAimed(fault: Fault): fault is AimedFault {
+	return 'at' in fault && fault.at !== undefined;
+}
 
 /** A fault that repeats until it is healed. */
 export type RepeatedFault =
@@ -183,6 +213,7 @@ const families = {
 	bandwidth: 'network',
 	crash: 'process',
 	'crash-loop': 'process',
+	stop: 'process',
 	pause: 'process',
 	'clock-step': 'clock',
 	'clock-skew': 'clock',
@@ -196,6 +227,7 @@ const families = {
 	'disk-truncate': 'disk',
 	'disk-wipe': 'disk',
 	'disk-lost-sync': 'disk',
+	'syscall-error': 'disk',
 	traitor: 'traitor',
 	twins: 'traitor',
 	'member-remove': 'membership',

@@ -171,6 +171,7 @@ const everyFault: readonly ClusterFault[] = Object.values({
 	reorder: { kind: 'reorder', links: linksOfAny, probability: 0.5, holdMs: 10 },
 	bandwidth: { kind: 'bandwidth', links: linksOfAny, bytesPerSecond: 1_000 },
 	crash: { kind: 'crash', nodes: nodesOfAny },
+	stop: { kind: 'stop', nodes: nodesOfAny },
 	pause: { kind: 'pause', nodes: nodesOfAny },
 	'clock-step': { kind: 'clock-step', nodes: nodesOfAny, offsetMs: 1_000 },
 	'clock-skew': { kind: 'clock-skew', nodes: nodesOfAny, offsetsMs: [100] },
@@ -183,6 +184,12 @@ const everyFault: readonly ClusterFault[] = Object.values({
 	'disk-truncate': { kind: 'disk-truncate', nodes: nodesOfAny, records: 1 },
 	'disk-wipe': { kind: 'disk-wipe', nodes: nodesOfAny },
 	'disk-lost-sync': { kind: 'disk-lost-sync', nodes: nodesOfAny },
+	'syscall-error': {
+		kind: 'syscall-error',
+		nodes: nodesOfAny,
+		error: 'EIO',
+		at: { phase: 'serving', call: 'write', target: 'log', occurrence: 1 },
+	},
 	traitor: { kind: 'traitor', nodes: nodesOfAny, conduct: 'lie', peers: ['n2'], share: 1 },
 	twins: { kind: 'twins', nodes: nodesOfAny, peers: ['n2'] },
 } satisfies Record<ClusterFaultKind, ClusterFault>);
