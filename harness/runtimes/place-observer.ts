@@ -21,7 +21,7 @@ export interface PlaceVisit {
 	readonly errors: readonly InjectedError[];
 	/** The innermost frames of the calling thread. They are the same in all runs of one build. */
 	stack(): readonly string[];
-	/** The outcomes of a power failure at this moment that differ from those of a kill and from each other. */
+	/** The outcomes of a power failure at this moment that may differ from a kill and from each other. It is cheap. */
 	outcomes(): readonly PowerOutcome[];
 	/** The files that a crash at this moment leaves. */
 	stateAfter(crash: 'kill' | PowerOutcome): CrashState;

@@ -54,14 +54,15 @@ export type InjectedError = (typeof injectedErrors)[number];
 export const injectedErrors = ['ENOSPC', 'short-write', 'EIO', 'EMFILE'] as const;
 
 /**
- * A kind of state that a power failure leaves. The pages are those of the file that was changed last.
+ * A kind of state that a power failure leaves. The pages are the unsynced ones of the file that was written or synced last.
+ * With 512-byte sectors, `last-page` and `first-page` tear a single page at its last or first sector.
  * - `lost`: only synced data and names survive.
  * - `names`: all changes of names survive, but no unsynced data.
  * - `last-page`: everything survives except the last page.
  * - `first-page`: everything survives except the first page.
  * - `middle-page`: everything survives except a page between the first and the last.
- * - `zeros`: the new size survives without the pages.
- * - `one-file`: only the data of that file survives.
+ * - `zeros`: everything survives except the pages. On ext4 an append can leave its size, so the file ends in zeros.
+ * - `one-file`: only the data of that file survives, with as few changes of names as possible.
  */
 export type PowerOutcome = (typeof powerOutcomes)[number];
 export const powerOutcomes = ['lost', 'names', 'last-page', 'first-page', 'middle-page', 'zeros', 'one-file'] as const;

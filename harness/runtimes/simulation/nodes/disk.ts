@@ -1,12 +1,23 @@
-import type { FileSystemName, FlushReason, JsonValue, Random, Storage, SyncOptions } from '../../../model/index.ts';
+import type {
+	FileSystemName,
+	FlushReason,
+	JsonValue,
+	PowerOutcome,
+	Random,
+	Storage,
+	SyncOptions,
+} from '../../../model/index.ts';
 import { type DiskCondition, type DiskDamage, healthyDisk, type Unsynced } from '../../conditions.ts';
+import type { CrashState } from '../../place-observer.ts';
 import { DiskError } from '../../shared/disk-error.ts';
 import { drawNanos } from '../../shared/distribution.ts';
 import { MemoryStorage } from '../../shared/traitor/memory-storage.ts';
 import type { SimulationOptions } from '../engine/options.ts';
 import { damageFiles } from '../os/files/damage.ts';
 import { copyOf } from '../trace/data-recorder.ts';
+import { crashStateOf } from './states/crash-state.ts';
 import type { Pending } from './unsynced/bounds.ts';
+import { fileSystems as allFileSystems } from './unsynced/file-systems.ts';
 import { PageCache, type PageCacheOptions } from './unsynced/page-cache.ts';
 import { RecordPrefixes } from './unsynced/record-prefixes.ts';
 import { StalePages } from './unsynced/stale-pages.ts';
@@ -169,17 +180,38 @@ export class SimulatedDisk implements Storage {
 	/**
 	 * The machine died too: unsynced writes are lost completely or in part. Returns the file systems that can leave this
 	 * state, or undefined if the disk models none or has lied about its syncs.
+	 *
+	 * @param outcome decides instead of `unsynced` and the seed. It leaves the state that `stateAfter` returns.
 	 */
-	crash(unsynced?: Unsynced): readonly FileSystemName[] | undefined {
+	crash(unsynced?: Unsynced, outcome?: PowerOutcome): readonly FileSystemName[] | undefined {
 		const { losesSyncs } = this.#condition;
 		this.#writeBack();
-		const failure = this.#unsynced.crash(() => losesSyncs || this.#losesAll(unsynced), this.#abandoned);
+		const losesAll = (): boolean => losesSyncs || this.#losesAll(unsynced);
+		const failure = this.#unsynced.crash(losesAll, this.#abandoned, losesSyncs ? undefined : outcome);
 		const fileSystems = losesSyncs ? undefined : failure.fileSystems;
 		if (fileSystems !== undefined)
 			this.#environment.record('power-failure', '', { fileSystems, gaps: gapsOf(failure) });
 		for (const [file, writes] of failure.lost) this.#environment.record('lost', file, writes.length);
 		this.#forget();
 		return fileSystems;
+	}
+
+	/** The outcomes of a power failure at this moment that may differ from a kill and from each other. It takes constant time. */
+	outcomes(): readonly PowerOutcome[] {
+		return this.#unsynced instanceof PageCache ? this.#unsynced.outcomes(this.#syncs) : [];
+	}
+
+	/** The files of a Linux program after a crash at this moment. The disk stays as it is. */
+	stateAfter(crash: 'kill' | PowerOutcome): CrashState {
+		if (!(this.#unsynced instanceof PageCache)) throw new Error('only the disk of a Linux program has crash states');
+		if (crash === 'kill')
+			return crashStateOf(
+				this.#visible,
+				allFileSystems.map(({ name }) => name),
+			);
+		this.#writeBack();
+		const { writes, fileSystems } = this.#unsynced.preview(this.#condition.losesSyncs ? 'lost' : crash, this.#syncs);
+		return crashStateOf(this.#durableAfter(writes), fileSystems);
 	}
 
 	/** The input of the crash model of a Linux program at this moment: see `outcomeOf`. */
@@ -190,8 +222,7 @@ export class SimulatedDisk implements Storage {
 
 	/** A copy of the durable records, after these writes. */
 	image(writes: readonly Write[]): Storage {
-		const files = new Map([...this.#durable].map(([file, records]) => [file, [...records]]));
-		for (const write of writes) apply(write, files);
+		const files = this.#durableAfter(writes);
 		const original = { list: () => [...files.keys()], read: (file: string) => files.get(file) ?? [] };
 		return new MemoryStorage({ ...original, sync: (then) => then() }, (then) => then);
 	}
@@ -225,6 +256,16 @@ export class SimulatedDisk implements Storage {
 	/** Undoes all bit flips. */
 	repair(): void {
 		this.#flipped = [];
+	}
+
+	/** Copies only the files that the writes change. */
+	#durableAfter(writes: readonly Write[]): ReadonlyMap<string, readonly JsonValue[]> {
+		const files = new Map(this.#durable);
+		for (const file of new Set(writes.map((write) => write.file))) {
+			if (files.has(file)) files.set(file, [...files.get(file)!]);
+		}
+		for (const write of writes) apply(write, files);
+		return files;
 	}
 
 	/** The next program sees only durable data. */

@@ -36,6 +36,12 @@ export function changesLayout({ data }: Change): boolean {
 	return data?.allocates === true || data?.grows === true;
 }
 
+/** Whether it changes a name or a size, or punches a hole. */
+export function changesMetadata(change: Change): boolean {
+	const record = recordOf(change);
+	return change.data === undefined && record !== undefined && !('born' in record);
+}
+
 /** Whether a truncation or a hole frees or zeroes a part of the written page. */
 export function affects(metadata: Change, { at }: PageWrite): boolean {
 	const record = recordOf(metadata) ?? {};

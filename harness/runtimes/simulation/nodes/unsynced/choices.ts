@@ -13,11 +13,11 @@ export function randomChoices(random: Random): Choose {
 	let incomplete = 0;
 	return (options, question) => {
 		if (question.kind === 'sectors' && random.chance(1 / 2)) return 0;
-		if (question.kind !== 'page' || question.count === 1) return random.integer(0, options - 1);
-		const { index, count } = question;
+		if (question.kind !== 'page' || question.pages.length === 1) return random.integer(0, options - 1);
+		const { index, pages } = question;
 		if (index === 0) {
 			pattern = random.pick(['all but one', 'all but one', 'in order', 'any']);
-			incomplete = random.integer(0, count - 1);
+			incomplete = random.integer(0, pages.length - 1);
 		}
 		if (pattern === 'any') return random.integer(0, options - 1);
 		if (index === incomplete) return random.integer(0, options - 2);

@@ -16,10 +16,34 @@ export class DirtyChanges {
 	readonly #lastWrites = new Map<string, number>();
 	/** The files with changes that were marked since the last `takeDurable`. */
 	readonly #marked = new Set<string>();
+	/** The newest dirty write to a page; null if there is none, undefined if it must be looked up. */
+	#newest: Change | null | undefined = null;
 
 	/** In order. */
 	get all(): readonly Change[] {
 		return [...this.#byFile.values()].flat().sort((a, b) => a.number - b.number);
+	}
+
+	/** The changes of metadata, in order. */
+	get journal(): readonly Change[] {
+		return this.#journal;
+	}
+
+	get files(): Iterable<string> {
+		return this.#byFile.keys();
+	}
+
+	of(file: string): readonly Change[] {
+		return this.#byFile.get(file) ?? [];
+	}
+
+	/** The file with dirty pages that was written last, or whose sync began after that. @param syncs those in progress */
+	lastWritten(syncs: readonly Sync[]): string | undefined {
+		if (this.#newest === undefined) this.#newest = this.#findNewest();
+		if (this.#newest === null) return undefined;
+		const sync = syncs.at(-1);
+		const synced = sync !== undefined && sync.upTo > this.#newest.number ? sync.files?.[0] : undefined;
+		return synced !== undefined && synced !== journal && this.of(synced).some(isData) ? synced : this.#newest.file;
 	}
 
 	add(change: Change): void {
@@ -27,7 +51,10 @@ export class DirtyChanges {
 		if (changes === undefined) this.#byFile.set(change.file, [change]);
 		else changes.push(change);
 		if (change.data === undefined) this.#journal.push(change);
-		else this.#lastWrites.set(change.file, change.number);
+		else {
+			this.#lastWrites.set(change.file, change.number);
+			this.#newest = change;
+		}
 	}
 
 	/** The writes to pages that a sync submits. */
@@ -129,10 +156,24 @@ export class DirtyChanges {
 		}
 	}
 
+	#findNewest(): Change | null {
+		let newest: Change | null = null;
+		for (const [file, changes] of this.#byFile) {
+			const write = file === journal ? undefined : changes.findLast(isData);
+			if (write !== undefined && write.number > (newest?.number ?? -1)) newest = write;
+		}
+		return newest;
+	}
+
 	#set(file: string, changes: Change[]): void {
+		if (file === this.#newest?.file) this.#newest = undefined;
 		if (changes.length === 0) this.#byFile.delete(file);
 		else this.#byFile.set(file, changes);
 	}
+}
+
+function isData({ data }: Change): boolean {
+	return data !== undefined;
 }
 
 /** Whether it changes a name of the inode or, if that is a directory, one of its entries. */

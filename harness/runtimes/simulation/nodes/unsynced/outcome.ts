@@ -15,9 +15,12 @@ export interface Outcome {
 
 /** One decision of a power failure. */
 export type Question =
-	| { readonly kind: 'commit' | 'sectors' }
-	/** How many writes to a page survive. It is page `index` of the `count` undecided pages of this file. */
-	| { readonly kind: 'page'; readonly index: number; readonly count: number };
+	/** At which of these points the journal ends. */
+	| { readonly kind: 'commit'; readonly points: readonly number[] }
+	/** How many writes to a page survive. It is page `index` of the undecided pages of its file. */
+	| { readonly kind: 'page'; readonly index: number; readonly pages: readonly PageBounds[] }
+	/** Which sectors of the next write to that page survive, as bits. */
+	| { readonly kind: 'sectors' };
 
 /** Returns one of `0` to `options - 1`. 0 loses the most. */
 export type Choose = (options: number, question: Question) => number;
@@ -28,12 +31,12 @@ export type Choose = (options: number, question: Question) => number;
  */
 export function outcomeOf(pending: Pending, rules: FileSystemRules, choose: Choose): Outcome {
 	const points = commitPoints(pending, rules);
-	const bounds = boundsOf(pending, rules, points[choose(points.length, { kind: 'commit' })]!);
+	const bounds = boundsOf(pending, rules, points[choose(points.length, { kind: 'commit', points })]!);
 	const kept = new Set([...bounds.metadata, ...bounds.pages.flatMap(({ writes, min }) => writes.slice(0, min))]);
 	const torn = new Map<Change, number>();
 	for (const pages of undecidedByFile(bounds)) {
 		for (const [index, { writes, min, max }] of pages.entries()) {
-			const count = min + choose(max - min + 1, { kind: 'page', index, count: pages.length });
+			const count = min + choose(max - min + 1, { kind: 'page', index, pages });
 			for (const write of writes.slice(min, count)) kept.add(write);
 			if (count === max || !canTear(writes[count]!, rules, bounds)) continue;
 			const sectors = sectorsOf(writes[count]!.data!, pending.sectorSize).length;

@@ -1,8 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { FileSystemName, Storage } from '../../../../model/index.ts';
+import { type FileSystemName, type PowerOutcome, powerOutcomes, type Storage } from '../../../../model/index.ts';
 import { createRandom } from '../../../../model/support/seeded-random.ts';
 import { healthyDisk, type Unsynced } from '../../../conditions.ts';
+import { MemoryStorage } from '../../../shared/traitor/memory-storage.ts';
 import { defaultSimulationOptions } from '../../engine/options.ts';
 import { FileStore, type SyncExtent } from '../../os/files/file-store.ts';
 import { FileSystem } from '../../os/files/file-system.ts';
@@ -54,12 +55,19 @@ class Machine {
 		this.#due.shift()!();
 	}
 
-	crash(unsynced: Unsynced): readonly FileSystemName[] | undefined {
+	crash(unsynced: Unsynced, outcome?: PowerOutcome): readonly FileSystemName[] | undefined {
 		this.#due.length = 0;
 		this.disk.abandonSyncs();
-		const label = this.disk.crash(unsynced);
+		const label = this.disk.crash(unsynced, outcome);
 		this.files = open(this.disk, this.files);
 		return label;
+	}
+
+	/** The files after a crash at this moment. */
+	after(crash: 'kill' | PowerOutcome): FileSystem {
+		const { records } = this.disk.stateAfter(crash);
+		const original = { list: () => Object.keys(records), read: (file: string) => records[file]!, sync: () => {} };
+		return open(new MemoryStorage(original, (then) => then));
 	}
 
 	/** All contents of `f` that a power failure can leave. */
@@ -143,6 +151,89 @@ it('names the file systems that can leave a state, and stays with those that exp
 	expect(textOf(machine.files, 'f')?.[0]).toBe('B');
 });
 
+describe('a named outcome', () => {
+	/** `A4096 B2`: the runs of equal bytes. */
+	const runsOf = (text = '-'): string =>
+		[...text.matchAll(/(.)\1*/gs)].map(([run, byte]) => `${byte === '\0' ? '_' : byte}${run.length}`).join(' ');
+	const statesOf = (machine: Machine, ...names: readonly string[]): Record<string, string> =>
+		Object.fromEntries(
+			machine.disk
+				.outcomes()
+				.map((one) => [one, names.map((name) => runsOf(textOf(machine.after(one), name))).join(', ')]),
+		);
+
+	it('tears an append only where it crosses the border of a page', () => {
+		const machine = new Machine(['ext4', 'xfs']);
+		machine.write('log', 0, 'A'.repeat(3900));
+		machine.sync('log');
+		expect(statesOf(machine, 'log')).toEqual({});
+		machine.write('log', 3900, 'B'.repeat(126));
+		expect(statesOf(machine, 'log')).toEqual({ lost: 'A3900', zeros: 'A3900 _126' });
+		expect(machine.disk.stateAfter('zeros').fileSystems).toEqual(['ext4']);
+		machine.sync('log');
+		machine.write('log', 4026, 'C'.repeat(126));
+		expect(statesOf(machine, 'log')['last-page']).toBe('A3900 B126 C70');
+	});
+
+	it('loses changed pages by their position, also if they come from separate writes', () => {
+		const machine = new Machine(['ext4', 'xfs']);
+		machine.write('f', 0, 'A'.repeat(64 * pageSize));
+		machine.sync('f');
+		machine.write('f', 40 * pageSize, 'D');
+		machine.write('f', 0, `${'A'.repeat(3 * pageSize)}B`);
+		machine.write('f', 9 * pageSize, 'C');
+		machine.write('g', 0, 'E');
+		machine.files.sync(machine.file('f'), () => {});
+		const changed = (one: PowerOutcome): string =>
+			['f', 'g'].map((name) => textOf(machine.after(one), name)!.replaceAll('A', '')).join('');
+		expect(Object.fromEntries(machine.disk.outcomes().map((one) => [one, changed(one)]))).toEqual({
+			lost: '',
+			'first-page': 'CDE',
+			'middle-page': 'BDE',
+			'last-page': 'BCE',
+			zeros: 'E',
+			'one-file': 'BCD',
+		});
+	});
+
+	it('keeps a rename without its data, and an overwrite without the rename before it', () => {
+		const machine = new Machine(['ext4', 'xfs']);
+		machine.write('new', 0, 'B');
+		machine.rename('new', 'f');
+		expect(statesOf(machine, 'f')).toEqual({ lost: 'A8192', names: '', 'one-file': 'A8192' });
+		expect(machine.disk.stateAfter('names').fileSystems).toEqual(['xfs', 'btrfs']);
+		machine.write('g', 0, 'C');
+		expect(statesOf(machine, 'f', 'g')['one-file']).toBe('A8192, C1 A8191');
+	});
+
+	it('tears one page at its sectors', () => {
+		const machine = new Machine(['xfs'], { sectorSize: 512 });
+		machine.write('f', 0, 'B'.repeat(1536));
+		expect(statesOf(machine, 'f')).toEqual({
+			lost: 'A8192',
+			'last-page': 'B1024 A7168',
+			'first-page': 'A512 B1024 A6656',
+		});
+	});
+
+	it('has a hash that ignores inode numbers, holes and the order of writes, and shares unchanged files', () => {
+		const [a, b] = [new Machine(all), new Machine(all)];
+		a.write('x', 0, 'one two');
+		a.files.resize(a.file('x'), 2 ** 40);
+		b.write('other', 0, `one and more${'\0'.repeat(9000)}`);
+		b.files.resize(b.file('other'), 4);
+		b.files.resize(b.file('other'), 2 ** 40);
+		b.write('other', 4, 'two');
+		const before = b.disk.stateAfter('kill');
+		b.rename('other', 'x');
+		const after = b.disk.stateAfter('kill');
+		expect(after.hash).toBe(a.disk.stateAfter('kill').hash);
+		expect(after.hash).not.toBe(before.hash);
+		expect(after.records['f#3']).toBe(b.disk.stateAfter('lost').records['f#3']);
+		expect(after.records['f#3']).toHaveLength(3);
+	});
+});
+
 describe('after any history', () => {
 	const name = fc.constantFrom('f', 'g', 'h');
 	const at = fc.oneof(fc.nat(4 * pageSize), fc.constant(undefined));
@@ -194,6 +285,33 @@ describe('after any history', () => {
 		};
 		fc.assert(fc.property(history, fc.boolean(), isKept), { numRuns: 150 });
 	});
+
+	it('leaves the state that it has announced for a named outcome, which a chosen file system can leave', () => {
+		const isAnnounced = (given: History, outcome: PowerOutcome, isSyncing: boolean): void => {
+			const machine = play(given);
+			if (isSyncing) machine.files.sync(machine.file('f'), () => {});
+			const state = machine.disk.stateAfter(outcome);
+			const expected = contentsOf(machine.after(outcome));
+			expect(machine.crash('torn', outcome)).toEqual(state.fileSystems);
+			expect(state.fileSystems.some((one) => given.names.includes(one))).toBe(true);
+			expect(contentsOf(machine.files)).toBe(expected);
+			expect(machine.disk.stateAfter('kill').hash).toBe(state.hash);
+		};
+		fc.assert(fc.property(history, fc.constantFrom(...powerOutcomes), fc.boolean(), isAnnounced), { numRuns: 150 });
+	});
+
+	it('gives states the same hash exactly if they have the same files', () => {
+		const isExact = (given: History): void => {
+			const machine = play(given);
+			const crashes = ['kill', ...powerOutcomes] as const;
+			const hashes = crashes.map((one) => machine.disk.stateAfter(one).hash);
+			const contents = crashes.map((one) => contentsOf(machine.after(one)));
+			expect(hashes.map((hash) => hashes.indexOf(hash))).toEqual(contents.map((text) => contents.indexOf(text)));
+		};
+		fc.assert(fc.property(history, isExact), { numRuns: 100 });
+	});
+
+	const contentsOf = (files: FileSystem): string => ['f', 'g', 'h'].map((one) => textOf(files, one) ?? '-').join('|');
 
 	it('recognizes each outcome of a file system as one that it can leave', () => {
 		const isRecognized = (given: History): void => {

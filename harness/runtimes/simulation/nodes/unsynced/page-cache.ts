@@ -1,10 +1,12 @@
-import type { FileSystemName, FlushReason, Random } from '../../../../model/index.ts';
+import type { FileSystemName, FlushReason, PowerOutcome, Random } from '../../../../model/index.ts';
 import { sizeOnly } from '../../os/files/changes.ts';
 import type { Pending } from './bounds.ts';
 import { type Change, groupBy, recordOf } from './change.ts';
-import { loseAll, randomChoices } from './choices.ts';
+import { randomChoices } from './choices.ts';
 import { DirtyChanges } from './dirty-changes.ts';
+import { distinctOutcomes } from './distinct-outcomes.ts';
 import { type FileSystemRules, fileSystems } from './file-systems.ts';
+import { namedOutcome } from './named-outcomes.ts';
 import { canLeave, type Outcome, outcomeOf, writesOf } from './outcome.ts';
 import { lostAmong, writtenPage } from './stale-pages.ts';
 import type { PowerFailure, Sync, UnsyncedWrites, Write } from './unsynced-writes.ts';
@@ -92,11 +94,30 @@ export class PageCache implements UnsyncedWrites {
 		return { changes, committed: { ...committed }, submitted, sectorSize: this.#options.sectorSize };
 	}
 
-	crash(losesAll: () => boolean, syncs: readonly Sync[]): PowerFailure {
+	/** See `distinctOutcomes`. @param syncs the syncs in progress */
+	outcomes(syncs: readonly Sync[]): readonly PowerOutcome[] {
+		const traits = { candidates: this.#candidates, sectorSize: this.#options.sectorSize };
+		return distinctOutcomes(this.#dirty, this.#dirty.lastWritten(syncs), traits);
+	}
+
+	/** What `crash` would persist, and the file systems that can leave it. It changes nothing. */
+	preview(
+		name: PowerOutcome,
+		syncs: readonly Sync[],
+	): { writes: readonly Write[]; fileSystems: readonly FileSystemName[] } {
 		const pending = this.pending(syncs);
-		const outcome = losesAll()
-			? this.#greatestLoss(pending)
-			: outcomeOf(pending, this.#random.pick(this.#candidates), randomChoices(this.#random));
+		const outcome = this.#named(name, pending, syncs);
+		const able = fileSystems.filter((rules) => canLeave(pending, rules, outcome));
+		return { writes: writesOf(pending, outcome), fileSystems: able.map((rules) => rules.name) };
+	}
+
+	crash(losesAll: () => boolean, syncs: readonly Sync[], named?: PowerOutcome): PowerFailure {
+		const pending = this.pending(syncs);
+		const name = named ?? (losesAll() ? 'lost' : undefined);
+		const outcome =
+			name === undefined
+				? outcomeOf(pending, this.#random.pick(this.#candidates), randomChoices(this.#random))
+				: this.#named(name, pending, syncs);
 		for (const write of writesOf(pending, outcome)) this.#persist(write);
 		const able = fileSystems.filter((rules) => canLeave(pending, rules, outcome));
 		this.#candidates = this.#candidates.filter((rules) => able.includes(rules));
@@ -104,10 +125,8 @@ export class PageCache implements UnsyncedWrites {
 		return { lost: this.#lostIn(pending, outcome), fileSystems: able.map(({ name }) => name) };
 	}
 
-	#greatestLoss(pending: Pending): Outcome {
-		const survivors = ({ kept, sizes }: Outcome): number => kept.size + sizes.size;
-		const outcomes = this.#candidates.map((rules) => outcomeOf(pending, rules, loseAll));
-		return outcomes.sort((a, b) => survivors(a) - survivors(b))[0]!;
+	#named(name: PowerOutcome, pending: Pending, syncs: readonly Sync[]): Outcome {
+		return namedOutcome(name, pending, this.#dirty.lastWritten(syncs), this.#candidates);
 	}
 
 	#lostIn({ changes }: Pending, { kept }: Outcome): PowerFailure['lost'] {

@@ -1,4 +1,4 @@
-import type { FileSystemName, FlushReason, JsonValue, SyncOptions } from '../../../../model/index.ts';
+import type { FileSystemName, FlushReason, JsonValue, PowerOutcome, SyncOptions } from '../../../../model/index.ts';
 
 export type Write =
 	| { readonly kind: 'append'; readonly file: string; readonly record: JsonValue }
@@ -38,6 +38,7 @@ export interface UnsyncedWrites {
 	 *
 	 * @param losesAll says for each call whether as much as possible is lost
 	 * @param syncs the syncs in progress
+	 * @param named the outcome, in place of random choices. Only `PageCache` has such outcomes.
 	 */
-	crash(losesAll: () => boolean, syncs: readonly Sync[]): PowerFailure;
+	crash(losesAll: () => boolean, syncs: readonly Sync[], named?: PowerOutcome): PowerFailure;
 }

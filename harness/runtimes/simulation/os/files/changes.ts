@@ -56,6 +56,11 @@ export function bytesOf(change: { readonly text: string } | { readonly base64: s
 	return 'text' in change ? Buffer.from(change.text, 'latin1') : Buffer.from(change.base64, 'base64');
 }
 
+/** The number of bytes, without decoding them. */
+export function lengthOf(change: { readonly text: string } | { readonly base64: string }): number {
+	return 'text' in change ? change.text.length : Buffer.byteLength(change.base64, 'base64');
+}
+
 /** What is left of an append whose size is durable and whose data is not. */
 export function sizeOnly(write: PageWrite): PageWrite {
 	return { at: write.at + bytesOf(write).length, text: '', partial: true };
