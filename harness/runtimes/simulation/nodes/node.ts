@@ -11,6 +11,7 @@ import {
 	type NodeContext,
 	type NodeId,
 	type NodeProgram,
+	type PowerOutcome,
 	type Random,
 	UsageError,
 } from '../../../model/index.ts';
@@ -144,14 +145,14 @@ export class SimulatedNode {
 	}
 
 	/** Returns the file systems that can leave what a power failure has left: see `SimulatedDisk.crash`. */
-	kill(unsynced?: Unsynced): readonly FileSystemName[] | undefined {
+	kill(unsynced?: Unsynced, outcome?: PowerOutcome): readonly FileSystemName[] | undefined {
 		this.#record('kill', '', null);
 		this.#endedByDisk = false;
 		const isPowerFailure = unsynced !== undefined || this.#program?.killed === undefined;
 		const receive = isPowerFailure ? undefined : this.#program?.killed?.();
 		if (!isPowerFailure) this.disk.finishSyncs();
 		this.#die();
-		const fileSystems = isPowerFailure ? this.disk.crash(unsynced) : undefined;
+		const fileSystems = isPowerFailure ? this.disk.crash(unsynced, outcome) : undefined;
 		if (receive !== undefined) this.#environment.network.attach(this.id, receive);
 		return fileSystems;
 	}
