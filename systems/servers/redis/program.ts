@@ -29,22 +29,25 @@ export function redisServer(appendfsync: AppendFsync): ServerProgram {
  * A power failure can leave zeros in the unsynced end of the append-only file. Redis then refuses to start, and asks for this repair,
  * which cuts the file there. Other damage is not repaired, because the cut would lose synced writes.
  */
-const repair = `if grep -qsaP '\\x00' appendonlydir/*.incr.aof; then echo y | redis-check-aof --fix appendonlydir/*.manifest; fi`;
+const repair = `if grep -qaP '\\x00' "$aof"; then echo y | redis-check-aof --fix appendonlydir/*.manifest; fi`;
 
 /**
  * Redis exits when a sync fails, and its next start reads pages that are only in the page cache. A power failure would turn them into
  * zeros before synced writes, which the repair would then cut off. Writing the file again puts them on the disk.
  */
-const rewrite = `for aof in appendonlydir/*.incr.aof; do [ ! -s "$aof" ] || dd if="$aof" of="$aof" bs=1M conv=notrunc,fsync status=none || exit; done`;
+const rewrite = 'dd if="$aof" of="$aof" bs=1M conv=notrunc,fsync status=none || exit';
+
+/** The first start has no such file, and so runs no other program. */
+const prepareFiles = `for aof in appendonlydir/*.incr.aof; do [ -s "$aof" ] || continue; ${repair}; ${rewrite}; done`;
 
 /** Servers and Sentinels rewrite their config files, which survive a restart. */
 function startScript(place: Place, appendfsync: AppendFsync): string {
 	const server = writeOnce('redis.conf', serverSettings(place, appendfsync));
 	const start = 'exec redis-server redis.conf';
-	if (place.nodes.length === 1) return ['cd /data', server, repair, rewrite, start].join('\n');
+	if (place.nodes.length === 1) return ['cd /data', server, prepareFiles, start].join('\n');
 	const sentinel = writeOnce('sentinel.conf', sentinelSettings(place));
 	const startSentinel = `([ -s sentinel.conf ] || { ${waitForReplicas(place)}; ${sentinel}; }; exec redis-server sentinel.conf --sentinel) &`;
-	return ['cd /data', server, repair, rewrite, startSentinel, start].join('\n');
+	return ['cd /data', server, prepareFiles, startSentinel, start].join('\n');
 }
 
 /** A Sentinel asks the primary for its replicas when it starts, and then every 10 s. */
