@@ -39,7 +39,7 @@ import { adviseOtherRuntimes } from './prepare/other-runtimes.ts';
 import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
 import { planTest, type TestPlan } from './prepare/test-plan.ts';
 import { awaitRecovery, type RecoveryOutcome } from './recovery/await-recovery.ts';
-import { judgeRecovery } from './recovery/judge-recovery.ts';
+import { endedEarly, judgeRecovery } from './recovery/judge-recovery.ts';
 import { maskRun } from './secrets/mask-run.ts';
 import { fileNameOf } from './store/file-name.ts';
 import { RunFolder, type TestRecord, type Versions } from './store/run-folder.ts';
@@ -166,7 +166,13 @@ async function runOnce(
 		// The trace hash ends before this wait, so that it does not depend on the chosen checkers. A benchmark, which
 		// has its own schedule, measures the recovery itself.
 		if (!('error' in driven) && isWanted('recovery') && environment.schedule === undefined)
-			recoveryOutcome = await awaitRecovery(test, cluster, recorder, environment.signal);
+			recoveryOutcome = await awaitRecovery(
+				test,
+				cluster,
+				recorder,
+				environment.signal,
+				plan.tour?.isComplete === false,
+			);
 	} finally {
 		await storeAndShutDown(cluster, folder, environment);
 	}
@@ -180,6 +186,7 @@ async function runOnce(
 			: await judgeHistory(driven, test, recorder, environment, controlRuns(test, environment, folder, limits));
 	const checkers = {
 		...results,
+		...(plan.tour?.isComplete === false && !('error' in driven) && { recovery: endedEarly }),
 		...judgeRecovery(recoveryOutcome, test, recorder, results),
 		...(isWanted('invariants') && judgeInvariants(invariants, options.invariants === 'off' ? [] : assertions.failed)),
 	};
@@ -355,6 +362,7 @@ async function deploy(
 		...(recoveryLimitMs !== undefined && { recoveryLimitMs }),
 		simulation: {
 			placeObserver,
+			pollsEachStart: options.steps !== undefined,
 			branches: options.branches,
 			fileSystem: options.fileSystem,
 			sectorSize: options.sectorSize && Number(options.sectorSize),

@@ -18,6 +18,7 @@ import {
 import {
 	parseChoice,
 	parseConcurrency,
+	parseCount,
 	parseDurationMs,
 	parseNemeses,
 	parseNodes,
@@ -61,6 +62,8 @@ function parseOption(name: RunOptionName, option: RunOption, text: string, nodeC
 			return parseDurationMs(word, text);
 		case 'number':
 			return parsePositive(word, text);
+		case 'count':
+			return parseCount(word, text);
 		case 'share':
 			return parseShare(word, text);
 		case 'clients':

@@ -66,6 +66,8 @@ export interface SimulationSettings {
 	readonly beforeFirstStart?: ((cluster: Cluster) => void) | undefined;
 	/** The disk with which the only node starts, instead of its initial files. Its first start is then a recovery. */
 	readonly crashState?: CrashState | undefined;
+	/** Whether servers are polled for readiness after each start, and not only after the first. */
+	readonly pollsEachStart?: boolean;
 	/** Environment variables for client programs. In real time they inherit the whole environment. */
 	readonly clientVariables?: Readonly<Record<string, string>>;
 	/** The `event` of an earlier run's `endless-loop`. The simulation stops there and samples the stack. */

@@ -1,5 +1,5 @@
 import { isNotUnderstood } from '../../model/client/rpc-client.ts';
-import { errorCodes, type Workload } from '../../model/index.ts';
+import { errorCodes, type GeneratorEvent, type Workload } from '../../model/index.ts';
 
 /** Functions without a precondition: a working system has no reason to refuse them. */
 const alwaysPossible: readonly string[] = [
@@ -41,6 +41,19 @@ export function isRefusal(f: string, error: string, { mayAlwaysFail = [] }: Pick
 	if (mayAlwaysFail.includes(f)) return true;
 	if (isOutage.test(error) || isRedirect.test(error) || alwaysPossible.includes(f)) return false;
 	return !reads.includes(f) || isNotFound.test(error);
+}
+
+/** Whether a completion is an answer of a working server: a success, a refusal, or an HTTP status from 400 to 499. */
+export function isServed(
+	f: string,
+	{ type, error = '' }: { readonly type: GeneratorEvent['type']; readonly error?: string | undefined },
+	workload: Pick<Workload, 'mayAlwaysFail'>,
+): boolean {
+	return type === 'ok' || isClientError(error) || (type === 'fail' && isRefusal(f, error, workload));
+}
+
+export function isClientError(error: string): boolean {
+	return /\b(?:status|http)\W*4(?!21)\d\d\b/i.test(error);
 }
 
 /** Whether a healthy node redirects the client because it is not the leader. */

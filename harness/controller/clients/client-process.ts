@@ -76,8 +76,8 @@ export class ClientProcess {
 	}
 
 	/** Crashes the client. Its pending operation ends in `info`. */
-	crash(): void {
-		this.#giveUp('the client crashed');
+	crash(error = 'the client crashed'): void {
+		this.#giveUp(error);
 	}
 
 	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */

@@ -20,6 +20,7 @@ import { Recovery } from '../faults/recovery.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
 import { Driver } from './driver.ts';
+import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 
 export interface DriveEnvironment {
@@ -48,7 +49,7 @@ export interface Driven {
 /** Runs the operations and faults of a test plan until all are done. */
 export async function driveTest(
 	{ options, system, program, nodes, createClient }: PreparedTest,
-	{ nemeses, generator, triggers, waiting }: TestPlan,
+	{ nemeses, generator, triggers, waiting, tour, firstProcess }: TestPlan,
 	cluster: Cluster,
 	{ recordEvent, recordFault, signal, onDeployed }: DriveEnvironment,
 ): Promise<Driven> {
@@ -70,14 +71,19 @@ export async function driveTest(
 		operationTimeoutMs,
 		random: cluster.random('failover'),
 	});
+	const contacts = [...contactsOf(program, nodes)];
+	const reconnection = options.steps === undefined ? undefined : new Reconnection(contacts);
 	const nemesisProcess = new NemesisProcess(cluster, injector, nemeses, traitorsMax, recovery, failover, (event) => {
 		if (event.type !== 'refused') {
 			othersStruck = true;
 			recovery.changed(event.fault, event.time);
 		}
 		recordFault(event);
+		tour?.strikes.hearFault(event);
+		reconnection?.hear(event);
 	});
 	const usage = new UsageMeter(cluster, nemeses.length === 0);
+	if (isDeterministic(cluster)) tour?.begin(cluster);
 	onDeployed?.(cluster);
 	let quorumHealedAt: number | undefined;
 	const abort = (): void => fail(new AbortedError('Interrupted'));
@@ -88,6 +94,7 @@ export async function driveTest(
 			{
 				clock: cluster.clock,
 				concurrency,
+				firstProcess,
 				random: cluster.random('generator'),
 				clients: {
 					cluster,
@@ -95,7 +102,7 @@ export async function driveTest(
 					operationTimeoutMs,
 					concurrency,
 					load,
-					contacts: contactsOf(program, nodes),
+					contacts,
 					failed,
 				},
 				nemesisProcess,
@@ -113,6 +120,7 @@ export async function driveTest(
 			finish,
 		);
 		fail = (error) => driver.stop(error);
+		reconnection?.attach(driver);
 		if (triggers.length > 0) {
 			new TriggerWatch(triggers, cluster, nemesisProcess, (error) => driver.stop(error)).begin();
 		}
@@ -120,8 +128,9 @@ export async function driveTest(
 		driver.start();
 	});
 	await awaitMembers(membership, cluster, 2 * operationTimeoutMs);
+	const idle = nemesisProcess.idle().filter((nemesis) => !tour?.nemeses.includes(nemesis));
 	return {
-		idle: [...withoutTarget(nemesisProcess.idle(), othersStruck, options), ...withoutEffect(cluster, options)],
+		idle: [...withoutTarget(idle, othersStruck, options), ...withoutEffect(cluster, options)],
 		messagesBetweenNodes: cluster.messagesBetweenNodes(),
 		// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),

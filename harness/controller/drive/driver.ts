@@ -19,6 +19,8 @@ import type { NemesisProcess } from '../faults/nemesis-process.ts';
 export interface DriverEnvironment {
 	readonly clock: Clock;
 	readonly concurrency: number;
+	/** The process of the first thread, a multiple of `concurrency`. Default: 0. */
+	readonly firstProcess?: number | undefined;
 	readonly random: Random;
 	readonly clients: ClientEnvironment;
 	readonly nemesisProcess: NemesisProcess;
@@ -56,7 +58,8 @@ export class Driver implements LoadTarget {
 		this.#generator = generator;
 		this.#environment = environment;
 		this.#finish = finish;
-		this.#processes = [...Array.from({ length: environment.concurrency }, (_, thread) => thread), 'nemesis'];
+		const { concurrency, firstProcess = 0 } = environment;
+		this.#processes = [...Array.from({ length: concurrency }, (_, thread) => firstProcess + thread), 'nemesis'];
 	}
 
 	get concurrency(): number {
@@ -85,6 +88,13 @@ export class Driver implements LoadTarget {
 		const process = this.#processes[thread] as number;
 		if (this.#busy.has(process)) this.#clients.get(process)?.crash();
 		else this.#retire(process);
+	}
+
+	/** Replaces all clients, whose connections a restart has broken. Pending operations end in `info` with this error. */
+	replaceClients(error: string): void {
+		const clients = [...this.#clients];
+		for (const [process] of clients) if (!this.#busy.has(process)) this.#retire(process);
+		for (const [process, client] of clients) if (this.#busy.has(process)) client.crash(error);
 	}
 
 	/** Starts all due operations, then sleeps until the next one is due or until an operation completes. */

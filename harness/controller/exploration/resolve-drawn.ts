@@ -1,7 +1,7 @@
 import { findByName, type Registry, type TestOptions, traitsOf, UsageError } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
 import { partsOf } from '../prepare/prepare-test.ts';
-import { type PartialTestOptions, resolveOptions } from '../prepare/resolve-options.ts';
+import { nemesesOf, type PartialTestOptions, resolveOptions } from '../prepare/resolve-options.ts';
 import { type Strategy, strategies } from './strategies.ts';
 import { swarmName } from './swarm.ts';
 
@@ -31,7 +31,7 @@ export function resolveDrawn(given: PartialTestOptions, environment: DrawEnviron
 	const { registry, runtimeOf, drawSeed } = environment;
 	const checked = resolveOptions({ ...given, nemeses: [] }, registry, drawSeed);
 	const { system, workload } = partsOf(checked, registry);
-	const nemeses = given.nemeses ?? (given.schedule === undefined ? (workload.nemeses ?? system.nemeses) : []);
+	const nemeses = nemesesOf(given, system, workload);
 	assertSwarmAlone(nemeses);
 	const isSwarm = nemeses.includes(swarmName);
 	const name = environment.strategy ?? (isSwarm ? swarmName : null);
@@ -42,7 +42,7 @@ export function resolveDrawn(given: PartialTestOptions, environment: DrawEnviron
 	// A strategy does not draw a cluster size for a program that fixes its own nodes.
 	const nodeCount = given.nodeCount ?? checked.nodeNames?.length;
 	const drawn = strategy.draw(system, registry, runtimeOf(checked.runtime), seed, nodeCount);
-	const drewNemeses = isSwarm || given.nemeses === undefined;
+	const drewNemeses = isSwarm || (given.nemeses === undefined && given.steps === undefined);
 	const options = resolveOptions(
 		{
 			...given,

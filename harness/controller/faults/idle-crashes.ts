@@ -2,7 +2,7 @@ import { clients, nemesis, once, phases, sequence, sleepMs, timetable } from '..
 import type { Generator, Nemesis } from '../../model/index.ts';
 
 /** Kills all nodes while the clients are idle. */
-const idleKill: Nemesis = {
+export const idleKill: Nemesis = {
 	name: 'idle-kill',
 	description: 'kills all nodes while the clients are idle',
 	kinds: ['crash'],
@@ -10,7 +10,7 @@ const idleKill: Nemesis = {
 };
 
 /** Cuts the power of all nodes while the clients are idle. */
-const idlePowerFailure: Nemesis = {
+export const idlePowerFailure: Nemesis = {
 	name: 'idle-power-failure',
 	description: 'cuts the power of all nodes while the clients are idle',
 	kinds: ['crash'],

@@ -74,6 +74,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		recoveryLimitMs: recoveryLimitOf(checkers),
 	};
 	assertTime(test, runtime, registry);
+	if (options.steps !== undefined) assertSteps(test, runtime);
 	if (test.schedule !== undefined) assertSeen(test.schedule, program, runtime);
 	for (const nemesis of [...test.nemeses, ...(test.schedule?.nemeses ?? [])]) assertServed(nemesis, test, runtime);
 	return test;
@@ -137,6 +138,22 @@ function assertTime(
 		return;
 	throw new UsageError(
 		`The runtime \`${name}\` cannot run the system \`${system.name}\`: ${createClient.needsRealTime}.${adviseOtherRuntimes(program, name, builtIn)}`,
+	);
+}
+
+function assertSteps({ options, program, system, schedule }: PreparedTest, { name, traits }: Runtime): void {
+	if (!traits.deterministic)
+		throw new UsageError(`Expected \`--steps\` only with the runtime \`sim\`, got \`${name}\``);
+	if (!programTraitsOf(program).isLinuxProgram)
+		throw new UsageError(`Expected \`--steps\` only for a Linux program, got \`${system.name}\``);
+	const timed = [
+		options.scenario === undefined && options.nemeses.length > 0 && `\`--nemesis ${options.nemeses.join()}\``,
+		options.heal !== undefined && `\`--heal ${options.heal}\``,
+		(schedule?.schedule !== undefined || (schedule?.triggers.length ?? 0) > 0) && 'other statements',
+	].find(Boolean);
+	if (timed === undefined) return;
+	throw new UsageError(
+		`Expected \`--steps\` only with faults at places (\`when n1 reaches …\`), got ${timed}. Other faults need \`--time\``,
 	);
 }
 

@@ -20,6 +20,7 @@ import {
 	type TestOptions,
 	traitsOf,
 	UsageError,
+	type Workload,
 	withOptions,
 	wordOf,
 } from '../../model/index.ts';
@@ -50,8 +51,8 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 	);
 	const program = programOf(system);
 	const nodes = nodesOfProgram(program, given);
-	const runtime = given.runtime ?? defaultRuntimeOf(program, given.image);
-	const nemeses = given.nemeses ?? (given.schedule === undefined ? (workload.nemeses ?? system.nemeses) : []);
+	const runtime = given.runtime ?? (given.steps === undefined ? defaultRuntimeOf(program, given.image) : 'sim');
+	const nemeses = nemesesOf(given, system, workload);
 	for (const name of nemeses) findNemesis(registry.nemeses, name, nodes);
 	assertSimulation({ ...given, runtime });
 	assertSimulatedDisk({ ...given, runtime }, program);
@@ -81,6 +82,12 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 		...(given.branches !== undefined && { branches: given.branches }),
 		...(given.config !== undefined && { config: given.config }),
 	};
+}
+
+/** A test with a schedule or with `steps` has no default nemeses. */
+export function nemesesOf(given: PartialTestOptions, system: System, workload: Workload): readonly string[] {
+	const hasOwnFaults = given.schedule !== undefined || given.steps !== undefined;
+	return given.nemeses ?? (hasOwnFaults ? [] : (workload.nemeses ?? system.nemeses));
 }
 
 /** The fields that `runOptions` declares. Throws a `UsageError` for a number below its minimum. */

@@ -3,6 +3,7 @@ import { minority } from '../faults/heal-quorum.ts';
 import { idleCrashesOf } from '../faults/idle-crashes.ts';
 import { scenarioGenerator, scenarioNemeses } from '../recorded-run/scenario-generator.ts';
 import type { FaultTrigger } from '../schedule/plan-schedule.ts';
+import { Tour } from '../steps/tour.ts';
 import type { PreparedTest } from './prepare-test.ts';
 import { testGenerator } from './test-generator.ts';
 
@@ -16,6 +17,10 @@ export interface TestPlan {
 	 * until a failover.
 	 */
 	readonly waiting: readonly Nemesis[];
+	/** The generator, in a run with `--steps`. */
+	readonly tour?: Tour;
+	/** The number of the first client process, a multiple of the concurrency. Default: 0. */
+	readonly firstProcess?: number;
 }
 
 /** Creates the operations and faults of a run, from its scenario or from its workload and nemeses. */
@@ -33,6 +38,10 @@ export function planTest(
 		};
 	}
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
+	if (options.steps !== undefined) {
+		const tour = new Tour(options, workload);
+		return { nemeses: [...chosen, ...tour.nemeses], generator: tour, tour, triggers: [], waiting: [] };
+	}
 	// A program written against `NodeContext` starts at once. A given schedule has its own times.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined;
 	return {

@@ -26,7 +26,9 @@ export function recordScenario(run: RunRecord): Scenario {
 }
 
 /** In nanoseconds. If a long preparation has extended the run, its faults show by how much. */
-function finalPhaseFrom({ options: { timeMs, recoveryMs }, faults }: RunRecord): number {
+function finalPhaseFrom({ options: { timeMs, recoveryMs, steps }, faults }: RunRecord): number {
+	// Such a run has no recovery time before its last reads.
+	if (steps !== undefined) return Number.POSITIVE_INFINITY;
 	const planned = (timeMs + recoveryMs) * 1e6;
 	const isExtended = faults.some(({ type, time, orderedAt = time }) => type === 'inject' && orderedAt > planned);
 	return isExtended ? (faults.at(-1)?.time ?? 0) + recoveryMs * 1e6 : planned;

@@ -39,6 +39,7 @@ export function schemaOf(option: RunOption): z.ZodType {
 	if ('default' in option) return z.number();
 	if (option.type === 'choice') return z.enum(option.choices.slice(1)).optional();
 	if (option.type === 'values') return z.record(z.string(), z.json()).optional();
+	if (option.type === 'count') return z.number().int().positive().optional();
 	if (option.type === 'names') return z.array(z.string()).optional();
 	return (option.type === 'share' || option.type === 'duration' ? z.number() : z.string()).optional();
 }

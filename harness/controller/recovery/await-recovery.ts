@@ -1,5 +1,6 @@
 import { type NodeId, programTraitsOf, traitsOf } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
+import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { AbortedError } from '../drive/drive-test.ts';
 import { type ProgramFailure, programFailureOf } from '../judge/judge-programs.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
@@ -34,12 +35,15 @@ export interface RecoveryOutcome {
 /**
  * Waits for a system that does not work at the end of its run: a node has not come up, or a kind of operation still
  * fails. Returns undefined if there is nothing to wait for. The probes are not part of the history.
+ *
+ * @param mustBeReady whether a node that fails its `isReady` counts as not started
  */
 export async function awaitRecovery(
 	test: PreparedTest,
 	cluster: Cluster,
 	recorded: Recorded,
 	signal?: AbortSignal,
+	mustBeReady = false,
 ): Promise<RecoveryOutcome | undefined> {
 	// Such a system starts at once, and `progress` has judged it by its own limit.
 	if (
@@ -49,9 +53,12 @@ export async function awaitRecovery(
 	)
 		return undefined;
 	const outage = new Outage(test, recorded);
-	if (outage.stalls.length === 0 && (recorded.faults.length === 0 || cluster.startingNodes().size === 0))
-		return undefined;
-	const wait = new RecoveryWait(test, cluster, recorded, outage);
+	const starting = (): ReadonlyMap<NodeId, number> => {
+		const unready = mustBeReady && isDeterministic(cluster) ? cluster.unreadyNodes() : [];
+		return new Map([...unready.map((node) => [node, 0] as const), ...cluster.startingNodes()]);
+	};
+	if (outage.stalls.length === 0 && (recorded.faults.length === 0 || starting().size === 0)) return undefined;
+	const wait = new RecoveryWait(test, cluster, recorded, outage, starting);
 	const abort = (): void => wait.finish(new AbortedError('Interrupted'));
 	signal?.throwIfAborted();
 	signal?.addEventListener('abort', abort);
@@ -77,6 +84,7 @@ class RecoveryWait {
 	readonly #cluster: Cluster;
 	readonly #outage: Outage;
 	readonly #prober: Prober;
+	readonly #startingNodes: Cluster['startingNodes'];
 	#finish: ((error?: Error) => void) | undefined;
 	#end: RecoveryOutcome['end'] = 'recovered';
 	#starts = 1;
@@ -87,7 +95,14 @@ class RecoveryWait {
 	#logs: RecoveryOutcome['logs'] | undefined;
 	#cancelPause = (): void => {};
 
-	constructor(test: PreparedTest, cluster: Cluster, { history }: Recorded, outage: Outage) {
+	constructor(
+		test: PreparedTest,
+		cluster: Cluster,
+		{ history }: Recorded,
+		outage: Outage,
+		startingNodes: Cluster['startingNodes'],
+	) {
+		this.#startingNodes = startingNodes;
 		this.#test = test;
 		this.#cluster = cluster;
 		this.#outage = outage;
@@ -123,7 +138,7 @@ class RecoveryWait {
 	}
 
 	get #starting(): ReadonlyMap<NodeId, number> {
-		return this.#cluster.startingNodes();
+		return this.#startingNodes();
 	}
 
 	/** The end of the user's limit, if it applies. A limit of the checker `progress` is about all operations together. */

@@ -14,6 +14,11 @@ const operationsMax = 3;
 
 type Results = Readonly<Record<string, CheckerResult>>;
 
+/** The result of a run with `--steps` that has skipped its last steps, unless the wait for a recovery decides. */
+export const endedEarly: CheckerResult = unknown(
+	'the system recovered only after the run had given up its remaining steps. Use --time instead of --steps',
+);
+
 /**
  * Converts the wait for a recovery to the result `recovery` of the verdict. It is absent if the system recovered in time.
  *

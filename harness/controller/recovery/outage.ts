@@ -1,8 +1,9 @@
 import type { CheckerInput, Completion, Invocation, NodeId } from '../../model/index.ts';
 import { errorOf } from '../answers/frequent-errors.ts';
+import { isServed } from '../answers/refusals.ts';
 import { faultsSince, restartedBy } from '../judge/suspect-faults.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { findStalls, isAnswer, isClientError, lastSuccessOf, probesOf, type Stall } from './stalls.ts';
+import { findStalls, lastSuccessOf, probesOf, type Stall } from './stalls.ts';
 
 export type Recorded = Pick<CheckerInput, 'history' | 'faults'>;
 
@@ -68,11 +69,8 @@ export class Outage {
 	}
 
 	hear(f: string, completion: Completion): void {
-		const error = completion.type === 'ok' ? undefined : (completion.error ?? '');
-		const isServed =
-			error === undefined ||
-			(completion.type === 'fail' ? isAnswer(f, error, this.#test.workload) : isClientError(error));
-		if (!isServed) this.#errors.set(f, [...(this.#errors.get(f) ?? []), error]);
+		if (completion.type !== 'ok' && !isServed(f, completion, this.#test.workload))
+			this.#errors.set(f, [...(this.#errors.get(f) ?? []), completion.error ?? '']);
 		else {
 			this.isTotal = false;
 			this.stalls = this.#clear(this.stalls).filter((stall) => stall.f !== f);

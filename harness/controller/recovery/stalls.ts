@@ -1,7 +1,7 @@
 import type { History, Invocation, Workload } from '../../model/index.ts';
 import { type Attempts, attemptsOf } from '../answers/attempts.ts';
 import { errorOf } from '../answers/frequent-errors.ts';
-import { isRefusal } from '../answers/refusals.ts';
+import { isClientError } from '../answers/refusals.ts';
 
 /** While other kinds of operations work, this many consecutive failures rule out chance. */
 const failuresMin = 10;
@@ -24,15 +24,6 @@ export interface Stall {
 }
 
 type Refusals = Pick<Workload, 'mayAlwaysFail'>;
-
-/** Whether the error of a failed operation is an answer of a working server: a refusal, or an HTTP status from 400 to 499. */
-export function isAnswer(f: string, error: string, workload: Refusals): boolean {
-	return isRefusal(f, error, workload) || isClientError(error);
-}
-
-export function isClientError(error: string): boolean {
-	return /\b(?:status|http)\W*4(?!21)\d\d\b/i.test(error);
-}
 
 /** @param healedAt when the last fault was healed, in nanoseconds */
 export function findStalls(history: History, workload: Refusals, healedAt: number): readonly Stall[] {

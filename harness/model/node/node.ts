@@ -46,6 +46,8 @@ export interface NodeProgram<Body extends MessageBody = MessageBody> {
 	clockChanged?(): void;
 	/** The number of failed starts while a restarted program is not up yet; otherwise undefined. */
 	failedStarts?(): number | undefined;
+	/** Whether a Linux program has become ready since its last start. */
+	isReadyForClients?(): boolean;
 	/** Frees resources outside the program's own data. Called once, after a crash or at the end of a run. */
 	dispose?(): void;
 }

@@ -10,7 +10,7 @@ export type RunOption = {
 	readonly isQuiet?: true;
 } & (
 	| RequiredNumber<'duration' | 'number' | 'clients'>
-	| { readonly type: 'duration' | 'share' | 'text' | 'schedule' | 'values' | 'nodes' | 'names' }
+	| { readonly type: 'duration' | 'share' | 'count' | 'text' | 'schedule' | 'values' | 'nodes' | 'names' }
 	| Choice
 );
 
@@ -72,6 +72,14 @@ export const runOptions = {
 		default: 60_000,
 		hasOwnDefault: true,
 		help: 'Duration of operations and faults, virtual in sim',
+	},
+	/**
+	 * Runs this many operations instead of running for `time`, then kills and restarts a node, and then stops and restarts it. After a
+	 * fault at a place, the run only checks the recovery. For Linux programs in the simulation.
+	 */
+	steps: {
+		type: 'count',
+		help: 'In sim, instead of --time: run this many operations, then kill, stop and restart a node',
 	},
 	/** How long clients continue after all faults are healed, before the final operations. */
 	recovery: {
@@ -202,7 +210,7 @@ type ValueOf<Option> = Option extends { readonly choices: readonly [string, ...(
 	? Word
 	: Option extends { readonly type: 'values' }
 		? { readonly [option: string]: JsonValue }
-		: Option extends { readonly type: 'share' | 'duration' }
+		: Option extends { readonly type: 'share' | 'duration' | 'count' }
 			? number
 			: Option extends { readonly type: 'names' }
 				? readonly string[]

@@ -122,8 +122,10 @@ export interface Workload {
 	 * The last reads, after everything is healed and the recovery time is over. Must be finite.
 	 *
 	 * @param earlier all events so far, in a workload with a `preparation`
+	 * @param round how often they have run before. With `--steps` they also run after each restart, up to the first operation
+	 * whose function begins with `final-`.
 	 */
-	finalOperations?(options: WorkloadOptions, earlier?: readonly GeneratorEvent[]): Generator;
+	finalOperations?(options: WorkloadOptions, earlier?: readonly GeneratorEvent[], round?: number): Generator;
 	/**
 	 * The operations of a control run, for a workload whose checker has learned its rules: the requests of the suspected run, one at a
 	 * time. They run on a fresh copy of the system without faults. Must be finite. The generator may throw a `ControlRunError`.

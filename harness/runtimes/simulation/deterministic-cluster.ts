@@ -33,6 +33,8 @@ export interface DeterministicCluster extends Cluster {
 	 * This has no effect on the run. A new call replaces an earlier one.
 	 */
 	haltAfter(time: number, visit: () => Promise<void>): void;
+	/** The nodes that are down, or have not become ready since their last start. Requires `pollsEachStart`. */
+	unreadyNodes(): readonly NodeId[];
 	/** What a node does at this moment. */
 	view(node: NodeId): NodeView;
 	/** The files of a node in a halted run. Dispose of them before the run continues. */

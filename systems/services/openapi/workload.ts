@@ -18,8 +18,8 @@ export const objectsWorkload: Workload = {
 		afterCrash: (_, earlier) => forEachResource(earlier, (resource) => readAll(resource, createdIn(earlier, resource))),
 	},
 	operations: (_, earlier = []) => rounds(learnedRulesIn(earlier)),
-	finalOperations: (_, earlier = []) =>
-		forEachResource(earlier, (resource) => finalRequests(resource, createdIn(earlier, resource))),
+	finalOperations: (_, earlier = [], round = 0) =>
+		forEachResource(earlier, (resource) => finalRequests(resource, createdIn(earlier, resource), round)),
 	controlRun: (suspected) => scripted(controlRun(suspected)),
 	checkers: [{ checker: 'api-objects' }, { checker: 'statistics' }],
 	// Many refusals are correct: sold out, deleted.
@@ -34,6 +34,7 @@ const finalReadsMax = 60;
 /** Values are made from numbers. Learning uses lower ones, and the rounds higher ones. */
 const firstSampleNumber = 800_000;
 const firstFinalNumber = 900_000;
+const numbersPerRound = 1000;
 
 /** A script that returns false if the service has stayed unavailable. */
 type Requests = Script<boolean>;
@@ -57,11 +58,11 @@ function createSamples(resource: LearnedResource): Requests {
  * Reads the objects, and then shows that each kind of write still works. The second list has one more object, unless pagination
  * truncates it. That shows whether the first one was complete.
  */
-function* finalRequests(resource: LearnedResource, ids: readonly string[]): Requests {
+function* finalRequests(resource: LearnedResource, ids: readonly string[], round: number): Requests {
 	const lists = resource.list === undefined ? [] : [get(resource.list)];
 	const chosen = [...new Set([...ids.slice(0, samplesMin), ...ids.slice(-finalReadsMax)])];
 	if (!(yield* sendAll(lists)) || !(yield* readAll(resource, chosen))) return false;
-	let n = firstFinalNumber;
+	let n = firstFinalNumber + round * numbersPerRound;
 	const created = yield* retried(() => creation(resource, ++n));
 	if (isUnavailable(created)) return false;
 	const sent = makeValues(resource.fields, n);

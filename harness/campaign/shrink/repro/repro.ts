@@ -82,6 +82,7 @@ type ReproOptions = Pick<
 	| 'branches'
 	| 'fileSystem'
 	| 'sectorSize'
+	| 'steps'
 	| 'scenario'
 	| 'image'
 	| 'compose'

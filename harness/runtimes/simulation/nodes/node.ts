@@ -219,6 +219,10 @@ export class SimulatedNode {
 		return this.#program?.failedStarts?.();
 	}
 
+	get isReady(): boolean {
+		return this.#program !== undefined && (this.#program.isReadyForClients?.() ?? true);
+	}
+
 	view(): NodeView {
 		const condition = this.#program === undefined ? 'down' : this.#paused ? 'paused' : 'up';
 		return { condition, state: this.inspect(), machine: this.#program?.machine?.() };

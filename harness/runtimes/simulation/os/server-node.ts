@@ -24,6 +24,7 @@ import { isPacket, type Packet } from './network/packet.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { Execution, LoadedProgram, ProgramEnd } from './program.ts';
 import { delayUntil, describeEnd, endedBySimulation, machineOf, viewOf } from './program-machine.ts';
+import { ReadinessPoll } from './readiness-poll.ts';
 import { type RestartEnvironment, restartDelayOf } from './restarts.ts';
 import { ServerMonitor } from './server-monitor.ts';
 
@@ -34,6 +35,8 @@ export interface ServerEnvironment extends RestartEnvironment {
 	later(delayMs: number, then: () => void): () => void;
 	/** Whether clients wait until this node can serve them. */
 	isAwaited(node: NodeId): boolean;
+	/** See `SimulationSettings`. */
+	readonly pollsEachStart?: boolean | undefined;
 	/** The client port of a node's server. Default: the port of `program`, the same on all nodes. */
 	portOf?(node: NodeId): number;
 	/** The node can serve clients. */
@@ -75,6 +78,7 @@ class ServerNode implements NodeProgram {
 	readonly #monitor: ServerMonitor;
 	readonly #supervisor: Supervisor;
 	#running: Execution | undefined;
+	#readiness: ReadinessPoll | undefined;
 	#inspection: Inspection = {};
 	#logTail: readonly string[] = [];
 	/** Whether the server has answered a client since its last start. */
@@ -99,7 +103,7 @@ class ServerNode implements NodeProgram {
 
 	start(): void {
 		this.#launch();
-		if (this.#options.isAwaited(this.#context.id)) this.#askWhetherReady();
+		if (this.#readiness === undefined && this.#options.isAwaited(this.#context.id)) this.#pollUntilReady();
 		if (this.#options.program.inspect !== undefined) this.#scheduleInspection();
 	}
 
@@ -145,7 +149,12 @@ class ServerNode implements NodeProgram {
 		return this.#supervisor.failedStarts ?? (mustListen && !this.#listens ? 0 : undefined);
 	}
 
+	isReadyForClients(): boolean {
+		return this.#readiness?.isReady === true;
+	}
+
 	dispose(): void {
+		this.#readiness?.close();
 		if (this.#listens) this.#options.firstStarts.worked(this.#context.id);
 		this.#monitor.close();
 		this.#running?.dispose();
@@ -183,6 +192,8 @@ class ServerNode implements NodeProgram {
 			...fromDefinition('files', () => filesOf(program, this.#monitor.place)),
 		]);
 		this.#supervisor.started();
+		if (this.#options.pollsEachStart)
+			this.#readiness = new ReadinessPoll({ ask: (then) => this.#askWhetherReady(then), later: this.#options.later });
 		this.#running = this.#loaded.start({
 			...machineOf(this.#context, epochMs),
 			provided,
@@ -218,6 +229,7 @@ class ServerNode implements NodeProgram {
 			this.#ended(end);
 			return;
 		}
+		if (this.#readiness?.isReady === false && (this.#port === 0 || this.#listens)) this.#readiness.listens();
 		const until = wait?.until ?? Number.POSITIVE_INFINITY;
 		if (until === Number.POSITIVE_INFINITY) this.#context.cancelTimer('program');
 		else {
@@ -228,6 +240,7 @@ class ServerNode implements NodeProgram {
 	#ended(end: ProgramEnd): void {
 		const { id, log, cancelTimer, setTimer } = this.#context;
 		this.#running = undefined;
+		this.#readiness?.close();
 		const ofSimulation = endedBySimulation(id, end);
 		if (ofSimulation !== undefined) throw ofSimulation;
 		this.#inspection = { ...this.#inspection, role: null };
@@ -269,8 +282,17 @@ class ServerNode implements NodeProgram {
 		});
 	}
 
-	#askWhetherReady(): void {
-		const { program, later, ready, notReady, firstStarts } = this.#options;
+	#pollUntilReady(): void {
+		this.#askWhetherReady((isReady) => {
+			if (isReady) return;
+			this.#options.later(readinessIntervalMs, () => {
+				if (!this.#monitor.isClosed) this.#pollUntilReady();
+			});
+		});
+	}
+
+	#askWhetherReady(then: (isReady: boolean) => void): void {
+		const { program, ready, notReady, firstStarts } = this.#options;
 		this.#monitor.ask(program.isReady ?? acceptsConnections, readinessLimitMs, (isReady) => {
 			if (isReady === true) {
 				firstStarts.worked(this.#context.id);
@@ -278,10 +300,8 @@ class ServerNode implements NodeProgram {
 				ready(this.#context.id);
 			} else {
 				notReady(this.#context.id, whyUnreachable(this.#context.id, program.port, this.#network.openPorts));
-				later(readinessIntervalMs, () => {
-					if (!this.#monitor.isClosed) this.#askWhetherReady();
-				});
 			}
+			then(isReady === true);
 		});
 	}
 }

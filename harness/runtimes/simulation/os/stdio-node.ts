@@ -126,6 +126,10 @@ class StdioNode implements NodeProgram {
 		return this.#isRestart ? this.#failedStarts : undefined;
 	}
 
+	isReadyForClients(): boolean {
+		return this.#isReady;
+	}
+
 	/** Files outlive a killed process. */
 	killed(): undefined {}
 

@@ -1,0 +1,94 @@
+import { clients, cycle, nothing, sequence, sleepMs } from '../../generator/index.ts';
+import type { Generator, GeneratorEvent, Invocation } from '../../model/index.ts';
+import { isServed } from '../answers/refusals.ts';
+import type { Script, TourContext } from './step.ts';
+
+/** After this many operations the clients pause, so that background work such as a compaction can finish. */
+const batchSize = 10;
+const pauseMs = 200;
+/** The backoff after each operation that was not served. Together they take 25 s, enough for a failover. */
+const backoffsMs = [20, 40, 80, 160, 320, 640, 1280, 2560, 5000, 5000, 5000, 5000] as const;
+const writesWanted = 2;
+/** Some workloads do not tell reads and writes apart by their function. */
+const servedMax = 8;
+const reads: readonly string[] = ['read', 'get', 'poll', 'peek', 'contains', 'compact'];
+
+/** Runs operations of the workload at the rate of the test, whatever their results. */
+export function* operate({ work, options }: TourContext, count: number): Script {
+	const paced = sequence([work.one(), sleepMs(1000 / options.rate)]);
+	for (let left = count; left > 0; left -= batchSize) {
+		yield { generator: cycle(paced, Math.min(left, batchSize)) };
+		yield { generator: sleepMs(pauseMs) };
+	}
+}
+
+/**
+ * Runs operations without pauses until two writes were acknowledged, and ends right after the second. Returns false if
+ * operations keep failing.
+ */
+export function* write({ work, workload }: TourContext): Script<boolean> {
+	let [writes, served, failures] = [0, 0, 0];
+	while (writes < writesWanted && (served < servedMax || (writes === 0 && failures > 0))) {
+		const [completion] = yield { generator: work.one() };
+		if (completion === undefined || served === 8 * servedMax) break;
+		if (completion.type === 'ok' && !reads.includes(completion.f)) writes++;
+		if (isServed(completion.f, completion, workload)) served++;
+		else if (failures === backoffsMs.length) return false;
+		else yield { generator: sleepMs(backoffsMs[failures++]!) };
+	}
+	return true;
+}
+
+/**
+ * Runs the workload's final operations. At the first one that is not served, it backs off and starts again. The last
+ * attempt runs all of them. Returns false if none was served.
+ *
+ * @param isLast whether the run ends with this step
+ */
+export function* read(tour: TourContext, isLast: boolean): Script<boolean> {
+	const isOk = (event: GeneratorEvent): boolean => isServed(event.f, event, tour.workload);
+	let partialRounds = 0;
+	for (const backoffMs of backoffsMs) {
+		const completions = yield { generator: readRound(tour, isLast, (event) => !isOk(event)) };
+		if (completions.every(isOk)) return true;
+		yield { generator: sleepMs(backoffMs) };
+		if (completions.some(isOk) && ++partialRounds === 3) break;
+	}
+	return (yield { generator: readRound(tour, isLast, () => false) }).some(isOk);
+}
+
+function readRound(
+	{ workload, options, work }: TourContext,
+	isLast: boolean,
+	endsRound: (completion: GeneratorEvent) => boolean,
+): Generator {
+	const earlier = workload.preparation === undefined ? [] : [...work.events];
+	let rest = clients(workload.finalOperations?.(options, earlier, work.readRounds++) ?? nothing);
+	const round: Generator = {
+		next(context) {
+			const next = rest.next(context);
+			if (next.type === 'exhausted') return next;
+			if (next.type === 'operation') {
+				const { time, invocation } = next.operation;
+				if (time > context.time) return { type: 'pending', rest: round, until: time };
+				if (mustBeLast(invocation)) {
+					if (!isLast) return { type: 'exhausted' };
+					work.end();
+				}
+			}
+			rest = next.rest;
+			return { ...next, rest: round };
+		},
+		update(context, event) {
+			const isEnd = event.process !== 'nemesis' && event.type !== 'invoke' && endsRound(event);
+			rest = isEnd ? nothing : rest.update(context, event);
+			return round;
+		},
+	};
+	return round;
+}
+
+/** Checkers assume that no write follows a `final-read` or a `final-poll`. */
+function mustBeLast({ f }: Invocation): boolean {
+	return f.startsWith('final-');
+}

@@ -1,0 +1,87 @@
+import { clients, nothing, sleepMs, timeLimitMs } from '../../generator/index.ts';
+import type { Nemesis, NodeId } from '../../model/index.ts';
+import { idleCrashes } from '../faults/idle-crashes.ts';
+import { awaitStart } from './await-start.ts';
+import { operate, read, write } from './client-steps.ts';
+import type { RestartKind } from './restarts.ts';
+import type { Script, TourContext } from './step.ts';
+import type { Strike } from './strike-log.ts';
+
+/** Each script returns whether it has run to its end. It ends early if the system does not recover. */
+export type TourScript = Script<boolean>;
+
+const fewOperations = 4;
+/** Many servers do their background work once a second. */
+const idleMs = 1100;
+/** A program may hang after an injected error. That is no bug, so it is killed after this time. */
+const startAfterErrorMs = 10_000;
+
+/** Waits for the first start, and runs the workload's preparation. */
+export function* prepare(tour: TourContext, crashes: readonly Nemesis[]): TourScript {
+	const { workload, options, work } = tour;
+	const { preparation } = workload;
+	if (preparation !== undefined) {
+		if (!(yield* awaitStart(tour, startAfterErrorMs))) {
+			for (const node of tour.cluster.unreadyNodes()) yield* restart(tour, 'kill', node);
+			if (!(yield* awaitStart(tour))) return false;
+		}
+		yield { generator: clients(timeLimitMs(options.timeMs / 2, preparation.operations(options))) };
+		yield { generator: clients(preparation.beforeCrashes?.(options, [...work.events]) ?? nothing) };
+		const learned = [...work.events];
+		yield { generator: idleCrashes(crashes, () => preparation.afterCrash(options, learned)) };
+	}
+	work.begin(workload.operations(options, preparation === undefined ? [] : [...work.events]));
+	return true;
+}
+
+/** The life of a node without a fault at a place: operations, a kill, and a clean shutdown. */
+export function* life(tour: TourContext, operations: number): TourScript {
+	yield* operate(tour, operations);
+	yield { generator: sleepMs(idleMs) };
+	yield* restart(tour, 'kill', tour.node);
+	if (!(yield* startAndWrite(tour))) return false;
+	yield* operate(tour, fewOperations);
+	yield* restart(tour, 'stop', tour.node);
+	return yield* lastStart(tour);
+}
+
+/** What follows a strike. `unsynced` is a node on which a sync has failed, in this strike or an earlier one. */
+export function* afterStrike(tour: TourContext, strike: Strike, unsynced: NodeId | undefined): TourScript {
+	const node = strike.fault.nodes[0]!;
+	if (strike.fault.kind === 'syscall-error') yield* afterError(tour, strike, node);
+	return yield* unsynced === undefined ? recovery(tour, 'kill', node) : recovery(tour, 'power-failure', unsynced);
+}
+
+/** Checks that a node recovers: start, read, write, crash right after the acknowledgement, start, write, read. */
+export function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScript {
+	if (!(yield* startAndWrite(tour))) return false;
+	yield* restart(tour, crash, node);
+	return yield* lastStart(tour);
+}
+
+function* afterError(tour: TourContext, { fault: { at }, isAcknowledged }: Strike, node: NodeId): Script {
+	// The program has ignored a failed sync. A later write could dirty the same page again, and hide the loss.
+	if (at.call === 'sync' && isAcknowledged && !tour.cluster.unreadyNodes().includes(node)) {
+		yield* restart(tour, 'power-failure', node);
+		return;
+	}
+	if (at.phase === 'serving' || (yield* awaitStart(tour, startAfterErrorMs))) yield* operate(tour, fewOperations);
+	yield* restart(tour, 'kill', node);
+}
+
+function* startAndWrite(tour: TourContext): TourScript {
+	if (!(yield* awaitStart(tour))) return false;
+	const isRead = yield* read(tour, false);
+	// Writes are tried even if reads fail, so that the verdict can name each kind of operation that no longer works.
+	return (yield* write(tour)) && isRead;
+}
+
+function* lastStart(tour: TourContext): TourScript {
+	if (!(yield* awaitStart(tour))) return false;
+	const isWritten = yield* write(tour);
+	return (yield* read(tour, true)) && isWritten;
+}
+
+function* restart({ restarts }: TourContext, kind: RestartKind, node: NodeId): Script {
+	yield { generator: restarts.restart(kind, node), isAtomic: true };
+}

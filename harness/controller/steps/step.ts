@@ -1,0 +1,32 @@
+import type { Generator, GeneratorEvent, NodeId, TestOptions, Workload } from '../../model/index.ts';
+import type { DeterministicCluster } from '../../runtimes/simulation/deterministic-cluster.ts';
+import type { Restarts } from './restarts.ts';
+import type { Work } from './work.ts';
+
+/** One step of a tour. It begins when all operations of the previous step have completed. */
+export interface Step {
+	readonly generator: Generator;
+	/** Whether the step runs to its end even if a fault strikes. */
+	readonly isAtomic?: boolean;
+}
+
+/** A sequence of steps, written as a JavaScript generator function. Each `yield` returns the completions of its step. */
+export type Script<Result = void> = globalThis.Generator<Step, Result, readonly GeneratorEvent[]>;
+
+/** What the scripts of a tour work with. */
+export interface TourContext {
+	readonly options: TestOptions;
+	readonly workload: Workload;
+	readonly cluster: Pick<DeterministicCluster, 'unreadyNodes' | 'startingNodes' | 'startNanos'>;
+	readonly work: Work;
+	readonly restarts: Restarts;
+	readonly startLimit: StartLimit;
+	/** The node that the tour restarts until a fault strikes. */
+	readonly node: NodeId;
+}
+
+/** When a tour stops waiting for a node that does not start. */
+export interface StartLimit {
+	readonly waitMs: number;
+	readonly failedStarts: number;
+}

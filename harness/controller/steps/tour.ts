@@ -1,0 +1,126 @@
+import { nemesis, nothing, once } from '../../generator/index.ts';
+import {
+	type Generator,
+	type GeneratorContext,
+	type GeneratorEvent,
+	type Nemesis,
+	type Next,
+	nodesOf,
+	type TestOptions,
+	type Workload,
+} from '../../model/index.ts';
+import { createRandom } from '../../model/support/seeded-random.ts';
+import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
+import { until } from './await-start.ts';
+import { Restarts } from './restarts.ts';
+import { afterStrike, life, prepare, recovery, type TourScript } from './scripts.ts';
+import type { Script, StartLimit, Step, TourContext } from './step.ts';
+import { StrikeLog } from './strike-log.ts';
+import { Work } from './work.ts';
+
+/** Where a tour continues another run, on the disk that a crash has left. It then only checks the recovery. */
+export interface Resumption {
+	readonly work: Work;
+	/** The completions of the operations that were pending at the crash. */
+	readonly completions: readonly GeneratorEvent[];
+	readonly startLimit: StartLimit;
+}
+
+/** Six minutes outlast the common five-minute lease, as in `awaitRecovery`. */
+const startWaitMs = 360_000;
+
+/**
+ * The generator of a run with `--steps`. It runs the scripts of `scripts.ts`, one step after the other. When a fault at a
+ * place strikes, it drops the rest of the script and continues with `afterStrike`. Unlike other generators, it is
+ * mutable and serves only one run.
+ */
+export class Tour implements Generator {
+	readonly work: Work;
+	/** The caller passes it the faults of the run. */
+	readonly strikes: StrikeLog = new StrikeLog();
+	/** A run may use only some of them. */
+	readonly nemeses: readonly Nemesis[];
+	/** False if the tour has ended early, because the system did not recover. */
+	isComplete = false;
+	readonly #context: Omit<TourContext, 'cluster'>;
+	readonly #idleCrashes: readonly Nemesis[];
+	readonly #resumption: Resumption | undefined;
+	#unheard: readonly GeneratorEvent[];
+	#script: Script | undefined;
+	#isInterruptible = false;
+	#step: Step = { generator: nothing };
+	#completions: GeneratorEvent[] = [];
+
+	constructor(options: TestOptions, workload: Workload, resumption?: Resumption) {
+		const restarts = new Restarts();
+		this.#resumption = resumption;
+		this.#unheard = resumption?.completions ?? [];
+		this.work = resumption?.work ?? new Work();
+		this.#idleCrashes = workload.preparation === undefined ? [] : [idleKill, idlePowerFailure];
+		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes];
+		const waitMs = options.recoveryLimitMs ?? startWaitMs;
+		const startLimit = resumption?.startLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
+		const node = createRandom(options.seed, 'tour').pick(nodesOf(options));
+		this.#context = { options, workload, work: this.work, restarts, startLimit, node };
+	}
+
+	/** Call it before the first `next`. */
+	begin(cluster: TourContext['cluster']): void {
+		this.#script = this.#run({ ...this.#context, cluster });
+	}
+
+	next(context: GeneratorContext): Next {
+		for (const event of this.#unheard) this.work.hear(context, event);
+		this.#unheard = [];
+		for (;;) {
+			const isInterrupted = this.#isInterruptible && this.strikes.hasNew && !this.#step.isAtomic;
+			const next = (isInterrupted ? nothing : this.#step.generator).next(context);
+			if (next.type === 'operation' && next.operation.time > context.time)
+				return { type: 'pending', rest: this, until: next.operation.time };
+			this.#step = { ...this.#step, generator: next.type === 'exhausted' ? nothing : next.rest };
+			if (next.type !== 'exhausted') return { ...next, rest: this };
+			if (context.freeProcesses.length < context.processes.length) return { type: 'pending', rest: this };
+			const { done, value } = this.#script!.next(this.#completions);
+			if (done) return next;
+			this.#step = value;
+			this.#completions = [];
+		}
+	}
+
+	update(context: GeneratorContext, event: GeneratorEvent): Generator {
+		this.work.hear(context, event);
+		if (event.f.startsWith('strike') && event.process === 'nemesis') return this;
+		if (event.process !== 'nemesis' && event.type !== 'invoke') {
+			this.#completions.push(event);
+			this.strikes.hearCompletion(event);
+		}
+		this.#step = { ...this.#step, generator: this.#step.generator.update(context, event) };
+		return this;
+	}
+
+	*#run(tour: TourContext): Script {
+		if (this.#resumption !== undefined) this.isComplete = yield* recovery(tour, 'kill', tour.node);
+		else if (yield* prepare(tour, this.#idleCrashes)) {
+			yield* this.#untilStrike(life(tour, tour.options.steps ?? 0));
+			while (this.strikes.hasNew) {
+				yield { generator: until(() => this.strikes.areHealed) };
+				yield* this.#untilStrike(afterStrike(tour, this.strikes.take(), this.strikes.nodeOfFailedSync));
+			}
+		}
+		yield { generator: nemesis(once({ f: 'heal-all', value: '' })) };
+	}
+
+	*#untilStrike(script: TourScript): Script {
+		this.#isInterruptible = true;
+		let completions: readonly GeneratorEvent[] = [];
+		while (!this.strikes.hasNew) {
+			const { done, value } = script.next(completions);
+			if (done) {
+				this.isComplete = value;
+				break;
+			}
+			completions = yield value;
+		}
+		this.#isInterruptible = false;
+	}
+}
