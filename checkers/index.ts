@@ -24,6 +24,7 @@ import { echo } from './workloads/echo.ts';
 import { kafka } from './workloads/kafka/index.ts';
 import { monotonic } from './workloads/monotonic/index.ts';
 import { setFull } from './workloads/set-full/index.ts';
+import { store } from './workloads/store/index.ts';
 import { totalQueue } from './workloads/total-queue/index.ts';
 import { uniqueIds } from './workloads/unique-ids.ts';
 
@@ -80,6 +81,7 @@ export {
 	rwRegister,
 	setFull,
 	statistics,
+	store,
 	totalQueue,
 	transactions,
 	uniqueIds,
@@ -101,6 +103,7 @@ export const checkers: readonly Checker[] = [
 	listAppend,
 	rwRegister,
 	bank,
+	store,
 	etcd,
 	causalReverse,
 	monotonic,

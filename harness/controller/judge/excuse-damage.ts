@@ -16,6 +16,7 @@ const destructive: readonly FaultKind[] = ['disk-bit-flip', 'disk-truncate', 'di
 
 /** The types and kinds of anomalies in which a read returns a value that no client wrote. */
 const wrongData: readonly string[] = [
+	'corrupt-value',
 	'invented-value',
 	'phantom',
 	'thin-air-read',
