@@ -22,6 +22,7 @@ import {
 } from './reports/index.ts';
 import {
 	commandServer,
+	defineStore,
 	maelstromServices,
 	maelstromWorkloads,
 	partOfCommand,
@@ -37,6 +38,7 @@ export const registry: Registry = {
 	servers,
 	builtIn: systems,
 	protocol: { workloads: maelstromWorkloads, services: maelstromServices },
+	defineStore,
 	serviceWorkloads,
 	commandServer: (server, client) => commandServer(server, client ?? clientOf(server), process.cwd()),
 	partsOfProject,

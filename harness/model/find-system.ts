@@ -8,30 +8,37 @@ import { splitCommandLine } from './support/command-line.ts';
 import { didYouMean, UsageError } from './support/errors.ts';
 import type { System, Workload } from './system/system.ts';
 
-/** Returns the system of a run: a server that a command starts, or else what `findSystem` finds. Throws a `UsageError`. */
+/**
+ * Returns the system of a run: a server that a command starts, or else what `findSystem` finds. Throws a `UsageError`.
+ */
 export function systemOf(
-	registry: Pick<Registry, 'systems' | 'servers' | 'protocol' | 'commandServer' | 'client'>,
-	{ system, server }: SystemChoice,
+	registry: Pick<Registry, 'systems' | 'servers' | 'protocol' | 'defineStore' | 'commandServer' | 'client'>,
+	{ system, server, workload }: SystemChoice & { readonly workload?: string | undefined },
 ): System {
-	if (server == null) return findSystem(registry, system);
+	if (server == null) return findSystem(registry, system, workload);
 	if (registry.commandServer === undefined) throw new UsageError(`The server \`${system}\` cannot be started here`);
 	return registry.commandServer(serverCommandOf(system, server), registry.client);
 }
 
 /**
  * Returns the system with this name. If the name is a path or a command line (`./node.py`, `go run ./cmd/kv`), the
- * system is that program, which must speak Maelstrom's protocol. Throws a `UsageError` that suggests the most similar name.
+ * system is that program, which must speak Maelstrom's protocol, or that of a store if the workload is `store`.
+ * Throws a `UsageError` that suggests the most similar name.
  */
 export function findSystem(
-	{ systems, servers = [], protocol }: Pick<Registry, 'systems' | 'servers' | 'protocol'>,
+	{ systems, servers = [], protocol, defineStore }: Pick<Registry, 'systems' | 'servers' | 'protocol' | 'defineStore'>,
 	name: string,
+	workload?: string,
 ): System {
 	const known = [...systems, ...servers];
 	const found = known.find((system) => system.name === name);
 	if (found !== undefined) return found;
 	// The command line becomes the name of the system, which is recorded and printed.
 	const command = commandWithoutSecrets(name);
-	if (/[\s/\\]/.test(name)) return executableSystem(command, protocol);
+	if (/[\s/\\]/.test(name)) {
+		const isStore = workload === 'store' && defineStore !== undefined;
+		return isStore ? defineStore({ name: command, command: wordsOf(command) }) : executableSystem(command, protocol);
+	}
 	const names = known.map((system) => system.name);
 	throw new UsageError(
 		`Expected a system, got \`${name}\`.${didYouMean(name, names)} To test an executable, give its path: \`./${name}\`.`,
@@ -44,9 +51,14 @@ export function findSystem(
  */
 const tolerated: readonly FaultKind[] = ['cut', 'delay', 'reorder', 'pause', 'burst', 'client-slow', 'client-crash'];
 
-function executableSystem(commandLine: string, { workloads, services }: Registry['protocol']): System {
+function wordsOf(commandLine: string): readonly [string, ...string[]] {
 	const [file, ...parameters] = splitCommandLine(commandLine);
 	if (file === undefined) throw new UsageError(`Expected a command, got \`${commandLine}\``);
+	return [file, ...parameters];
+}
+
+function executableSystem(commandLine: string, { workloads, services }: Registry['protocol']): System {
+	const [file, ...parameters] = wordsOf(commandLine);
 	return {
 		name: commandLine,
 		description: "A program that speaks Maelstrom's protocol",

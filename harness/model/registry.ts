@@ -25,6 +25,8 @@ export interface Registry {
 	readonly config?: string;
 	/** The workloads and services for executables that speak Maelstrom's protocol. */
 	readonly protocol: { readonly workloads: readonly Workload[]; readonly services: readonly Service[] };
+	/** Returns the system for a program that `--workload store` tests. */
+	readonly defineStore?: (store: { readonly name: string; readonly command: readonly [string, ...string[]] }) => System;
 	/** The workloads for a service with a client of its own. */
 	readonly serviceWorkloads?: readonly Workload[];
 	/** Returns the system for the command line of a server. Without a client, the command line names its program. */

@@ -87,7 +87,7 @@ export function singleTestOptions(
 	args: TestArguments & { readonly [Name in 'seed' | 'delays' | 'branches']?: string | undefined },
 	registry: Registry,
 ): PartialTestOptions {
-	const found = systemOf(registry, choice);
+	const found = systemOf(registry, { ...choice, workload: args.workload });
 	refuseImageWithout(args.image, [args.runtime ?? defaultRuntimeOf(programOf(found), args.image)]);
 	return {
 		...commonTestOptions(args, found.nodeCount),

@@ -162,12 +162,12 @@ function withDefaultMixes(matrix: CampaignMatrix, { config, registry }: LoadedCo
 /** Groups systems by their runtimes: the named ones, or each system's default. */
 function byRuntimes(
 	{ systems, server }: SystemGroup,
-	{ runtime: named, image }: CampaignArguments,
+	{ runtime: named, image, workload }: CampaignArguments,
 	registry: Registry,
 ): readonly Pick<CampaignMatrix, 'systems' | 'runtimes'>[] {
 	if (named !== undefined) return [{ systems, runtimes: runtimesIn(named) }];
 	const runtimeOf = (system: string): RuntimeName =>
-		defaultRuntimeOf(programOf(systemOf(registry, { system, server })), image);
+		defaultRuntimeOf(programOf(systemOf(registry, { system, server, workload })), image);
 	return [...new Set(systems.map(runtimeOf))].map((runtime) => ({
 		systems: systems.filter((name) => runtimeOf(name) === runtime),
 		runtimes: [runtime],
@@ -201,7 +201,8 @@ function byServer(choices: readonly SystemChoice[]): readonly SystemGroup[] {
 
 /** The number of nodes, to resolve a value such as `3n`. */
 function nodeCountOf({ systems, server }: SystemGroup, words: CampaignArguments, registry: Registry): number {
-	const counts = new Set(systems.map((system) => systemOf(registry, { system, server }).nodeCount));
+	const { workload } = words;
+	const counts = new Set(systems.map((system) => systemOf(registry, { system, server, workload }).nodeCount));
 	if (counts.size > 1 && words.nodes === undefined && words.concurrency?.endsWith('n')) {
 		throw new UsageError(
 			`Expected \`--nodes\` with \`--concurrency ${words.concurrency}\`, because the systems ${systems.join(', ')} have different numbers of nodes`,

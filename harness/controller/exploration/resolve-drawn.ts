@@ -39,8 +39,8 @@ export function resolveDrawn(given: PartialTestOptions, environment: DrawEnviron
 	if (name === null) return { options: resolveOptions({ ...given, seed }, registry, drawSeed), drewNemeses: false };
 
 	const strategy = strategyFor(name, checked.runtime);
-	// A strategy does not draw a cluster size for a program that fixes its own nodes.
-	const nodeCount = given.nodeCount ?? checked.nodeNames?.length;
+	// A strategy does not draw a cluster size if the program or the workload fixes it.
+	const nodeCount = given.nodeCount ?? checked.nodeNames?.length ?? workload.nodeCount;
 	const drawn = strategy.draw(system, registry, runtimeOf(checked.runtime), seed, nodeCount);
 	const drewNemeses = isSwarm || (given.nemeses === undefined && given.steps === undefined);
 	const options = resolveOptions(

@@ -58,6 +58,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	const program = withVariables(withSecrets(deployedProgram(system, mutant), options), variables);
 	assertRuns(system, program, registry, runtime);
 	const checkers = withRecoveryLimit(workload.checkers, options.recoveryLimitMs);
+	const createClient = workload.createClient ?? system.createClient;
 	const test: PreparedTest = {
 		options,
 		system,
@@ -65,7 +66,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		variables,
 		nodes: nodesOf(options),
 		workload,
-		createClient: workload.createClient ?? system.createClient,
+		createClient: workload.wrapClient?.(createClient) ?? createClient,
 		nemeses: options.nemeses
 			.map((name) => findNemesis(registry.nemeses, name, nodesOf(options)))
 			.map((nemesis) => servedPart(nemesis, program, runtime)),

@@ -71,7 +71,7 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 		...(runtime === 'sim' && mayRunElsewhere(program) && { choosesSimulation: true as const }),
 		nemeses: [...new Set(nemeses)],
 		mutant: mutant?.name ?? null,
-		nodeCount: nodes?.length ?? checkNodeCount(given.nodeCount ?? system.nodeCount, system),
+		nodeCount: nodes?.length ?? nodeCountOf(given, system, workload),
 		...(nodes !== undefined && { nodeNames: nodes }),
 		...((given.firstNode ?? system.firstNode) === 0 && { firstNode: 0 as const }),
 		...common,
@@ -124,7 +124,8 @@ export function defaultRuntimeOf(program: Program, image?: string): RuntimeName 
 		case 'wasi':
 			return 'sim';
 		case 'executable':
-			return 'process';
+			// Only the simulation can cut the power of a store.
+			return program.protocol === 'store' ? 'sim' : 'process';
 		case 'server':
 			return program.image === undefined || (image === undefined && prefersSimulation(program)) ? 'sim' : 'docker';
 		case 'compose':
@@ -198,6 +199,14 @@ function checkSeed(seed: string): string {
 		throw new UsageError(`Expected a seed to be a whole number from 0 to ${seedMax}, got \`${seed}\``);
 	}
 	return String(BigInt(seed));
+}
+
+function nodeCountOf({ nodeCount }: PartialTestOptions, system: System, workload: Workload): number {
+	if (nodeCount === undefined || nodeCount === (workload.nodeCount ?? nodeCount))
+		return checkNodeCount(nodeCount ?? workload.nodeCount ?? system.nodeCount, system);
+	throw new UsageError(
+		`Expected \`--nodes ${workload.nodeCount}\` for the workload \`${workload.name}\`, got \`${nodeCount}\``,
+	);
 }
 
 function checkNodeCount(count: number, { name, nodeCountMin = 1, nodeCountMax = nodesMax }: System): number {

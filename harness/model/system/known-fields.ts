@@ -53,7 +53,7 @@ const mutant: Fields<Mutant> = {
 
 const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { readonly kind: Kind }>> } = {
 	node: { kind: true, createNode: true },
-	executable: { kind: true, command: true, env: true },
+	executable: { kind: true, protocol: true, command: true, env: true },
 	wasi: { kind: true, file: true, args: true, env: true },
 	server: {
 		kind: true,

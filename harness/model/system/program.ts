@@ -22,6 +22,8 @@ export interface ContextProgram {
  */
 export interface ExecutableProgram {
 	readonly kind: 'executable';
+	/** `store` if it answers `put`, `delete`, `get` and `compact` (docs/stores.md) instead of Maelstrom's messages. */
+	readonly protocol?: 'store';
 	/** The file and its arguments. A relative path is resolved against Faultline's working directory. */
 	readonly command: readonly [string, ...string[]];
 	/** Variables to add to the controller's environment. */

@@ -141,6 +141,10 @@ export interface Workload {
 	readonly options?: readonly WorkloadOption[];
 	/** The client of this workload, if it cannot use that of the system. */
 	readonly createClient?: CreateClient;
+	/** Adapts the client, whether it is the system's or the workload's: it may translate operations and their results. */
+	wrapClient?(createClient: CreateClient): CreateClient;
+	/** The only size of cluster that its checkers can judge. It overrides that of the system. */
+	readonly nodeCount?: number;
 	/** Defaults of this workload. They override those of its system. */
 	readonly defaults?: TestDefaults;
 	/** The default mix of nemeses for this workload, by name, if it differs from that of the system. */

@@ -67,6 +67,10 @@ export class ProgramProcess implements RunningProgram {
 		return this.#writer.write(this.#nextMessageId === undefined ? message : { id: this.#nextMessageId(), ...message });
 	}
 
+	sendLine(line: string): void {
+		this.#writer.writeLine(line);
+	}
+
 	async kill(): Promise<void> {
 		this.#signal('SIGKILL');
 	}

@@ -56,7 +56,7 @@ export class ConnectedClient<Connection> implements AsyncClient {
 			if (!(await this.#options.recover?.(connection, error as Error).catch(() => false))) this.close();
 			const completion = this.#options.completionOf(error as Error, invocation);
 			// A read changes nothing.
-			return invocation.f === 'read' ? { ...completion, type: 'fail' } : completion;
+			return ['read', 'get'].includes(invocation.f) ? { ...completion, type: 'fail' } : completion;
 		}
 	}
 

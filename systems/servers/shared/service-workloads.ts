@@ -1,5 +1,6 @@
 import { fromFunction, limit, repeat } from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
+import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, queue, register, set } from './workloads.ts';
 
 const read: Invocation = { f: 'read', value: null };
@@ -68,4 +69,5 @@ export const serviceWorkloads: readonly Workload[] = [
 	set,
 	queue,
 	{ ...lock, description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?' },
+	storeWorkload,
 ];

@@ -14,8 +14,11 @@ import { nodeImageOf, withEngine } from './with-engine.ts';
 
 /** Each node is a container without a network, and exchanges messages through stdin and stdout. */
 export const executableInDocker: Launcher<'executable', DockerRuntimeOptions> = {
-	// The content of the user's image is unknown here.
-	runs: (program, { image }) => (image === undefined ? runsInBaseImage(program) : supported),
+	runs(program, { image }) {
+		if (program.protocol === 'store') return unsupported("its containers only pass on Maelstrom's messages");
+		// The content of the user's image is unknown here.
+		return image === undefined ? runsInBaseImage(program) : supported;
+	},
 	supports,
 	supportsPowerFailure: () => supported,
 	deploy: (deployment, options) =>

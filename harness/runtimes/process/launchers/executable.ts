@@ -6,6 +6,7 @@ import { executableBackend } from '../../shared/real-time/stdio-backend.ts';
 import { type Support, supported, unsupported } from '../../support.ts';
 import { LocalProcesses } from '../local-processes.ts';
 import { executableCommands } from '../node-commands.ts';
+import { StoreProcesses } from '../store-processes.ts';
 import { nodeReadyTimeoutMs, type ProcessRuntimeOptions } from './options.ts';
 import { supportsOnHost } from './signals.ts';
 
@@ -16,11 +17,15 @@ export const executableAsProcess: Launcher<'executable', ProcessRuntimeOptions> 
 	supports,
 	supportsPowerFailure: () => supported,
 	deploy(deployment, { readyTimeoutMs = nodeReadyTimeoutMs }) {
-		const place = new LocalProcesses(deployment.runId, (folder) => executableCommands(deployment.program, folder));
+		const { runId, program } = deployment;
+		const processes = new LocalProcesses(runId, (folder) => executableCommands(program, folder));
 		return RealCluster.deploy(deployment, {
 			runtime: 'process',
 			supports,
-			createBackend: (events) => executableBackend({ deployment, place, readyTimeoutMs }, events),
+			createBackend: (events) => {
+				const place = program.protocol === 'store' ? new StoreProcesses(processes, events, readyTimeoutMs) : processes;
+				return executableBackend({ deployment, place, readyTimeoutMs }, events);
+			},
 		});
 	},
 };

@@ -20,10 +20,15 @@ export class LineWriter {
 
 	/** Returns false if the value is lost. */
 	write(value: object): boolean {
+		return this.writeLine(lineOf(value));
+	}
+
+	/** Like `write`, for a line that is not JSON. */
+	writeLine(line: string): boolean {
 		const stream = this.#stream;
 		if (!stream.writable || stream.writableLength + this.#waiting.length > backlogMax) return false;
 		if (this.#waiting === '') setImmediate(() => this.#flush());
-		this.#waiting += `${lineOf(value)}\n`;
+		this.#waiting += `${line}\n`;
 		return true;
 	}
 

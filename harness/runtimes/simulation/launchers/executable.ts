@@ -28,8 +28,14 @@ export const executableInSimulation: SimulationLauncher<'executable'> = {
 		}),
 };
 
+/** Compiled modules are not files of the store, and a power failure may leave half of one. Python still reads those that exist. */
+const noBytecodeFiles = { PYTHONDONTWRITEBYTECODE: '1' } as const;
+
 function load(program: ExecutableProgram, restarts: RestartEnvironment): LoadedNodes {
 	const command = withInterpreter(program.command);
-	const env = { ...simulatedOutputEnv, ...program.env };
-	return loadLinuxNodes(process.cwd(), (programs) => stdioNode(programs, { command, env, epochMs, restarts }));
+	const { protocol } = program;
+	const env = { ...simulatedOutputEnv, ...(protocol === 'store' && noBytecodeFiles), ...program.env };
+	return loadLinuxNodes(process.cwd(), (programs) =>
+		stdioNode(programs, { command, protocol, env, epochMs, restarts }),
+	);
 }

@@ -16,6 +16,7 @@ import { createRandom } from '../../../model/support/seeded-random.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { DiskError } from '../../shared/disk-error.ts';
 import { describeMalformed, isInspectionBody } from '../../shared/inspection-message.ts';
+import { StoreMemory, StoreProtocol } from '../../shared/store-protocol.ts';
 import { NetworkStack } from './network/network-stack.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { Execution, LoadedProgram, ProgramEnd, ProgramEnvironment } from './program.ts';
@@ -25,6 +26,8 @@ import { type RestartEnvironment, restartDelayOf } from './restarts.ts';
 export interface StdioNodeOptions {
 	/** The command line, for a program from the host. */
 	readonly command?: readonly string[];
+	/** Set if the program speaks the protocol of a store instead of Maelstrom's. */
+	readonly protocol?: 'store' | undefined;
 	/** The arguments, for a WASI module. */
 	readonly args?: readonly string[];
 	readonly env?: Readonly<Record<string, string>>;
@@ -41,6 +44,7 @@ interface SharedByNodes {
 	nextProcessId(node: NodeId): number;
 	/** The nodes that have answered `init` at least once. */
 	readonly worked: Set<NodeId>;
+	readonly storeMemory: StoreMemory;
 }
 
 /** The time that Maelstrom allows. */
@@ -50,12 +54,12 @@ const controller = 'controller';
 const integerMark = '\u2063';
 const logLinesKept = 20;
 
-/** The program of a node that speaks Maelstrom's protocol on stdin and stdout. */
+/** The program of a node that speaks Maelstrom's protocol, or that of a store, on stdin and stdout. */
 export function stdioNode(program: LoadedProgram, options: StdioNodeOptions = {}): CreateNode {
 	const ids = new ProcessIds();
 	// In real time, each start is a separate host process.
 	const idOf = (node: NodeId): number => (options.epochMs === undefined ? process.pid : ids.next(node));
-	const shared: SharedByNodes = { nextProcessId: idOf, worked: new Set() };
+	const shared: SharedByNodes = { nextProcessId: idOf, worked: new Set(), storeMemory: new StoreMemory() };
 	return (context) => new StdioNode(context, program, { ...options, ...shared });
 }
 
@@ -65,6 +69,7 @@ class StdioNode implements NodeProgram {
 	readonly #options: StdioNodeOptions & SharedByNodes;
 	readonly #notice = new SdkNotice();
 	#program: Execution | undefined;
+	#store: StoreProtocol | undefined;
 	/** Requests that arrived before the program had answered `init`. */
 	#early: Message[] | undefined = [];
 	#isReady = false;
@@ -87,13 +92,15 @@ class StdioNode implements NodeProgram {
 
 	start(): void {
 		const { id, peers, setTimer } = this.#context;
+		this.#store = this.#options.protocol === 'store' ? this.#storeProtocol() : undefined;
 		this.#program = this.#loaded.start(this.#programEnvironment());
 		this.#program.start();
 		const ids = [id, ...peers].sort((a, b) => Number(a.slice(1)) - Number(b.slice(1)));
 		// The controller decides how long a restart may take.
 		if (!this.#isRestart) {
 			setTimer('init', initTimeoutMs, () => {
-				throw this.#failure(`did not answer \`init\` within ${initTimeoutMs / 1000} s`);
+				const silence = this.#store?.describeSilence(initTimeoutMs);
+				throw this.#failure(silence ?? `did not answer \`init\` within ${initTimeoutMs / 1000} s`);
 			});
 		}
 		this.#feed({
@@ -154,9 +161,30 @@ class StdioNode implements NodeProgram {
 		setTimer('restart', delayMs, () => this.start());
 	}
 
+	#storeProtocol(): StoreProtocol {
+		const { storeMemory: memory, restarts } = this.#options;
+		const healthyFor = (): number => restarts?.healthyFor() ?? 0;
+		return new StoreProtocol({ node: this.#context.id, memory, healthyFor, log: (line) => this.#logLine(line) });
+	}
+
 	#feed(message: Message): void {
+		if (this.#store === undefined) {
+			this.#feedLine(unquoteLargeIntegers(JSON.stringify({ id: ++this.#messageCount, ...message }), integerMark));
+			return;
+		}
+		const refusal = this.#store.request(message);
+		if (refusal !== undefined) this.#context.send(refusal.dest, refusal.body);
+		this.#feedStore();
+	}
+
+	#feedStore(): void {
+		const line = this.#program && this.#store?.nextLine();
+		if (line !== undefined) this.#feedLine(line);
+	}
+
+	#feedLine(line: string): void {
 		const program = this.#program!;
-		program.feed(unquoteLargeIntegers(JSON.stringify({ id: ++this.#messageCount, ...message }), integerMark));
+		program.feed(line);
 		if (program.wait?.stdin) program.resume();
 		this.#settle();
 	}
@@ -186,6 +214,7 @@ class StdioNode implements NodeProgram {
 		const until = wait?.until ?? Number.POSITIVE_INFINITY;
 		if (until === Number.POSITIVE_INFINITY) this.#context.cancelTimer('program');
 		else this.#context.setTimer('program', delayUntil(this.#context, until), () => this.#resume());
+		this.#feedStore();
 		this.#deliverEarly();
 	}
 
@@ -198,7 +227,9 @@ class StdioNode implements NodeProgram {
 
 	#output(line: string): void {
 		if (this.#notice.includes(line)) return;
-		const { dest, body } = this.#parse(line);
+		const message = this.#store === undefined ? this.#parse(line) : this.#store.receive(line);
+		if (message === undefined) return;
+		const { dest, body } = message;
 		if (dest === controller && !this.#isReady && body.type === 'init_ok') {
 			this.#isReady = true;
 			this.#options.worked.add(this.#context.id);
@@ -232,6 +263,11 @@ class StdioNode implements NodeProgram {
 		return new RuntimeError('program-failed', `${id} ${what}${this.#log()}`, { node: id });
 	}
 
+	#logLine(line: string): void {
+		this.#logTail = [...this.#logTail, line].slice(-logLinesKept);
+		this.#context.log(line);
+	}
+
 	#log(): string {
 		return this.#logTail.length === 0 ? '' : `. The end of its log:\n${this.#logTail.join('\n')}`;
 	}
@@ -254,10 +290,7 @@ class StdioNode implements NodeProgram {
 			processId: nextProcessId(this.#context.id),
 			...(command !== undefined && { network: this.#loopback() }),
 			output: (line) => this.#output(line),
-			log: (line) => {
-				this.#logTail = [...this.#logTail, line].slice(-logLinesKept);
-				this.#context.log(line);
-			},
+			log: (line) => this.#logLine(line),
 			diskRefused: (reason) => {
 				this.#diskRefusal = reason;
 			},

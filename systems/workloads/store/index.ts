@@ -1,0 +1,2 @@
+export { defineStore, type StoreDefinition } from './system.ts';
+export { storeWorkload } from './workload.ts';
