@@ -2,7 +2,7 @@ import type { HttpOptions, NodeId, SendRequest } from '../../../harness/model/in
 
 /** The response fields that are used here. etcd omits fields with default values, and sends 64-bit numbers as strings. */
 export interface Answer {
-	readonly header?: { readonly member_id?: string };
+	readonly header?: { readonly member_id?: string; readonly revision?: string };
 	readonly kvs?: readonly { readonly value: string }[];
 	readonly succeeded?: boolean;
 	readonly leader?: string;

@@ -1,9 +1,11 @@
 import type { System } from '../../../harness/model/index.ts';
+import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, register } from '../shared/workloads.ts';
 import { etcdClient } from './client.ts';
 import { etcdLockClient } from './lock.ts';
 import { members } from './members.ts';
 import { etcdServer, etcdWith } from './program.ts';
+import { etcdStoreClient } from './store.ts';
 
 /** etcd 3: a register on each key, with linearizable or serializable reads. */
 export const etcd: System = {
@@ -28,6 +30,7 @@ export const etcd: System = {
 			description: `${lock.description}. A write requires that the lock still belongs to the writer`,
 			createClient: etcdLockClient('fenced'),
 		},
+		{ ...storeWorkload, createClient: etcdStoreClient },
 	],
 	defaultWorkload: 'register',
 	nemeses: ['partition', 'crash', 'pause'],

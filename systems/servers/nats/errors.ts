@@ -4,10 +4,11 @@ import { type Completion, textOfError } from '../../../harness/model/index.ts';
 /** Codes (`err_code`) with which JetStream refuses a message before it stores it. README.md says when each of them occurs. */
 const refusals: readonly number[] = [10_054, 10_071];
 /** The server's answer when nobody subscribes to the subject, not even a stream. */
-const noResponders = '503';
-/** The `err_code`s of requests about a stream, or a consumer, that does not exist. */
+export const noResponders = '503';
+/** The `err_code`s of requests about a stream, a consumer or a message that does not exist. */
 export const noStream = 10_059;
 export const noConsumer = 10_014;
+export const noMessage = 10_037;
 export function hasErrorCode(error: unknown, code: number): boolean {
 	return (error as Partial<NatsError>).api_error?.err_code === code;
 }

@@ -1,5 +1,7 @@
 import type { System } from '../../../harness/model/index.ts';
+import { storeWorkload } from '../../workloads/store/index.ts';
 import { queue, register, set } from '../shared/workloads.ts';
+import { natsBucketClient } from './bucket-client.ts';
 import { natsClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { natsServer } from './program.ts';
@@ -39,6 +41,7 @@ export const nats: System = {
 			createClient: natsQueueClient('none'),
 			defaults: queueDefaults,
 		},
+		{ ...storeWorkload, createClient: natsBucketClient },
 	],
 	defaultWorkload: 'set',
 	nemeses: ['partition', 'crash', 'pause'],

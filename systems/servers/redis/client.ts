@@ -64,7 +64,7 @@ class RedisClient implements AsyncClient {
 			this.#disconnect();
 			const completion = completionOf(error as Error);
 			// A read changes nothing.
-			return invocation.f === 'read' ? { ...completion, type: 'fail' } : completion;
+			return ['read', 'get'].includes(invocation.f) ? { ...completion, type: 'fail' } : completion;
 		}
 	}
 
@@ -110,7 +110,10 @@ class RedisClient implements AsyncClient {
 			case 'add':
 				await redis.sadd(setKey, String(value));
 				return this.#written(redis, value);
+			case 'get':
+				return { type: 'ok', value: await redis.get(String(key)) };
 			case 'write':
+			case 'put':
 				await redis.set(String(key), String(value));
 				return this.#written(redis, value);
 			case 'cas': {
@@ -118,8 +121,14 @@ class RedisClient implements AsyncClient {
 				const isDone = await redis.eval(compareAndSet, 1, String(key), String(from), String(to));
 				return isDone === 1 ? this.#written(redis, value) : { type: 'fail', error: 'another value' };
 			}
+			case 'delete':
+				await redis.del(String(key));
+				return this.#written(redis, value);
+			case 'compact':
+				await startRewrite(redis);
+				return { type: 'ok', value };
 			default:
-				throw unknownOperation(f, ['read', 'write', 'cas', 'add']);
+				throw unknownOperation(f, ['read', 'write', 'cas', 'add', 'put', 'delete', 'get', 'compact']);
 		}
 	}
 
@@ -133,6 +142,13 @@ class RedisClient implements AsyncClient {
 
 async function elements(redis: Redis): Promise<readonly number[]> {
 	return (await redis.smembers(setKey)).map(Number);
+}
+
+/** Starts a rewrite of the append-only file, unless one is running. */
+async function startRewrite(redis: Redis): Promise<void> {
+	await redis.bgrewriteaof().catch((error: Error) => {
+		if (!error.message.includes('already in progress')) throw error;
+	});
 }
 
 function numberOf(text: string | null): number | null {

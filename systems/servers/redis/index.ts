@@ -1,5 +1,6 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { System } from '../../../harness/model/index.ts';
+import { storeWorkload } from '../../workloads/store/index.ts';
 import { register, set } from '../shared/workloads.ts';
 import { redisClient } from './client.ts';
 import { loadClient } from './connection.ts';
@@ -27,6 +28,7 @@ export const redis: System = {
 			operations: () => fromFunction((_, index) => ({ f: 'add', value: index })),
 		},
 		register,
+		storeWorkload,
 	],
 	defaultWorkload: 'set',
 	nemeses: ['partition', 'crash', 'pause'],

@@ -1,0 +1,47 @@
+import {
+	asyncClient,
+	type ClientContext,
+	type CreateClient,
+	type Invocation,
+	unknownOperation,
+} from '../../../harness/model/index.ts';
+import { completionOf } from './errors.ts';
+import { type Answer, post } from './gateway.ts';
+
+/** The client of the workload `store`. */
+export const etcdStoreClient: CreateClient = asyncClient((context) => ({
+	async invoke(invocation) {
+		try {
+			return { type: 'ok', value: await perform(context, invocation) };
+		} catch (error) {
+			const completion = completionOf(error as Error);
+			return invocation.f === 'get' ? { ...completion, type: 'fail' } : completion;
+		}
+	},
+}));
+
+type Ask = (method: string, body: object) => Promise<Answer>;
+
+async function perform({ home, http }: ClientContext, { f, key, value }: Invocation): Promise<string | null> {
+	const name = btoa(String(key));
+	const ask: Ask = (method, body) => post(http, home, method, body);
+	if (f === 'get') {
+		const { kvs: [found] = [] } = await ask('kv/range', { key: name });
+		return found === undefined ? null : atob(found.value ?? '');
+	}
+	if (f === 'put') await ask('kv/put', { key: name, value: btoa(String(value)) });
+	else if (f === 'delete') await ask('kv/deleterange', { key: name });
+	else if (f === 'compact') await compact(ask);
+	else throw unknownOperation(f, ['put', 'delete', 'get', 'compact']);
+	return null;
+}
+
+/** Drops all old revisions, and rewrites the database file. */
+async function compact(ask: Ask): Promise<void> {
+	const { header } = await ask('kv/range', { key: btoa('none') });
+	await ask('kv/compaction', { revision: header?.revision, physical: true }).catch((error: Error) => {
+		// Nothing has changed since the last compaction.
+		if (!error.message.includes('required revision has been compacted')) throw error;
+	});
+	await ask('maintenance/defragment', {});
+}
