@@ -83,11 +83,14 @@ export class ClientProcess {
 	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */
 	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
 		const { cluster, create, operationTimeoutMs } = this.#environment;
+		const operations = isDeterministic(cluster) ? cluster.clientOperations : undefined;
+		operations?.began(`c${this.#process}`, invocation.f);
 		let open = true;
 		const finish = (completion: Completion): void => {
 			if (!open) return;
 			open = false;
 			cancelLimit();
+			operations?.ended(`c${this.#process}`, completion.type === 'ok');
 			complete(completion);
 		};
 		const answer = (completion: Completion): void => {

@@ -11,12 +11,15 @@ import type { ClientLoop } from '../clients/virtual-time/client-loop.ts';
 import type { Cluster, Connection } from '../cluster.ts';
 import type { NodeFiles, NodeView } from './node-view.ts';
 import type { Packet } from './os/network/packet.ts';
+import type { ClientOperations } from './places/cluster-places.ts';
 
 /** What only the simulation can do, because it controls time and every event. `SimulatedCluster` implements it. */
 export interface DeterministicCluster extends Cluster {
 	readonly runtime: 'sim';
 	/** Runs the promises of clients in virtual time. */
 	readonly clientLoop: ClientLoop;
+	/** Clients report their operations here. Undefined unless the nodes run Linux programs. */
+	readonly clientOperations: ClientOperations | undefined;
 	/** Starts a program of the host as a client, in virtual time. */
 	startProgram(
 		client: ClientId,

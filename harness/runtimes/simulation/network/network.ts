@@ -59,6 +59,11 @@ export class SimulatedNetwork {
 		this.#link(link.from, link.to).condition = condition;
 	}
 
+	/** No later message of this sender overtakes those that are in flight now. */
+	deliverFirst(src: string): void {
+		for (const link of this.#links.get(src)?.values() ?? []) link.firstAllowed = link.lastArrival + 1;
+	}
+
 	/** The number of messages that these nodes have sent to each other. */
 	countBetween(names: readonly string[]): number {
 		const links = names.flatMap((from) => names.map((to) => this.#links.get(from)?.get(to)));
@@ -93,7 +98,9 @@ export class SimulatedNetwork {
 			this.#environment.trace.recordMessage(this.#environment.now(), link.dropped, number, body.type);
 			return;
 		}
-		this.#environment.schedule(this.#environment.now() + delay + extra, new InFlightMessage(this, link, number, body));
+		const arrival = Math.max(this.#environment.now() + delay + extra, link.firstAllowed);
+		if (arrival > link.lastArrival) link.lastArrival = arrival;
+		this.#environment.schedule(arrival, new InFlightMessage(this, link, number, body));
 	}
 
 	/** The additional delay of a message on a faulty link; undefined if the queue is full. */
@@ -136,6 +143,8 @@ export class SimulatedNetwork {
 				dest: to,
 				condition: healthyLink,
 				messages: 0,
+				lastArrival: 0,
+				firstAllowed: 0,
 				queue: new LinkQueue(),
 				delay: this.#delays(from, to, random),
 				random,
@@ -174,6 +183,10 @@ interface LinkState {
 	condition: LinkCondition;
 	/** The number of sent messages. */
 	messages: number;
+	/** When the last of the sent messages arrives. */
+	lastArrival: number;
+	/** No new message arrives before this time. */
+	firstAllowed: number;
 	readonly queue: LinkQueue;
 	readonly random: Random;
 	/** The delay in nanoseconds of a message that is sent now, without faults. */

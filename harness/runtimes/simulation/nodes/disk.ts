@@ -43,6 +43,8 @@ export interface DiskEnvironment {
 }
 
 interface RunningSync extends Sync {
+	/** Whether it fails whatever the condition of the disk. */
+	readonly fails: boolean;
 	complete(): void;
 }
 
@@ -62,6 +64,7 @@ export class SimulatedDisk implements Storage {
 	/** The syncs that were in progress when the last process died. */
 	#abandoned: readonly Sync[] = [];
 	#condition: DiskCondition = healthyDisk;
+	#failsNextSync = false;
 	/** The records in durable files with a wrong checksum. */
 	#flipped: readonly { readonly file: string; readonly index: number }[] = [];
 	readonly #first: Readonly<Record<string, readonly JsonValue[]>>;
@@ -149,7 +152,7 @@ export class SimulatedDisk implements Storage {
 		this.#environment.record('sync', which, upTo);
 		const complete = (): void => {
 			this.#writeBack();
-			const refusal = this.#refusal(sync);
+			const refusal = sync.fails ? new DiskError('EIO: a write failed') : this.#refusal(sync);
 			if (refusal !== undefined && refused === undefined) throw refusal;
 			if (refusal === undefined) this.#complete(sync);
 			else this.#stale.add(this.#unsynced.fail(sync));
@@ -157,9 +160,20 @@ export class SimulatedDisk implements Storage {
 			if (refusal === undefined) then();
 			else refused?.(refusal.reason);
 		};
-		const sync = { ...covered, upTo, complete };
+		const sync: RunningSync = { ...covered, upTo, fails: this.#failsNextSync, complete };
+		this.#failsNextSync = false;
 		this.#inOrder(Math.max(this.#drawLatency(), 1), sync);
 		this.#environment.syncBegan?.();
+	}
+
+	/** Makes the first sync that `begin` starts fail with `EIO`. */
+	withFailingSync<Result>(begin: () => Result): Result {
+		this.#failsNextSync = true;
+		try {
+			return begin();
+		} finally {
+			this.#failsNextSync = false;
+		}
 	}
 
 	flush(file: string, reason: FlushReason): void {

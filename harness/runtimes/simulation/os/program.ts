@@ -2,6 +2,7 @@ import type { DiskRefusal, Random, RunningProcess } from '../../../model/index.t
 import type { FileStoreOptions } from './files/file-store.ts';
 import type { FileSystem } from './files/file-system.ts';
 import type { NetworkStack } from './network/network-stack.ts';
+import type { HasPlaces } from './program-places.ts';
 import type { ByteStreams } from './standard-streams.ts';
 
 /** The clocks of the node that a program runs on. */
@@ -13,7 +14,7 @@ export interface NodeClocks {
 }
 
 /** The parts of a simulated machine that a program uses. */
-export interface ProgramEnvironment extends NodeClocks {
+export interface ProgramEnvironment extends NodeClocks, HasPlaces {
 	readonly args: readonly string[];
 	readonly env: Readonly<Record<string, string>>;
 	readonly processId: number;

@@ -21,6 +21,7 @@ import { NetworkStack } from './network/network-stack.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { Execution, LoadedProgram, ProgramEnd, ProgramEnvironment } from './program.ts';
 import { delayUntil, describeEnd, endedByItself, endedBySimulation, machineOf, viewOf } from './program-machine.ts';
+import type { HasPlaces } from './program-places.ts';
 import { type RestartEnvironment, restartDelayOf } from './restarts.ts';
 
 export interface StdioNodeOptions {
@@ -64,7 +65,7 @@ export function stdioNode(program: LoadedProgram, options: StdioNodeOptions = {}
 }
 
 class StdioNode implements NodeProgram {
-	readonly #context: NodeContext;
+	readonly #context: NodeContext & HasPlaces;
 	readonly #loaded: LoadedProgram;
 	readonly #options: StdioNodeOptions & SharedByNodes;
 	readonly #notice = new SdkNotice();
@@ -232,6 +233,7 @@ class StdioNode implements NodeProgram {
 		const { dest, body } = message;
 		if (dest === controller && !this.#isReady && body.type === 'init_ok') {
 			this.#isReady = true;
+			this.#context.places?.ready();
 			this.#options.worked.add(this.#context.id);
 			this.#context.cancelTimer('init');
 		} else if (dest === controller && body.type === 'inspection') {

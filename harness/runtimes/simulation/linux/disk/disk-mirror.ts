@@ -7,7 +7,7 @@ import { AT_FDCWD, O_ACCMODE, O_DSYNC, O_RDONLY } from '../../../shared/linux-ab
 import { FileError } from '../../os/errno.ts';
 import type { SyncExtent } from '../../os/files/file-store.ts';
 import type { FileSystem, Place } from '../../os/files/file-system.ts';
-import type { Inode, RegularFile } from '../../os/files/inode.ts';
+import type { Directory, Inode, RegularFile } from '../../os/files/inode.ts';
 import type { Space } from '../../os/files/space.ts';
 import { DiskLimit } from '../containment/limits.ts';
 import { type FileIdentity, identityKey } from '../descriptors/file-identities.ts';
@@ -165,6 +165,20 @@ export class DiskMirror {
 
 	inodeOf(identity: FileIdentity): RegularFile | undefined {
 		return this.#known.get(identityKey(identity));
+	}
+
+	/** What the simulated disk has at this path. It has only what programs have made or changed, and the folders above. */
+	entryAt(path: string): Inode | undefined {
+		return this.#find(path)?.inode;
+	}
+
+	/** One of the paths of a file. It searches all folders. */
+	pathOf(file: RegularFile, folder: Directory = this.#files.root): string | undefined {
+		for (const [name, inode] of folder.entries) {
+			const rest = inode === file ? '' : inode.kind === 'directory' ? this.pathOf(file, inode) : undefined;
+			if (rest !== undefined) return `/${name}${rest}`;
+		}
+		return undefined;
 	}
 
 	/** `sync` */

@@ -55,6 +55,7 @@ export class SharedState {
 	#networkChanges = 0;
 	#watchesFiles = false;
 	#isDiskFull = false;
+	#stopsAtDescriptors = false;
 	readonly #users = new Set<SharedConnections>();
 	readonly #freeTables = Array.from({ length: tableCount }, (_, i) => offsets.tables + i * tableSize);
 
@@ -88,7 +89,7 @@ export class SharedState {
 	 * @param limit it goes on until this time of the clock
 	 */
 	begin({ process }: Thread, stops: number, limit: number): void {
-		const { table } = process;
+		const table = this.#stopsAtDescriptors ? 0 : process.table;
 		this.#refresh(process);
 		this.#set(state.budget, Math.max(0, stops - 1));
 		this.#set(state.used, 0);
@@ -119,13 +120,23 @@ export class SharedState {
 
 	set watchesFiles(isWatching: boolean) {
 		this.#watchesFiles = isWatching;
-		this.#set(state.stopsAtFiles, Number(this.#watchesFiles || this.#isDiskFull));
+		this.#updateStopsAtFiles();
 	}
 
 	/** Only the tracer knows what fits on a full disk. */
 	set isDiskFull(isFull: boolean) {
 		this.#isDiskFull = isFull;
-		this.#set(state.stopsAtFiles, Number(this.#watchesFiles || this.#isDiskFull));
+		this.#updateStopsAtFiles();
+	}
+
+	/** Whether the tracer must see each `open`, and each syscall on a descriptor. */
+	set stopsAtDescriptors(stops: boolean) {
+		this.#stopsAtDescriptors = stops;
+		this.#updateStopsAtFiles();
+	}
+
+	#updateStopsAtFiles(): void {
+		this.#set(state.stopsAtFiles, Number(this.#watchesFiles || this.#isDiskFull || this.#stopsAtDescriptors));
 	}
 
 	/** Replays the log. Returns how many syscalls the fast path has handled. */

@@ -12,7 +12,7 @@ import { withSignalsBlocked } from '../kernel/signals.ts';
 import type { LinuxMachine } from '../machine/linux-machine.ts';
 import { FutexQueue } from '../process/futex-queue.ts';
 import { delayedWakeup } from '../process/go-wakeups.ts';
-import { blocked } from '../process/outcome.ts';
+import { blocked, type Outcome } from '../process/outcome.ts';
 import { PassedFiles } from '../process/passed-files.ts';
 import { Preemption } from '../process/preemption.ts';
 import { type Process, Thread, type Waiting } from '../process/process.ts';
@@ -21,6 +21,12 @@ import { WakeupCounter } from '../process/wakeup-counter.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
 import { prepareImage } from './prepare-image.ts';
 import type { UnsimulatedCalls } from './unsimulated-calls.ts';
+
+/** Sees syscalls before their handlers do. */
+export interface SyscallInterceptor {
+	/** @param proceed calls the handler */
+	handle(thread: Thread, proceed: () => Outcome): Outcome;
+}
 
 /** The state of a Linux program, with all its processes and threads. The syscall handlers work on it. */
 export class ProgramState {
@@ -57,6 +63,8 @@ export class ProgramState {
 	readonly preemption: Preemption;
 	/** Set if somebody wants a log of all syscalls. The fast path is then off. */
 	readonly trace: SyscallLogger | undefined;
+	/** Set while the places of the node are watched. The fast path then leaves files and sockets to the tracer. */
+	interceptor: SyscallInterceptor | undefined;
 	/** Set when its first process has ended. */
 	exitCode: number | undefined;
 	readonly #unsimulated: UnsimulatedCalls;

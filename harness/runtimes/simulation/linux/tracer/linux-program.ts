@@ -12,6 +12,7 @@ import { type ByteOutput, StandardInput } from '../../os/standard-streams.ts';
 import { upNanos } from '../clock/clock-page.ts';
 import type { DiskMirror } from '../disk/disk-mirror.ts';
 import type { LinuxMachine } from '../machine/linux-machine.ts';
+import { Frozen, PlaceWatch } from '../places/place-watch.ts';
 import { Process, type Thread } from '../process/process.ts';
 import { setWallClock } from '../program/clock-steps.ts';
 import { chargeCpuTime, startSlice } from '../program/cpu-time.ts';
@@ -41,6 +42,9 @@ export class LinuxProgram implements Execution {
 	readonly #input: StandardInput;
 	readonly #outputs: readonly ByteOutput[];
 	readonly #workingFolder: string;
+	readonly #places: PlaceWatch | undefined;
+	/** A crash has struck at a place. The node is about to die, and no thread runs again. */
+	#isFrozen = false;
 	#whenEnded: (() => void) | undefined;
 	/** The network's change counter when the program last ran. */
 	#seenChanges = -1;
@@ -55,6 +59,7 @@ export class LinuxProgram implements Execution {
 	) {
 		this.#state = new ProgramState(host, machine, disk, unsimulated, trace);
 		this.#workingFolder = workingFolder;
+		this.#places = host.places && new PlaceWatch(this.#state, host.places, workingFolder);
 		if (host.network !== undefined) host.network.udp.hosts = parseHosts(host.provided?.get('/etc/hosts') ?? '');
 		this.#whenEnded = ended;
 		this.#input = host.streams?.stdin ?? new StandardInput();
@@ -73,6 +78,7 @@ export class LinuxProgram implements Execution {
 	}
 
 	start(): void {
+		this.#state.host.places?.started();
 		this.#synchronize();
 		const { machine, processes, scheduler } = this.#state;
 		const pid = this.#startFirst();
@@ -113,6 +119,7 @@ export class LinuxProgram implements Execution {
 	}
 
 	resume(): void {
+		if (this.#isFrozen) return;
 		this.#synchronize();
 		this.#run();
 	}
@@ -142,6 +149,8 @@ export class LinuxProgram implements Execution {
 	#synchronize(): void {
 		const { clock, host, machine, disk } = this.#state;
 		machine.shared.isDiskFull = disk.space.isFull;
+		this.#state.interceptor = this.#places?.isActive ? this.#places : undefined;
+		machine.shared.stopsAtDescriptors = this.#state.interceptor !== undefined;
 		const node = host.monotonicNanos() + upNanos;
 		this.#noticeNetwork();
 		if (node > clock.now) clock.now = node;
@@ -164,6 +173,11 @@ export class LinuxProgram implements Execution {
 				this.#runUntilAllWait();
 			});
 		} catch (error) {
+			if (error instanceof Frozen) {
+				this.#isFrozen = true;
+				this.wait = { stdin: false, until: Number.POSITIVE_INFINITY };
+				return;
+			}
 			if (!(error instanceof SimulationLimit)) throw error;
 			this.end = { trap: error };
 			this.dispose();

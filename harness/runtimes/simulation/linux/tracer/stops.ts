@@ -25,10 +25,11 @@ import { blocked, type Outcome, passthrough } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import { stopsProcess } from '../program/job-control.ts';
 import { ended, executed, forked } from '../program/lifecycle.ts';
-import type { ProgramState } from '../program/program-state.ts';
+import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
 import { settleTerminals } from '../program/terminals.ts';
 import { handlers } from '../syscalls/dispatch.ts';
 import { locksAreAwaited } from '../syscalls/files/locks.ts';
+import type { Handler } from '../syscalls/handler.ts';
 import { callHandler, recoverInFastPath } from './bad-addresses.ts';
 import { interrupt, interruptedResult, isInterruptedNow } from './interrupts.ts';
 import { pauseForOthers, sameStack, sameState, spins, waitForOthers } from './spin-detection.ts';
@@ -285,8 +286,18 @@ function outcomeOf(program: ProgramState, thread: Thread): Outcome {
 	thread.isInCall = true;
 	thread.isInterrupted = false;
 	const handler = handlers[thread.call];
-	const outcome = handler === undefined ? -linux.ENOSYS : callHandler(handler, program, thread);
+	const outcome =
+		handler === undefined
+			? -linux.ENOSYS
+			: program.interceptor === undefined
+				? callHandler(handler, program, thread)
+				: intercept(program.interceptor, handler, program, thread);
 	return outcome === blocked && isInterruptedNow(program, thread) ? interrupt(program, thread) : outcome;
+}
+
+/** The closure is in a function of its own, so that other runs do not allocate its context. */
+function intercept(interceptor: SyscallInterceptor, handler: Handler, program: ProgramState, thread: Thread): Outcome {
+	return interceptor.handle(thread, () => callHandler(handler, program, thread));
 }
 
 /** Undoes the mask of `repeat`. Returns whether there was one. */

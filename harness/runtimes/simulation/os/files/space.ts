@@ -14,18 +14,35 @@ export class Space {
 	readonly #isFull: () => boolean;
 	/** Blocks that are allocated even if they were never written. */
 	readonly #reserved = new WeakMap<RegularFile, readonly Pages[]>();
+	/** See `withRoomFor`. */
+	#room: number | undefined;
 
 	constructor(isFull: () => boolean) {
 		this.#isFull = isFull;
 	}
 
 	get isFull(): boolean {
-		return this.#isFull();
+		return this.#room !== undefined || this.#isFull();
 	}
 
 	/** How many of the `length` bytes at offset `at` can be written now. */
 	fitting(file: RegularFile, at: number, length: number): number {
-		if (!this.isFull) return length;
+		if (this.#isFull()) return this.allocated(file, at, length);
+		return Math.min(length, this.#room ?? length);
+	}
+
+	/** Runs a write on a disk that becomes full after this many of its bytes. */
+	withRoomFor<Result>(count: number, write: () => Result): Result {
+		this.#room = count;
+		try {
+			return write();
+		} finally {
+			this.#room = undefined;
+		}
+	}
+
+	/** How many of the `length` bytes at offset `at` precede the first block that is not allocated. */
+	allocated(file: RegularFile, at: number, length: number): number {
 		const reserved = this.#reserved.get(file) ?? [];
 		let index = pageOf(at);
 		while (index * pageSize < at + length) {

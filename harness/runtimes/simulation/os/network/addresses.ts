@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../../model/index.ts';
+import type { ClientId, NodeId } from '../../../../model/index.ts';
 
 /** A socket address: an IPv4 or IPv6 address and a port. */
 export interface SocketAddress {
@@ -27,6 +27,12 @@ export function numberOf(name: string): number {
 export function nodeAt(ip: string, nodes: readonly NodeId[]): NodeId | undefined {
 	const number = /^10\.0\.\d+\.(\d+)$/.exec(ip)?.[1];
 	return nodes.find((node) => (number === undefined ? addressOf(node) === ip : node === `n${number}`));
+}
+
+/** The client with this IP address; undefined if it is not a client's. */
+export function clientAt(ip: string): ClientId | undefined {
+	const [, high, low] = /^10\.1\.(\d+)\.(\d+)$/.exec(ip) ?? [];
+	return high === undefined ? undefined : `c${Number(high) * 256 + Number(low)}`;
 }
 
 export function isLoopback(ip: string): boolean {

@@ -17,7 +17,8 @@ import type { Handler, Handlers } from '../handler.ts';
 
 /** ext4 stores a shorter target of a symlink in its inode. */
 const inlineTargetMax = 59;
-const allocatesNothing = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE | FALLOC_FL_INSERT_RANGE;
+/** The modes of `fallocate` that need no block. */
+export const allocatesNothing: number = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE | FALLOC_FL_INSERT_RANGE;
 
 /** Adds a rule to the handler of a syscall. */
 type Guard = (program: ProgramState, thread: Thread, handle: Handler) => Outcome;
@@ -52,12 +53,34 @@ const allocate: Guard = (program, thread, handle) => {
 };
 
 /** The indexes of the arguments of a syscall that copies between descriptors. */
-interface CopyArguments {
+export interface CopyArguments {
 	readonly source: number;
 	readonly sourceOffset: number;
 	readonly target: number;
 	readonly targetOffset?: number;
 	readonly count: number;
+}
+
+/** `copy_file_range` has the arguments of `splice`. */
+export const copyArguments: Readonly<Record<'sendfile' | 'splice', CopyArguments>> = {
+	sendfile: { target: 0, source: 1, sourceOffset: 2, count: 3 },
+	splice: { source: 0, sourceOffset: 1, target: 2, targetOffset: 3, count: 4 },
+};
+
+/** The bytes of the target file that a copy is about to write; undefined if it copies nothing. */
+export function copiedRange(
+	{ tracee, process }: Thread,
+	index: CopyArguments,
+): { at: number; length: number } | undefined {
+	const [source, target] = [process.file(tracee.int(index.source)), process.file(tracee.int(index.target))];
+	if (target === undefined || source === undefined || (target.flags & O_APPEND) !== 0) return undefined;
+	const offsetIn = (argument: number | undefined): number | undefined =>
+		argument === undefined || tracee.arg(argument) === 0 ? undefined : tracee.readNumber(tracee.arg(argument));
+	const available = source.isRegular
+		? source.size - (offsetIn(index.sourceOffset) ?? source.position)
+		: Number.POSITIVE_INFINITY;
+	const length = Math.min(tracee.arg(index.count), available);
+	return length > 0 ? { at: offsetIn(index.targetOffset) ?? target.position, length } : undefined;
 }
 
 /** Shortens a copy to what fits. */
@@ -66,17 +89,9 @@ const copy =
 	(program, thread, handle) => {
 		const { tracee, process } = thread;
 		const file = program.disk.space.isFull ? program.disk.writable(process, tracee.int(index.target)) : undefined;
-		const [source, target] = [process.file(tracee.int(index.source)), file && process.file(tracee.int(index.target))];
-		if (file === undefined || target === undefined || source === undefined || (target.flags & O_APPEND) !== 0)
-			return handle(program, thread);
-		const offsetIn = (argument: number | undefined): number | undefined =>
-			argument === undefined || tracee.arg(argument) === 0 ? undefined : tracee.readNumber(tracee.arg(argument));
-		const available = source.isRegular
-			? source.size - (offsetIn(index.sourceOffset) ?? source.position)
-			: Number.POSITIVE_INFINITY;
-		const wanted = Math.min(tracee.arg(index.count), available);
-		if (wanted <= 0) return handle(program, thread);
-		const fitting = program.disk.space.fitting(file, offsetIn(index.targetOffset) ?? target.position, wanted);
+		const range = file && copiedRange(thread, index);
+		if (file === undefined || range === undefined) return handle(program, thread);
+		const fitting = program.disk.space.fitting(file, range.at, range.length);
 		if (fitting === 0) return noSpace(program);
 		const outcome = handle(program, thread);
 		if (typeof outcome !== 'function') return outcome;
@@ -117,9 +132,9 @@ const reportSpace: Guard = (program, thread, handle) => {
 
 const guards: Readonly<Record<number, Guard>> = {
 	[call.fallocate]: allocate,
-	[call.sendfile]: copy({ target: 0, source: 1, sourceOffset: 2, count: 3 }),
-	[call.copy_file_range]: copy({ source: 0, sourceOffset: 1, target: 2, targetOffset: 3, count: 4 }),
-	[call.splice]: copy({ source: 0, sourceOffset: 1, target: 2, targetOffset: 3, count: 4 }),
+	[call.sendfile]: copy(copyArguments.sendfile),
+	[call.copy_file_range]: copy(copyArguments.splice),
+	[call.splice]: copy(copyArguments.splice),
 	[call.mkdir]: create(0),
 	[call.mkdirat]: create(1, 0),
 	[call.symlink]: create(1, undefined, hasLongTarget),

@@ -1,0 +1,109 @@
+import type { InjectedError } from '../../../../model/index.ts';
+import { linux } from '../../../shared/linux-abi/errno.ts';
+import type { RegularFile } from '../../os/files/inode.ts';
+import type { ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
+import type { Outcome } from '../process/outcome.ts';
+import type { Thread } from '../process/process.ts';
+import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
+import { noSpace } from '../syscalls/files/disk-full.ts';
+import type { FileCall, Recognizers } from './file-call.ts';
+import { nameCalls } from './name-calls.ts';
+import { readAndSyncCalls } from './read-sync-calls.ts';
+import { sendsOf } from './sends.ts';
+import { writeCalls } from './write-calls.ts';
+
+const recognizers: Recognizers = { ...nameCalls, ...writeCalls, ...readAndSyncCalls };
+
+/**
+ * A scan reads all mapped files. It precedes this many calls at each place, so that the simulated disk has stores and
+ * writes in their order. Later calls get a scan only if somebody asks for the state of the disk.
+ */
+const scannedOccurrences = 64;
+
+/** Thrown out of the tracer's loop when a crash strikes, so that no thread runs any further. */
+export class Frozen extends Error {}
+
+/** Reports the places that a program reaches, and carries out the faults that are aimed at them. It adds no stop and no virtual time. */
+export class PlaceWatch implements SyscallInterceptor {
+	readonly #program: ProgramState;
+	readonly #places: ProgramPlaces;
+	/** With a slash at its end. */
+	readonly #workingFolder: string;
+	/** The file of a short write. Its next write finds the disk full. */
+	#fullFile: RegularFile | undefined;
+
+	constructor(program: ProgramState, places: ProgramPlaces, workingFolder: string) {
+		this.#program = program;
+		this.#places = places;
+		this.#workingFolder = workingFolder.replace(/\/*$/, '/');
+	}
+
+	/** Whether it must see the program's syscalls. */
+	get isActive(): boolean {
+		return this.#places.isWatched || this.#fullFile !== undefined;
+	}
+
+	handle(thread: Thread, proceed: () => Outcome): Outcome {
+		// A thread that a sync has woken repeats its syscall.
+		const fileCall = thread.isWoken ? undefined : recognizers[thread.call]?.(this.#program, thread);
+		if (fileCall !== undefined) return this.#handleFileCall(thread, fileCall, proceed);
+		const outcome = proceed();
+		if (typeof outcome === 'number' && outcome > 0)
+			for (const send of sendsOf(this.#places, thread)) this.#pass(thread, this.#scanBefore(this.#places.reach(send)));
+		return outcome;
+	}
+
+	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => Outcome): Outcome {
+		const { call, path, errors, randomLength } = fileCall;
+		const target = this.#places.targetOf(this.#relative(path), randomLength);
+		const reached = this.#places.reach({ call, target, errors });
+		if (call !== 'read') this.#scanBefore(reached);
+		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
+		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);
+		if (typeof outcome !== 'function') {
+			// The call is done, waits for its sync, or changes nothing on the disk.
+			this.#pass(thread, reached);
+			return outcome;
+		}
+		return (result) => {
+			const replaced = outcome(result);
+			this.#pass(thread, reached);
+			return replaced;
+		};
+	}
+
+	#fail({ syncs, file, shortCount = 0 }: FileCall, error: InjectedError, proceed: () => Outcome): Outcome {
+		const program = this.#program;
+		if (error === 'ENOSPC') return noSpace(program);
+		if (error === 'EIO' && syncs) return this.#places.withFailingSync(proceed);
+		program.host.diskRefused?.(error === 'short-write' ? 'ENOSPC' : 'EIO');
+		if (error !== 'short-write') return -linux[error];
+		this.#fullFile = file;
+		return program.disk.space.withRoomFor(shortCount, proceed);
+	}
+
+	#errorAfterShortWrite({ file, errors }: FileCall): InjectedError | undefined {
+		if (file === undefined || file !== this.#fullFile) return undefined;
+		this.#fullFile = undefined;
+		return errors.includes('ENOSPC') ? 'ENOSPC' : undefined;
+	}
+
+	#scanBefore(reached: ReachedPlace): ReachedPlace {
+		if (reached.occurrence <= scannedOccurrences) this.#program.disk.mappings.scan();
+		return reached;
+	}
+
+	#pass(_thread: Thread, reached: ReachedPlace): void {
+		let isScanned = false;
+		const scanMappings = (): void => {
+			if (!isScanned) this.#program.disk.mappings.scan();
+			isScanned = true;
+		};
+		if (reached.pass({ stack: () => [], scanMappings })) throw new Frozen();
+	}
+
+	#relative(path: string): string {
+		const folder = this.#workingFolder;
+		return `${path}/`.startsWith(folder) ? path.slice(folder.length).replace(/\/$/, '') || '.' : path;
+	}
+}

@@ -1,0 +1,68 @@
+import type { ClientId, InjectedError, PlaceCall } from '../../../model/index.ts';
+
+/** A call of a program, before its node has given it a phase and counted it. */
+export interface ProgramCall {
+	readonly call: PlaceCall;
+	/** See `FaultPlace`. */
+	readonly target: string;
+	/** The errors that Linux can return for this very call. */
+	readonly errors: readonly InjectedError[];
+	/** The client that gets an `answer`. */
+	readonly client?: ClientId;
+}
+
+/** Access to the stopped program during a call. */
+export interface CallSite {
+	stack(): readonly string[];
+	/** Copies the stores to shared mappings to the simulated disk. */
+	scanMappings(): void;
+}
+
+/** A call that has been counted. */
+export interface ReachedPlace {
+	/** The number of calls at this place since the node has been watched, including this one. */
+	readonly occurrence: number;
+	/** The error that the call must return. */
+	readonly error: InjectedError | undefined;
+	/** Call it when the call has taken effect, or its sync has begun. Returns whether a crash strikes: the program must not run any further. */
+	pass(site: CallSite): boolean;
+}
+
+/** The places of one node, as its program and its `NodeProgram` see them. They outlive restarts. */
+export interface ProgramPlaces {
+	/** Whether there is an observer or an armed fault. Calls are reported only then. */
+	readonly isWatched: boolean;
+	/** A program starts. Each start but the first begins the phase `recovery`. */
+	started(): void;
+	/** The program can serve clients, which ends the phase `first-start`. */
+	ready(): void;
+	/** The program was asked to stop, which begins the phase `shutdown`. */
+	stopping(): void;
+	/**
+	 * The target for a file.
+	 *
+	 * @param path relative to the working folder, or absolute if it is outside
+	 * @param randomLength if the call looks like `mkstemp`, the length of the random part that such a name has
+	 */
+	targetOf(path: string, randomLength?: number): string;
+	/**
+	 * Describes bytes that the program has sent over the network. Returns undefined if they stay on the machine.
+	 *
+	 * @param start the first bytes, as Latin-1
+	 */
+	sendOf(
+		ip: string,
+		ports: { readonly local: number; readonly remote: number },
+		start: string,
+	): ProgramCall | undefined;
+	/** The messages that the node has sent for lines on stdout since the last call of this method. */
+	takeMessages(): readonly ProgramCall[];
+	reach(call: ProgramCall): ReachedPlace;
+	/** Makes the first sync that `begin` starts fail. */
+	withFailingSync<Result>(begin: () => Result): Result;
+}
+
+/** The context of a node that runs a Linux program has its places. */
+export interface HasPlaces {
+	readonly places?: ProgramPlaces | undefined;
+}

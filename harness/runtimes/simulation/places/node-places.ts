@@ -1,0 +1,170 @@
+import {
+	type ClientId,
+	describePlace,
+	type FaultPlace,
+	type InjectedError,
+	type MessageBody,
+	type NodeId,
+} from '../../../model/index.ts';
+import { isClient } from '../../../model/node/message.ts';
+import type { PlaceObserver } from '../../place-observer.ts';
+import { RuntimeError } from '../../runtime-error.ts';
+import type { SimulatedDisk } from '../nodes/disk.ts';
+import { clientAt, nodeAt } from '../os/network/addresses.ts';
+import { isPacket } from '../os/network/packet.ts';
+import type { CallSite, ProgramCall, ProgramPlaces, ReachedPlace } from '../os/program-places.ts';
+import { ArmedFaults, type WaitingFault } from './armed-faults.ts';
+import { FileTargets, patternOf } from './file-targets.ts';
+import { Phases } from './phases.ts';
+import { requestTarget } from './request-targets.ts';
+
+/** Routes may contain keys. Further kinds of requests become `*`. */
+const requestTargetsMax = 64;
+
+/** What the places of a node need from their cluster. */
+export interface PlacesEnvironment {
+	readonly nodes: readonly NodeId[];
+	readonly observer: PlaceObserver | undefined;
+	/** Whether the nodes start with a disk that a crash has left. */
+	readonly hasCrashed: boolean;
+	/** Nanoseconds since the nodes began to start. */
+	now(): number;
+	/** Nanoseconds since the start of the run. */
+	runTime(): number;
+	diskOf(node: NodeId): SimulatedDisk;
+	/** The function of the client's pending operation. */
+	operationOf(client: ClientId): string | undefined;
+	/** The fault has reached its place. The program is still in its syscall. */
+	strike(waiting: WaitingFault): void;
+	/** Ends the run after the current event. */
+	abort(error: Error): void;
+}
+
+/** Names and counts the calls of one node, shows them to the observer, and fires the faults that are aimed at them. */
+export class NodePlaces implements ProgramPlaces {
+	readonly armed: ArmedFaults = new ArmedFaults();
+	readonly phases: Phases;
+	readonly #id: NodeId;
+	readonly #environment: PlacesEnvironment;
+	readonly #files = new FileTargets();
+	readonly #requests = new Set<string>();
+	readonly #counts = new Map<string, number>();
+	readonly #messages: ProgramCall[] = [];
+
+	constructor(id: NodeId, environment: PlacesEnvironment) {
+		this.#id = id;
+		this.#environment = environment;
+		this.phases = new Phases(environment.hasCrashed);
+	}
+
+	get isWatched(): boolean {
+		return this.#environment.observer !== undefined || !this.armed.isEmpty;
+	}
+
+	started(): void {
+		this.phases.started(this.#environment.now());
+		this.#messages.length = 0;
+	}
+
+	ready(): void {
+		this.phases.ready();
+	}
+
+	stopping(): void {
+		this.phases.current = 'shutdown';
+	}
+
+	targetOf(path: string, randomLength?: number): string {
+		return this.#files.of(path, randomLength);
+	}
+
+	/** Call it for each message and packet that the node sends. */
+	sent(dest: string, body: MessageBody): void {
+		if (
+			this.phases.current !== 'serving' &&
+			isClient(dest) &&
+			(!isPacket(body) || body.kind === 'data' || body.kind === 'datagram')
+		)
+			this.phases.answered(dest);
+		if (!this.isWatched || isPacket(body) || dest === 'controller') return;
+		this.#messages.push(isClient(dest) ? this.#answer(dest) : this.#request(patternOf(String(body.type ?? 'message'))));
+	}
+
+	takeMessages(): readonly ProgramCall[] {
+		return this.#messages.splice(0);
+	}
+
+	sendOf(
+		ip: string,
+		ports: { readonly local: number; readonly remote: number },
+		start: string,
+	): ProgramCall | undefined {
+		const client = clientAt(ip);
+		if (client !== undefined) return this.#answer(client);
+		const node = nodeAt(ip, this.#environment.nodes);
+		return node === undefined || node === this.#id ? undefined : this.#request(requestTarget(start, ports));
+	}
+
+	reach(call: ProgramCall): ReachedPlace {
+		const place = { phase: this.phases.current, call: call.call, target: call.target };
+		const name = describePlace(place);
+		const occurrence = (this.#counts.get(name) ?? 0) + 1;
+		this.#counts.set(name, occurrence);
+		const due = this.armed.count(name);
+		const pass = (site: CallSite): boolean => {
+			this.#show(place, occurrence, call, site);
+			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));
+			for (const crash of crashes) this.#environment.strike(crash);
+			return crashes.length > 0;
+		};
+		return { occurrence, error: this.#errorAmong(due, call), pass };
+	}
+
+	withFailingSync<Result>(begin: () => Result): Result {
+		return this.#environment.diskOf(this.#id).withFailingSync(begin);
+	}
+
+	#errorAmong(due: readonly WaitingFault[], { errors }: ProgramCall): InjectedError | undefined {
+		const waiting = due.find(({ fault }) => fault.kind === 'syscall-error');
+		if (waiting?.fault.kind !== 'syscall-error') return undefined;
+		const { error, at } = waiting.fault;
+		this.armed.take(waiting);
+		if (errors.includes(error)) {
+			this.#environment.strike(waiting);
+			return error;
+		}
+		const possible = errors.length === 0 ? 'It cannot fail' : `It can fail with ${errors.join(', ')}`;
+		const message = `Linux cannot return ${error} for call ${at.occurrence} at "${describePlace(at)}" on ${this.#id}. ${possible}`;
+		this.#environment.abort(new RuntimeError('fault-not-injected', message));
+		return undefined;
+	}
+
+	#show(place: FaultPlace, occurrence: number, { errors, client }: ProgramCall, site: CallSite): void {
+		const { observer, diskOf, runTime } = this.#environment;
+		if (observer === undefined) return;
+		const disk = (): SimulatedDisk => {
+			site.scanMappings();
+			return diskOf(this.#id);
+		};
+		observer.visit({
+			node: this.#id,
+			place,
+			occurrence,
+			time: runTime(),
+			...(client !== undefined && { client }),
+			errors,
+			stack: () => site.stack(),
+			outcomes: () => disk().outcomes(),
+			stateAfter: (crash) => disk().stateAfter(crash),
+		});
+	}
+
+	#answer(client: ClientId): ProgramCall {
+		return { call: 'answer', target: this.#environment.operationOf(client) ?? 'none', errors: [], client };
+	}
+
+	#request(target: string): ProgramCall {
+		if (this.#requests.size < requestTargetsMax) this.#requests.add(target);
+		return { call: 'request', target: this.#requests.has(target) ? target : '*', errors: [] };
+	}
+}
