@@ -8,6 +8,7 @@ import { members } from './member.ts';
 import { networks } from './network.ts';
 import { partitions } from './partition.ts';
 import { pauses } from './pause.ts';
+import { stop } from './stop.ts';
 import { traitors } from './traitor.ts';
 
 export { benchmarkFaults } from './benchmark.ts';
@@ -68,6 +69,7 @@ export {
 export const nemeses: readonly Nemesis[] = [
 	...partitions,
 	...crashes,
+	stop,
 	...pauses,
 	...coups,
 	...networks,

@@ -363,6 +363,7 @@ async function deploy(
 		simulation: {
 			placeObserver,
 			pollsEachStart: options.steps !== undefined,
+			beforeFirstStart: (cluster) => plan.strikes?.beforeFirstStart(cluster),
 			branches: options.branches,
 			fileSystem: options.fileSystem,
 			sectorSize: options.sectorSize && Number(options.sectorSize),

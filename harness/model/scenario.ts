@@ -31,7 +31,10 @@ export interface ScenarioOperation extends Invocation {
 	readonly client: number;
 }
 
-/** A fault of a scenario, with the times at which it begins and ends. */
+/**
+ * A fault of a scenario, with the times at which it begins and ends. A fault at a place is armed at `atMs`. It is healed
+ * at `untilMs`, or cancelled if it has not struck by then.
+ */
 export interface ScenarioFault {
 	readonly atMs: number;
 	/** The time of healing. Default: after all operations have ended. */
@@ -42,6 +45,8 @@ export interface ScenarioFault {
 	 * outside the simulation, where elections have different results each time.
 	 */
 	readonly leader?: NodeId;
+	/** Set for a fault at a place that is armed before the first start, and healed `forMs` after its strike. `atMs` is 0. */
+	readonly beforeStart?: { readonly forMs: number };
 }
 
 /**

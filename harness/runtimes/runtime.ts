@@ -8,7 +8,7 @@ import {
 } from '../model/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { Deployment } from './deployment.ts';
-import { type Support, supported } from './support.ts';
+import { needsSimulatedLinux, type Support, supported } from './support.ts';
 
 /** An environment for nodes. All three runtimes pass the test suite in `contract/`. */
 export interface Runtime<Running extends Cluster = Cluster> {
@@ -27,18 +27,20 @@ export interface Runtime<Running extends Cluster = Cluster> {
 /**
  * Whether a runtime supports faults of this kind for a program. It must support all faults that they consist of.
  *
- * @param program default: a program that is written against `NodeContext`
+ * @param program default: a program that is written against `NodeContext`, or an executable if the fault needs one
  */
 export function supportOf(
 	runtime: Pick<Runtime, 'supports'>,
 	kind: FaultKind,
-	program: Program = anyContextProgram,
+	program: Program = needsSimulatedLinux(kind) ? anyExecutable : anyContextProgram,
 ): Support {
 	const lacking = needsOf(kind)
 		.map((need) => runtime.supports(need, program))
 		.find((support) => !support.supported);
 	return lacking ?? supported;
 }
+
+const anyExecutable: Program = { kind: 'executable', command: ['true'] };
 
 const anyContextProgram: Program = {
 	kind: 'node',

@@ -1,3 +1,5 @@
+import type { FaultKind } from '../model/index.ts';
+
 /** Whether a runtime can run a program or inject a fault, with the reason if it cannot. */
 export type Support =
 	| { readonly supported: true }
@@ -14,6 +16,14 @@ export const supported: Support = { supported: true };
 export function unsupported(reason: string): Support {
 	return { supported: false, reason };
 }
+
+/** Whether only the simulation of a Linux program has faults of this kind. */
+export function needsSimulatedLinux(kind: FaultKind): boolean {
+	return kind === 'stop' || kind === 'syscall-error';
+}
+
+/** The support for such faults everywhere else. */
+export const onlyForSimulatedLinux: Support = unsupported('only Linux programs in the simulation have this fault');
 
 /** The reason why Compose services do not run as processes. */
 export const serverNeedsContainer = 'its nodes run in containers';

@@ -1,5 +1,15 @@
 import { describeLinks } from '../../harness/model/fault/describe-links.ts';
-import { type Distribution, type Fault, type FaultKind, type NodeId, nodesOf } from '../../harness/model/index.ts';
+import { describeStrike } from '../../harness/model/fault/describe-strike.ts';
+import { describePlace } from '../../harness/model/fault/place.ts';
+import {
+	type AimedFault,
+	type Distribution,
+	type Fault,
+	type FaultKind,
+	isAimed,
+	type NodeId,
+	nodesOf,
+} from '../../harness/model/index.ts';
 import { countOf, percentOf } from '../../harness/model/support/words.ts';
 
 /** A fault in words: its kind, its targets and its parameters. */
@@ -52,7 +62,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 /** @param nodes all nodes of the run, to describe a cut by the groups that remain */
 export function describeFault(fault: Fault, nodes: readonly NodeId[]): FaultDescription {
 	return {
-		meaning: meanings[fault.kind] ?? '',
+		meaning: isAimed(fault) ? `${describeStrike(fault)}.` : (meanings[fault.kind] ?? ''),
 		targets: describeTargets(fault, nodes),
 		parameters: describeParameters(fault),
 	};
@@ -77,7 +87,13 @@ function describeTargets(fault: Fault, nodes: readonly NodeId[]): string {
 	return 'links' in fault ? describeLinks(fault.links, nodes) : 'clients';
 }
 
+function describeEffect(fault: AimedFault): string {
+	if (fault.kind === 'syscall-error') return fault.error;
+	return fault.unsynced === undefined ? 'kill' : `power failure (${fault.outcome ?? fault.unsynced})`;
+}
+
 function describeParameters(fault: Fault): string {
+	if (isAimed(fault)) return `${describeEffect(fault)} at ${describePlace(fault.at)}`;
 	switch (fault.kind) {
 		case 'loss':
 		case 'duplicate':

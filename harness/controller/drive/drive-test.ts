@@ -17,9 +17,11 @@ import { FaultInjector } from '../faults/fault-injector.ts';
 import { MembershipChanges } from '../faults/membership-changes.ts';
 import { NemesisProcess } from '../faults/nemesis-process.ts';
 import { Recovery } from '../faults/recovery.ts';
+import { Strikes } from '../faults/strikes.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
 import { Driver } from './driver.ts';
+import { describeMissedPlace } from './missed-place.ts';
 import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 
@@ -49,7 +51,7 @@ export interface Driven {
 /** Runs the operations and faults of a test plan until all are done. */
 export async function driveTest(
 	{ options, system, program, nodes, createClient }: PreparedTest,
-	{ nemeses, generator, triggers, waiting, tour, firstProcess }: TestPlan,
+	{ nemeses, generator, triggers, waiting, tour, firstProcess, strikes = new Strikes() }: TestPlan,
 	cluster: Cluster,
 	{ recordEvent, recordFault, signal, onDeployed }: DriveEnvironment,
 ): Promise<Driven> {
@@ -73,7 +75,7 @@ export async function driveTest(
 	});
 	const contacts = [...contactsOf(program, nodes)];
 	const reconnection = options.steps === undefined ? undefined : new Reconnection(contacts);
-	const nemesisProcess = new NemesisProcess(cluster, injector, nemeses, traitorsMax, recovery, failover, (event) => {
+	const record = (event: FaultEvent | RefusedFault): void => {
 		if (event.type !== 'refused') {
 			othersStruck = true;
 			recovery.changed(event.fault, event.time);
@@ -81,7 +83,17 @@ export async function driveTest(
 		recordFault(event);
 		tour?.strikes.hearFault(event);
 		reconnection?.hear(event);
-	});
+	};
+	const nemesisProcess = new NemesisProcess(
+		cluster,
+		injector,
+		nemeses,
+		traitorsMax,
+		recovery,
+		failover,
+		strikes,
+		record,
+	);
 	const usage = new UsageMeter(cluster, nemeses.length === 0);
 	if (isDeterministic(cluster)) tour?.begin(cluster);
 	onDeployed?.(cluster);
@@ -106,6 +118,7 @@ export async function driveTest(
 					failed,
 				},
 				nemesisProcess,
+				strikes,
 				load,
 				healed() {
 					quorumHealedAt ??= cluster.clock.now();
@@ -121,16 +134,33 @@ export async function driveTest(
 		);
 		fail = (error) => driver.stop(error);
 		reconnection?.attach(driver);
+		strikes.begin(cluster, {
+			failed,
+			record(event) {
+				record(event);
+				driver.notify(event.type === 'inject' ? 'strike' : 'strike-healed', event.nemesis);
+			},
+		});
 		if (triggers.length > 0) {
 			new TriggerWatch(triggers, cluster, nemesisProcess, (error) => driver.stop(error)).begin();
 		}
 		if (signal?.aborted) abort();
 		driver.start();
 	});
+	strikes.end();
 	await awaitMembers(membership, cluster, 2 * operationTimeoutMs);
 	const idle = nemesisProcess.idle().filter((nemesis) => !tour?.nemeses.includes(nemesis));
+	const isStrike = ({ name }: Nemesis): boolean => strikes.missed(name) !== undefined;
 	return {
-		idle: [...withoutTarget(idle, othersStruck, options), ...withoutEffect(cluster, options)],
+		idle: [
+			...withoutStrike(idle.filter(isStrike), strikes, options),
+			...withoutTarget(
+				idle.filter((nemesis) => !isStrike(nemesis)),
+				othersStruck,
+				options,
+			),
+			...withoutEffect(cluster, options),
+		],
 		messagesBetweenNodes: cluster.messagesBetweenNodes(),
 		// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),
@@ -197,6 +227,24 @@ function withoutTarget(
 	throw new RuntimeError(
 		'fault-not-injected',
 		`${what} found no target within ${timeMs} ms. Increase --time, or omit it`,
+	);
+}
+
+/**
+ * A place that was never reached is an error, unless the seed drew it. A scenario only names it: a shrunk run or a fixed
+ * program may not have the place.
+ */
+function withoutStrike(
+	idle: readonly Nemesis[],
+	strikes: Strikes,
+	{ idleNemeses, scenario }: TestOptions,
+): readonly string[] {
+	const names = idle.map(({ name }) => name);
+	const missed = names[0] === undefined ? undefined : strikes.missed(names[0]);
+	if (missed === undefined || idleNemeses === 'allowed' || scenario !== undefined) return names;
+	throw new RuntimeError(
+		'fault-not-injected',
+		`The fault \`${names[0]}\` did not strike: ${describeMissedPlace(missed)}`,
 	);
 }
 

@@ -15,6 +15,7 @@ import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import { type ClientEnvironment, ClientProcess } from '../clients/client-process.ts';
 import type { Load, LoadTarget } from '../clients/load.ts';
 import type { NemesisProcess } from '../faults/nemesis-process.ts';
+import type { Strikes } from '../faults/strikes.ts';
 
 export interface DriverEnvironment {
 	readonly clock: Clock;
@@ -24,6 +25,7 @@ export interface DriverEnvironment {
 	readonly random: Random;
 	readonly clients: ClientEnvironment;
 	readonly nemesisProcess: NemesisProcess;
+	readonly strikes: Strikes;
 	readonly load: Load;
 	/** Called once, after the last fault has been healed. */
 	healed(): void;
@@ -80,6 +82,14 @@ export class Driver implements LoadTarget {
 		this.#finish(error);
 	}
 
+	/** Tells the generator of an event of the nemesis process that it has not ordered. */
+	notify(f: string, value: JsonValue): void {
+		if (this.#ended) return;
+		this.#guard(() => this.#happened('nemesis', 'info', { f, value }, value));
+		// The caller may be in the middle of a node's event.
+		this.#environment.clock.setTimer(0, () => this.#guard(() => this.#advance()));
+	}
+
 	isBusy(thread: number): boolean {
 		return this.#busy.has(this.#processes[thread]!);
 	}
@@ -134,7 +144,7 @@ export class Driver implements LoadTarget {
 	}
 
 	#isIdle(): boolean {
-		return this.#busy.size === 0 && this.#faultsInFlight === 0;
+		return this.#busy.size === 0 && this.#faultsInFlight === 0 && !this.#environment.strikes.isHealing;
 	}
 
 	#wakeUpAt(time: number): void {
@@ -143,6 +153,7 @@ export class Driver implements LoadTarget {
 	}
 
 	#invoke(process: ProcessId, invocation: Invocation): void {
+		this.#environment.strikes.checkpoint();
 		if (process !== 'nemesis') this.#occupy(process);
 		this.#happened(process, 'invoke', invocation, invocation.value);
 		if (process === 'nemesis') this.#runNemesis(invocation);

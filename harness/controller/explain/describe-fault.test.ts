@@ -102,6 +102,33 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'50% of the clients receive replies 50 ms late',
 		'clients receive replies without delay again',
 	],
+	[{ kind: 'stop', nodes: ['n1'] }, 'n1 is shut down', 'n1 restarts'],
+	[
+		{ kind: 'crash', nodes: ['n1'], at: { phase: 'serving', call: 'truncate', target: 'state.json', occurrence: 2 } },
+		'n1 is killed right after it truncates state.json',
+		'n1 restarts',
+	],
+	[
+		{
+			kind: 'crash',
+			nodes: ['n1'],
+			unsynced: 'torn',
+			outcome: 'names',
+			at: { phase: 'first-start', call: 'sync', target: 'wal', occurrence: 1 },
+		},
+		'n1 loses power while it syncs wal in its first start, and all names survive, but no unsynced data',
+		'n1 restarts',
+	],
+	[
+		{
+			kind: 'syscall-error',
+			nodes: ['n1'],
+			error: 'EIO',
+			at: { phase: 'recovery', call: 'read', target: 'wal', occurrence: 1 },
+		},
+		'n1 gets EIO when it reads wal in its recovery',
+		'later syscalls of n1 work again',
+	],
 	[{ kind: 'client-crash', share: 0.25 }, '25% of the clients crash during an operation', 'clients stop crashing'],
 ];
 

@@ -1,5 +1,14 @@
 import { describeLinks } from '../../model/fault/describe-links.ts';
-import type { Conduct, Distribution, Fault, FaultEvent, Link, NodeId } from '../../model/index.ts';
+import { describeStrike } from '../../model/fault/describe-strike.ts';
+import {
+	type Conduct,
+	type Distribution,
+	type Fault,
+	type FaultEvent,
+	isAimed,
+	type Link,
+	type NodeId,
+} from '../../model/index.ts';
 import { countOf, listOf, percentOf } from '../../model/support/words.ts';
 
 /** Describes the start or end of a fault as an event: `n1 is cut off`, `n2 and n3 restart`. */
@@ -36,13 +45,13 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'bandwidth':
 			return `only ${fault.bytesPerSecond} bytes per second pass ${where(fault.links, nodes)}`;
 		case 'crash':
-			return `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}`;
+			return isAimed(fault) ? describeStrike(fault) : `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}`;
 		case 'crash-loop':
 			return `${these(fault, 'crashes', 'crash')} repeatedly, down for ${fault.downMs} ms each time`;
 		case 'stop':
 			return these(fault, 'is shut down', 'are shut down');
 		case 'syscall-error':
-			return `a syscall of ${listOf(fault.nodes)} fails with ${fault.error}`;
+			return describeStrike(fault);
 		case 'pause':
 			return these(fault, 'is paused', 'are paused');
 		case 'clock-step':
@@ -119,8 +128,9 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'disk-full':
 		case 'disk-write-error':
 		case 'disk-read-error':
-		case 'syscall-error':
 			return `the disk of ${listOf(fault.nodes)} recovers`;
+		case 'syscall-error':
+			return `later syscalls of ${listOf(fault.nodes)} work again`;
 		case 'disk-bit-flip':
 			return `the disk of ${listOf(fault.nodes)} flips no more bits`;
 		case 'traitor':

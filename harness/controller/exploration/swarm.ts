@@ -148,6 +148,8 @@ function isFor(system: System, nemesis: Nemesis): boolean {
 	const { hasLeader = true, tolerates, membership, traitorsMax } = system;
 	const { aim, kinds } = nemesis;
 	if (needsTraitors(nemesis) && traitorsMax === undefined) return false;
+	// A clean stop is milder than a kill. Place sessions test the shutdown.
+	if (kinds.includes('stop')) return false;
 	const traits = programTraitsOf(programOf(system));
 	const isBuiltFor = (kind: FaultKind): boolean =>
 		familyOf(kind) === 'traitor' || (tolerates?.includes(kind) ?? !isBeyondDurability(kind, traits));

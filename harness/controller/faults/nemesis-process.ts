@@ -3,6 +3,7 @@ import {
 	type Fault,
 	type FaultEvent,
 	findByName,
+	isAimed,
 	type JsonValue,
 	leaderOf,
 	type Nemesis,
@@ -14,6 +15,7 @@ import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Failover } from './failover.ts';
 import type { FaultInjector } from './fault-injector.ts';
 import type { Recovery } from './recovery.ts';
+import type { Strikes } from './strikes.ts';
 
 /** The outcome of an operation that injects or heals faults. A fault that is `still-needed` is not healed yet. */
 export type NemesisOutcome = 'done' | 'nothing-to-do' | 'still-needed' | Error;
@@ -28,7 +30,7 @@ interface ActiveFault {
 /**
  * Executes the operations of the nemesis process: `inject` asks a nemesis for a fault and injects it, `heal` heals
  * the active fault of this nemesis, `heal-all` heals every fault, and `heal-others` heals all faults of other
- * nemeses. It records the faults as they took effect.
+ * nemeses. It records the faults as they took effect. A fault at a place is only armed by `inject`: see `Strikes`.
  */
 export class NemesisProcess {
 	readonly #cluster: Cluster;
@@ -38,6 +40,7 @@ export class NemesisProcess {
 	readonly #traitorsMax: number;
 	readonly #recovery: Recovery;
 	readonly #failover: Failover;
+	readonly #strikes: Strikes;
 	#traitors: readonly NodeId[] | undefined;
 	readonly #record: (event: FaultEvent | RefusedFault) => void;
 	readonly #active = new Map<string, ActiveFault>();
@@ -47,7 +50,6 @@ export class NemesisProcess {
 	readonly #underWay = new Set<string>();
 	#whenSettled: (() => void) | undefined;
 	#ended = false;
-	#nextId = 0;
 
 	/** @param traitorsMax the number of nodes that may become traitors in this run */
 	constructor(
@@ -57,6 +59,7 @@ export class NemesisProcess {
 		traitorsMax: number,
 		recovery: Recovery,
 		failover: Failover,
+		strikes: Strikes,
 		record: (event: FaultEvent | RefusedFault) => void,
 	) {
 		this.#cluster = cluster;
@@ -66,12 +69,13 @@ export class NemesisProcess {
 		this.#traitorsMax = traitorsMax;
 		this.#recovery = recovery;
 		this.#failover = failover;
+		this.#strikes = strikes;
 		this.#record = record;
 	}
 
 	/** Nemeses that have not injected any fault so far. */
 	idle(): readonly Nemesis[] {
-		return this.#nemeses.filter((nemesis) => !this.#injected.has(nemesis.name));
+		return this.#nemeses.filter(({ name }) => !this.#injected.has(name) && !this.#strikes.hasStruck(name));
 	}
 
 	/**
@@ -82,7 +86,8 @@ export class NemesisProcess {
 	perform(f: string, names: string, done: (outcome: NemesisOutcome) => void, key: string = names): void {
 		if (f === 'inject') this.#inject(names, key, done);
 		else if (f === 'heal' && !this.#failover.permitsHealing(names, this.#cluster.clock.now())) done('still-needed');
-		else if (f === 'heal') this.#heal(names.split('\n'), done);
+		else if (f === 'heal')
+			this.#heal(names.split('\n'), done, this.#strikes.end(names.split('\n')) ? 'done' : 'nothing-to-do');
 		else if (f === 'heal-all') this.#healAll(done);
 		else if (f === 'heal-others') this.#healAll(done, key);
 		else done(new Error(`Expected the operations inject, heal, heal-all or heal-others, got \`${f}\``));
@@ -97,6 +102,11 @@ export class NemesisProcess {
 		const fault = mayStrike ? nemesis.choose(view) : undefined;
 		if (fault === undefined) {
 			done('nothing-to-do');
+			return;
+		}
+		if (isAimed(fault)) {
+			this.#strikes.arm({ name, fault });
+			done('done');
 			return;
 		}
 		this.#underWay.add(key);
@@ -117,7 +127,7 @@ export class NemesisProcess {
 
 	#injectedNow(key: string, { time, ...order }: Omit<FaultEvent, 'type' | 'id'>): void {
 		const { nemesis: name, fault } = order;
-		const id = this.#nextId++;
+		const id = this.#strikes.nextId();
 		const others = [...this.#active.values()].map((active) => active.fault);
 		this.#active.set(key, { id, name, fault });
 		this.#injected.add(name);
@@ -168,6 +178,7 @@ export class NemesisProcess {
 	 */
 	#healAll(done: (outcome: NemesisOutcome) => void, except?: string): void {
 		this.#ended = true;
+		this.#strikes.end();
 		const healRest = (): void =>
 			this.#heal(
 				[...this.#active.keys()].filter((key) => key !== except),

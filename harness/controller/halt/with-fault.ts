@@ -8,6 +8,7 @@ import {
 } from '../../model/index.ts';
 import { prepareTest } from '../prepare/prepare-test.ts';
 import type { RunEnvironment } from '../run-test.ts';
+import type { Statement } from '../schedule/fault-schedule.ts';
 import { parseSchedule } from '../schedule/parse-schedule.ts';
 import type { Halt } from './halted-run.ts';
 
@@ -43,7 +44,7 @@ function scenarioWith(
 ): Scenario {
 	const atMs = halt.time / 1e6;
 	const names = registry.nemeses.map(({ name }) => name);
-	const [{ action }] = parseSchedule(statement, halt.cluster.nodes, names) as [ReturnType<typeof parseSchedule>[0]];
+	const [{ action }] = parseSchedule(statement, halt.cluster.nodes, names) as [Statement];
 	if (action.kind === 'heal') return healed(scenario, atMs, kindsOf(action.what, registry));
 	const { scenario: _, ...others } = options;
 	const alone = { ...others, nemeses: [], schedule: statement, timeMs: scenario.endMs };

@@ -4,6 +4,7 @@ import {
 	familyOf,
 	findByName,
 	findNemesis,
+	isAimed,
 	type Nemesis,
 	type NodeId,
 	nodesOf,
@@ -76,6 +77,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	};
 	assertTime(test, runtime, registry);
 	if (options.steps !== undefined) assertSteps(test, runtime);
+	assertPlaces(test, runtime);
 	if (test.schedule !== undefined) assertSeen(test.schedule, program, runtime);
 	for (const nemesis of [...test.nemeses, ...(test.schedule?.nemeses ?? [])]) assertServed(nemesis, test, runtime);
 	return test;
@@ -168,6 +170,18 @@ function assertSeen({ triggers }: PlannedSchedule, program: DeployedProgram, run
 	if (unseen === undefined || (runtime.traits.seesMessages && !isServerElsewhere)) return;
 	throw new UsageError(
 		`The schedule waits for a message (\`${unseen.statement.text}\`, ${unseen.statement.position}), but the runtime \`${runtime.name}\` does not see messages between ${hasAddresses ? 'servers' : 'nodes'}. It sees the states of nodes, as in \`when a node becomes leader: …\`. ${hasAddresses ? 'The simulation sees' : 'The runtimes sim and process see'} messages`,
+	);
+}
+
+function assertPlaces({ schedule, program, options }: PreparedTest, runtime: Runtime): void {
+	const aimed = options.scenario?.faults.some(({ fault }) => isAimed(fault)) ? 'The scenario' : undefined;
+	const [strike] = schedule?.strikes ?? [];
+	const who = strike === undefined ? aimed : `The statement \`${strike.name}\``;
+	if (who === undefined || (runtime.traits.deterministic && programTraitsOf(program).isLinuxProgram)) return;
+	throw new UsageError(
+		runtime.traits.deterministic
+			? `${who} waits for a place, but only Linux programs have places: a server, an executable or a Compose project`
+			: `${who} waits for a place, but the runtime \`${runtime.name}\` does not see the syscalls of a program. Use \`--runtime sim\``,
 	);
 }
 

@@ -1,7 +1,8 @@
 import { type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import { minority } from '../faults/heal-quorum.ts';
 import { idleCrashesOf } from '../faults/idle-crashes.ts';
-import { scenarioGenerator, scenarioNemeses } from '../recorded-run/scenario-generator.ts';
+import { Strikes } from '../faults/strikes.ts';
+import { scenarioGenerator, scenarioNemeses, scenarioStrikes } from '../recorded-run/scenario-generator.ts';
 import type { FaultTrigger } from '../schedule/plan-schedule.ts';
 import { Tour } from '../steps/tour.ts';
 import type { PreparedTest } from './prepare-test.ts';
@@ -12,6 +13,8 @@ export interface TestPlan {
 	readonly generator: Generator;
 	/** Faults that start at an event instead of a time. */
 	readonly triggers: readonly FaultTrigger[];
+	/** Faults that wait for a place. */
+	readonly strikes?: Strikes;
 	/**
 	 * The nemeses whose faults wait for the system: kills wait until it has recovered, and pauses and partitions last
 	 * until a failover.
@@ -34,13 +37,15 @@ export function planTest(
 			nemeses: scenarioNemeses(scenario),
 			generator: scenarioGenerator(scenario, recoveryMs),
 			triggers: [],
+			strikes: new Strikes(scenarioStrikes(scenario)),
 			waiting: [],
 		};
 	}
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
 	if (options.steps !== undefined) {
 		const tour = new Tour(options, workload);
-		return { nemeses: [...chosen, ...tour.nemeses], generator: tour, tour, triggers: [], waiting: [] };
+		const strikes = new Strikes(planned?.strikes);
+		return { nemeses: [...chosen, ...tour.nemeses], generator: tour, tour, triggers: [], strikes, waiting: [] };
 	}
 	// A program written against `NodeContext` starts at once. A given schedule has its own times.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined;
@@ -52,6 +57,7 @@ export function planTest(
 		],
 		generator: testGenerator(options, workload, nemeses, planned, schedule),
 		triggers: planned?.triggers ?? [],
+		strikes: new Strikes(planned?.strikes),
 		waiting: areWaiting ? nemeses : [],
 	};
 }

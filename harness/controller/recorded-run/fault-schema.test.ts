@@ -16,6 +16,8 @@ test.each(nemeses)('a fault of $name is the same after writing and reading', (ne
 	);
 });
 
-test('the nemeses together choose every kind of fault', () => {
-	expect(new Set(nemeses.flatMap(({ kinds }) => kinds))).toEqual(new Set(faultKinds));
+test('the nemeses together choose every kind of fault that needs no place', () => {
+	expect(new Set(nemeses.flatMap(({ kinds }) => kinds))).toEqual(
+		new Set(faultKinds.filter((kind) => kind !== 'syscall-error')),
+	);
 });

@@ -1,5 +1,8 @@
 import {
+	type AimedFault,
+	type FaultEvent,
 	type HistoryEvent,
+	isAimed,
 	type RunRecord,
 	type Scenario,
 	type ScenarioFault,
@@ -83,11 +86,25 @@ function afterTheirCauses(events: readonly HistoryEvent[]): HistoryEvent[] {
 function spansOf({ faults, refusedFaults = [] }: RunRecord, endMs: number, tellsLeader: boolean): ScenarioFault[] {
 	const healedAt = new Map(faults.filter(({ type }) => type === 'heal').map(({ id, time }) => [id, time / 1e6]));
 	return [...faults.filter(({ type }) => type === 'inject'), ...refusedFaults]
-		.map((event) => ({
-			atMs: (event.orderedAt ?? event.time) / 1e6,
-			untilMs: event.type === 'refused' ? event.time / 1e6 : (healedAt.get(event.id) ?? endMs),
-			fault: event.fault,
-			...(tellsLeader && event.leader !== undefined && { leader: event.leader }),
-		}))
+		.flatMap((event): ScenarioFault | [] => {
+			const untilMs = event.type === 'refused' ? event.time / 1e6 : (healedAt.get(event.id) ?? endMs);
+			if (event.type !== 'refused' && isAimed(event.fault)) return strikeOf(event, event.fault, untilMs);
+			// The controller repeats a restart during the first start by itself.
+			if (event.time < 0) return [];
+			return {
+				atMs: (event.orderedAt ?? event.time) / 1e6,
+				untilMs,
+				fault: event.fault,
+				...(tellsLeader && event.leader !== undefined && { leader: event.leader }),
+			};
+		})
 		.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** The fault is armed shortly before its strike, so that it hits the same call without the earlier operations. */
+function strikeOf({ time, armed }: FaultEvent, fault: AimedFault, untilMs: number): ScenarioFault {
+	if (armed === undefined) return { atMs: 0, fault, beforeStart: { forMs: Math.round(untilMs * 1e6 - time) / 1e6 } };
+	// The operation at that time may lead to the call at once.
+	const atMs = Math.max(0, armed.time - 1) / 1e6;
+	return { atMs, untilMs, fault: { ...fault, at: { ...fault.at, occurrence: armed.occurrence } } };
 }

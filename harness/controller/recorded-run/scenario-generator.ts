@@ -3,6 +3,7 @@ import {
 	type ClusterView,
 	type Fault,
 	type Generator,
+	isAimed,
 	leaderOf,
 	type Nemesis,
 	type NodeId,
@@ -11,6 +12,7 @@ import {
 	type ScenarioOperation,
 	unmask,
 } from '../../model/index.ts';
+import type { PlannedStrike } from '../faults/strikes.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { relativeTimetable, type TimedOperation, timetable } from './timetable.ts';
 
@@ -27,7 +29,7 @@ export function scenarioGenerator(scenario: Scenario, recoveryMs: number): Gener
 		[
 			...operations.map(ofClient),
 			...ofNemesis(faults),
-			...(healsInTime && faults.length > 0 ? [healAllAt(healedMs)] : []),
+			...(healsInTime && faults.some(({ beforeStart }) => !beforeStart) ? [healAllAt(healedMs)] : []),
 		],
 		nanosOf(healsInTime && mustRecover ? Math.max(endMs, healedMs + recoveryMs) : endMs),
 	);
@@ -49,12 +51,22 @@ function finalPhase(operations: readonly ScenarioOperation[]): Generator {
 
 /** In milliseconds; `Infinity` if a fault is healed only at the end. */
 function lastHealing(faults: readonly ScenarioFault[]): number {
-	return Math.max(0, ...faults.map(({ untilMs }) => untilMs ?? Number.POSITIVE_INFINITY));
+	return Math.max(
+		0,
+		...faults.map(({ untilMs, beforeStart }) => (beforeStart ? 0 : (untilMs ?? Number.POSITIVE_INFINITY))),
+	);
 }
 
 /** Creates a nemesis for each fault of a scenario. It injects only this fault. */
 export function scenarioNemeses({ faults }: Scenario): readonly Nemesis[] {
 	return faults.map((fault, index) => nemesisOf(nameOf(index), fault));
+}
+
+/** The faults of a scenario that are armed before the first start. */
+export function scenarioStrikes({ faults }: Scenario): readonly PlannedStrike[] {
+	return faults.flatMap(({ fault, beforeStart }, index) =>
+		beforeStart && isAimed(fault) ? { name: nameOf(index), fault, ...beforeStart } : [],
+	);
 }
 
 function nemesisOf(name: string, { fault, leader }: ScenarioFault): Nemesis {
@@ -82,10 +94,14 @@ function ofClient({ atMs, client, f, key, value }: ScenarioOperation): TimedOper
 }
 
 function ofNemesis(faults: readonly ScenarioFault[]): TimedOperation[] {
-	return faults.flatMap(({ atMs, untilMs }, index) => [
-		order(atMs, 'inject', nameOf(index)),
-		...(untilMs === undefined ? [] : [order(Math.max(atMs, untilMs), 'heal', nameOf(index))]),
-	]);
+	return faults.flatMap(({ atMs, untilMs, beforeStart }, index) =>
+		beforeStart
+			? []
+			: [
+					order(atMs, 'inject', nameOf(index)),
+					...(untilMs === undefined ? [] : [order(Math.max(atMs, untilMs), 'heal', nameOf(index))]),
+				],
+	);
 }
 
 function healAllAt(ms: number): TimedOperation {

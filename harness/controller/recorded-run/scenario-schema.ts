@@ -19,7 +19,13 @@ export const scenarioSchema: z.ZodType<unknown> = z.strictObject({
 	operations: z.array(operation),
 	finalOperations: z.array(operation),
 	faults: z.array(
-		z.strictObject({ atMs: time, untilMs: time.optional(), fault: faultSchema, leader: nodeSchema.optional() }),
+		z.strictObject({
+			atMs: time,
+			untilMs: time.optional(),
+			fault: faultSchema,
+			leader: nodeSchema.optional(),
+			beforeStart: z.strictObject({ forMs: time }).optional(),
+		}),
 	),
 	endMs: time,
 });

@@ -1,3 +1,4 @@
+import type { InjectedError, PlaceTrigger, PowerOutcome } from '../../model/fault/place.ts';
 import type { NodeChoice, NodeId } from '../../model/index.ts';
 
 /** When a statement of a schedule takes effect. Times are milliseconds since the start of the run. */
@@ -55,5 +56,18 @@ export interface Statement {
 	readonly position: string;
 }
 
+/** A statement that strikes once, when a node reaches a place. */
+export interface PlaceStatement extends Pick<Statement, 'text' | 'position'> {
+	readonly node: NodeId;
+	readonly at: PlaceTrigger;
+	readonly effect:
+		| { readonly kind: 'kill' }
+		/** Without an outcome, the seed draws one. */
+		| { readonly kind: 'power-failure'; readonly outcome: PowerOutcome | undefined }
+		| { readonly kind: 'fail'; readonly error: InjectedError };
+	/** How long a crashed node stays down. */
+	readonly forMs: number | undefined;
+}
+
 /** The statements of a fault schedule. */
-export type FaultSchedule = readonly Statement[];
+export type FaultSchedule = readonly (Statement | PlaceStatement)[];

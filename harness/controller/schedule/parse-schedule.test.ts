@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { statementOf } from '../../model/fault/place.ts';
 import { parseSchedule } from './parse-schedule.ts';
 
 describe('parseSchedule', () => {
@@ -29,7 +30,7 @@ describe('parseSchedule', () => {
 		['at 1s heal all', { kind: 'heal', what: undefined }],
 	];
 	it.each(actions)('%s', (text, action) => {
-		expect(parseSchedule(text)[0]?.action).toMatchObject(action);
+		expect(parseSchedule(text)).toMatchObject([{ action }]);
 	});
 
 	const events: [string, object, boolean, string | undefined][] = [
@@ -59,8 +60,8 @@ describe('parseSchedule', () => {
 	];
 	it.each(events)('%s', (text, event, once, target) => {
 		const [statement] = parseSchedule(text);
-		expect(statement?.timing).toMatchObject({ kind: 'when', once, event });
-		if (target !== undefined) expect(statement?.action).toMatchObject({ target });
+		expect(statement).toMatchObject({ timing: { kind: 'when', once, event } });
+		if (target !== undefined) expect(statement).toMatchObject({ action: { target } });
 	});
 
 	it('accepts lines, comments and blank lines', () => {
@@ -76,8 +77,26 @@ describe('parseSchedule', () => {
 	it('accepts every name that a service may have', () => {
 		const nodes = ['api', 'api-2', 'order_db.v2', '2nd.cache'];
 		const [cut, crash] = parseSchedule('at 1s cut api-2->order_db.v2,2nd.cache; at 2s crash api', nodes);
-		expect(cut?.action).toMatchObject({ from: ['api-2'], to: ['order_db.v2', '2nd.cache'] });
-		expect(crash?.action).toMatchObject({ target: ['api'] });
+		expect(cut).toMatchObject({ action: { from: ['api-2'], to: ['order_db.v2', '2nd.cache'] } });
+		expect(crash).toMatchObject({ action: { target: ['api'] } });
+	});
+
+	it.each([
+		['kill', { kind: 'kill' }],
+		['last-page', { kind: 'power-failure', outcome: 'last-page' }],
+		['short-write', { kind: 'fail', error: 'short-write' }],
+	] as const)('reads the statement of a fault at a place: %s', (name, effect) => {
+		const at = { phase: 'first-start', call: 'write', target: 'a "b"; #c: N.log', occurrence: 12 } as const;
+		const text = statementOf({ node: 'n2', at, effect: name });
+		expect(parseSchedule(`${text} # why`)).toMatchObject([{ node: 'n2', at, effect, text }]);
+	});
+
+	it('needs no count and no outcome for a place', () => {
+		expect(parseSchedule('at 1s heal; when n1 reaches "serving sync log": power-failure for 2s')[1]).toMatchObject({
+			at: { occurrence: 1 },
+			effect: { kind: 'power-failure', outcome: undefined },
+			forMs: 2000,
+		});
 	});
 
 	const wrong: [string, string][] = [
@@ -111,6 +130,19 @@ describe('parseSchedule', () => {
 		['at 5s crash n1 & n2', 'line 1, column 16: expected a word, a time, or one of ; : , + ->, got `&`'],
 		['at 5s cutt n1 from n2', 'line 1, column 7: expected an action, got `cutt`. Did you mean `cut`?'],
 		['at 5s crsh-lost all', 'line 1, column 7: expected an action, got `crsh-lost`. Did you mean `crash-lost`?'],
+		['when n1 reaches "write log": kill', 'column 17: expected a phase, a call and a target'],
+		['when n1 reaches "servng write log": kill', 'expected a phase, got `servng`. Did you mean `serving`?'],
+		['when n1 reaches "serving fsync log": kill', 'expected a call, got `fsync`. Did you mean `sync`?'],
+		['when n1 reaches "serving sync log: kill', 'column 17: expected a closing `"`'],
+		['when n1 reaches serving: kill', 'expected a place in double quotes'],
+		['when n1 reach "serving sync log": kill', 'expected `reaches`, got `reach`'],
+		['when a node reaches "serving sync log": kill', 'expected a node like n1, got `a`'],
+		['when n1 reaches "serving sync log" #2: kill', 'or a count like `3 times`, got the end'],
+		['when n1 reaches "serving sync log" 0 times: kill', 'expected a count of at least 1'],
+		['when n1 reaches "serving sync log": crash', 'expected one of `kill`, `power-failure`, `fail`, got `crash`'],
+		['when n1 reaches "serving sync log": fail EPERM', 'expected one of `ENOSPC`, `short-write`, `EIO`, `EMFILE`'],
+		['when n1 reaches "serving sync log": fail EIO for 1s', 'only one call fails'],
+		['when n1 reaches "serving answer put": fail EIO', 'only calls on files can fail'],
 		['at 5s crash n1 n2', 'line 1, column 16: expected `;` or the end of the line, got `n2`'],
 	];
 	it.each(wrong)('%j is rejected', (text, message) => {

@@ -1,5 +1,15 @@
+import { injectedErrors, type PlaceTrigger, powerOutcomes } from '../../model/fault/place.ts';
 import { didYouMean, isNodeName, type NodeId, nodeChoiceWords, UsageError } from '../../model/index.ts';
-import type { Action, EventPattern, FaultSchedule, Statement, Target, Timing } from './fault-schedule.ts';
+import type {
+	Action,
+	EventPattern,
+	FaultSchedule,
+	PlaceStatement,
+	Statement,
+	Target,
+	Timing,
+} from './fault-schedule.ts';
+import { parsePlace } from './parse-place.ts';
 import { positionIn, type Token, tokensOf } from './tokens.ts';
 
 /**
@@ -11,6 +21,7 @@ import { positionIn, type Token, tokensOf } from './tokens.ts';
  * when a node becomes leader: pause it for 2s
  * when prepare is sent: crash the sender for 1s
  * once when snapshotIndex of n2 changes: cut n2 -> all for 500ms
+ * when n1 reaches "serving rename state.json" 2 times: power-failure names
  * ```
  *
  * Throws a `UsageError` with the position, the expected and the actual text.
@@ -44,11 +55,11 @@ class Parser {
 	}
 
 	schedule(): FaultSchedule {
-		const statements: Statement[] = [];
+		const statements: FaultSchedule[number][] = [];
 		for (;;) {
 			while (this.#takes(';') || this.#takes('\n'));
 			if (this.#peek().kind === 'end') return statements;
-			statements.push(this.#statement());
+			statements.push(this.#isAboutPlace() ? this.#placeStatement() : this.#statement());
 			if (!this.#endsHere()) throw this.#expected('`;` or the end of the line');
 		}
 	}
@@ -57,14 +68,68 @@ class Parser {
 		const first = this.#peek();
 		const timing = this.#timing();
 		const action = this.#action(timing);
-		const last = this.#tokens[this.#next - 1]!;
 		this.#assertLasting(timing, action, first);
+		return { timing, action, ...this.#sourceFrom(first) };
+	}
+
+	#sourceFrom(first: Token): Pick<Statement, 'text' | 'position'> {
+		const last = this.#tokens[this.#next - 1]!;
 		return {
-			timing,
-			action,
 			text: this.#text.slice(first.start, last.end).replaceAll(/\s+/g, ' '),
 			position: positionIn(this.#text, first.start),
 		};
+	}
+
+	/** Whether `reaches` is among the first words of the statement. */
+	#isAboutPlace(): boolean {
+		const words = this.#tokens.slice(this.#next, this.#next + 5).map(({ text }) => text);
+		const verb = words.indexOf('reaches');
+		return verb >= 2 && !words.slice(0, verb).some((word) => word === ';' || word === '\n');
+	}
+
+	#placeStatement(): PlaceStatement {
+		const first = this.#peek();
+		this.#takes('once');
+		this.#keyword('when');
+		const node = this.#node();
+		this.#keyword('reaches');
+		const at = this.#placeTrigger();
+		if (!this.#takes(':')) throw this.#expected('`:` and an action, or a count like `3 times`');
+		const effect = this.#placeEffect(at);
+		if (effect.kind === 'fail' && this.#isNext('for'))
+			throw this.#expected('no duration, because only one call fails (the nemesis disk-full lasts)');
+		const forMs = this.#lasting();
+		return { node, at, effect, forMs, ...this.#sourceFrom(first) };
+	}
+
+	#placeTrigger(): PlaceTrigger {
+		const { kind, text, start } = this.#peek();
+		if (kind !== 'quoted') throw this.#expected('a place in double quotes, like "serving write journal"');
+		const place = parsePlace(text);
+		if (typeof place === 'string')
+			throw new UsageError(`Invalid schedule at ${positionIn(this.#text, start)}: ${place}`);
+		this.#next++;
+		if (this.#peek().kind !== 'count') return { ...place, occurrence: 1 };
+		const occurrence = Number(this.#peek().text);
+		if (occurrence < 1) throw this.#expected('a count of at least 1');
+		this.#next += 2;
+		return { ...place, occurrence };
+	}
+
+	#placeEffect({ call }: PlaceTrigger): PlaceStatement['effect'] {
+		const isMessage = call === 'answer' || call === 'request';
+		if (isMessage && this.#isNext('fail'))
+			throw this.#expected('`kill` or `power-failure`, because only calls on files can fail');
+		const kind = this.#oneOf(['kill', 'power-failure', 'fail']);
+		if (kind === 'kill') return { kind };
+		if (kind === 'fail') return { kind, error: this.#oneOf(injectedErrors) };
+		return { kind, outcome: this.#endsHere() || this.#isNext('for') ? undefined : this.#oneOf(powerOutcomes) };
+	}
+
+	#oneOf<const Word extends string>(words: readonly Word[]): Word {
+		const word = words.find((one) => this.#takes(one));
+		if (word === undefined) throw this.#expected(`one of ${words.map((one) => `\`${one}\``).join(', ')}`);
+		return word;
 	}
 
 	#timing(): Timing {
@@ -93,6 +158,7 @@ class Parser {
 			const to = this.#takes('at') ? this.#node() : undefined;
 			return { kind: 'arrives', type: subject, from: this.#takes('from') ? this.#node() : undefined, to };
 		}
+		if (this.#tokens[this.#next + 1]?.kind === 'quoted') throw this.#expected('`reaches`');
 		if (!this.#takes('is')) throw this.#expected('`becomes`, `changes`, `of`, `is sent` or `arrives`');
 		this.#keyword('sent');
 		const from = this.#takes('by') ? this.#node() : undefined;

@@ -11,8 +11,10 @@ import {
 	type NodeId,
 	UsageError,
 } from '../../model/index.ts';
+import type { PlannedStrike } from '../faults/strikes.ts';
 import type { Action, FaultSchedule, Statement, Target } from './fault-schedule.ts';
 import { type Order, scheduleOrders } from './orders.ts';
+import { planStrike } from './plan-strike.ts';
 
 const nanosPerMs = 1e6;
 
@@ -37,16 +39,24 @@ export interface PlannedSchedule {
 	/** Undefined if every statement waits for an event. */
 	readonly schedule: Generator | undefined;
 	readonly triggers: readonly FaultTrigger[];
+	/** The faults that wait for a place. */
+	readonly strikes: readonly PlannedStrike[];
 }
 
 /** Throws a `UsageError` if a statement names something that does not exist. */
 export function planSchedule(schedule: FaultSchedule, registered: readonly Nemesis[], timeMs: number): PlannedSchedule {
-	const parts = schedule.map((statement) => partOf(statement, schedule, registered, timeMs));
+	const parts = schedule.map(
+		(statement): Part =>
+			'at' in statement
+				? planStrike(statement, nameOf(statement, schedule))
+				: partOf(statement, schedule, registered, timeMs),
+	);
 	const orders = parts.flatMap((part) => part.orders ?? []);
 	return {
 		nemeses: parts.flatMap(({ nemesis }) => nemesis ?? []),
 		schedule: orders.length === 0 ? undefined : timeLimitMs(timeMs, scheduleOrders(orders)),
 		triggers: parts.flatMap(({ trigger }) => trigger ?? []),
+		strikes: parts.flatMap(({ strike }) => strike ?? []),
 	};
 }
 
@@ -54,6 +64,7 @@ interface Part {
 	readonly nemesis?: Nemesis;
 	readonly orders?: readonly Order[];
 	readonly trigger?: FaultTrigger;
+	readonly strike?: PlannedStrike;
 }
 
 function partOf(statement: Statement, schedule: FaultSchedule, registered: readonly Nemesis[], timeMs: number): Part {
@@ -79,7 +90,7 @@ function partOf(statement: Statement, schedule: FaultSchedule, registered: reado
 }
 
 /** The text of the statement, with its position if the text is not unique. */
-function nameOf({ text, position }: Statement, schedule: FaultSchedule): string {
+function nameOf({ text, position }: FaultSchedule[number], schedule: FaultSchedule): string {
 	return schedule.filter((other) => other.text === text).length > 1 ? `${text} (${position})` : text;
 }
 
@@ -102,7 +113,7 @@ function ordersOf({ timing, action }: Statement, value: string, timeMs: number):
 /** The names of all healed nemeses, one per line. */
 function namesHealedBy(statement: Statement, schedule: FaultSchedule): string {
 	const { what } = statement.action as Extract<Action, { kind: 'heal' }>;
-	const breaking = schedule.filter(({ action }) => action.kind !== 'heal');
+	const breaking = schedule.filter((other) => 'action' in other).filter(({ action }) => action.kind !== 'heal');
 	const words = [...new Set(breaking.map(({ action }) => wordOf(action)))];
 	if (what !== undefined && !words.includes(what)) {
 		throw wrong(statement, `no statement of the schedule does \`${what}\`.${didYouMean(what, words)}`);

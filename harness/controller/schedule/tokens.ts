@@ -1,7 +1,7 @@
 import { type NodeId, UsageError } from '../../model/index.ts';
 
 export interface Token {
-	readonly kind: 'word' | 'duration' | 'mark' | 'end';
+	readonly kind: 'word' | 'duration' | 'count' | 'quoted' | 'mark' | 'end';
 	/** The original text. */
 	readonly text: string;
 	/** The offset in the schedule, and the offset after the last character. */
@@ -14,6 +14,8 @@ type Patterns = readonly (readonly [Token['kind'] | 'blank', RegExp])[];
 const patterns: Patterns = [
 	['blank', /[ \t\r]+|#[^\n]*/y],
 	['duration', /\d+(?:\.\d+)?(?:ms|s|m)\b/y],
+	['count', /\d+(?=[ \t]+times?\b)/y],
+	['quoted', /"(?:[^"\\\n]|\\.)*"/y],
 	['word', /[A-Za-z_]\w*(?:-\w+)*/y],
 	['mark', /->|[;\n:,+]/y],
 ];
@@ -52,6 +54,8 @@ function matchAt(schedule: string, start: number, patterns: Patterns): readonly 
 		pattern.lastIndex = start;
 		if (pattern.test(schedule)) return [kind, pattern.lastIndex];
 	}
+	if (schedule[start] === '"')
+		throw new UsageError(`Invalid schedule at ${positionIn(schedule, start)}: expected a closing \`"\` on this line`);
 	const what = /^\d/.test(schedule.slice(start))
 		? 'a time like 500ms, 5s or 2m'
 		: 'a word, a time, or one of ; : , + ->';

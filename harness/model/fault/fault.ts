@@ -297,7 +297,7 @@ export function isBeyondDurability(kind: FaultKind, { hasOwnFiles }: { readonly 
 
 /**
  * One line of `faults.jsonl`. `time` is the moment at which the injection or healing was complete, in nanoseconds
- * since the start of the run.
+ * since the start of the run. It is negative for a strike during the first start.
  */
 export interface FaultEvent {
 	readonly time: number;
@@ -311,6 +311,11 @@ export interface FaultEvent {
 	readonly leader?: NodeId;
 	/** For an `inject` that took time: when it began. */
 	readonly orderedAt?: number;
+	/**
+	 * For a strike at a place: the same call is hit if the fault is armed at this time, shortly before the strike, with
+	 * this occurrence. Absent for a strike before the run began.
+	 */
+	readonly armed?: { readonly time: number; readonly occurrence: number };
 	/** For a power failure of simulated Linux programs: the file systems that can leave each node's disk as it is now. */
 	readonly fileSystems?: Readonly<Record<NodeId, readonly FileSystemName[]>>;
 }

@@ -42,6 +42,8 @@ export interface NodeProgram<Body extends MessageBody = MessageBody> {
 	 * A program without this function loses writes that were not synced, as in a power failure.
 	 */
 	killed?(): ((message: Message) => void) | undefined;
+	/** Asks a Linux program to shut down. It calls `exited` when it has, and is not restarted by its supervisor. */
+	stop?(exited: () => void): void;
 	/** The simulation calls it when a fault changes the clock of the node, or when that fault heals. */
 	clockChanged?(): void;
 	/** The number of failed starts while a restarted program is not up yet; otherwise undefined. */

@@ -197,7 +197,12 @@ function nodesWord({ nodeCount, firstNode, nodeNames: names }: TestOptions): str
 
 /** Joins a schedule's lines without its comments, because many terminals and reports lose line breaks in a command. */
 function onOneLine(schedule: string): string {
-	const lines = schedule.split('\n').map((line) => line.replace(/#.*/, '').trim().replace(/;$/, ''));
+	const lines = schedule.split('\n').map((line) =>
+		line
+			.replace(/("(?:[^"\\]|\\.)*")|#.*/g, '$1')
+			.trim()
+			.replace(/;$/, ''),
+	);
 	return lines.filter((line) => line !== '').join('; ');
 }
 

@@ -29,7 +29,7 @@ export function newRunId(): string {
 /** The contract for every runtime. Each effect is verified on real traffic. */
 export function describeRuntimeContract(name: string, options: ContractOptions): void {
 	const runtime = options.createRuntime();
-	const supports = (kind: ClusterFaultKind): boolean => supportOf(runtime, kind).supported;
+	const supports = (kind: ClusterFaultKind): boolean => supportOf(runtime, kind, deploymentOf('').program).supported;
 
 	describe(`${name} runtime`, () => {
 		describe('a running cluster', () => {

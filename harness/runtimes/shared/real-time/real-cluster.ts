@@ -18,7 +18,7 @@ import type { Change } from '../../conditions.ts';
 import type { Deployment } from '../../deployment.ts';
 import { FaultLedger } from '../../fault-ledger.ts';
 import { RuntimeError } from '../../runtime-error.ts';
-import type { Support } from '../../support.ts';
+import { needsSimulatedLinux, onlyForSimulatedLinux, type Support } from '../../support.ts';
 import { describeMalformed, isInspectionBody } from '../inspection-message.ts';
 import { controllerId } from '../node-runner/runner.ts';
 import { startingAmong } from '../supervisor.ts';
@@ -143,7 +143,7 @@ export class RealCluster implements Cluster {
 	}
 
 	inject(fault: ClusterFault, done: FaultDone): void {
-		const support = this.#options.supports(fault.kind);
+		const support = needsSimulatedLinux(fault.kind) ? onlyForSimulatedLinux : this.#options.supports(fault.kind);
 		if (!support.supported) {
 			const message = `The ${this.#options.runtime} runtime cannot inject ${fault.kind}: ${support.reason}`;
 			setImmediate(done, new RuntimeError('unsupported-fault', message));

@@ -100,6 +100,8 @@ export class SimulatedNode {
 	/** Whether it is down because of a disk error, not because of a kill. */
 	#endedByDisk = false;
 	#deferred: (() => void)[] = [];
+	/** The callbacks of the clean stops that wait for the end of the program. */
+	#stops: (() => void)[] = [];
 	/** The last reported state: the original values for a fast comparison, and copies. */
 	#seen: Record<string, JsonValue> = {};
 	#inspection: Record<string, JsonValue> = {};
@@ -155,6 +157,17 @@ export class SimulatedNode {
 		const fileSystems = isPowerFailure ? this.disk.crash(unsynced, outcome) : undefined;
 		if (receive !== undefined) this.#environment.network.attach(this.id, receive);
 		return fileSystems;
+	}
+
+	/** Asks the program to shut down. Calls `ended` when it has exited, or has been killed. */
+	stop(ended: () => void): void {
+		this.#stops.push(ended);
+		if (this.#program?.stop === undefined) this.#stopped();
+		else this.run(this.#life, () => this.#program?.stop?.(() => this.#stopped()));
+	}
+
+	#stopped(): void {
+		for (const ended of this.#stops.splice(0)) ended();
 	}
 
 	/** Restarts the node if a disk error terminated it. */
@@ -294,6 +307,7 @@ export class SimulatedNode {
 		this.#paused = false;
 		this.#deferred = [];
 		this.disk.abandonSyncs();
+		this.#stopped();
 	}
 
 	#betray(context: NodeContext): void {

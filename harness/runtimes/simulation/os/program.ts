@@ -71,6 +71,8 @@ export interface Execution {
 	inputArrived?(): void;
 	/** One line for each thread of a Linux program, with what it waits for. */
 	describeThreads?(): readonly string[];
+	/** Sends SIGTERM to the first process of a Linux program. Resume the program afterwards. */
+	terminate?(): void;
 	/** Resumes a blocked program until it blocks again or exits. */
 	resume(): void;
 	/** Frees what a suspended program holds. It never runs again. */

@@ -24,6 +24,7 @@ import { isPacket, type Packet } from './network/packet.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { Execution, LoadedProgram, ProgramEnd } from './program.ts';
 import { delayUntil, describeEnd, endedBySimulation, machineOf, viewOf } from './program-machine.ts';
+import type { HasPlaces } from './program-places.ts';
 import { ReadinessPoll } from './readiness-poll.ts';
 import { type RestartEnvironment, restartDelayOf } from './restarts.ts';
 import { ServerMonitor } from './server-monitor.ts';
@@ -71,7 +72,7 @@ interface SharedByNodes {
 }
 
 class ServerNode implements NodeProgram {
-	readonly #context: NodeContext;
+	readonly #context: NodeContext & HasPlaces;
 	readonly #loaded: LoadedProgram;
 	readonly #options: ServerNodeOptions & SharedByNodes;
 	readonly #network: NetworkStack;
@@ -83,6 +84,8 @@ class ServerNode implements NodeProgram {
 	#logTail: readonly string[] = [];
 	/** Whether the server has answered a client since its last start. */
 	#hasServed = false;
+	/** Set during a clean stop. */
+	#exited: (() => void) | undefined;
 
 	constructor(context: NodeContext, program: LoadedProgram, options: ServerNodeOptions & SharedByNodes) {
 		const { id, peers, random, setTimer, monotonic } = context;
@@ -134,6 +137,17 @@ class ServerNode implements NodeProgram {
 		this.#options.firstStarts.killed(this.#context.id, this.#network.isUsed);
 		this.#network.abortAll();
 		return (message) => this.receive(message);
+	}
+
+	stop(exited: () => void): void {
+		this.#exited = exited;
+		this.#context.places?.stopping();
+		this.#context.cancelTimer('restart');
+		if (this.#running === undefined) exited();
+		else {
+			this.#running.terminate?.();
+			this.#resume();
+		}
 	}
 
 	clockChanged(): void {
@@ -244,6 +258,11 @@ class ServerNode implements NodeProgram {
 		const ofSimulation = endedBySimulation(id, end);
 		if (ofSimulation !== undefined) throw ofSimulation;
 		this.#inspection = { ...this.#inspection, role: null };
+		if (this.#exited !== undefined) {
+			log(`(${describeEnd(end)} after SIGTERM)`);
+			this.#exited();
+			return;
+		}
 		const delayMs = this.#restartDelay();
 		if (delayMs === undefined) throw this.#gaveUp(describeEnd(end));
 		log(`(${describeEnd(end)}, starts again in ${delayMs / 1000} s)`);

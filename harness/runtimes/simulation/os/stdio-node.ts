@@ -84,6 +84,8 @@ class StdioNode implements NodeProgram {
 	 */
 	#diskRefusal: DiskRefusal | undefined;
 	#inspection: Inspection = {};
+	/** Set during a clean stop. */
+	#exited: (() => void) | undefined;
 
 	constructor(context: NodeContext, program: LoadedProgram, options: StdioNodeOptions & SharedByNodes) {
 		this.#context = context;
@@ -140,6 +142,18 @@ class StdioNode implements NodeProgram {
 
 	/** Files outlive a killed process. */
 	killed(): undefined {}
+
+	stop(exited: () => void): void {
+		this.#exited = exited;
+		this.#context.places?.stopping();
+		this.#context.cancelTimer('restart');
+		this.#context.cancelTimer('init');
+		if (this.#program === undefined) exited();
+		else {
+			this.#program.terminate?.();
+			this.#resume();
+		}
+	}
 
 	dispose(): void {
 		this.#program?.dispose();
@@ -204,6 +218,11 @@ class StdioNode implements NodeProgram {
 		if (end !== undefined) {
 			const ofSimulation = endedBySimulation(this.#context.id, end);
 			if (ofSimulation !== undefined) throw ofSimulation;
+			if (this.#exited !== undefined) {
+				this.#program = undefined;
+				this.#exited();
+				return;
+			}
 			const { restarts } = this.#options;
 			if (restarts !== undefined && this.#isRestart && this.#diskRefusal === undefined) {
 				this.#startAgain(end, restarts);

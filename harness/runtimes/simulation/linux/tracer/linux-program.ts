@@ -1,5 +1,6 @@
 import type { RunningProcess } from '../../../../model/index.ts';
 import { LineOutput } from '../../../shared/line-output.ts';
+import { SIGTERM } from '../../../shared/linux-abi/signal.ts';
 import { parseHosts } from '../../os/network/name-server.ts';
 import {
 	type Execution,
@@ -116,6 +117,13 @@ export class LinuxProgram implements Execution {
 
 	describeThreads(): readonly string[] {
 		return describeThreads(this.#state);
+	}
+
+	terminate(): void {
+		const [first] = this.#state.processes.values();
+		if (first === undefined) return;
+		this.#state.machine.shared.forget();
+		this.#state.sendSignal(first, SIGTERM);
 	}
 
 	resume(): void {

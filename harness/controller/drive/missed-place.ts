@@ -1,0 +1,29 @@
+import { describePlace } from '../../model/fault/place.ts';
+import { countOf } from '../../model/support/words.ts';
+import type { MissedStrike } from '../faults/strikes.ts';
+
+const nearestMax = 8;
+
+/** Explains why a fault at a place did not strike. */
+export function describeMissedPlace({
+	fault: {
+		nodes: [node],
+		at,
+	},
+	reached,
+}: MissedStrike): string {
+	const place = describePlace(at);
+	const count = reached.get(place);
+	if (count !== undefined) {
+		return `${node} reached ${JSON.stringify(place)} only ${countOf(count, 'time')}. Lower the count, or make the run longer`;
+	}
+	const never = `${node} never reached ${JSON.stringify(place)}`;
+	if (reached.size === 0) return `${never}, or any other place: it used no file of its own and sent nothing`;
+	const likeness = (other: string): number =>
+		(other.endsWith(` ${at.target}`) ? 4 : 0) +
+		(other.split(' ')[1] === at.call ? 2 : 0) +
+		(other.startsWith(`${at.phase} `) ? 1 : 0);
+	const nearest = [...reached].sort(([a], [b]) => likeness(b) - likeness(a)).slice(0, nearestMax);
+	const lines = nearest.map(([other, calls]) => `\n  ${JSON.stringify(other)} ${countOf(calls, 'time')}`);
+	return `${never}. It reached ${countOf(reached.size, 'place')}. The nearest are:${lines.join('')}`;
+}

@@ -1,0 +1,153 @@
+import { describePlace } from '../../model/fault/place.ts';
+import type { AimedFault, FaultEvent } from '../../model/index.ts';
+import type { ArmedFault, Cluster } from '../../runtimes/cluster.ts';
+import { RuntimeError } from '../../runtimes/runtime-error.ts';
+
+/** A fault at a place, with the name of its nemesis. */
+export interface PlannedStrike {
+	readonly name: string;
+	readonly fault: AimedFault;
+	/** The time from the strike to the healing, in milliseconds. Without it, the nemesis process heals the fault. */
+	readonly forMs?: number | undefined;
+}
+
+/** A fault that was cancelled before it struck. */
+export interface MissedStrike {
+	readonly fault: AimedFault;
+	/** The number of calls at each place that the node reached while the fault waited. */
+	readonly reached: ReadonlyMap<string, number>;
+}
+
+/** The run that faults strike, from time 0 on. */
+export interface StrikeListener {
+	record(event: FaultEvent): void;
+	failed(error: Error): void;
+}
+
+interface Waiting extends PlannedStrike {
+	readonly armed: ArmedFault;
+	/** The last checkpoint, and the number of calls at the place until then. */
+	checkpoint?: { readonly time: number; readonly calls: number };
+}
+
+interface Active extends PlannedStrike {
+	readonly id: number;
+}
+
+/**
+ * The faults at places of one run. It arms them, records their strikes and heals them. A fault can strike during the
+ * first start, so its events are kept until the run begins, and then have negative times.
+ */
+export class Strikes {
+	/** The faults that are armed before the first start. */
+	readonly planned: readonly PlannedStrike[];
+	readonly #waiting = new Set<Waiting>();
+	readonly #active = new Set<Active>();
+	readonly #missed = new Map<string, MissedStrike>();
+	readonly #struck = new Set<string>();
+	/** Their times count from the first start. */
+	readonly #early: FaultEvent[] = [];
+	#cluster!: Cluster;
+	#listener: StrikeListener | undefined;
+	#nextId = 0;
+
+	constructor(planned: readonly PlannedStrike[] = []) {
+		this.planned = planned;
+	}
+
+	/** Whether a fault has struck and will heal by itself. */
+	get isHealing(): boolean {
+		return this.#active.size > 0 && [...this.#active].some(({ forMs }) => forMs !== undefined);
+	}
+
+	/** The id of the next fault of the run, also of one without a place. */
+	nextId(): number {
+		return this.#nextId++;
+	}
+
+	hasStruck(name: string): boolean {
+		return this.#struck.has(name);
+	}
+
+	missed(name: string): MissedStrike | undefined {
+		return this.#missed.get(name);
+	}
+
+	beforeFirstStart(cluster: Cluster): void {
+		this.#cluster = cluster;
+		for (const strike of this.planned) this.arm(strike);
+	}
+
+	/** Call it at time 0. It passes on the events of the first start. */
+	begin(cluster: Cluster, listener: StrikeListener): void {
+		this.#cluster = cluster;
+		this.#listener = listener;
+		for (const event of this.#early) listener.record({ ...event, time: event.time - cluster.startNanos });
+		this.checkpoint();
+	}
+
+	arm(strike: PlannedStrike): void {
+		// The ledger tells faults apart by their identity.
+		const fault = { ...strike.fault };
+		const armed = this.#cluster.arm?.(fault, () => this.#strike(waiting));
+		if (armed === undefined)
+			throw new RuntimeError('unsupported-fault', `The ${this.#cluster.runtime} runtime has no places`);
+		const waiting: Waiting = { ...strike, fault, armed };
+		this.#waiting.add(waiting);
+		this.checkpoint();
+	}
+
+	/** Notes how often each awaited place has been reached. Call it before each operation: see `FaultEvent.armed`. */
+	checkpoint(): void {
+		if (this.#waiting.size === 0 || this.#listener === undefined) return;
+		const time = this.#cluster.clock.now();
+		for (const waiting of this.#waiting) {
+			if (waiting.checkpoint?.time === time) continue;
+			waiting.checkpoint = { time, calls: waiting.armed.reached().get(describePlace(waiting.fault.at)) ?? 0 };
+		}
+	}
+
+	/** Cancels and heals the faults of these nemeses, by default of all. Returns whether there were any. */
+	end(names?: readonly string[]): boolean {
+		if (this.#waiting.size + this.#active.size === 0) return false;
+		const isNamed = ({ name }: PlannedStrike): boolean => names?.includes(name) ?? true;
+		const waiting = [...this.#waiting].filter(isNamed);
+		const active = [...this.#active].filter(isNamed);
+		for (const one of waiting) {
+			this.#waiting.delete(one);
+			this.#missed.set(one.name, { fault: one.fault, reached: new Map(one.armed.reached()) });
+			one.armed.cancel();
+		}
+		for (const one of active) this.#heal(one);
+		return waiting.length + active.length > 0;
+	}
+
+	#strike(waiting: Waiting): void {
+		const { name, fault, forMs, checkpoint } = waiting;
+		const active = { name, fault, forMs, id: this.nextId() };
+		this.#waiting.delete(waiting);
+		this.#active.add(active);
+		this.#struck.add(name);
+		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
+		const armed = checkpoint && { time: checkpoint.time, occurrence: fault.at.occurrence - checkpoint.calls };
+		this.#record('inject', active, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
+		if (forMs !== undefined) this.#cluster.clock.setTimer(forMs * 1e6, () => this.#heal(active));
+	}
+
+	#heal(active: Active): void {
+		if (!this.#active.delete(active)) return;
+		this.checkpoint();
+		this.#cluster.heal(active.fault, (error) => {
+			if (error === undefined) this.#record('heal', active);
+			else if (this.#listener === undefined) throw error;
+			else this.#listener.failed(error);
+		});
+	}
+
+	#record(type: FaultEvent['type'], { id, name, fault }: Active, details: Partial<FaultEvent> = {}): void {
+		const { clock, startNanos } = this.#cluster;
+		const event = { time: clock.now(), type, id, nemesis: name, fault, ...details };
+		if (this.#listener === undefined) this.#early.push({ ...event, time: event.time + startNanos });
+		else this.#listener.record(event);
+	}
+}
