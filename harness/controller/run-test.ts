@@ -64,6 +64,8 @@ export interface RunEnvironment {
 	readonly signal?: AbortSignal;
 	/** The operations of the nemesis; by default drawn from the seed. */
 	readonly schedule?: Generator;
+	/** Called before the nodes are deployed. */
+	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: Recording): void;
 	/** Called when the nodes are removed and the recording is stored. The checks follow. */
@@ -139,6 +141,7 @@ async function runOnce(
 	const { options, system } = test;
 	const isWanted = (checker: string): boolean => environment.checkers?.includes(checker) ?? true;
 	const plan = planTest(test, environment.schedule);
+	environment.onPlanned?.(plan);
 
 	const recorder = new Recorder(folder);
 	let clock: Clock | undefined;
@@ -338,12 +341,13 @@ class Recorder implements Recording {
 	}
 }
 
-async function deploy(
+/** Starts the nodes of a test. */
+export async function deploy(
 	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
 	plan: TestPlan,
 	{ runtime, registry, checkers, stateObserver, placeObserver, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
-	{ assertions, ...limits }: EventLimits & { readonly assertions: AssertionLog },
+	{ assertions, ...settings }: SimulationSettings & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
 	const isWatched = options.invariants !== 'off' && (checkers?.includes('invariants') ?? true);
 	const invariants = isWatched ? system.invariants : undefined;
@@ -370,7 +374,7 @@ async function deploy(
 			invariants,
 			stateObserver,
 			clientVariables: variables,
-			...limits,
+			...settings,
 		},
 	};
 	try {

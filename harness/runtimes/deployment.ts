@@ -66,6 +66,11 @@ export interface SimulationSettings {
 	readonly beforeFirstStart?: ((cluster: Cluster) => void) | undefined;
 	/** The disk with which the only node starts, instead of its initial files. Its first start is then a recovery. */
 	readonly crashState?: CrashState | undefined;
+	/**
+	 * Continues the clock of an earlier run, in nanoseconds: the duration of its first start, and the time since. The nodes start
+	 * then, and the deployment does not wait until they are ready.
+	 */
+	readonly resumesAt?: { readonly startNanos: number; readonly time: number };
 	/** Whether servers are polled for readiness after each start, and not only after the first. */
 	readonly pollsEachStart?: boolean;
 	/** Environment variables for client programs. In real time they inherit the whole environment. */

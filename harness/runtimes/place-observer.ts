@@ -35,4 +35,8 @@ export interface CrashState {
 	readonly fileSystems: readonly FileSystemName[];
 	/** The records of the disk, by file. */
 	readonly records: Readonly<Record<string, readonly JsonValue[]>>;
+	/** The owners and modes of its files, by inode number. Without them, files get default modes. */
+	readonly owners?:
+		| readonly (readonly [number, { readonly mode: number; readonly uid: number; readonly gid: number }])[]
+		| undefined;
 }

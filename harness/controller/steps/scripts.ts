@@ -52,8 +52,15 @@ export function* afterStrike(tour: TourContext, strike: Strike, unsynced: NodeId
 	return yield* unsynced === undefined ? recovery(tour, 'kill', node) : recovery(tour, 'power-failure', unsynced);
 }
 
+/** The recovery of a node that starts on the disk of another run. An unfinished preparation is not repeated. */
+export function* resume(tour: TourContext): TourScript {
+	const { workload, options, work } = tour;
+	if (!work.hasBegun && workload.preparation === undefined) work.begin(workload.operations(options, []));
+	return yield* recovery(tour, 'kill', tour.node);
+}
+
 /** Checks that a node recovers: start, read, write, crash right after the acknowledgement, start, write, read. */
-export function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScript {
+function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScript {
 	if (!(yield* startAndWrite(tour))) return false;
 	yield* restart(tour, crash, node);
 	return yield* lastStart(tour);

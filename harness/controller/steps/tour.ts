@@ -13,7 +13,7 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
 import { until } from './await-start.ts';
 import { Restarts } from './restarts.ts';
-import { afterStrike, life, prepare, recovery, type TourScript } from './scripts.ts';
+import { afterStrike, life, prepare, resume, type TourScript } from './scripts.ts';
 import type { Script, StartLimit, Step, TourContext } from './step.ts';
 import { StrikeLog } from './strike-log.ts';
 import { Work } from './work.ts';
@@ -99,7 +99,7 @@ export class Tour implements Generator {
 	}
 
 	*#run(tour: TourContext): Script {
-		if (this.#resumption !== undefined) this.isComplete = yield* recovery(tour, 'kill', tour.node);
+		if (this.#resumption !== undefined) this.isComplete = yield* resume(tour);
 		else if (yield* prepare(tour, this.#idleCrashes)) {
 			yield* this.#untilStrike(life(tour, tour.options.steps ?? 0));
 			while (this.strikes.hasNew) {

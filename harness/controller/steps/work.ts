@@ -3,7 +3,8 @@ import type { Generator, GeneratorContext, GeneratorEvent, Next, ProcessId } fro
 
 /** The state of a `Work` at one moment. It stays valid while the run continues. */
 export interface WorkState {
-	readonly generator: Generator;
+	/** Undefined before the workload has begun. */
+	readonly generator: Generator | undefined;
 	/** The processes whose pending operation came from the generator. */
 	readonly pending: readonly ProcessId[];
 	readonly readRounds: number;
@@ -15,11 +16,11 @@ export class Work {
 	readonly events: GeneratorEvent[];
 	/** How often the final operations have run. */
 	readRounds: number;
-	#generator: Generator;
+	#generator: Generator | undefined;
 	readonly #pending: Set<ProcessId>;
 	readonly #source: Generator = { next: (context) => this.#next(context), update: () => this.#source };
 
-	constructor(state: WorkState = { generator: nothing, pending: [], readRounds: 0 }, events: GeneratorEvent[] = []) {
+	constructor(state: WorkState = { generator: undefined, pending: [], readRounds: 0 }, events: GeneratorEvent[] = []) {
 		this.#generator = state.generator;
 		this.#pending = new Set(state.pending);
 		this.readRounds = state.readRounds;
@@ -28,6 +29,10 @@ export class Work {
 
 	get state(): WorkState {
 		return { generator: this.#generator, pending: [...this.#pending], readRounds: this.readRounds };
+	}
+
+	get hasBegun(): boolean {
+		return this.#generator !== undefined;
 	}
 
 	begin(operations: Generator): void {
@@ -49,12 +54,12 @@ export class Work {
 		this.events.push(event);
 		if (!this.#pending.has(event.process)) return;
 		if (event.type !== 'invoke') this.#pending.delete(event.process);
-		this.#generator = this.#generator.update(context, event);
+		this.#generator = this.#generator?.update(context, event);
 	}
 
 	#next(context: GeneratorContext): Next {
 		const rest = this.#source;
-		const next = this.#generator.next(context);
+		const next = (this.#generator ?? nothing).next(context);
 		if (next.type === 'exhausted') return next;
 		if (next.type === 'operation') {
 			const { time, process } = next.operation;

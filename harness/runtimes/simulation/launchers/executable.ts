@@ -35,7 +35,9 @@ function load(program: ExecutableProgram, restarts: RestartEnvironment): LoadedN
 	const command = withInterpreter(program.command);
 	const { protocol } = program;
 	const env = { ...simulatedOutputEnv, ...(protocol === 'store' && noBytecodeFiles), ...program.env };
-	return loadLinuxNodes(process.cwd(), (programs) =>
-		stdioNode(programs, { command, protocol, env, epochMs, restarts }),
+	return loadLinuxNodes(
+		process.cwd(),
+		(programs) => stdioNode(programs, { command, protocol, env, epochMs, restarts }),
+		restarts.crashState,
 	);
 }

@@ -1,4 +1,5 @@
 import type { CreateNode } from '../../../model/index.ts';
+import type { CrashState } from '../../place-observer.ts';
 import { type LinuxPrograms, linuxPrograms } from '../linux/index.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { Setups } from '../setup/run-setup.ts';
@@ -10,13 +11,15 @@ export const linuxEventRealMs = 600_000;
 export function loadLinuxNodes(
 	workingFolder: string,
 	createNode: (programs: LinuxPrograms) => CreateNode,
+	crashState?: CrashState,
 	setups: Setups = new Map(),
 ): LoadedNodes {
-	const programs = linuxPrograms(workingFolder, (node) => ({ owners: setups.get(node)?.owners }));
+	const programs = linuxPrograms(workingFolder, (node) => ({ owners: (crashState ?? setups.get(node))?.owners }));
 	return {
 		createNode: createNode(programs),
 		eventRealMs: linuxEventRealMs,
 		openFiles: (node, disk) => programs.openFiles(node, disk),
+		ownersOf: (node) => programs.ownersOf(node),
 		usedFiles: () => [...programs.usedFiles(), ...[...setups.values()].flatMap(({ usedFiles }) => usedFiles)],
 		unsimulated: () => programs.unsimulated(),
 		dispose: () => programs.dispose(),

@@ -28,7 +28,9 @@ export const serverInSimulation: SimulationLauncher<'server'> = {
 	async deploy(deployment, options) {
 		const { program } = deployment;
 		const env = envOf(program);
-		const setups = await prepareSetups(deployment, env).catch((error) => keepSetupLog(error, deployment));
+		const setups: Setups = deployment.simulation?.crashState
+			? new Map()
+			: await prepareSetups(deployment, env).catch((error) => keepSetupLog(error, deployment));
 		const server = { ...program, ...withAbsolutePaths(program), env: { ...simulatedOutputEnv, ...env } };
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
@@ -65,5 +67,10 @@ function withAbsolutePaths({ command }: ServerProgram): Pick<ServerProgram, 'com
 
 function load(program: ServerProgram, environment: ServerEnvironment, setups: Setups): LoadedNodes {
 	const options = { ...environment, program, epochMs };
-	return loadLinuxNodes(program.dataFolder ?? '/', (programs) => serverNode(programs, options), setups);
+	return loadLinuxNodes(
+		program.dataFolder ?? '/',
+		(programs) => serverNode(programs, options),
+		environment.crashState,
+		setups,
+	);
 }

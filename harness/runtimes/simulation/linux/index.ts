@@ -36,6 +36,8 @@ export interface LinuxPrograms extends LoadedProgram {
 	openFiles(node: string, disk: Storage): NodeFiles;
 	/** All files that the programs of a node have made, for other nodes to begin with. */
 	copyFiles(node: string): InitialFiles;
+	/** The owners and modes of a node's files, including deleted ones. */
+	ownersOf(node: string): InitialFiles['owners'];
 	/** Removes the machines of all nodes. May be called twice. */
 	dispose(): void;
 }
@@ -103,6 +105,7 @@ export function linuxPrograms(
 			if (machine === undefined) throw new Error(`The machine of ${node} has not started`);
 			return machine.disk.copy();
 		},
+		ownersOf: (node) => machines.get(node)?.disk.owners() ?? [],
 		dispose() {
 			for (const machine of machines.values()) machine.dispose();
 			machines.clear();

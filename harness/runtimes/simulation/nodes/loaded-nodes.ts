@@ -1,4 +1,5 @@
 import type { CreateNode, NodeId, Storage, UnsimulatedCall } from '../../../model/index.ts';
+import type { CrashState } from '../../place-observer.ts';
 import type { NodeFiles } from '../node-view.ts';
 
 /** The program of all nodes of a cluster. */
@@ -8,6 +9,8 @@ export interface LoadedNodes {
 	readonly eventRealMs?: number;
 	/** @param disk a copy: opening it may repair it */
 	openFiles(node: NodeId, disk: Storage): NodeFiles;
+	/** The owners and modes of a Linux node's files, including deleted ones. */
+	ownersOf?(node: NodeId): CrashState['owners'];
 	/** The host files that programs have used so far, if they can use any. */
 	usedFiles?(): readonly string[];
 	/** What Linux programs have used so far, and the simulation has ignored or refused. */

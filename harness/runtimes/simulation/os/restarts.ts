@@ -1,3 +1,4 @@
+import type { CrashState } from '../../place-observer.ts';
 import { restartDelayMs } from '../../shared/supervisor.ts';
 
 /** Failed starts are retried every second for this many milliseconds, and then with backoff. */
@@ -10,6 +11,8 @@ export interface RestartEnvironment {
 	healthyFor(): number;
 	/** The user's limit for a recovery, in milliseconds. */
 	readonly recoveryLimitMs?: number | undefined;
+	/** Set if the only node has worked in an earlier run, and starts on this disk. */
+	readonly crashState?: CrashState | undefined;
 }
 
 /**

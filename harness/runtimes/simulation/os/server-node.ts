@@ -61,8 +61,15 @@ const logLinesKept = 20;
 /** The program of a node that runs a server with TCP and UDP sockets. */
 export function serverNode(program: LoadedProgram, options: ServerNodeOptions): CreateNode {
 	const firstStarts = new FirstStarts();
-	const processIds = new ProcessIds();
-	return (context) => new ServerNode(context, program, { ...options, firstStarts, processIds });
+	const hasRunBefore = options.crashState !== undefined;
+	const processIds = new ProcessIds(hasRunBefore);
+	return (context) => {
+		if (hasRunBefore) {
+			firstStarts.worked(context.id);
+			if (options.program.port !== 0) firstStarts.listeners.add(context.id);
+		}
+		return new ServerNode(context, program, { ...options, firstStarts, processIds });
+	};
 }
 
 /** State shared by all nodes, across restarts. */

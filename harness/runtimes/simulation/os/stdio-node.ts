@@ -57,11 +57,15 @@ const logLinesKept = 20;
 
 /** The program of a node that speaks Maelstrom's protocol, or that of a store, on stdin and stdout. */
 export function stdioNode(program: LoadedProgram, options: StdioNodeOptions = {}): CreateNode {
-	const ids = new ProcessIds();
+	const hasRunBefore = options.restarts?.crashState !== undefined;
+	const ids = new ProcessIds(hasRunBefore);
 	// In real time, each start is a separate host process.
 	const idOf = (node: NodeId): number => (options.epochMs === undefined ? process.pid : ids.next(node));
 	const shared: SharedByNodes = { nextProcessId: idOf, worked: new Set(), storeMemory: new StoreMemory() };
-	return (context) => new StdioNode(context, program, { ...options, ...shared });
+	return (context) => {
+		if (hasRunBefore) shared.worked.add(context.id);
+		return new StdioNode(context, program, { ...options, ...shared });
+	};
 }
 
 class StdioNode implements NodeProgram {

@@ -7,7 +7,7 @@ import {
 	type NodeId,
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
-import type { PlaceObserver } from '../../place-observer.ts';
+import type { CrashState, PlaceObserver } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import type { SimulatedDisk } from '../nodes/disk.ts';
 import { clientAt, nodeAt } from '../os/network/addresses.ts';
@@ -32,6 +32,7 @@ export interface PlacesEnvironment {
 	/** Nanoseconds since the start of the run. */
 	runTime(): number;
 	diskOf(node: NodeId): SimulatedDisk;
+	ownersOf(node: NodeId): CrashState['owners'];
 	/** The function of the client's pending operation. */
 	operationOf(client: ClientId): string | undefined;
 	/** The fault has reached its place. The program is still in its syscall. */
@@ -140,12 +141,13 @@ export class NodePlaces implements ProgramPlaces {
 	}
 
 	#show(place: FaultPlace, occurrence: number, { errors, client }: ProgramCall, site: CallSite): void {
-		const { observer, diskOf, runTime } = this.#environment;
+		const { observer, diskOf, ownersOf, runTime } = this.#environment;
 		if (observer === undefined) return;
 		const disk = (): SimulatedDisk => {
 			site.scanMappings();
 			return diskOf(this.#id);
 		};
+		let owners: CrashState['owners'];
 		observer.visit({
 			node: this.#id,
 			place,
@@ -155,7 +157,10 @@ export class NodePlaces implements ProgramPlaces {
 			errors,
 			stack: () => site.stack(),
 			outcomes: () => disk().outcomes(),
-			stateAfter: (crash) => disk().stateAfter(crash),
+			stateAfter: (crash) => {
+				owners ??= ownersOf(this.#id);
+				return { ...disk().stateAfter(crash), owners };
+			},
 		});
 	}
 

@@ -23,7 +23,7 @@ export function loadServices(
 	const nodes = new Map<NodeId, CreateNode>();
 	const portOf = (node: NodeId): number => services.get(node)?.program.port ?? 0;
 	for (const [node, { program, image, workingFolder, after, condition }] of services) {
-		const loaded = linuxPrograms(workingFolder, () => ({ image }));
+		const loaded = linuxPrograms(workingFolder, () => ({ image, owners: environment.crashState?.owners }));
 		programs.set(node, loaded);
 		const createNode = serverNode(loaded, {
 			...environment,
@@ -48,6 +48,7 @@ export function loadServices(
 	return {
 		createNode: (context) => nodes.get(context.id)!(context),
 		openFiles: (node, disk) => programsOf(node).openFiles(node, disk),
+		ownersOf: (node) => programsOf(node).ownersOf(node),
 		unsimulated: () => [...programs.values()].flatMap((loaded) => loaded.unsimulated()),
 		dispose() {
 			for (const loaded of programs.values()) loaded.dispose();

@@ -20,7 +20,8 @@ export function initialFilesOf(folder: string, root: Directory): InitialFiles {
 	return { records: recordsOf(root), owners: [...ownersIn(folder, root)] };
 }
 
-function* ownersIn(folder: string, directory: Directory): Iterable<readonly [number, Ownership]> {
+/** The owners and modes of the files below a directory, by their numbers on the simulated disk. */
+export function* ownersIn(folder: string, directory: Directory): Iterable<readonly [number, Ownership]> {
 	for (const [name, inode] of directory.entries) {
 		const path = join(folder, name);
 		const ownership = ownershipOf(path);

@@ -2,7 +2,7 @@ import { writeReadable } from '../../../shared/host/access.ts';
 import type { FileSystem } from '../../os/files/file-system.ts';
 import type { ProgramEnvironment } from '../../os/program.ts';
 import { DiskMirror } from './disk-mirror.ts';
-import { type InitialFiles, initialFilesOf } from './initial-files.ts';
+import { type InitialFiles, initialFilesOf, ownersIn } from './initial-files.ts';
 import { Ownerships } from './ownership.ts';
 import { restore } from './restore.ts';
 
@@ -58,6 +58,11 @@ export class MachineDisk {
 		// Also what programs have changed through their memory.
 		this.mirror.syncAll(() => {});
 		return initialFilesOf(this.#folder, this.files.root);
+	}
+
+	/** Deleted files come first, so that the entry of an existing file overrides an earlier one. */
+	owners(): InitialFiles['owners'] {
+		return [...this.#ownerships.entries(), ...ownersIn(this.#folder, this.files.root)];
 	}
 
 	dispose(): void {

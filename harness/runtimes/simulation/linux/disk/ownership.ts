@@ -23,6 +23,10 @@ export class Ownerships {
 		if (ownership !== undefined) this.#removed.set(id, ownership);
 	}
 
+	entries(): Iterable<readonly [number, Ownership]> {
+		return this.#removed;
+	}
+
 	/** Returns whether they are known. */
 	apply(id: number, path: string): boolean {
 		const known = this.#removed.get(id);

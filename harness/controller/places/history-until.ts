@@ -1,0 +1,47 @@
+import type { FaultEvent, GeneratorEvent, PowerOutcome } from '../../model/index.ts';
+import type { Moment } from './record-tour.ts';
+
+/** What a run would have recorded if its node had crashed at a moment. */
+export interface HistoryUntil {
+	/** The events before the crash, including those of the nemesis. */
+	readonly events: readonly GeneratorEvent[];
+	/** The completions of the operations that were pending. */
+	readonly completions: readonly GeneratorEvent[];
+	readonly faults: readonly FaultEvent[];
+	/** When the node starts again, in nanoseconds since the start of the run. */
+	readonly restartedAt: number;
+}
+
+const downNanos = 50e6;
+
+/** An operation whose whole answer had been sent keeps its result. Other pending operations end in `info`. */
+export function historyUntil(moment: Moment, effect: 'kill' | PowerOutcome): HistoryUntil {
+	const { recording, visits } = moment;
+	const time = Math.max(0, moment.time);
+	const events = recording.events.slice(0, moment.events);
+	const pending = new Map<GeneratorEvent['process'], number>();
+	for (const [index, { process, type }] of events.entries()) {
+		if (type === 'invoke' && process !== 'nemesis') pending.set(process, index);
+		else pending.delete(process);
+	}
+	const completions = [...pending].map(([process, index]): GeneratorEvent => {
+		const isAnswered = (recording.answers.get(index) ?? Number.POSITIVE_INFINITY) <= visits;
+		const completion = recording.events.find((event, later) => later > index && event.process === process);
+		if (isAnswered && completion !== undefined) return { ...completion, time };
+		return { ...events[index]!, time, type: 'info', error: 'no answer before the restart' };
+	});
+	const restartedAt = time + downNanos;
+	return { events, completions, faults: faultsUntil(moment, effect, restartedAt), restartedAt };
+}
+
+/** The crash also ends a stop that was under way. */
+function faultsUntil({ recording, time }: Moment, effect: 'kill' | PowerOutcome, restartedAt: number): FaultEvent[] {
+	const before = recording.faults.filter((event) => event.time <= time);
+	const power = effect !== 'kill' && { unsynced: 'lost' as const, outcome: effect };
+	const fault = { kind: 'crash' as const, nodes: recording.test.nodes, ...power };
+	const crash: FaultEvent = { time: Math.max(0, time), type: 'inject', id: before.length, nemesis: 'crash', fault };
+	const active = [...before, crash].filter(
+		({ id }) => !before.some((event) => event.type === 'heal' && event.id === id),
+	);
+	return [...before, crash, ...active.map((event) => ({ ...event, type: 'heal' as const, time: restartedAt }))];
+}
