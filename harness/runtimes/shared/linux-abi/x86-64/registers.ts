@@ -1,5 +1,6 @@
 /** Positions in `user_regs_struct`. */
 export const registers = {
+	rbp: 4,
 	rbx: 5,
 	r11: 6,
 	r10: 7,

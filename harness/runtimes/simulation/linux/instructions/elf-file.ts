@@ -6,7 +6,7 @@ export interface Range {
 	readonly to: number;
 }
 
-interface Section extends Range {
+export interface Section extends Range {
 	readonly name: string;
 	readonly address: number;
 	readonly isCode: boolean;
@@ -36,11 +36,11 @@ export class ElfFile {
 		this.#sections = this.#readSections();
 	}
 
-	get code(): readonly Range[] {
+	get code(): readonly Section[] {
 		return this.#sections.filter(({ isCode }) => isCode);
 	}
 
-	section(name: string): Range | undefined {
+	section(name: string): Section | undefined {
 		return this.#sections.find((section) => section.name === name);
 	}
 

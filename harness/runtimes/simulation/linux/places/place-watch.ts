@@ -5,6 +5,7 @@ import type { ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
 import type { Outcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
+import { stackOf } from '../stacks/stack-of.ts';
 import { noSpace } from '../syscalls/files/disk-full.ts';
 import type { FileCall, Recognizers } from './file-call.ts';
 import { nameCalls } from './name-calls.ts';
@@ -93,13 +94,13 @@ export class PlaceWatch implements SyscallInterceptor {
 		return reached;
 	}
 
-	#pass(_thread: Thread, reached: ReachedPlace): void {
+	#pass(thread: Thread, reached: ReachedPlace): void {
 		let isScanned = false;
 		const scanMappings = (): void => {
 			if (!isScanned) this.#program.disk.mappings.scan();
 			isScanned = true;
 		};
-		if (reached.pass({ stack: () => [], scanMappings })) throw new Frozen();
+		if (reached.pass({ stack: () => stackOf(thread, this.#program.machine.root), scanMappings })) throw new Frozen();
 	}
 
 	#relative(path: string): string {
