@@ -34,9 +34,8 @@ export class FileTargets {
 	}
 
 	#noteTemporary(name: string, randomLength: number): void {
-		const pattern = patternOf(name);
 		const template = randomLength === 8 ? withoutPythonSuffix(name) : withoutLibcSuffix(name);
-		if (template === name || /(?<![a-z])te?mp(?:[_.-]|_[a-z]+_)?N/.test(pattern)) return;
+		if (template === name) return;
 		if (this.#temporary.size >= temporaryNamesMax) this.#temporary.delete(this.#temporary.keys().next().value!);
 		this.#temporary.set(name, patternOf(template));
 	}
@@ -83,11 +82,11 @@ function withoutPythonSuffix(name: string): string {
 	return name.replace(/[a-z0-9_]{8}(?![a-z0-9_])(?!.*[a-z0-9_]{8})/, 'N');
 }
 
-/** mkstemp(3) replaces `XXXXXX`. Programs create ordinary files with the same flags, so plain words and numbers stay. */
+/** mkstemp(3) replaces `XXXXXX`. Programs create ordinary files with the same flags, so numbers and the ends of words stay. */
 function withoutLibcSuffix(name: string): string {
 	const last = /[A-Za-z0-9]{6}(?![A-Za-z0-9])(?!.*[A-Za-z0-9]{6})/.exec(name);
-	if (last === null) return name;
-	const isWholeSuffix = /[._-]$/.test(name.slice(0, last.index)) && last.index + 6 === name.length;
-	const isPlain = /^([a-z]*|[A-Z]*)\d*$/.test(last[0]) || /[0-9A-Fa-f]{8}/.test(name);
-	return isPlain && !isWholeSuffix ? name : `${name.slice(0, last.index)}N${name.slice(last.index + 6)}`;
+	if (last === null || /[0-9A-Fa-f]{8}/.test(name)) return name;
+	const prefix = name.slice(0, last.index);
+	const isPlain = /^([a-z]*|[A-Z]*)\d*$/.test(last[0]);
+	return isPlain && !/[._-]$/.test(prefix) ? name : `${prefix}N${name.slice(last.index + 6)}`;
 }
