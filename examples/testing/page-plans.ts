@@ -265,6 +265,13 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/results.md': { steps: { '--mutant stale-reads': { notRun: 'docs/failures.md runs the same command' } } },
+	'docs/stores.md': {
+		steps: {
+			sqlite3: { ...python, saveAs: 'store.py', run: 'echo get a | python3 store.py; rm store.db', prints: 'ok' },
+			'faultline run': { ...python, options: '--seed 1 --time 2s --recovery 2s --rate 20' },
+			'faultline campaign': { notRun: 'It takes a minute. `examples/stores.linux.test.ts` runs the workload' },
+		},
+	},
 	'docs/test-your-service.md': {
 		steps: {
 			uvicorn: ownProject,

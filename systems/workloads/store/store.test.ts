@@ -1,0 +1,85 @@
+import { deflateSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { storeLabelOf, storeValueOf } from '../../../harness/model/client/store-values.ts';
+import { createRpcClient, defineSystem, type Generator, type Invocation } from '../../../harness/model/index.ts';
+import { createRandom } from '../../../harness/model/support/seeded-random.ts';
+import { run } from '../../../library/run.ts';
+import { storeWorkload } from './index.ts';
+
+const options = { nodeCount: 1, concurrency: 1, rate: 50 };
+
+/** Executes up to `count` operations, one at a time. */
+function operationsOf(first: Generator, seed: number, count: number, fails = (_index: number) => false): Invocation[] {
+	const context = { time: 0, freeProcesses: [0], processes: [0], concurrency: 1, random: createRandom(`${seed}`, 'g') };
+	const operations: Invocation[] = [];
+	for (let generator = first; operations.length < count; ) {
+		const next = generator.next(context);
+		if (next.type !== 'operation') break;
+		const { invocation } = next.operation;
+		const type = fails(operations.push(invocation) - 1) ? 'info' : 'ok';
+		generator = next.rest.update(context, { ...invocation, type, process: 0, time: 0 });
+	}
+	return operations;
+}
+
+const textOf = (operations: readonly Invocation[]): string =>
+	operations.map(({ f, key = '' }) => `${f} ${key}`).join(', ');
+const allKeys = 'get kept1, get kept2, get key1, get key2, get key3, get key4';
+
+test('40 steps have compactions, "write, write, delete", and unique values of all sizes', () => {
+	const texts = new Set<string>();
+	for (let seed = 1; seed <= 20; seed++) {
+		const operations = operationsOf(storeWorkload.operations(options), seed, 40);
+		const text = textOf(operations);
+		texts.add(text);
+		expect(text.match(/compact/g)?.length).toBeGreaterThanOrEqual(3);
+		expect(text).toMatch(/put (\w+), put \1, delete \1/);
+		expect(text.match(/(put|delete) kept/g)).toHaveLength(2);
+		const labels = operations.filter(({ f }) => f === 'put').map(({ value }) => String(value));
+		const values = labels.map(storeValueOf);
+		expect(new Set(values).size).toBe(values.length);
+		expect(values.map(storeLabelOf)).toEqual(labels);
+		expect(values.some(({ length }) => length <= 100) && values.some(({ length }) => length > 4_096)).toBe(true);
+		expect(deflateSync(values.join('')).length).toBeGreaterThan(values.join('').length * 0.7);
+	}
+	expect(texts.size).toBe(20);
+});
+
+test('all keys are read after operations have failed, and changes continue if reads keep failing', () => {
+	const operations = operationsOf(storeWorkload.operations(options), 1, 30, (index) => index >= 10 && index < 14);
+	expect(textOf(operations.slice(14, 20))).toBe(allKeys);
+	expect(textOf(operationsOf(storeWorkload.operations(options), 1, 60, () => true).slice(1))).toContain('put');
+});
+
+test('the final reads are repeated twice at most if one fails', () => {
+	const final = storeWorkload.finalOperations!(options);
+	expect(textOf(operationsOf(final, 1, 100))).toBe(allKeys);
+	expect(operationsOf(final, 1, 100, (index) => index === 2)).toHaveLength(12);
+	expect(operationsOf(final, 1, 100, () => true)).toHaveLength(18);
+});
+
+const inMemory = defineSystem({
+	name: 'in-memory',
+	createClient: createRpcClient,
+	workloads: [storeWorkload],
+	createNode(node) {
+		const values = new Map<unknown, unknown>();
+		return ({ src, body }) => {
+			const { type, key, value } = body as { type: string; key?: string; value?: string };
+			if (type === 'put' || type === 'delete') values.set(key, value);
+			node.send(src, { type: `${type}_ok`, in_reply_to: body.msg_id!, value: values.get(key) ?? null });
+		};
+	},
+});
+
+test('a system gets one node and whole values, and the history has labels', async () => {
+	const { result, history } = await run({ system: inMemory, nemesis: 'none', seed: 1, time: '2s' });
+	expect(result).toBe('valid');
+	expect(Math.max(...[...history.events()].map(({ value }) => String(value).length))).toBeLessThan(12);
+	await expect(run({ system: inMemory, nodes: 3 })).rejects.toThrow('Expected `--nodes 1` for the workload `store`');
+});
+
+test('a store in memory loses writes in a crash', async () => {
+	const { verdict } = await run({ system: inMemory, seed: 1 });
+	expect(verdict.checkers['store']?.anomalies[0]?.type).toBe('lost-write');
+});
