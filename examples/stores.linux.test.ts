@@ -60,6 +60,15 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('the workload store', () =
 		expect(await outcomeOf(join(folder, 'rust'))).toBe('valid');
 	});
 
+	it('a clean stop ends stdin, so that the program can close its store', async () => {
+		const script = `. ./saved; while read -r f key value; do
+			case $f in put | delete) eval $key=$value ;; esac; eval "echo ok \\$\${key:-none}"
+		done; set | grep '^ke[yp]t*[0-9]' >saved`;
+		const system = `sh ${save('saves.sh', `touch saved; ${script}`)}`;
+		expect(await outcomeOf(system, { schedule: 'at 500ms stop for 10ms' })).toBe('valid');
+		expect(await outcomeOf(system, { schedule: 'at 500ms crash n1 for 10ms' })).toMatch(/^invalid/);
+	});
+
 	it.for([
 		['while read -r line; do :; done', /did not answer `get ready` within 10 s\. It printed nothing.* flush/],
 		['while read -r line; do echo None; done', /It printed `None`, which does not begin with `ok` or `error`/],

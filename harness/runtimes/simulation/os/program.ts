@@ -67,6 +67,8 @@ export interface Execution {
 	start(): void;
 	/** Puts a line on stdin. Resume the program if it waits for it. */
 	feed(line: string): void;
+	/** Ends the stdin of a Linux program. Resume the program afterwards. */
+	endInput?(): void;
 	/** Call it after a change of `ProgramEnvironment.streams.stdin`. */
 	inputArrived?(): void;
 	/** One line for each thread of a Linux program, with what it waits for. */

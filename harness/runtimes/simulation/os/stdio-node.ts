@@ -154,7 +154,8 @@ class StdioNode implements NodeProgram {
 		this.#context.cancelTimer('init');
 		if (this.#program === undefined) exited();
 		else {
-			this.#program.terminate?.();
+			if (this.#store === undefined) this.#program.terminate?.();
+			else this.#program.endInput?.();
 			this.#resume();
 		}
 	}
@@ -197,7 +198,8 @@ class StdioNode implements NodeProgram {
 	}
 
 	#feedStore(): void {
-		const line = this.#program && this.#store?.nextLine();
+		const isOpen = this.#program !== undefined && this.#exited === undefined;
+		const line = isOpen ? this.#store?.nextLine() : undefined;
 		if (line !== undefined) this.#feedLine(line);
 	}
 

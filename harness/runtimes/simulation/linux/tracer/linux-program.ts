@@ -111,6 +111,11 @@ export class LinuxProgram implements Execution {
 		this.inputArrived();
 	}
 
+	endInput(): void {
+		this.#input.end();
+		this.inputArrived();
+	}
+
 	inputArrived(): void {
 		this.#state.machine.shared.forget();
 	}
