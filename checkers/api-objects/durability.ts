@@ -1,4 +1,4 @@
-import { type ApiResource, type FaultEvent, isSameJson } from '../../harness/model/index.ts';
+import { type ApiResource, type FaultEvent, isAimed, isSameJson } from '../../harness/model/index.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 
 /** What crashes may do to the objects of a resource. */
@@ -9,11 +9,13 @@ export interface Durability {
 	readonly resets: ReadonlyMap<string, readonly number[]>;
 }
 
-/** A crash, or a crash loop. Times are nanoseconds, and equal for a single crash. */
+/** A crash, a clean stop, a crash loop, or an injected error on which the service may exit. Times are nanoseconds, and equal for a single crash. */
 export interface Crash {
 	readonly kind: 'kill' | 'power failure';
 	readonly from: number;
 	readonly to: number;
+	/** A fault at a place proves nothing about the idle service, even if it comes first. */
+	readonly isAimed?: boolean;
 }
 
 /** A service counts as idle if it got no write for this long. */
@@ -34,7 +36,8 @@ export function durabilityOf(
 	if (requirements?.durable !== undefined) return { losses: requirements.durable ? [] : crashes, resets };
 	for (const kind of ['kill', 'power failure'] as const) {
 		const ofKind = crashes.filter((crash) => crash.kind === kind);
-		const survivors = ofKind[0] && survivorsOf(ofKind[0], crashes, requests);
+		const first = ofKind.find((crash) => !crash.isAimed);
+		const survivors = first && survivorsOf(first, crashes, requests);
 		if (survivors === undefined) {
 			losses.push(...ofKind);
 			continue;
@@ -46,11 +49,13 @@ export function durabilityOf(
 }
 
 function crashesIn(faults: readonly FaultEvent[]): readonly Crash[] {
-	return faults.flatMap(({ type, id, fault, time: from }): Crash[] => {
+	return faults.flatMap(({ type, id, fault, time: from, orderedAt = from }): Crash[] => {
 		if (type !== 'inject') return [];
 		if (fault.kind === 'crash-loop') return [{ kind: 'kill', from, to: healingOf({ id }, faults) }];
+		if (fault.kind === 'stop') return [{ kind: 'kill', from: orderedAt, to: from }];
+		if (fault.kind === 'syscall-error') return [{ kind: 'kill', from, to: Number.POSITIVE_INFINITY, isAimed: true }];
 		if (fault.kind !== 'crash') return [];
-		return [{ kind: fault.unsynced === undefined ? 'kill' : 'power failure', from, to: from }];
+		return [{ kind: fault.unsynced === undefined ? 'kill' : 'power failure', from, to: from, isAimed: isAimed(fault) }];
 	});
 }
 

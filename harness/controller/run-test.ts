@@ -39,7 +39,8 @@ import { adviseOtherRuntimes } from './prepare/other-runtimes.ts';
 import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
 import { planTest, type TestPlan } from './prepare/test-plan.ts';
 import { awaitRecovery, type RecoveryOutcome } from './recovery/await-recovery.ts';
-import { endedEarly, judgeRecovery } from './recovery/judge-recovery.ts';
+import { confirmOutage } from './recovery/confirm-outage.ts';
+import { endedEarly, judgeRecovery, startedLate } from './recovery/judge-recovery.ts';
 import { maskRun } from './secrets/mask-run.ts';
 import { fileNameOf } from './store/file-name.ts';
 import { RunFolder, type TestRecord, type Versions } from './store/run-folder.ts';
@@ -148,6 +149,7 @@ async function runOnce(
 	const assertions = new AssertionLog(system.places ?? [], () => clock?.now() ?? 0);
 	const cluster = await deploy(test, plan, environment, folder, { ...limits, assertions });
 	clock = cluster.clock;
+	const hasStarted = cluster.hasStarted !== false;
 	if (cluster.image !== undefined) folder?.writeTest({ ...record, image: cluster.image });
 	let traceHash: string | null;
 	let usedFiles: readonly string[] | undefined;
@@ -183,14 +185,21 @@ async function runOnce(
 
 	const { history, faults, refusedFaults } = recorder;
 	const judged = 'error' in driven ? undefined : driven;
+	const control = controlRuns(test, environment, folder, limits);
 	const results =
 		'error' in driven
 			? { programs: judgeProgram(driven, test, faults) }
-			: await judgeHistory(driven, test, recorder, environment, controlRuns(test, environment, folder, limits));
-	const checkers = {
+			: hasStarted
+				? await judgeHistory(driven, test, recorder, environment, control)
+				: {};
+	const unconfirmed = {
 		...results,
 		...(plan.tour?.isComplete === false && !('error' in driven) && { recovery: endedEarly }),
+		...(!hasStarted && { recovery: startedLate }),
 		...judgeRecovery(recoveryOutcome, test, recorder, results),
+	};
+	const checkers = {
+		...(await confirmOutage(unconfirmed, recoveryOutcome, test, recorder, control)),
 		...(isWanted('invariants') && judgeInvariants(invariants, options.invariants === 'off' ? [] : assertions.failed)),
 	};
 	const { nodes } = cluster;

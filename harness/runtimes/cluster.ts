@@ -26,6 +26,8 @@ export interface Cluster {
 	readonly image?: ServerImage | undefined;
 	/** How long the first start of the cluster took, in nanoseconds. */
 	readonly startNanos: number;
+	/** False while servers have not come up after a strike in their first start. Without a strike, `deploy` rejects instead. */
+	readonly hasStarted?: boolean;
 	/** The seeded random source for one purpose (`client:7`, `nemesis`, …). Call it once for each purpose. */
 	random(purpose: string): Random;
 	/** The address of a node for clients, or undefined if the node is not a server with a client port. */

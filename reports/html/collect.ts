@@ -327,8 +327,8 @@ function faultsOf({ faults, options }: RunRecord): FaultData[] {
 			from,
 			to,
 			targets: legible(targets),
-			parameters,
-			meaning,
+			parameters: legible(parameters),
+			meaning: legible(meaning),
 		};
 	});
 }

@@ -151,6 +151,8 @@ function needOf({ kind }: Pick<Fault, 'kind'>): Need {
 			return 'a damaged disk';
 		case 'crash':
 		case 'crash-loop':
+		case 'stop':
+		case 'syscall-error':
 		case 'disk-full':
 		case 'disk-write-error':
 		case 'disk-read-error':

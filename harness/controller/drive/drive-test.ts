@@ -3,6 +3,7 @@ import {
 	type FaultEvent,
 	familyOf,
 	type HistoryEvent,
+	isAimed,
 	type Nemesis,
 	type RefusedFault,
 	type TestOptions,
@@ -17,6 +18,7 @@ import { FaultInjector } from '../faults/fault-injector.ts';
 import { MembershipChanges } from '../faults/membership-changes.ts';
 import { NemesisProcess } from '../faults/nemesis-process.ts';
 import { Recovery } from '../faults/recovery.ts';
+import { RefusalWatch } from '../faults/refusal-watch.ts';
 import { Strikes } from '../faults/strikes.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
@@ -48,9 +50,9 @@ export interface Driven {
 	readonly quorumHealedAt: number | undefined;
 }
 
-/** Runs the operations and faults of a test plan until all are done. */
+/** Runs the operations and faults of a test plan until all are done. It runs none if the cluster has not started. */
 export async function driveTest(
-	{ options, system, program, nodes, createClient }: PreparedTest,
+	{ options, system, program, nodes, workload, createClient }: PreparedTest,
 	{ nemeses, generator, triggers, waiting, tour, firstProcess, strikes = new Strikes() }: TestPlan,
 	cluster: Cluster,
 	{ recordEvent, recordFault, signal, onDeployed }: DriveEnvironment,
@@ -75,10 +77,16 @@ export async function driveTest(
 	});
 	const contacts = [...contactsOf(program, nodes)];
 	const reconnection = options.steps === undefined ? undefined : new Reconnection(contacts);
+	// A tour and a scenario have their own restarts.
+	const refusals =
+		tour === undefined && options.scenario === undefined
+			? new RefusalWatch(workload, (refusing) => cluster.clock.setTimer(0, () => strikes.restart(refusing)))
+			: undefined;
 	const record = (event: FaultEvent | RefusedFault): void => {
 		if (event.type !== 'refused') {
 			othersStruck = true;
 			recovery.changed(event.fault, event.time);
+			refusals?.hearFault(event);
 		}
 		recordFault(event);
 		tour?.strikes.hearFault(event);
@@ -97,6 +105,11 @@ export async function driveTest(
 	const usage = new UsageMeter(cluster, nemeses.length === 0);
 	if (isDeterministic(cluster)) tour?.begin(cluster);
 	onDeployed?.(cluster);
+	if (cluster.hasStarted === false) {
+		strikes.begin(cluster, { record: recordFault, failed });
+		strikes.end();
+		return { idle: [], usageAfterHealing: undefined, messagesBetweenNodes: null, quorumHealedAt: undefined };
+	}
 	let quorumHealedAt: number | undefined;
 	const abort = (): void => fail(new AbortedError('Interrupted'));
 	using _aborting = onAbort(signal, abort);
@@ -127,6 +140,7 @@ export async function driveTest(
 				record(event) {
 					recovery.hear(event);
 					failover.hear(event);
+					refusals?.hear(event);
 					recordEvent(event);
 				},
 			},
@@ -138,7 +152,7 @@ export async function driveTest(
 			failed,
 			record(event) {
 				record(event);
-				driver.notify(event.type === 'inject' ? 'strike' : 'strike-healed', event.nemesis);
+				if (isAimed(event.fault)) driver.notify(event.type === 'inject' ? 'strike' : 'strike-healed', event.nemesis);
 			},
 		});
 		if (triggers.length > 0) {

@@ -1,4 +1,13 @@
-import type { Anomaly, FaultEvent, History, NodeId, Operation, StoryStep, Verdict } from '../../model/index.ts';
+import {
+	type Anomaly,
+	type FaultEvent,
+	type History,
+	isAimed,
+	type NodeId,
+	type Operation,
+	type StoryStep,
+	type Verdict,
+} from '../../model/index.ts';
 import { chooseSteps, type Story, type WeighedStep } from './choose-steps.ts';
 import { decisiveOperations, isRead, lastAcknowledged } from './decisive-operations.ts';
 import { describeContradiction, describeOperation, describePending } from './describe-operation.ts';
@@ -67,7 +76,7 @@ function faultSteps({ faults, nodes }: StorySource, decisive: Decisive, replies:
 	const separating = new Set(separatingFaults(faults, new Set(involved), [since, Number.POSITIVE_INFINITY]));
 	return faults.map((event) => ({
 		step: faultStep(event, nodes),
-		weight: separating.has(event) ? 'decides' : 'explains',
+		weight: separating.has(event) || (event.type === 'inject' && isAimed(event.fault)) ? 'decides' : 'explains',
 	}));
 }
 

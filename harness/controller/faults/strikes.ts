@@ -1,15 +1,8 @@
 import { describePlace } from '../../model/fault/place.ts';
-import type { AimedFault, FaultEvent } from '../../model/index.ts';
+import type { AimedFault, ClusterFault, FaultEvent, NodeId } from '../../model/index.ts';
 import type { ArmedFault, Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
-
-/** A fault at a place, with the name of its nemesis. */
-export interface PlannedStrike {
-	readonly name: string;
-	readonly fault: AimedFault;
-	/** The time from the strike to the healing, in milliseconds. Without it, the nemesis process heals the fault. */
-	readonly forMs?: number | undefined;
-}
+import type { PlannedStrike } from '../schedule/plan-strike.ts';
 
 /** A fault that was cancelled before it struck. */
 export interface MissedStrike {
@@ -30,9 +23,14 @@ interface Waiting extends PlannedStrike {
 	checkpoint?: { readonly time: number; readonly calls: number };
 }
 
-interface Active extends PlannedStrike {
+interface Active extends Omit<PlannedStrike, 'fault'> {
 	readonly id: number;
+	readonly fault: ClusterFault;
 }
+
+/** A first start may hang after an injected error. That is no bug, so the node is restarted after this time. */
+const startAfterErrorMs = 30_000;
+const restartMs = 50;
 
 /**
  * The faults at places of one run. It arms them, records their strikes and heals them. A fault can strike during the
@@ -110,7 +108,7 @@ export class Strikes {
 	/** Cancels and heals the faults of these nemeses, by default of all. Returns whether there were any. */
 	end(names?: readonly string[]): boolean {
 		if (this.#waiting.size + this.#active.size === 0) return false;
-		const isNamed = ({ name }: PlannedStrike): boolean => names?.includes(name) ?? true;
+		const isNamed = ({ name }: Waiting | Active): boolean => names?.includes(name) ?? true;
 		const waiting = [...this.#waiting].filter(isNamed);
 		const active = [...this.#active].filter(isNamed);
 		for (const one of waiting) {
@@ -122,16 +120,31 @@ export class Strikes {
 		return waiting.length + active.length > 0;
 	}
 
+	/** Kills and restarts nodes that refuse to work after an injected error. */
+	restart(nodes: readonly NodeId[]): void {
+		const fault = { kind: 'crash', nodes } as const;
+		this.checkpoint();
+		this.#cluster.inject(fault, () => this.#injected({ name: 'restart-after-error', fault, forMs: restartMs }));
+	}
+
 	#strike(waiting: Waiting): void {
 		const { name, fault, forMs, checkpoint } = waiting;
-		const active = { name, fault, forMs, id: this.nextId() };
 		this.#waiting.delete(waiting);
-		this.#active.add(active);
 		this.#struck.add(name);
 		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
 		const armed = checkpoint && { time: checkpoint.time, occurrence: fault.at.occurrence - checkpoint.calls };
-		this.#record('inject', active, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
-		if (forMs !== undefined) this.#cluster.clock.setTimer(forMs * 1e6, () => this.#heal(active));
+		this.#injected({ name, fault, forMs }, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
+		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
+		this.#cluster.clock.setTimer(startAfterErrorMs * 1e6, () => {
+			if (this.#listener === undefined) this.restart(fault.nodes);
+		});
+	}
+
+	#injected(injected: Omit<Active, 'id'>, details: Partial<FaultEvent> = {}): void {
+		const active = { ...injected, id: this.nextId() };
+		this.#active.add(active);
+		this.#record('inject', active, details);
+		if (active.forMs !== undefined) this.#cluster.clock.setTimer(active.forMs * 1e6, () => this.#heal(active));
 	}
 
 	#heal(active: Active): void {

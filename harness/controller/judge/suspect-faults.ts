@@ -12,6 +12,8 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 const restarting: readonly FaultKind[] = [
 	'crash',
 	'crash-loop',
+	'stop',
+	'syscall-error',
 	'disk-read-error',
 	'disk-bit-flip',
 	...faultsBeyondDurability,
@@ -25,7 +27,7 @@ export function faultsSince(faults: readonly FaultEvent[], time: number): readon
 	return faults.filter(({ type, id }) => type === 'inject' && !over.has(id));
 }
 
-/** The nodes that a fault restarts. */
+/** The nodes that a fault restarts, or that may exit on it. */
 export function restartedBy({ fault }: FaultEvent): readonly NodeId[] {
 	return restarting.includes(fault.kind) && 'nodes' in fault ? fault.nodes : [];
 }

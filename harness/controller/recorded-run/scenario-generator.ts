@@ -12,7 +12,7 @@ import {
 	type ScenarioOperation,
 	unmask,
 } from '../../model/index.ts';
-import type { PlannedStrike } from '../faults/strikes.ts';
+import type { PlannedStrike } from '../schedule/plan-strike.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { relativeTimetable, type TimedOperation, timetable } from './timetable.ts';
 

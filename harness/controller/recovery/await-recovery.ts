@@ -2,6 +2,7 @@ import { type NodeId, programTraitsOf, traitsOf } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { AbortedError } from '../drive/drive-test.ts';
+import { nodesAfterError } from '../faults/refusal-watch.ts';
 import { type ProgramFailure, programFailureOf } from '../judge/judge-programs.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { Outage, type Recorded } from './outage.ts';
@@ -84,6 +85,8 @@ class RecoveryWait {
 	readonly #cluster: Cluster;
 	readonly #outage: Outage;
 	readonly #prober: Prober;
+	/** They may refuse to work until their next start, so the wait begins with it. */
+	readonly #afterError: readonly NodeId[];
 	readonly #startingNodes: Cluster['startingNodes'];
 	#finish: ((error?: Error) => void) | undefined;
 	#end: RecoveryOutcome['end'] = 'recovered';
@@ -98,11 +101,12 @@ class RecoveryWait {
 	constructor(
 		test: PreparedTest,
 		cluster: Cluster,
-		{ history }: Recorded,
+		{ history, faults }: Recorded,
 		outage: Outage,
 		startingNodes: Cluster['startingNodes'],
 	) {
 		this.#startingNodes = startingNodes;
+		this.#afterError = nodesAfterError(faults);
 		this.#test = test;
 		this.#cluster = cluster;
 		this.#outage = outage;
@@ -113,7 +117,8 @@ class RecoveryWait {
 
 	begin(finish: (error?: Error) => void): void {
 		this.#finish = finish;
-		this.#probe();
+		if (this.#afterError.length > 0) this.#restart(this.#afterError);
+		else this.#probe();
 	}
 
 	finish(error?: Error): void {
@@ -145,7 +150,7 @@ class RecoveryWait {
 	get #limit(): number | undefined {
 		const { options, recoveryLimitMs } = this.#test;
 		const limitMs = this.#outage.isTotal ? recoveryLimitMs : options.recoveryLimitMs;
-		return limitMs === undefined ? undefined : this.#outage.from + limitMs * 1e6;
+		return limitMs === undefined ? undefined : (this.#restartedAt ?? this.#outage.from) + limitMs * 1e6;
 	}
 
 	get #deadline(): number {
@@ -191,6 +196,10 @@ class RecoveryWait {
 		}
 		this.#starts++;
 		this.#restarted = [...new Set([...this.#restarted, ...nodes])];
+		this.#restart(nodes);
+	}
+
+	#restart(nodes: readonly NodeId[]): void {
 		const kill = { kind: 'crash', nodes } as const;
 		const unlessFailed = (then: () => void) => (error?: Error) => (error === undefined ? then() : this.finish(error));
 		const restarted = (): void => {

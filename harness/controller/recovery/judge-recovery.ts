@@ -14,6 +14,11 @@ const operationsMax = 3;
 
 type Results = Readonly<Record<string, CheckerResult>>;
 
+/** The result of a run whose servers were not ready in time after a strike, unless the wait for a recovery decides. */
+export const startedLate: CheckerResult = unknown(
+	'the system came up too late after a fault in its first start, so no operation was run',
+);
+
 /** The result of a run with `--steps` that has skipped its last steps, unless the wait for a recovery decides. */
 export const endedEarly: CheckerResult = unknown(
 	'the system recovered only after the run had given up its remaining steps. Use --time instead of --steps',
@@ -103,7 +108,7 @@ function noRecovery(recoveryOutcome: RecoveryOutcome, test: PreparedTest, { hist
 	const failed = confirmed.flatMap((stall) => stall.failed).toSorted((a, b) => a - b);
 	const causes = suspects.length > 0 ? suspects : faults.filter(({ type }) => type === 'inject').slice(-1);
 	const message =
-		`${kindsOf(confirmed)} had worked, and then failed for ${formatSeconds(brokenUntil - from)} without an active fault` +
+		`${kindsOf(confirmed)} ${confirmed.some(({ hasWorked }) => hasWorked) ? 'had worked, and then' : 'worked without faults, but here'} failed for ${formatSeconds(brokenUntil - from)} without an active fault` +
 		`${restarted.length > 0 ? `, also after three starts of ${listOf(restarted)}` : ''}: ${frequentErrors(history, failed)}. ` +
 		`${causes.length > 0 ? `It began with ${nameFaults(causes, test.nodes)}.` : 'There was no fault.'}` +
 		`${limitOf(recoveryOutcome, test)}${logsOf(restartedNodes.length > 0 ? restartedNodes : test.nodes, recoveryOutcome)}`;

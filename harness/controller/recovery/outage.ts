@@ -1,4 +1,4 @@
-import type { CheckerInput, Completion, Invocation, NodeId } from '../../model/index.ts';
+import { type CheckerInput, type Completion, type Invocation, isAimed, type NodeId } from '../../model/index.ts';
 import { errorOf } from '../answers/frequent-errors.ts';
 import { isServed } from '../answers/refusals.ts';
 import { faultsSince, restartedBy } from '../judge/suspect-faults.ts';
@@ -36,7 +36,8 @@ export class Outage {
 		this.healedAt = Math.max(faults.at(-1)?.time ?? 0, delayedUntil);
 		// Without faults, recovery is required only if the workload checks progress.
 		const isAsked = faults.length > 0 || checks.some(({ name }) => name === 'progress');
-		const stalls = isAsked ? findStalls(history, workload, this.healedAt) : [];
+		const struckAt = faults.find(({ fault }) => isAimed(fault))?.time ?? Number.POSITIVE_INFINITY;
+		const stalls = isAsked ? findStalls(history, workload, this.healedAt, struckAt) : [];
 		const lastSuccess = lastSuccessOf(history);
 		this.isTotal = stalls.some(({ from }) => from >= lastSuccess);
 		this.stalls = this.isTotal ? stalls : this.#clear(stalls);
@@ -54,7 +55,9 @@ export class Outage {
 
 	/** The faults since a stalled kind was last served. */
 	get suspects(): Recorded['faults'] {
-		return faultsSince(this.#recorded.faults, Math.min(...this.stalls.map(({ servedAt }) => servedAt)));
+		// A strike in the first start has a negative time.
+		const servedAt = Math.min(...this.stalls.map((stall) => stall.servedAt || Number.NEGATIVE_INFINITY));
+		return faultsSince(this.#recorded.faults, servedAt);
 	}
 
 	/** The nodes whose last start was not followed by a success. */

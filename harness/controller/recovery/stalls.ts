@@ -10,10 +10,12 @@ const failuresSinceHealingMin = 3;
 /** The number of failed operations of each kind that the probes repeat. */
 const repeatedMax = 3;
 
-/** A kind of operation that had succeeded, and still failed at the end of a healed run. Times are in nanoseconds. */
+/** A kind of operation that still failed at the end of a healed run. Times are in nanoseconds. */
 export interface Stall {
 	readonly f: string;
-	/** When it was last served. */
+	/** Whether it had succeeded before. Otherwise a fault at a place has struck before it could. */
+	readonly hasWorked: boolean;
+	/** When it was last served; 0 if it never was. */
 	readonly servedAt: number;
 	/** When it began to fail without an active fault. */
 	readonly from: number;
@@ -25,9 +27,12 @@ export interface Stall {
 
 type Refusals = Pick<Workload, 'mayAlwaysFail'>;
 
-/** @param healedAt when the last fault was healed, in nanoseconds */
-export function findStalls(history: History, workload: Refusals, healedAt: number): readonly Stall[] {
-	return attemptsOf(history, workload).flatMap((kind) => stallOf(kind, history, workload, healedAt) ?? []);
+/**
+ * @param healedAt when the last fault was healed, in nanoseconds
+ * @param struckAt when the first fault at a place struck; `Infinity` if none did
+ */
+export function findStalls(history: History, workload: Refusals, healedAt: number, struckAt: number): readonly Stall[] {
+	return attemptsOf(history, workload).flatMap((kind) => stallOf(kind, history, workload, healedAt, struckAt) ?? []);
 }
 
 function stallOf(
@@ -35,21 +40,24 @@ function stallOf(
 	history: History,
 	workload: Refusals,
 	healedAt: number,
+	struckAt: number,
 ): Stall | undefined {
-	if (!outcomes.includes('success') || workload.mayAlwaysFail?.includes(f)) return undefined;
 	const { times, partners } = history.columns;
 	const beginOf = (index: number): number => times[index]!;
 	const endOf = (index: number): number => times[partners[index]!] ?? Number.POSITIVE_INFINITY;
+	const hasWorked = outcomes.includes('success');
+	const isUntried = Number.isFinite(struckAt) && invoked.every((index) => endOf(index) >= struckAt);
+	if (!(hasWorked || isUntried) || workload.mayAlwaysFail?.includes(f)) return undefined;
 	const served = invoked.filter((index, i) => {
 		return outcomes[i] === 'success' || outcomes[i] === 'refusal' || isClientError(errorOf(history, index) ?? '');
 	});
 	const servedAt = served.reduce((latest, index) => Math.max(latest, endOf(index)), 0);
-	const lastServed = served.at(-1)!;
+	const lastServed = served.at(-1) ?? -1;
 	const failed = invoked.filter((index) => index > lastServed && endOf(index) > Math.max(healedAt, servedAt));
 	if (failed.length === 0) return undefined;
 	const count = failed.filter((index) => beginOf(index) >= healedAt).length;
 	const isClear = count >= (servedAt <= healedAt ? failuresSinceHealingMin : failuresMin);
-	return { f, servedAt, from: Math.max(healedAt, servedAt, beginOf(failed[0]!)), failed, isClear };
+	return { f, hasWorked, servedAt, from: Math.max(healedAt, servedAt, beginOf(failed[0]!)), failed, isClear };
 }
 
 /** The time of the last successful operation, in nanoseconds; 0 if there was none. */

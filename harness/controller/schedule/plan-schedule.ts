@@ -11,10 +11,9 @@ import {
 	type NodeId,
 	UsageError,
 } from '../../model/index.ts';
-import type { PlannedStrike } from '../faults/strikes.ts';
 import type { Action, FaultSchedule, Statement, Target } from './fault-schedule.ts';
 import { type Order, scheduleOrders } from './orders.ts';
-import { planStrike } from './plan-strike.ts';
+import { type PlannedStrike, planStrike } from './plan-strike.ts';
 
 const nanosPerMs = 1e6;
 

@@ -1,6 +1,13 @@
 import type { AimedFault, Nemesis } from '../../model/index.ts';
-import type { PlannedStrike } from '../faults/strikes.ts';
 import type { PlaceStatement } from './fault-schedule.ts';
+
+/** A fault at a place, with the name of its nemesis. */
+export interface PlannedStrike {
+	readonly name: string;
+	readonly fault: AimedFault;
+	/** The time from the strike to the healing, in milliseconds. Without it, the nemesis process heals the fault. */
+	readonly forMs?: number | undefined;
+}
 
 /** The default time from a strike to its healing, in milliseconds. */
 const defaultForMs = 100;

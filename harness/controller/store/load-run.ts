@@ -6,6 +6,7 @@ import { readHistory } from '../../histories/read-history.ts';
 import {
 	type FaultEvent,
 	fieldOf,
+	History,
 	type RefusedFault,
 	type RunOptionFields,
 	type RunRecord,
@@ -86,11 +87,16 @@ export function loadRun(directory: string): RunRecord {
 		versions,
 		...(build && { build }),
 		verdict: readVerdict(parseJson(join(directory, 'verdict.json')) as Verdict),
-		history: readHistory(join(directory, historyName), 'jsonl'),
+		history: loadHistory(join(directory, historyName)),
 		...loadFaults(directory),
 		...(existsSync(join(directory, traceName)) && { trace: () => loadTrace(directory) }),
 		directory,
 	};
+}
+
+/** A run has no operations if its servers did not come up after a fault in their first start. */
+function loadHistory(file: string): History {
+	return statusOf(file)?.size === 0 ? new History() : readHistory(file, 'jsonl');
 }
 
 export const historyName = 'history.jsonl';

@@ -45,7 +45,7 @@ export const mariadb: System = {
 	hasLeader: false,
 	// InnoDB verifies each page that it reads (`innodb_checksum_algorithm`), and its redo log.
 	hasChecksums: true,
-	tolerates: ['crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [1],
 };
 

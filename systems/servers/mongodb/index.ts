@@ -40,7 +40,7 @@ export const mongodb: System = {
 	hasLeader: false,
 	// WiredTiger verifies each block that it reads (`checksum` of `WT_SESSION::create`), and its journal.
 	hasChecksums: true,
-	tolerates: ['crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [1],
 };
 

@@ -43,7 +43,7 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 		mutants: isolation === 'serializable' ? mutants : [],
 		defaults: { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 },
 		hasLeader: false,
-		tolerates: ['crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+		tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 		swarmNodeCounts: [1],
 	};
 }

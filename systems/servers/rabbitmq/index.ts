@@ -31,7 +31,7 @@ export const rabbitmq: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants: [],
 	defaults: { timeMs: 30_000, recoveryMs: 45_000, operationTimeoutMs: 5_000 },
-	tolerates: ['cut', 'loss', 'crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	hasLeader: false,
 	swarmNodeCounts: [3],
 };

@@ -41,6 +41,6 @@ export const redis: System = {
 		},
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
-	tolerates: ['cut', 'loss', 'crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [3],
 };

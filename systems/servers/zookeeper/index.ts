@@ -33,6 +33,6 @@ export const zookeeper: System = {
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	// Transaction logs and snapshots have checksums, and the data tree has a digest (`digest.enabled`).
 	hasChecksums: true,
-	tolerates: ['cut', 'loss', 'crash', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [3, 5],
 };

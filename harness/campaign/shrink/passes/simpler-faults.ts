@@ -1,4 +1,4 @@
-import { type Fault, type Link, type NodeId, nodesOf, type ScenarioFault } from '../../../model/index.ts';
+import { type Fault, isAimed, type Link, type NodeId, nodesOf, type ScenarioFault } from '../../../model/index.ts';
 import { replaceFault, withScenario } from '../trials/candidate.ts';
 import type { Trials } from '../trials/trials.ts';
 
@@ -6,7 +6,7 @@ const constantDelaysMs = [10, 100, 1000] as const;
 
 /**
  * Simplifies each fault: healing only at the end, fewer nodes, fewer links, a cut instead of message loss, rounder
- * numbers.
+ * numbers. A fault at a place keeps its place.
  */
 export async function simplerFaults(trials: Trials): Promise<void> {
 	for (let index = trials.best.scenario.faults.length - 1; index >= 0; index--) {
@@ -56,6 +56,14 @@ function simplerThan(fault: Fault, nodes: readonly NodeId[]): Fault[] {
 }
 
 function ofAnotherKind(fault: Fault): Fault[] {
+	if (isAimed(fault)) {
+		const { nodes, at } = fault;
+		const isPowerFailure = fault.kind === 'crash' && fault.unsynced !== undefined;
+		return [
+			...(isPowerFailure ? [{ kind: 'crash', nodes, at } as const] : []),
+			...(at.occurrence > 1 ? [{ ...fault, at: { ...at, occurrence: 1 } }] : []),
+		];
+	}
 	switch (fault.kind) {
 		case 'delay':
 			return fault.delay.kind === 'constant'

@@ -36,12 +36,12 @@ export function withScenario(candidate: Candidate, changes: Partial<Scenario>): 
  */
 export function normalize(candidate: Candidate, settleMs = 0): Candidate {
 	const { operations, finalOperations, faults, endMs } = candidate.scenario;
-	const some = faults.filter(
-		({ fault, atMs, untilMs }) => !hitsNothing(fault) && (untilMs ?? Number.POSITIVE_INFINITY) > atMs,
-	);
+	const some = faults
+		.map(withoutUnusedTimes)
+		.filter(({ fault, atMs, untilMs }) => !hitsNothing(fault) && (untilMs ?? Number.POSITIVE_INFINITY) > atMs);
 	const lastOperation = Math.max(0, ...operations.map(({ atMs }) => atMs));
 	// The recovery time begins after the last healing anyway.
-	const healsInTime = some.every(({ untilMs }) => untilMs !== undefined);
+	const healsInTime = some.every(({ untilMs, beforeStart }) => untilMs !== undefined || beforeStart !== undefined);
 	const settled = finalOperations.length > 0 && healsInTime ? lastOperation + settleMs : 0;
 	const last = Math.max(settled, lastOperation, ...some.map(({ atMs }) => atMs));
 	return withScenario(candidate, {
@@ -62,6 +62,12 @@ export function replaceFault(candidate: Candidate, index: number, changes: Parti
 /** Returns the fault with a different start time and the same duration. */
 export function movedTo({ atMs: formerMs, untilMs, ...rest }: ScenarioFault, atMs: number): ScenarioFault {
 	return { atMs, ...(untilMs !== undefined && { untilMs: atMs + untilMs - formerMs }), ...rest };
+}
+
+/** Passes move all faults, but the times of one that is armed before the first start mean nothing. */
+function withoutUnusedTimes(one: ScenarioFault): ScenarioFault {
+	const { fault, beforeStart } = one;
+	return beforeStart === undefined ? one : { atMs: 0, fault, beforeStart };
 }
 
 function hitsNothing(fault: Fault): boolean {

@@ -1,4 +1,4 @@
-import type { FaultEvent, Link, NodeId, Operation } from '../../../model/index.ts';
+import { type FaultEvent, isAimed, type Link, type NodeId, type Operation } from '../../../model/index.ts';
 import { listOf } from '../../../model/support/words.ts';
 
 /** The faults of a run, and the two nodes that a missed change is about. */
@@ -34,7 +34,11 @@ export function relevantFaults(
 		const isActive = type === 'inject' && (healedAt.get(id) ?? Number.POSITIVE_INFINITY) > since;
 		if ('links' in fault) return (time >= since || isActive) && fault.links.some(isCut);
 		const failsSyscalls = !isTraced && (fault.kind === 'disk-write-error' || fault.kind === 'disk-full');
-		return 'nodes' in fault && (time >= since || (isActive && failsSyscalls)) && fault.nodes.some(isInvolved);
+		// A fault at a place can damage files long before the change.
+		const isStrike = type === 'inject' && isAimed(fault);
+		return (
+			'nodes' in fault && (time >= since || isStrike || (isActive && failsSyscalls)) && fault.nodes.some(isInvolved)
+		);
 	};
 	return faults.filter(isRelevant);
 }

@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../model/index.ts';
 import type { CrashState } from '../../place-observer.ts';
 import { restartDelayMs } from '../../shared/supervisor.ts';
 
@@ -9,6 +10,8 @@ const delayMaxMs = 30_000;
 export interface RestartEnvironment {
 	/** How long no fault has been active, in milliseconds; `Infinity` if there never was one. */
 	healthyFor(): number;
+	/** Whether a fault at a place has struck the node. A failed start is then retried, even if no start has worked yet. */
+	wasStruck?(node: NodeId): boolean;
 	/** The user's limit for a recovery, in milliseconds. */
 	readonly recoveryLimitMs?: number | undefined;
 	/** Set if the only node has worked in an earlier run, and starts on this disk. */

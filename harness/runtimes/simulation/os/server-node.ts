@@ -281,9 +281,11 @@ class ServerNode implements NodeProgram {
 	/** In milliseconds; undefined if the server has exited too often. */
 	#restartDelay(): number | undefined {
 		const { id } = this.#context;
-		const { firstStarts } = this.#options;
+		const { firstStarts, wasStruck } = this.#options;
 		const supervisor = this.#supervisor;
-		if (firstStarts.hasWorked(id) && supervisor.isAfterFault && !this.#hasServed)
+		// A server may need the struck peer for its first start.
+		const mayWork = firstStarts.hasWorked(id) || [id, ...this.#context.peers].some((node) => wasStruck?.(node));
+		if (mayWork && supervisor.isAfterFault && !this.#hasServed)
 			return restartDelayOf(supervisor.startFailed(), this.#options);
 		firstStarts.ended(id, this.#network.isUsed);
 		return firstStarts.isHopeless(id) || !supervisor.ended() ? undefined : restartDelayMs;

@@ -106,6 +106,7 @@ class StdioNode implements NodeProgram {
 		// The controller decides how long a restart may take.
 		if (!this.#isRestart) {
 			setTimer('init', initTimeoutMs, () => {
+				if (this.#isRestart) return;
 				const silence = this.#store?.describeSilence(initTimeoutMs);
 				throw this.#failure(silence ?? `did not answer \`init\` within ${initTimeoutMs / 1000} s`);
 			});
@@ -164,9 +165,14 @@ class StdioNode implements NodeProgram {
 		this.#program?.dispose();
 	}
 
-	/** Whether the node had worked before, and has not answered `init` since this start. */
+	/** Whether the node had worked before or was struck at a place, and has not answered `init` since this start. */
 	get #isRestart(): boolean {
-		return !this.#isReady && this.#options.restarts !== undefined && this.#options.worked.has(this.#context.id);
+		const { restarts, worked } = this.#options;
+		return !this.#isReady && restarts !== undefined && (worked.has(this.#context.id) || this.#wasStruck);
+	}
+
+	get #wasStruck(): boolean {
+		return this.#options.restarts?.wasStruck?.(this.#context.id) === true;
 	}
 
 	#startAgain(end: ProgramEnd, restarts: RestartEnvironment): void {
@@ -183,7 +189,8 @@ class StdioNode implements NodeProgram {
 
 	#storeProtocol(): StoreProtocol {
 		const { storeMemory: memory, restarts } = this.#options;
-		const healthyFor = (): number => restarts?.healthyFor() ?? 0;
+		// After a strike, silence is no violation of the protocol.
+		const healthyFor = (): number => (this.#wasStruck ? 0 : (restarts?.healthyFor() ?? 0));
 		return new StoreProtocol({ node: this.#context.id, memory, healthyFor, log: (line) => this.#logLine(line) });
 	}
 

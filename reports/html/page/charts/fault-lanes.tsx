@@ -24,7 +24,7 @@ export function FaultLanes({
 }) {
 	const { frame, width, scale } = usePlot(range, data.duration / 1e9);
 	const { x, left, right } = scale;
-	const lanes = useMemo(() => lanesOf(data.faults), [data]);
+	const lanes = useMemo(() => lanesOf(data.faults.map(fromZero)), [data]);
 	const drawn = lanes.map(({ rows }) => rows.map((faults) => drawnOf(faults, scale)));
 	const rows = lanes.reduce((sum, lane) => sum + lane.rows.length, 0);
 	const windows = data.checkers.flatMap(windowsOf);
@@ -81,6 +81,11 @@ interface LaneData {
 }
 
 /** Lanes are in the order of their first fault. Within a lane, each fault is in the first free row. */
+/** The axis begins at 0, so a strike in the first start is drawn there. */
+function fromZero(fault: FaultData): FaultData {
+	return fault.from >= 0 ? fault : { ...fault, from: 0, to: fault.to === null ? null : Math.max(0, fault.to) };
+}
+
 function lanesOf(faults: readonly FaultData[]): readonly LaneData[] {
 	const lanes: LaneData[] = [];
 	let top = 0;

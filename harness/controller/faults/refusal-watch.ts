@@ -1,0 +1,50 @@
+import type { FaultEvent, HistoryEvent, NodeId, Workload } from '../../model/index.ts';
+import { isServed } from '../answers/refusals.ts';
+
+/** A kind of operation counts as refused after this many consecutive failures, over at least this time. */
+const failuresMin = 3;
+const refusingNanosMin = 1e9;
+
+/** The nodes that got an injected error, and have not been restarted by a fault since. */
+export function nodesAfterError(faults: readonly FaultEvent[]): readonly NodeId[] {
+	const nodes = new Set<NodeId>();
+	for (const event of faults) track(nodes, event);
+	return [...nodes];
+}
+
+function track(nodes: Set<NodeId>, { type, fault }: FaultEvent): void {
+	if (type !== 'inject') return;
+	if (fault.kind === 'syscall-error') for (const node of fault.nodes) nodes.add(node);
+	if (fault.kind === 'crash' || fault.kind === 'stop') for (const node of fault.nodes) nodes.delete(node);
+}
+
+/** A program may refuse to work from an injected error until its next start. This restarts it then, as an operator would. */
+export class RefusalWatch {
+	readonly #workload: Workload;
+	readonly #restart: (nodes: readonly NodeId[]) => void;
+	readonly #nodes = new Set<NodeId>();
+	readonly #failing = new Map<string, { readonly since: number; readonly count: number }>();
+
+	constructor(workload: Workload, restart: (nodes: readonly NodeId[]) => void) {
+		this.#workload = workload;
+		this.#restart = restart;
+	}
+
+	hearFault(event: FaultEvent): void {
+		track(this.#nodes, event);
+		if (this.#nodes.size === 0) this.#failing.clear();
+	}
+
+	hear(event: Omit<HistoryEvent, 'index'>): void {
+		if (this.#nodes.size === 0 || event.type === 'invoke') return;
+		const { f, time } = event;
+		const { since, count } = this.#failing.get(f) ?? { since: time, count: 0 };
+		if (isServed(f, event, this.#workload)) this.#failing.delete(f);
+		else if (count + 1 < failuresMin || time - since < refusingNanosMin)
+			this.#failing.set(f, { since, count: count + 1 });
+		else {
+			this.#restart([...this.#nodes]);
+			this.#nodes.clear();
+		}
+	}
+}
