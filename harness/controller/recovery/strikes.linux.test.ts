@@ -40,7 +40,8 @@ describe.skipIf(whyNoPython !== undefined)('a fault at a place', () => {
 		expect(struck.faults.filter(({ type }) => type === 'inject')).toHaveLength(5);
 		expect(struck.faults[0]!.time).toBeLessThan(0);
 		expect(candidateOf(struck).scenario.faults[2]?.fault).toMatchObject({ at: { call: 'sync', occurrence: 1 } });
-		expect((await asScenario('correct', struck)).verdict.traceHash).toBe(struck.verdict.traceHash);
+		const eventsOf = ({ history, faults }: RunRecord) => [...history.events(), ...faults.map(({ time }) => time)];
+		expect(eventsOf(await asScenario('correct', struck))).toEqual(eventsOf(struck));
 
 		const late = await strike('correct', 'when n1 reaches "serving answer add" 5 times: kill');
 		const before = ({ history }: RunRecord) => [...history.events()].filter(({ time }) => time < late.faults[0]!.time);
