@@ -60,11 +60,15 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('the workload store', () =
 		expect(await outcomeOf(join(folder, 'rust'))).toBe('valid');
 	});
 
-	it('a clean stop ends stdin, so that the program can close its store', async () => {
-		const script = `. ./saved; while read -r f key value; do
-			case $f in put | delete) eval $key=$value ;; esac; eval "echo ok \\$\${key:-none}"
-		done; set | grep '^ke[yp]t*[0-9]' >saved`;
-		const system = `sh ${save('saves.sh', `touch saved; ${script}`)}`;
+	it.skipIf(lacks('python3'))('a clean stop ends stdin, so that the program can close its store', async () => {
+		const script = `import json, os, sys
+values = json.load(open("saved")) if os.path.exists("saved") else {}
+for line in sys.stdin:
+    request, key, value, *_ = *line.split(), "", ""
+    if request != "get": values[key] = value
+    print("ok", values.get(key), flush=True)
+with open("saved", "w") as file: json.dump(values, file)`;
+		const system = `python3 -S ${save('saves.py', script)}`;
 		expect(await outcomeOf(system, { schedule: 'at 500ms stop for 10ms' })).toBe('valid');
 		expect(await outcomeOf(system, { schedule: 'at 500ms crash n1 for 10ms' })).toMatch(/^invalid/);
 	});
