@@ -32,6 +32,7 @@ const outcomes: Readonly<Record<PowerOutcome, string>> = {
 	'middle-page': 'an unsynced page in the middle of the last changed file is lost',
 	zeros: 'the last changed file keeps its size, but not its unsynced pages',
 	'one-file': 'only the last changed file keeps its unsynced data',
+	appends: 'all names and appended data survive, but no unsynced overwrite',
 };
 
 /** Describes a fault at a place as an event: `n1 is killed right after it truncates state.json`. */

@@ -63,9 +63,19 @@ export const injectedErrors = ['ENOSPC', 'short-write', 'EIO', 'EMFILE'] as cons
  * - `middle-page`: everything survives except a page between the first and the last.
  * - `zeros`: everything survives except the pages. On ext4 an append can leave its size, so the file ends in zeros.
  * - `one-file`: only the data of that file survives, with as few changes of names as possible.
+ * - `appends`: all names and appended data survive, in every file, but no unsynced overwrite.
  */
 export type PowerOutcome = (typeof powerOutcomes)[number];
-export const powerOutcomes = ['lost', 'names', 'last-page', 'first-page', 'middle-page', 'zeros', 'one-file'] as const;
+export const powerOutcomes = [
+	'lost',
+	'names',
+	'last-page',
+	'first-page',
+	'middle-page',
+	'zeros',
+	'one-file',
+	'appends',
+] as const;
 
 /** What happens at a place: the process is killed, the power fails, or the call fails. */
 export type PlaceEffect = 'kill' | PowerOutcome | InjectedError;

@@ -46,6 +46,8 @@ export function distinctOutcomes(
 		'middle-page': pages > 2,
 		zeros: hasOtherData || leavesZeros,
 		'one-file': hasOtherData || (hasMetadata && (metadata?.number ?? Infinity) > lastLayout),
+		// A marker of a clean shutdown may survive without the index that it vouches for.
+		appends: (isLong || lastLayout >= 0) && hasDataOutside(dirty, file, isOverwrite),
 	};
 	return powerOutcomes.filter((name) => differs[name]);
 }
@@ -60,12 +62,16 @@ function appendsInPlace(writes: readonly Change[]): boolean {
 	return writes.some(({ data }) => data!.grows && !allocated.has(pageOf(data!.at)));
 }
 
-function hasDataOutside(dirty: DirtyChanges, file: string): boolean {
+function isOverwrite(change: Change): boolean {
+	return change.data !== undefined && !changesLayout(change);
+}
+
+function hasDataOutside(dirty: DirtyChanges, file: string, counts = ({ data }: Change) => data !== undefined): boolean {
 	let seen = 0;
 	for (const other of dirty.files) {
 		if (other === file || other === journal) continue;
 		const changes = dirty.of(other);
-		if (++seen > lookBackMax || changes.length > lookBackMax || changes.some(({ data }) => data)) return true;
+		if (++seen > lookBackMax || changes.length > lookBackMax || changes.some(counts)) return true;
 	}
 	return false;
 }

@@ -1,7 +1,7 @@
 import type { PowerOutcome } from '../../../../model/index.ts';
 import { pageOf } from '../../os/files/inode.ts';
 import { needsCommit, type PageBounds, type Pending } from './bounds.ts';
-import { type Change, changesMetadata, isKeptBy, recordOf } from './change.ts';
+import { type Change, changesLayout, changesMetadata, isKeptBy, recordOf } from './change.ts';
 import { loseAll } from './choices.ts';
 import type { FileSystemRules } from './file-systems.ts';
 import { type Choose, type Outcome, outcomeOf } from './outcome.ts';
@@ -37,6 +37,7 @@ function choicesOf(name: PowerOutcome, { changes }: Pending, file: string | unde
 		const isOfFile = pages[index]!.file === file;
 		tears = isOfFile && pages.length === 1 && (name === 'last-page' || name === 'first-page');
 		if (name === 'names') return 0;
+		if (name === 'appends') return writesUntilLastAppend(pages[index]!);
 		if (name === 'one-file') return isOfFile ? options - 1 : 0;
 		if (!isOfFile) return options - 1;
 		if (name === 'zeros') return 0;
@@ -52,6 +53,11 @@ function mustCommit(name: PowerOutcome, change: Change, file: string | undefined
 	if (name !== 'one-file') return true;
 	if (change.file !== file || change.flush !== undefined || isKeptBy(change, rules)) return false;
 	return recordOf(change) !== undefined && needsCommit(change, rules);
+}
+
+/** Counts from the page's `min`. */
+function writesUntilLastAppend({ writes, min, max }: PageBounds): number {
+	return writes.slice(min, max).findLastIndex(changesLayout) + 1;
 }
 
 function missingPage(name: PowerOutcome, pages: readonly PageBounds[]): PageBounds {

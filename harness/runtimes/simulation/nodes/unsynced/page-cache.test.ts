@@ -206,6 +206,15 @@ describe('a named outcome', () => {
 		expect(statesOf(machine, 'f', 'g')['one-file']).toBe('A8192, C1 A8191');
 	});
 
+	it('keeps new files without an overwrite in another one', () => {
+		const machine = new Machine(['ext4', 'xfs']);
+		machine.write('index', 0, 'BB');
+		machine.write('index', 1, 'C');
+		machine.write('f', 0, 'D');
+		machine.write('clean', 0, 'E');
+		expect(statesOf(machine, 'index', 'f', 'clean')['appends']).toBe('B2, A8192, E1');
+	});
+
 	it('tears one page at its sectors', () => {
 		const machine = new Machine(['xfs'], { sectorSize: 512 });
 		machine.write('f', 0, 'B'.repeat(1536));
