@@ -25,8 +25,10 @@ export {
 	type MatrixConfig,
 	type ProjectConfig,
 } from './harness/options/define-config.ts';
+export type { CheckOptions } from './harness/options/exec-check-options.ts';
 export { type ClientCommand, executableClient } from './harness/runtimes/process/executable-client.ts';
 export { RuntimeError } from './harness/runtimes/runtime-error.ts';
+export type { CrashCoverage, CrashFinding, CrashReport } from './harness/runtimes/simulation/exec/check/report.ts';
 export { assertValid, InvalidError } from './library/assert-valid.ts';
 export { type CampaignOptions, type CampaignReport, campaign } from './library/campaign.ts';
 export { type ExecOptions, type ExecResult, exec } from './library/exec.ts';

@@ -1,13 +1,16 @@
 import type { Writable } from 'node:stream';
 import { UsageError } from '../harness/model/index.ts';
+import { type CheckOptions, parseCheckOptions } from '../harness/options/exec-check-options.ts';
 import { parseSeed, parseTimeLimitMs } from '../harness/options/exec-options.ts';
 import { CapturedOutput } from '../harness/runtimes/simulation/exec/captured-output.ts';
+import { checkCrashes } from '../harness/runtimes/simulation/exec/check/check-crashes.ts';
+import type { CrashReport } from '../harness/runtimes/simulation/exec/check/report.ts';
 import { type CommandResult, timeLimitMaxMs } from '../harness/runtimes/simulation/exec/command.ts';
-import { inputBlocks } from '../harness/runtimes/simulation/exec/input-blocks.ts';
+import { inputBlocks, repeatable } from '../harness/runtimes/simulation/exec/input-blocks.ts';
 import { runCommand } from '../harness/runtimes/simulation/exec/run-command.ts';
 
 /** The options of `exec()`. */
-export interface ExecOptions {
+export interface ExecOptions extends CheckOptions {
 	/** Decides the schedule of threads and all random numbers. Default: 1. */
 	readonly seed?: number | bigint | string;
 	/** Variables in addition to PATH, HOME, HOSTNAME and TZ. The command inherits no others. */
@@ -30,6 +33,8 @@ export interface ExecResult extends CommandResult {
 	readonly stdout: Buffer;
 	/** The same for stderr. */
 	readonly stderr: Buffer;
+	/** With `check`: the verdict on the states that the command can leave. The other fields describe a run without a fault. */
+	readonly crashes?: CrashReport;
 }
 
 /**
@@ -37,10 +42,13 @@ export interface ExecResult extends CommandResult {
  * copy-on-write view of the host's files. Resolves for any exit code. Rejects with a `UsageError` if the program does not exist, and with a
  * `RuntimeError` if the host is not Linux on x86-64 or the simulation refuses a syscall.
  *
+ * With `check`, it also rejects with a `UsageError` if the command or the check fails without a fault.
+ *
  * Start no child process from this thread meanwhile: it would inherit the `rdtsc` trap and crash.
  *
  * ```ts
  * const { exitCode, stdout } = await exec(['./flaky.test', '-test.v'], { seed: 7 });
+ * const { crashes } = await exec(['git', 'commit', '-m', 'x'], { data: '.git', check: 'git fsck' });
  * ```
  */
 export async function exec(command: readonly string[], options: ExecOptions = {}): Promise<ExecResult> {
@@ -49,16 +57,19 @@ export async function exec(command: readonly string[], options: ExecOptions = {}
 	if (program === undefined)
 		throw new UsageError(`Expected a command such as ['ls', '-l'], got ${JSON.stringify(command)}`);
 	const blocks = inputBlocks(typeof stdin === 'string' || stdin instanceof Uint8Array ? [stdin] : stdin);
+	const readInput = async (): Promise<Uint8Array | undefined> => (await blocks.next()).value;
+	const common = { args: [program, ...args] as const, seed: parseSeed('seed', String(seed)), env, signal };
+	const timeLimitMs = timeLimit === undefined ? undefined : parseTimeLimitMs('timeLimit', timeLimit);
+	const checked = parseCheckOptions(options, (name) => name);
+	const input = checked === undefined ? () => readInput : repeatable(readInput);
+	const crashes = checked && (await checkCrashes({ ...common, ...checked, timeLimitMs, input }));
 	const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
 	const result = await runCommand({
-		args: [program, ...args],
-		seed: parseSeed('seed', String(seed)),
-		env,
-		timeLimitMs: timeLimit === undefined ? timeLimitMaxMs : parseTimeLimitMs('timeLimit', timeLimit),
-		readInput: async () => (await blocks.next()).value,
+		...common,
+		timeLimitMs: timeLimitMs ?? timeLimitMaxMs,
+		readInput: input(),
 		stdout: options.stdout ?? stdout,
 		stderr: options.stderr ?? stderr,
-		signal,
 	});
-	return { ...result, stdout: stdout.bytes, stderr: stderr.bytes };
+	return { ...result, stdout: stdout.bytes, stderr: stderr.bytes, ...(crashes && { crashes }) };
 }

@@ -187,6 +187,14 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			},
 			'--seeds 1..200': failingSeeds,
 			'await exec(': withFlakyTest,
+			'git fsck': {
+				needs: ['git'],
+				before:
+					'git init -q . && git config user.name a && git config user.email a@example.com && echo a >a && git add a',
+				replace: { '--data .git': "--only 'exit: power-failure names' --data .git" },
+				exitCode: 1,
+				prints: 'is empty',
+			},
 		},
 	},
 	'docs/faults.md': {

@@ -38,6 +38,8 @@ export interface RuntimeErrorDetails {
 	readonly unsupported?: string;
 	/** Whether the simulation stalled because its event queue is empty. */
 	readonly hasNoEvents?: true;
+	/** Whether a Linux program has computed for too long without a syscall. */
+	readonly isEndless?: true;
 	/** Whether the message already ends with the details for a bug report. */
 	readonly hasBugReport?: true;
 }

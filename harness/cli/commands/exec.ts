@@ -1,10 +1,13 @@
 import { AbortedError } from '../../controller/run-test.ts';
+import { assertWritable } from '../../controller/store/output-folder.ts';
 import { UsageError } from '../../model/index.ts';
+import { parseCheckOptions } from '../../options/exec-check-options.ts';
 import { parseEnv, parseSeed, parseTimeLimitMs } from '../../options/exec-options.ts';
 import { parseSeeds } from '../../options/parse.ts';
 import { timeLimitMaxMs } from '../../runtimes/simulation/exec/command.ts';
 import { hostInterrupt, interruptTracerOnSignals } from '../../runtimes/simulation/linux/kernel/host-interrupt.ts';
-import { type Command, defineCommand, flag, text } from '../command.ts';
+import { type Command, defineCommand, flag, jsonOption, text } from '../command.ts';
+import { execCheck } from '../exec/exec-check.ts';
 import { execOnce } from '../exec/exec-once.ts';
 import { execSeeds } from '../exec/exec-seeds.ts';
 import { interruptible } from '../lifecycle/interrupt.ts';
@@ -19,16 +22,30 @@ export const exec: Command = defineCommand({
 		seed: text('Seed for the schedule of threads and for random numbers [default: 1]'),
 		seeds: text('Run once for each seed, and list those that fail: 1..200 or 3,5,8'),
 		env: text('Variable for the command: NAME=value, or NAME to pass on its value. May be repeated'),
-		'time-limit': text(`Kill the command after this virtual time [default: 100 days; ${seedsTimeLimit} with --seeds]`),
+		'time-limit': text(
+			`Kill the command after this virtual time [default: 100 days; ${seedsTimeLimit} with --seeds or --check]`,
+		),
 		hash: flag('Print the trace hash on stderr'),
+		check: text('Shell command that must pass on each state that a kill, a power failure or a failed syscall leaves'),
+		data: text("With --check: file or folder with the command's data. May be repeated [default: .]"),
+		durable: flag('With --check: after exit code 0, the result must survive a power failure'),
+		result: text('With --check: shell command that passes if the result is there [default: compare the data]'),
+		'file-system': text('With --check: ext4, xfs or btrfs [default: ext4-or-xfs]'),
+		'sector-size': text('With --check: the bytes that the disk writes atomically, 4096 or 512 [default: 4096]'),
+		occurrences: text('With --check: how many calls at one place get each kind of crash [default: 32]'),
+		only: text("With --check: try only this fault of a report, such as 'write journal #3: kill'"),
+		out: text('With --check: folder for the files of failing states [default: a temporary folder]'),
+		...jsonOption,
 	},
-	repeatable: ['env'],
+	repeatable: ['env', 'data'],
 	passesArguments: true,
 	examples: [
 		['$0 exec --seed 7 -- python3 -m test test_socket', 'its output and its exit code'],
 		['$0 exec --seeds 1..200 -- ./flaky.test', 'which seeds fail'],
+		['$0 exec --data .git --check "git fsck" -- git commit -m x', 'whether a crash can corrupt the files'],
 	],
-	async run({ seed, seeds, env = [], 'time-limit': givenLimit, hash }, { output, programArguments }) {
+	async run(given, { output, programArguments }) {
+		const { seed, seeds, env = [], 'time-limit': givenLimit, hash, json } = given;
 		const [program, ...args] = programArguments;
 		if (program === undefined) throw new UsageError('Expected a command after `--`: `npx faultline exec -- ls -l`');
 		// Node.js has already replaced the bytes that it could not decode.
@@ -42,18 +59,34 @@ export const exec: Command = defineCommand({
 			env: parseEnv(envWords),
 			timeLimitMs: timeLimit === undefined ? timeLimitMaxMs : parseTimeLimitMs('--time-limit', timeLimit),
 		};
+		const { check, data, durable, result, 'file-system': fileSystem, 'sector-size': sectorSize, out } = given;
+		const checked = parseCheckOptions({ ...given, fileSystem, sectorSize }, optionNameOf);
+		if (checked === undefined && json) throw new UsageError('Expected `--check` with `--json`');
+		if (checked !== undefined && (seeds !== undefined || hash))
+			throw new UsageError(`Expected \`--check\` or \`--${hash ? 'hash' : 'seeds'}\`, got both`);
+		if (out !== undefined) assertWritable('--out', out, 'folder');
+		const start = (signal: AbortSignal): Promise<number> => {
+			if (seeds !== undefined)
+				return execSeeds({ ...command, signal }, parseSeeds(seeds), { output, hash, envWords, timeLimit: givenLimit });
+			const once = { ...command, seed: parseSeed('--seed', seed ?? '1'), signal };
+			if (checked === undefined) return execOnce(once, { output, hash });
+			const disk = { 'file-system': fileSystem, 'sector-size': sectorSize };
+			const options = { seed, env, 'time-limit': givenLimit, data, check, durable, result, ...disk };
+			const timeLimitMs = givenLimit === undefined ? undefined : command.timeLimitMs;
+			return execCheck({ ...once, ...checked, timeLimitMs }, { output, json, options });
+		};
 		return interruptible(
 			() => {},
 			(signal) => {
 				interruptTracerOnSignals();
-				const running =
-					seeds === undefined
-						? execOnce({ ...command, seed: parseSeed('--seed', seed ?? '1'), signal }, { output, hash })
-						: execSeeds({ ...command, signal }, parseSeeds(seeds), { output, hash, envWords, timeLimit: givenLimit });
-				return running.catch((error) =>
+				return start(signal).catch((error) =>
 					Promise.reject(hostInterrupt.hasArrived ? new AbortedError('Interrupted') : error),
 				);
 			},
 		);
 	},
 });
+
+function optionNameOf(name: string): string {
+	return `--${name.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`;
+}

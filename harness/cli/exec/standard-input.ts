@@ -1,12 +1,11 @@
 import type { SimulatedCommand } from '../../runtimes/simulation/exec/command.ts';
-import { inputBlocks } from '../../runtimes/simulation/exec/input-blocks.ts';
+import { inputBlocks, repeatable } from '../../runtimes/simulation/exec/input-blocks.ts';
 
 type ReadInput = SimulatedCommand['readInput'];
 
 /** The stdin of this process. It stays untouched unless the command reads it. */
 export class HostInput {
 	#blocks: AsyncIterator<Uint8Array> | undefined;
-	readonly #kept: (Uint8Array | undefined)[] = [];
 
 	/** A terminal delivers each line when it is typed. */
 	readonly read: ReadInput = async () => {
@@ -15,13 +14,7 @@ export class HostInput {
 	};
 
 	/** Returns a reader that begins at the first byte, so that each of several runs gets the same input. */
-	fromStart(): ReadInput {
-		let next = 0;
-		return async () => {
-			if (next === this.#kept.length) this.#kept.push(await this.read());
-			return this.#kept[next++];
-		};
-	}
+	readonly fromStart: () => ReadInput = repeatable(this.read);
 
 	close(): void {
 		if (this.#blocks !== undefined) process.stdin.destroy();

@@ -1,5 +1,8 @@
 import type { Writable } from 'node:stream';
-import type { UnsimulatedCall } from '../../../model/index.ts';
+import type { InjectedError, PlaceTrigger, UnsimulatedCall } from '../../../model/index.ts';
+import type { SimulationSettings } from '../../deployment.ts';
+import type { PlaceVisit } from '../../place-observer.ts';
+import type { MachineDisk } from '../linux/disk/machine-disk.ts';
 
 /** One run of a command on a simulated machine. */
 export interface SimulatedCommand {
@@ -16,6 +19,23 @@ export interface SimulatedCommand {
 	readonly stdout: Writable;
 	readonly stderr: Writable;
 	readonly signal?: AbortSignal | undefined;
+	/** The real time after which the command is killed as at its time limit, in milliseconds. */
+	readonly realLimitMs?: number | undefined;
+	/** Changes the machine's files before the command starts. @param root the machine's `/`, as this process sees it */
+	readonly prepare?: ((root: string) => void) | undefined;
+	readonly disk?: DiskAccess | undefined;
+}
+
+export type CommandDisk = Pick<MachineDisk, 'hostFiles'>;
+
+/** Observes the disk of a command, and injects an error. The disk then also has the host's files that the command changes. */
+export interface DiskAccess extends Pick<SimulationSettings, 'fileSystem' | 'sectorSize'> {
+	/** Whether reads of this file of the host are places. */
+	isData(path: string): boolean;
+	readonly visit?: ((visit: PlaceVisit, disk: CommandDisk) => void) | undefined;
+	readonly error?: { readonly at: PlaceTrigger; readonly error: InjectedError; struck(): void } | undefined;
+	/** Called when the first process has exited. */
+	readonly exited?: ((moment: Pick<PlaceVisit, 'outcomes' | 'stateAfter'>, disk: CommandDisk) => void) | undefined;
 }
 
 /** 100 days. The virtual clock counts nanoseconds in a double, which is exact for 104 days. */

@@ -15,3 +15,15 @@ export async function* inputBlocks(
 	}
 	if (rest.length > 0) yield rest;
 }
+
+/** Keeps what is read. Each reader that the result returns begins at the first block. */
+export function repeatable<Block>(read: () => Promise<Block>): () => () => Promise<Block> {
+	const kept: Promise<Block>[] = [];
+	return () => {
+		let next = 0;
+		return () => {
+			if (next === kept.length) kept.push(read());
+			return kept[next++]!;
+		};
+	};
+}

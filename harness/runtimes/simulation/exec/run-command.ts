@@ -1,15 +1,18 @@
-import { UsageError } from '../../../model/index.ts';
+import { type Storage, UsageError } from '../../../model/index.ts';
+import type { SimulationSettings } from '../../deployment.ts';
+import type { PlaceVisit } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { canStart } from '../../shared/host/executable.ts';
 import { defaultSimulationOptions } from '../engine/options.ts';
 import { loadLinuxNodes } from '../launchers/linux-nodes.ts';
-import { whyNoLinuxSimulation } from '../linux/index.ts';
+import { type LinuxPrograms, whyNoLinuxSimulation } from '../linux/index.ts';
+import { SimulatedDisk } from '../nodes/disk.ts';
 import type { ProgramEnd } from '../os/program.ts';
 import { endedBySimulation } from '../os/program-machine.ts';
 import { SimulatedCluster } from '../simulated-cluster.ts';
 import { machineFailed } from '../trace/program-errors.ts';
 import { TraceHash } from '../trace/trace-hash.ts';
-import { type CommandResult, type SimulatedCommand, stoppedExitCodes } from './command.ts';
+import { type CommandResult, type DiskAccess, type SimulatedCommand, stoppedExitCodes } from './command.ts';
 import { CommandNode } from './command-node.ts';
 import { HostStreams } from './host-streams.ts';
 
@@ -35,6 +38,10 @@ class CommandRun {
 	readonly #streams: HostStreams;
 	#cluster!: SimulatedCluster;
 	#node!: CommandNode;
+	#programs!: LinuxPrograms;
+	#storage!: Storage;
+	readonly #startedAt = performance.now();
+	#isOutOfRealTime = false;
 	#exitCode: number | undefined;
 	#outputError: NodeJS.ErrnoException | undefined;
 	/** Resolves when the simulation must stop. */
@@ -70,20 +77,48 @@ class CommandRun {
 	}
 
 	#deploy(): Promise<SimulatedCluster> {
-		const { args, seed } = this.#command;
+		const { args, seed, prepare, disk } = this.#command;
 		const nodeOptions = { ...this.#command, streams: this.#streams, ran: (end?: ProgramEnd) => this.#ran(end) };
 		return SimulatedCluster.deploy(
-			{ runId: 'exec', seed, nodes: [nodeId], program: { kind: 'executable', command: args } },
+			{
+				runId: 'exec',
+				seed,
+				nodes: [nodeId],
+				program: { kind: 'executable', command: args },
+				simulation: this.#settings(),
+			},
 			options,
 			{
 				errorOf: machineFailed,
 				load: () =>
-					loadLinuxNodes(process.cwd(), (programs) => (context) => {
-						this.#node = new CommandNode(context, programs, nodeOptions);
-						return this.#node;
-					}),
+					loadLinuxNodes(
+						process.cwd(),
+						(programs) => (context) => {
+							this.#programs = programs;
+							this.#storage = context.storage;
+							this.#node = new CommandNode(context, programs, nodeOptions);
+							return this.#node;
+						},
+						undefined,
+						new Map(),
+						{ prepare, isData: disk?.isData },
+					),
 			},
 		);
+	}
+
+	#settings(): SimulationSettings {
+		const { fileSystem, sectorSize, visit, error: injected } = this.#command.disk ?? {};
+		return {
+			fileSystem,
+			sectorSize,
+			placeObserver: visit && { visit: (one) => visit(one, this.#programs.diskOf(nodeId)) },
+			beforeFirstStart(cluster) {
+				if (injected === undefined) return;
+				const { at, error, struck } = injected;
+				cluster.arm!({ kind: 'syscall-error', nodes: [nodeId], at, error }, struck);
+			},
+		};
 	}
 
 	/** Returns when the command has ended, was stopped, or no event is left. */
@@ -100,12 +135,27 @@ class CommandRun {
 
 	#ran(end: ProgramEnd | undefined): void {
 		if (end === undefined) {
-			if (this.#streams.needsTransfer) this.#cluster.haltAfter(-1, () => this.#transfer());
+			const { realLimitMs } = this.#command;
+			this.#isOutOfRealTime = realLimitMs !== undefined && performance.now() - this.#startedAt > realLimitMs;
+			if (this.#isOutOfRealTime) this.#finish();
+			else if (this.#streams.needsTransfer) this.#cluster.haltAfter(-1, () => this.#transfer());
 		} else if ('trap' in end) throw endedBySimulation(nodeId, end) ?? end.trap;
 		else {
 			this.#exitCode = end.exitCode;
-			this.#finish();
+			if (this.#command.disk === undefined) this.#finish();
+			else this.#showDisk(this.#command.disk);
 		}
+	}
+
+	#showDisk({ exited }: DiskAccess): void {
+		const disk = this.#programs.diskOf(nodeId);
+		disk.mirror.mappings.scan();
+		const storage = this.#storage;
+		if (!(storage instanceof SimulatedDisk)) throw new Error('the command has no simulated disk');
+		const stateAfter: PlaceVisit['stateAfter'] = (crash) => ({ ...storage.stateAfter(crash), owners: disk.owners() });
+		exited?.({ outcomes: () => storage.outcomes(), stateAfter }, disk);
+		// An error that has struck in this event is reported in the next one.
+		this.#cluster.clock.setTimer(0, () => this.#finish());
 	}
 
 	/** No virtual time passes meanwhile. */
@@ -125,7 +175,8 @@ class CommandRun {
 			exitCode,
 			threads: end === 'deadlock' || end === 'time-limit' ? this.#node.describeThreads() : [],
 			unsimulated: this.#cluster.unsimulated(),
-			virtualMs: end === 'time-limit' ? this.#command.timeLimitMs : this.#cluster.clock.now() / 1e6,
+			virtualMs:
+				end === 'time-limit' && !this.#isOutOfRealTime ? this.#command.timeLimitMs : this.#cluster.clock.now() / 1e6,
 			traceHash: hash.digest(),
 		};
 	}
@@ -136,6 +187,6 @@ class CommandRun {
 			throw new RuntimeError('log-not-written', `The output of the command cannot be written: ${error.message}`);
 		if (error !== undefined) return 'broken-pipe';
 		if (this.#exitCode !== undefined) return 'exit';
-		return this.#node.hasLateTimers ? 'time-limit' : 'deadlock';
+		return this.#isOutOfRealTime || this.#node.hasLateTimers ? 'time-limit' : 'deadlock';
 	}
 }

@@ -1,6 +1,7 @@
 import type { CreateNode } from '../../../model/index.ts';
 import type { CrashState } from '../../place-observer.ts';
 import { type LinuxPrograms, linuxPrograms } from '../linux/index.ts';
+import type { MachineFiles } from '../linux/machine/linux-machine.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { Setups } from '../setup/run-setup.ts';
 
@@ -13,8 +14,12 @@ export function loadLinuxNodes(
 	createNode: (programs: LinuxPrograms) => CreateNode,
 	crashState?: CrashState,
 	setups: Setups = new Map(),
+	files: MachineFiles = {},
 ): LoadedNodes {
-	const programs = linuxPrograms(workingFolder, (node) => ({ owners: (crashState ?? setups.get(node))?.owners }));
+	const programs = linuxPrograms(workingFolder, (node) => ({
+		...files,
+		owners: (crashState ?? setups.get(node))?.owners,
+	}));
 	return {
 		createNode: createNode(programs),
 		eventRealMs: linuxEventRealMs,

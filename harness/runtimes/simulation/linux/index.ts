@@ -8,6 +8,7 @@ import type { LoadedProgram } from '../os/program.ts';
 import { disableRdtsc, restoreRdtsc } from './clock/tracer-clock.ts';
 import { buildSeccompFilter } from './containment/seccomp-filter.ts';
 import type { InitialFiles } from './disk/initial-files.ts';
+import type { MachineDisk } from './disk/machine-disk.ts';
 import { fastPathCode } from './fast-path/layout.ts';
 import { LinuxMachine, type MachineFiles } from './machine/linux-machine.ts';
 import { OpenedMachine } from './machine/opened-machine.ts';
@@ -38,6 +39,8 @@ export interface LinuxPrograms extends LoadedProgram {
 	copyFiles(node: string): InitialFiles;
 	/** The owners and modes of a node's files, including deleted ones. */
 	ownersOf(node: string): InitialFiles['owners'];
+	/** Throws if the node has not started. */
+	diskOf(node: string): MachineDisk;
 	/** Removes the machines of all nodes. May be called twice. */
 	dispose(): void;
 }
@@ -63,6 +66,11 @@ export function linuxPrograms(
 	const machines = new Map<string, LinuxMachine>();
 	const unsimulated = new UnsimulatedCalls();
 	let isDisposed = false;
+	const machineOf = (node: string): LinuxMachine => {
+		const machine = machines.get(node);
+		if (machine === undefined) throw new Error(`The machine of ${node} has not started`);
+		return machine;
+	};
 	return {
 		start(host) {
 			const name = host.env['HOSTNAME'] ?? 'node';
@@ -92,19 +100,15 @@ export function linuxPrograms(
 		usedFiles: () => [...new Set([...machines.values()].flatMap(({ usedFiles }) => [...usedFiles.paths]))],
 		unsimulated: () => unsimulated.list(),
 		openFiles(node, disk) {
-			const machine = machines.get(node);
-			if (machine === undefined) throw new Error(`The machine of ${node} has not started`);
+			const machine = machineOf(node);
 			const isCurrent = machine.disk.isCurrent({ losses: disk.losses ?? 0 });
 			return new OpenedMachine(machine, {
 				folder: workingFolder,
 				afterFailure: isCurrent ? undefined : new FileSystem(new FileStore(disk)),
 			});
 		},
-		copyFiles(node) {
-			const machine = machines.get(node);
-			if (machine === undefined) throw new Error(`The machine of ${node} has not started`);
-			return machine.disk.copy();
-		},
+		copyFiles: (node) => machineOf(node).disk.copy(),
+		diskOf: (node) => machineOf(node).disk,
 		ownersOf: (node) => machines.get(node)?.disk.owners() ?? [],
 		dispose() {
 			for (const machine of machines.values()) machine.dispose();

@@ -6,7 +6,7 @@ import { FileStore } from './files/file-store.ts';
 import { FileSystem } from './files/file-system.ts';
 import { type Execution, type ProgramEnd, type ProgramEnvironment, SimulationLimit } from './program.ts';
 import type { HasPlaces } from './program-places.ts';
-import { NotSimulated, UnsupportedFeature } from './simulation-limit.ts';
+import { EndlessComputation, NotSimulated, UnsupportedFeature } from './simulation-limit.ts';
 
 /** Each node gets a small clock offset: real clocks never agree exactly, and some programs seed random numbers with the time. */
 const clockSkewMaxNanos = 5_000_000;
@@ -78,7 +78,8 @@ export function endedBySimulation(node: NodeId, end: ProgramEnd): RuntimeError |
 	if (trap instanceof UnsupportedFeature) return unsupportedDefect(`The program of ${node} ${trap.message}`);
 	if (trap instanceof NotSimulated) return defect(`The program of ${node} ${trap.message}`);
 	const limit = limitOf(trap);
-	if (limit !== undefined) return new RuntimeError('program-failed', `The program of ${node} ${limit}`);
+	const details = trap instanceof EndlessComputation ? ({ isEndless: true } as const) : {};
+	if (limit !== undefined) return new RuntimeError('program-failed', `The program of ${node} ${limit}`, { details });
 	// A WebAssembly trap has the name `RuntimeError`. Other exceptions come from the code of a syscall.
 	return trap.name === 'RuntimeError' || trap instanceof DiskError
 		? undefined

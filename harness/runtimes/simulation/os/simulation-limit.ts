@@ -3,6 +3,9 @@ export class SimulationLimit extends Error {
 	override readonly name = 'SimulationLimit';
 }
 
+/** The program has computed for too long without a syscall. */
+export class EndlessComputation extends SimulationLimit {}
+
 /** The program does something that works on Linux and not in the simulation. That is a bug in Faultline. */
 export class NotSimulated extends SimulationLimit {}
 

@@ -15,6 +15,7 @@ import { KernelFile } from '../descriptors/open-files.ts';
 import type { Process } from '../process/process.ts';
 import { copyContent } from './copy-content.ts';
 import { FileMappings } from './file-mappings.ts';
+import type { HostFiles } from './host-files.ts';
 import type { Ownerships } from './ownership.ts';
 import { resolvePath } from './resolve-path.ts';
 import { useMemory } from './tmpfs-space.ts';
@@ -58,8 +59,10 @@ export class DiskMirror {
 	});
 
 	readonly #limit: DiskLimit;
+	readonly #host: HostFiles | undefined;
 
-	constructor(files: FileSystem, ownerships: Ownerships) {
+	constructor(files: FileSystem, ownerships: Ownerships, host?: HostFiles) {
+		this.#host = host;
 		this.#limit = new DiskLimit(files);
 		this.#files = files;
 		this.#ownerships = ownerships;
@@ -169,7 +172,8 @@ export class DiskMirror {
 
 	/** What the simulated disk has at this path. It has only what programs have made or changed, and the folders above. */
 	entryAt(path: string): Inode | undefined {
-		return this.#find(path)?.inode;
+		if (!isVolatile(path)) this.#host?.adoptIfData(path);
+		return this.#lookUp(path)?.inode;
 	}
 
 	/** One of the paths of a file. It searches all folders. */
@@ -202,12 +206,14 @@ export class DiskMirror {
 	renamed(process: Process, from: string, to: string): void {
 		const source = this.#find(from);
 		const target = this.#find(to, true);
+		this.#host?.adoptAllIn(source?.inode);
 		if (source?.inode !== undefined && target !== undefined) this.#files.rename(source, target);
 		else if (target !== undefined) this.#adoptNamed(process, to);
 	}
 
-	/** The file has a new hard link. */
-	linked(process: Process, to: string): void {
+	/** The file has a new hard link. @param from its other name, if the syscall has one */
+	linked(process: Process, to: string, from?: () => string): void {
+		if (this.#host !== undefined && from !== undefined) this.#adoptNamed(process, from());
 		if (this.#find(to, true) !== undefined) this.#adoptNamed(process, to);
 	}
 
@@ -292,8 +298,14 @@ export class DiskMirror {
 		this.#unnamed.delete(identity);
 	}
 
-	/** Returns undefined for files that the simulated disk does not have. */
+	/** Like `lookUp`, for a path that is about to change. */
 	#find(path: string, makesFolders = false): Place | undefined {
+		if (this.#host !== undefined && !isVolatile(path)) this.#host.adopt(path);
+		return this.#lookUp(path, makesFolders);
+	}
+
+	/** Returns undefined for files that the simulated disk does not have. */
+	#lookUp(path: string, makesFolders = false): Place | undefined {
 		if (isVolatile(path)) return undefined;
 		try {
 			return this.#files.find(this.#files.root, path);

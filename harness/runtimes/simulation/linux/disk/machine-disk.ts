@@ -2,6 +2,7 @@ import { writeReadable } from '../../../shared/host/access.ts';
 import type { FileSystem } from '../../os/files/file-system.ts';
 import type { ProgramEnvironment } from '../../os/program.ts';
 import { DiskMirror } from './disk-mirror.ts';
+import { type HostFile, HostFiles, type HostView } from './host-files.ts';
 import { type InitialFiles, initialFilesOf, ownersIn } from './initial-files.ts';
 import { Ownerships } from './ownership.ts';
 import { restore } from './restore.ts';
@@ -13,12 +14,16 @@ export class MachineDisk {
 	#mirror: DiskMirror | undefined;
 	#losses = 0;
 	readonly #ownerships: Ownerships;
+	readonly #view: HostView | undefined;
+	#host: HostFiles | undefined;
 
 	/**
 	 * @param folder where the files are
 	 * @param owners of the files that the simulated disk has from its beginning
+	 * @param view set if the disk gets the host's files that programs change. The machine must then never lose power.
 	 */
-	constructor(folder: string, owners?: InitialFiles['owners']) {
+	constructor(folder: string, owners?: InitialFiles['owners'], view?: HostView) {
+		this.#view = view;
 		this.#folder = folder;
 		this.#ownerships = new Ownerships(owners);
 	}
@@ -37,6 +42,11 @@ export class MachineDisk {
 		return this.#mirror!;
 	}
 
+	/** See `HostFiles.adopted`. */
+	get hostFiles(): ReadonlyMap<string, HostFile> {
+		return this.#host?.adopted ?? new Map();
+	}
+
 	/** Gives the folder, or a copy of it, the files that the simulated disk has. */
 	restoreIn(folder: string, { root }: FileSystem): void {
 		restore(folder, root, { before: this.#files?.root, ownerships: this.#ownerships });
@@ -49,7 +59,8 @@ export class MachineDisk {
 		for (const [path, content] of host.provided ?? []) writeReadable(this.#folder, path, content);
 		this.#files = files;
 		this.#mirror?.dispose();
-		this.#mirror = new DiskMirror(files, this.#ownerships);
+		this.#host = this.#view && new HostFiles(files, this.#view);
+		this.#mirror = new DiskMirror(files, this.#ownerships, this.#host);
 		this.#losses = host.losses;
 	}
 

@@ -5,6 +5,7 @@ import { standardFolders } from '../../../shared/host/search-path.ts';
 import { kill } from '../../../shared/linux-abi/libc.ts';
 import { ClockPage } from '../clock/clock-page.ts';
 import { FileIdentities } from '../descriptors/file-identities.ts';
+import type { HostView } from '../disk/host-files.ts';
 import type { InitialFiles } from '../disk/initial-files.ts';
 import { MachineDisk } from '../disk/machine-disk.ts';
 import { fillSharedFile } from '../fast-path/layout.ts';
@@ -13,6 +14,7 @@ import type { Tracee } from '../kernel/tracee.ts';
 import { waitForExits } from '../kernel/tracee.ts';
 import { writeCpuFiles } from './cpu-files.ts';
 import { makeMachineFolder } from './folders.ts';
+import { showsHostFile } from './hidden-folders.ts';
 import { InitProcess } from './init-process.ts';
 import type { ImageFiles } from './mounts.ts';
 import { foldersOfLinks, type PathLink, pathLinks, simulatedPath, writePathLinks } from './path-links.ts';
@@ -30,6 +32,10 @@ export interface MachineFiles {
 	readonly image?: ImageFiles | undefined;
 	/** See `MachineDisk`. */
 	readonly owners?: InitialFiles['owners'] | undefined;
+	/** If set, the simulated disk gets the host's files that programs change: see `HostFiles`. */
+	readonly isData?: HostView['isData'] | undefined;
+	/** Changes the files after each boot, without the simulated disk. @param root the machine's `/`, as this process sees it */
+	readonly prepare?: ((root: string) => void) | undefined;
 }
 
 /**
@@ -48,6 +54,7 @@ export class LinuxMachine {
 	readonly #name: string;
 	readonly #filter: Buffer;
 	readonly #image: ImageFiles | undefined;
+	readonly #prepare: MachineFiles['prepare'];
 	readonly #links: readonly PathLink[];
 	readonly folder: string = makeMachineFolder();
 	#init: InitProcess | undefined;
@@ -63,13 +70,14 @@ export class LinuxMachine {
 	 * @param filter see `buildSeccompFilter`
 	 * @param start nanoseconds since 1970 by the node's clock
 	 */
-	constructor(name: string, filter: Buffer, start: bigint, { image, owners }: MachineFiles = {}) {
+	constructor(name: string, filter: Buffer, start: bigint, { image, owners, isData, prepare }: MachineFiles = {}) {
 		this.#name = name;
 		this.#image = image;
+		this.#prepare = prepare;
 		this.identities = new FileIdentities(start);
 		this.#filter = filter;
 		for (const layer of ['upper', 'work', 'root']) makeFolder(this.folder, layer);
-		this.disk = new MachineDisk(this.changes, owners);
+		this.disk = new MachineDisk(this.changes, owners, isData && { isData, shows: showsHostFile });
 		this.usedFiles = new UsedFiles(this.changes, image !== undefined);
 		const clock = join(this.changes, this.clockPath);
 		const fd = openSync(clock, 'w+');
@@ -181,6 +189,12 @@ export class LinuxMachine {
 		});
 		this.identities.turnedOn(init.disks);
 		this.usedFiles.mounted(init.mounts);
+		try {
+			this.#prepare?.(`/proc/${init.pid}/root`);
+		} catch (error) {
+			init.dispose();
+			throw error;
+		}
 		return init;
 	}
 

@@ -171,6 +171,21 @@ describe.skipIf(whyNoPython)('places on files', () => {
 		expect(new Set(hashes).size).toBe(1);
 	});
 
+	test.for(['names', 'first-page'] as const)(
+		'the outcome %s leaves the state that its visit has shown',
+		async (outcome) => {
+			const hashes: string[] = [];
+			await linesAfter({ kind: 'crash', nodes, unsynced: 'torn', outcome, at: at('sync', log) }, (visit) => {
+				if (visit.place.phase === 'recovery') hashes.push(visit.stateAfter('kill').hash);
+				else if (visit.place.call === 'sync')
+					hashes.push(visit.stateAfter('kill').hash, visit.stateAfter(outcome).hash);
+			});
+			const [killed, announced, found] = hashes;
+			expect(found).toBe(announced);
+			expect(found).not.toBe(killed);
+		},
+	);
+
 	test('no process runs after the strike, and a cancelled fault does not strike', async () => {
 		const writer = 'for i in {1..500}; do echo >> shared; sleep 0.001; done';
 		const run = await watch(serverOf(() => `if [ -e shared ]; then wc -l < shared; else ${writer} & ${writer}; fi`));

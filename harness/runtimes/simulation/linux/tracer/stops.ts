@@ -13,7 +13,7 @@ import { SIGSEGV, SIGSTOP, SIGSYS, SIGTRAP } from '../../../shared/linux-abi/sig
 import { nanos } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 import { call, nameOf, words } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { NotSimulated, SimulationLimit } from '../../os/simulation-limit.ts';
+import { EndlessComputation, NotSimulated, SimulationLimit } from '../../os/simulation-limit.ts';
 import { emulateRdtsc } from '../clock/rdtsc.ts';
 import { refuseForeignCall } from '../containment/foreign-abi.ts';
 import { isInFastPath } from '../fast-path/layout.ts';
@@ -185,7 +185,7 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	if (alarm === 'computes without end' || alarm === 'waits in the kernel') {
 		const where = alarm === 'waits in the kernel' ? `, in \`${nameOf.get(thread.call) ?? thread.call}\`` : '';
 		const message = `${alarm}${where}: the process \`${process.name}\``;
-		throw alarm === 'waits in the kernel' ? new NotSimulated(message) : new SimulationLimit(message);
+		throw alarm === 'waits in the kernel' ? new NotSimulated(message) : new EndlessComputation(message);
 	}
 	const isSuspect = alarm === 'computes for long' && process.threads.size > 1;
 	const found = spins(tracee, program.clock, isSuspect ? sameStack(tracee) : sameState(tracee));

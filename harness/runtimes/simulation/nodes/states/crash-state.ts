@@ -1,8 +1,7 @@
 import type { FileSystemName, JsonValue } from '../../../../model/index.ts';
 import type { CrashState } from '../../../place-observer.ts';
-import { MemoryStorage } from '../../../shared/traitor/memory-storage.ts';
 import type { ContentChange } from '../../os/files/changes.ts';
-import { FileStore, journal } from '../../os/files/file-store.ts';
+import { FileStore, hostNames, journal } from '../../os/files/file-store.ts';
 import { FileSystem } from '../../os/files/file-system.ts';
 import type { Directory, Inode } from '../../os/files/inode.ts';
 import type { DiskRecords } from '../../os/files/snapshot.ts';
@@ -24,6 +23,8 @@ export interface StateEntry {
 	readonly id: number;
 	/** The hash of a file's bytes, or the target of a symlink. Empty for a directory. */
 	readonly content: string;
+	/** The changes that produce a file's bytes. */
+	readonly records: readonly ContentChange[];
 }
 
 /** The latest versions of each stored file, by its first record, the newest first. */
@@ -42,11 +43,12 @@ export function crashStateOf(
 /** The files that a machine with this disk sees, in the order of their paths. */
 export function entriesOf(records: DiskRecords): readonly StateEntry[] {
 	const stored = new Map(Object.entries(records).map(([name, list]) => [Number(name.split('#').at(-1)), list]));
-	const contentOf = (inode: Inode): string => {
-		if (inode.kind !== 'file') return inode.kind === 'symlink' ? inode.target : '';
+	const contentOf = (inode: Inode): Pick<StateEntry, 'content' | 'records'> => {
+		if (inode.kind !== 'file') return { content: inode.kind === 'symlink' ? inode.target : '', records: [] };
 		const version = versionOf(stored.get(inode.id) ?? []);
-		version.hash ??= contentHashOf(version.records as readonly ContentChange[]);
-		return version.hash;
+		const changes = version.records as readonly ContentChange[];
+		version.hash ??= contentHashOf(changes);
+		return { content: version.hash, records: changes };
 	};
 	const list = (directory: Directory, parent: string): readonly StateEntry[] =>
 		[...directory.entries.keys()].sort().flatMap((name) => {
@@ -55,7 +57,7 @@ export function entriesOf(records: DiskRecords): readonly StateEntry[] {
 				path: `${parent}/${name}`,
 				kind: inode.kind,
 				id: inode.id,
-				content: contentOf(inode),
+				...contentOf(inode),
 			};
 			return inode.kind === 'directory' ? [entry, ...list(inode, entry.path)] : entry;
 		});
@@ -63,7 +65,7 @@ export function entriesOf(records: DiskRecords): readonly StateEntry[] {
 }
 
 /** Covers names, kinds, contents and which names are hard links of one file, but no inode numbers. */
-export function hashOfEntries(entries: readonly StateEntry[]): string {
+export function hashOfEntries(entries: readonly Omit<StateEntry, 'records'>[]): string {
 	const digest = new Digest();
 	const firstNames = new Map<number, number>();
 	for (const [i, { path, kind, id, content }] of entries.entries()) {
@@ -75,9 +77,19 @@ export function hashOfEntries(entries: readonly StateEntry[]): string {
 
 /** Recovers the directories as a machine does. The first record of a file may restore its name. */
 function namesIn(records: DiskRecords): Directory {
-	const read = (file: string): readonly JsonValue[] =>
-		file === journal ? records[file]! : records[file]!.slice(0, 1).filter((record) => 'born' in Object(record));
-	const storage = new MemoryStorage({ list: () => Object.keys(records), read, sync: (then) => then() }, (then) => then);
+	const read = (file: string): readonly JsonValue[] => {
+		const list = records[file] ?? [];
+		return file === journal || file === hostNames ? list : list.slice(0, 'born' in Object(list[0]) ? 1 : 0);
+	};
+	const ignore = (): void => {};
+	const storage = {
+		list: () => Object.keys(records),
+		read,
+		append: ignore,
+		replace: ignore,
+		remove: ignore,
+		sync: ignore,
+	};
 	return new FileSystem(new FileStore(storage)).root;
 }
 

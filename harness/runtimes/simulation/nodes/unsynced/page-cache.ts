@@ -1,5 +1,6 @@
 import type { FileSystemName, FlushReason, PowerOutcome, Random } from '../../../../model/index.ts';
 import { sizeOnly } from '../../os/files/changes.ts';
+import { hostNames } from '../../os/files/file-store.ts';
 import type { Pending } from './bounds.ts';
 import { type Change, groupBy, recordOf } from './change.ts';
 import { randomChoices } from './choices.ts';
@@ -43,8 +44,8 @@ export class PageCache implements UnsyncedWrites {
 	}
 
 	add(write: Write): void {
-		// A compaction changes no content.
-		if (write.kind === 'replace') this.#persist(write);
+		// A compaction changes no content, and the files of the host have always been durable.
+		if (write.kind === 'replace' || write.file === hostNames) this.#persist(write);
 		else this.#add(write.file, write, undefined);
 	}
 

@@ -1,10 +1,12 @@
 import type { DiskRefusal, FlushReason, Storage, SyncOptions } from '../../../../model/index.ts';
 import type { ContentChange, CreationStep, NameChange } from './changes.ts';
-import { type Inode, pageSize, type RegularFile } from './inode.ts';
+import { type Directory, type Inode, pageSize, type RegularFile } from './inode.ts';
 import { contentOf, writesOf } from './page-writes.ts';
 
 /** The storage file that holds the journal of directory changes. */
 export const journal = 'names';
+/** The storage file with the names that the host has: see `FileSystem.addExisting`. It precedes the journal, and is always durable. */
+export const hostNames = 'host-names';
 /** Files with fewer changes are not compacted. */
 const compactMin = 1000;
 /** Names of stored files must be short, because they are names of real files in the other runtimes. */
@@ -25,13 +27,16 @@ export type SyncExtent = Omit<NonNullable<SyncOptions['scope']>, 'inode'>;
 export class FileStore {
 	readonly #storage: Storage;
 	readonly #isLinux: boolean;
+	readonly #journals: readonly string[];
 	/** The name of each file's stored content: its first name and its inode, `log#3`, so that a trace is readable. */
 	readonly #names: Map<number, string>;
 
 	constructor(storage: Storage, { isLinux = false }: FileStoreOptions = {}) {
 		this.#storage = storage;
 		this.#isLinux = isLinux;
-		const stored = storage.list().filter((name) => name !== journal);
+		const all = storage.list();
+		this.#journals = all.includes(hostNames) ? [hostNames, journal] : [journal];
+		const stored = all.filter((name) => !this.#journals.includes(name));
 		this.#names = new Map(stored.map((name) => [Number(name.slice(name.lastIndexOf('#') + 1)), name]));
 	}
 
@@ -40,7 +45,7 @@ export class FileStore {
 	}
 
 	nameChanges(): readonly NameChange[] {
-		return this.#storage.read(journal) as readonly NameChange[];
+		return this.#journals.flatMap((name) => this.#storage.read(name) as readonly NameChange[]);
 	}
 
 	/** The inode numbers of all files with stored content, in ascending order. */
@@ -61,6 +66,15 @@ export class FileStore {
 		this.#names.set(file.id, storedName(born.at(-1)?.name ?? '', file));
 		this.#storage.append(this.#nameOf(file.id), { born });
 		file.changeCount++;
+	}
+
+	/** Stores a name and its inode without a sync. A `replace` is durable at once for a Linux program. */
+	addExisting(directory: Directory, name: string, inode: Inode): void {
+		const link = { link: name, in: directory.id, inode: inode.id, kind: inode.kind };
+		this.#storage.append(hostNames, inode.kind === 'symlink' ? { ...link, target: inode.target } : link);
+		if (inode.kind !== 'file') return;
+		this.#names.set(inode.id, storedName(name, inode));
+		this.#storage.replace(this.#nameOf(inode.id), contentOf(inode));
 	}
 
 	/** Stores the changed bytes. Call it before they are written to the in-memory file. */

@@ -67,6 +67,15 @@ export class FileSystem {
 		return inode;
 	}
 
+	/** Adds a file of the host, which has always been durable. No change of this name may have been stored. */
+	addExisting(directory: Directory, name: string, make: (id: number) => Inode): Inode {
+		const inode = this.#keep(make(this.#lastId + 1));
+		this.#link(directory, name, inode);
+		this.#store.addExisting(directory, name, inode);
+		if (inode.kind === 'file') this.space.reserve(inode, 0, inode.size);
+		return inode;
+	}
+
 	/** Creates a hard link. */
 	link({ directory, name }: Place, file: RegularFile): void {
 		this.#link(directory, name, file);
@@ -290,6 +299,13 @@ export function creationPathOf(directory: Directory, name: string, file: Regular
 	const steps: CreationStep[] = [{ name, inode: file.id }];
 	for (let at = directory; at.parent !== at; at = at.parent) steps.unshift({ name: at.name, inode: at.id });
 	return steps;
+}
+
+/** The file that these changes produce. It belongs to no file system. */
+export function fileOf(changes: readonly ContentChange[]): RegularFile {
+	const file = new RegularFile(0);
+	for (const change of changes) applyContent(file, change);
+	return file;
 }
 
 function applyContent(file: RegularFile, change: ContentChange): void {

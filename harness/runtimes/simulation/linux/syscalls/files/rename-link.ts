@@ -33,7 +33,10 @@ const create =
 
 const mkdir = (where: PathArguments) => create(where, ({ disk }, _, path) => disk.madeFolder(path));
 /** The simulated disk adopts a regular file, and ignores other types. */
-const link = (where: PathArguments) => create(where, ({ disk }, { process }, path) => disk.linked(process, path));
+const link = (where: PathArguments, source?: PathArguments) =>
+	create(where, (program, thread, path) =>
+		program.disk.linked(thread.process, path, source && (() => pathArgument(program, thread, source))),
+	);
 const symlink = (where: PathArguments) =>
 	create(where, ({ disk }, { tracee }, path) => disk.linkedSymbolically(tracee.readText(tracee.arg(0)), path));
 
@@ -85,8 +88,8 @@ export const renameLinkSyscalls: Handlers = {
 	[call.unlink]: remove({ path: 0 }),
 	[call.rmdir]: remove({ path: 0 }),
 	[call.unlinkat]: remove({ fd: 0, path: 1 }),
-	[call.link]: link({ path: 1 }),
-	[call.linkat]: link({ fd: 2, path: 3 }),
+	[call.link]: link({ path: 1 }, { path: 0 }),
+	[call.linkat]: link({ fd: 2, path: 3 }, { fd: 0, path: 1 }),
 	[call.symlink]: symlink({ path: 1 }),
 	[call.symlinkat]: symlink({ fd: 1, path: 2 }),
 };

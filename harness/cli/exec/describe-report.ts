@@ -1,0 +1,84 @@
+import type { ChalkInstance } from 'chalk';
+import type { CrashTest } from '../../runtimes/simulation/exec/check/crash-test.ts';
+import type { CrashCoverage, CrashFinding, CrashReport } from '../../runtimes/simulation/exec/check/report.ts';
+
+const listedMax = 6;
+
+/** The lines of the report of `exec --check`. @param repeat returns the command that repeats a fault */
+export function describeReport(
+	{ valid, reason, coverage, findings, undecided }: CrashReport,
+	test: Pick<CrashTest, 'durable' | 'occurrences' | 'only'>,
+	repeat: (fault: string) => string,
+	chalk: ChalkInstance,
+): readonly string[] {
+	if (valid === 'unknown') return [`${chalk.yellow('unknown')}: ${reason}`];
+	const passed = test.durable
+		? 'each state passes the check, and the result is durable'
+		: 'each state passes the check';
+	const verdict = valid
+		? `${chalk.green('valid')}: ${passed}.`
+		: `${chalk.red('invalid')}: ${count(findings.length, 'finding')}.`;
+	const doubt = `After ${count(undecided.length, 'error')} the command succeeded with other data than usual. Add --result to tell whether its result is there:`;
+	return [
+		...findings.flatMap((finding, i) => [
+			chalk.bold(`${i + 1}. ${finding.fault}`),
+			...indent(describeFinding(finding, repeat)),
+			'',
+		]),
+		...section(doubt, shortened(undecided)),
+		...(test.only === undefined
+			? describeCoverage(coverage, test.occurrences)
+			: ['Only the fault of --only was tried.']),
+		verdict,
+	];
+}
+
+function describeFinding(finding: CrashFinding, repeat: (fault: string) => string): readonly string[] {
+	const { message, output, threads, fileSystems, files, folder, hasOnlyChanges, others } = finding;
+	const places = [...new Set(others.map((fault) => fault.replace(/( #\d+)?: [^:]*$/, '')))];
+	return [
+		message,
+		...indent([...output, ...threads]),
+		...(fileSystems === undefined ? [] : [`The state is possible on ${fileSystems.join(', ')}.`]),
+		...section(
+			'Compared with the files after the command:',
+			shortened(files.map(({ path, difference }) => `${path} ${difference}`)),
+		),
+		...(folder === undefined ? [] : [`The ${hasOnlyChanges ? 'changed ' : ''}files of this state: ${folder}`]),
+		...(others.length === 0
+			? []
+			: [`The same after ${count(others.length, 'more fault')}, at: ${shortened(places).join(', ')}`]),
+		`Repeat it: ${repeat(finding.fault)}`,
+	];
+}
+
+function describeCoverage(
+	{ places, tried, states, errors, isSampled, hasStoppedEarly }: CrashCoverage,
+	occurrences: number,
+): readonly string[] {
+	return [
+		`${count(places, 'place')}, ${tried} tried, ${count(states, 'state')}, ${count(errors, 'injected error')}.`,
+		...(isSampled
+			? [
+					`Not every call was tried: a place gets each crash at up to ${count(occurrences, 'call')}, and each error at fewer. --occurrences raises that.`,
+				]
+			: []),
+		...(hasStoppedEarly ? ['The test ended early, because each hang takes long.'] : []),
+	];
+}
+
+function section(heading: string, lines: readonly string[]): readonly string[] {
+	return lines.length === 0 ? [] : [heading, ...indent(lines)];
+}
+
+function indent(lines: readonly string[]): readonly string[] {
+	return lines.map((line) => `   ${line}`);
+}
+
+function shortened(items: readonly string[]): readonly string[] {
+	return items.length <= listedMax + 1 ? items : [...items.slice(0, listedMax), `and ${items.length - listedMax} more`];
+}
+
+function count(number: number, noun: string): string {
+	return `${number} ${noun}${number === 1 ? '' : 's'}`;
+}

@@ -1,0 +1,48 @@
+import { UsageError } from '../../../../model/index.ts';
+import type { CrashTest } from './crash-test.ts';
+import { type FileChanges, noChanges } from './file-changes.ts';
+import type { CommandHooks, Run, Runs } from './runs.ts';
+
+/** The runs without a fault. */
+export interface Baseline {
+	/** The files after the command. */
+	readonly final: FileChanges;
+	readonly command: Run;
+	/** The slower of its runs before and after the command. */
+	readonly check: Run;
+	readonly result: Run | undefined;
+}
+
+/** Runs the command and the scripts without a fault. Throws a `UsageError` if they cannot judge a state. */
+export async function runBaseline(test: CrashTest, runs: Runs, visit: CommandHooks['visit']): Promise<Baseline> {
+	const before = expectSuccess('the check to pass before the command', await runs.script(test.check, noChanges));
+	let final = noChanges;
+	const exited: CommandHooks['exited'] = (moment, disk) => {
+		final = runs.stateAfter('kill', moment, disk).changes;
+	};
+	const command = expectSuccess('the command to succeed without a fault', await runs.command({ visit, exited }));
+	const after = expectSuccess('the check to pass after the command', await runs.script(test.check, final));
+	const check = {
+		...after,
+		virtualMs: Math.max(before.virtualMs, after.virtualMs),
+		realMs: Math.max(before.realMs, after.realMs),
+	};
+	if (test.result === undefined) return { final, command, check, result: undefined };
+	const result = expectSuccess('the result command to pass after the command', await runs.script(test.result, final));
+	if ((await runs.script(test.result, noChanges, result)).exitCode === 0)
+		throw new UsageError(
+			'Expected the result command to fail before the command, but it passes, so it cannot recognise the result',
+		);
+	return { final, command, check, result };
+}
+
+function expectSuccess(what: string, run: Run): Run {
+	if (run.exitCode === 0) return run;
+	const lines = [...run.output, ...run.threads].map((line) => `\n  ${line}`).join('');
+	throw new UsageError(`Expected ${what}, but it ${describeEnd(run)}${lines === '' ? '' : ':'}${lines}`);
+}
+
+/** `exits with code 1`, `is deadlocked` */
+export function describeEnd({ hang, exitCode }: Run): string {
+	return hang ?? `exits with code ${exitCode}`;
+}

@@ -1,0 +1,79 @@
+import { relative } from 'node:path';
+import { powerOutcomes } from '../../../../model/index.ts';
+import { runBaseline } from './baseline.ts';
+import type { CrashTest } from './crash-test.ts';
+import { changesIn, contentsOf, type FileChanges } from './file-changes.ts';
+import { findingsOf } from './findings.ts';
+import { PlaceSurvey, type PlannedTrial } from './place-survey.ts';
+import type { CrashReport } from './report.ts';
+import { Runs } from './runs.ts';
+import { Trials } from './trials.ts';
+
+/** Each further hang would cost as much, and has most likely the same cause. */
+const hangingMsMax = 30_000;
+
+/**
+ * Checks each state of its files that a command can leave after a kill, a power failure or a failed syscall. The host's files never
+ * change. Rejects with a `UsageError` if the command or the check fails without a fault, and otherwise like `runCommand`.
+ */
+export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
+	const runs = new Runs(test);
+	const survey = new PlaceSurvey(test.occurrences);
+	const baseline = await runBaseline(test, runs, (visit) => survey.visit(visit));
+	const { planned, isSampled } = planOf(test, survey);
+	const trials = new Trials(test, runs, baseline);
+	const states = await trials.recordStates(planned);
+	const reason =
+		test.only === undefined
+			? whyNothingToTest(test, [baseline.final, ...states.map(({ changes }) => changes)])
+			: undefined;
+
+	let done = 0;
+	for (const trial of reason === undefined ? planned : []) {
+		if (runs.hangingMs > hangingMsMax) break;
+		test.progress?.(done++, planned.length);
+		await trials.carryOut(trial);
+	}
+
+	const findings = findingsOf(trials.failures, baseline.final, test);
+	const places = survey.sites.map(({ place, calls, isTried }) => ({ place, calls, tried: isTried }));
+	return {
+		valid: reason === undefined ? findings.length === 0 : 'unknown',
+		...(reason !== undefined && { reason }),
+		coverage: {
+			places: places.length,
+			tried: test.only === undefined ? places.filter(({ tried }) => tried).length : 1,
+			states: trials.judge.stateCount,
+			errors: trials.errorCount,
+			isSampled,
+			hasStoppedEarly: reason === undefined && done < planned.length,
+		},
+		places,
+		findings,
+		undecided: trials.undecided,
+		unsimulated: runs.unsimulated,
+	};
+}
+
+/** Crashes come first, because they need no further run of the command. */
+function planOf({ only }: CrashTest, survey: PlaceSurvey): { planned: readonly PlannedTrial[]; isSampled: boolean } {
+	if (only !== undefined) return { planned: [{ ...only, order: 0 }], isSampled: false };
+	const { trials, isSampled } = survey.plan();
+	const afterExit = powerOutcomes.map((crash) => ({ at: undefined, crash, order: Number.MAX_SAFE_INTEGER }));
+	const isCrash = ({ error }: PlannedTrial): boolean => error === undefined;
+	return {
+		planned: [...trials.filter(isCrash), ...afterExit, ...trials.filter((trial) => !isCrash(trial))],
+		isSampled,
+	};
+}
+
+function whyNothingToTest({ data }: CrashTest, states: readonly FileChanges[]): string | undefined {
+	if (states.some((state) => contentsOf(changesIn(state, data)).size > 0)) return undefined;
+	const nameOf = (path: string): string => relative('.', path) || '.';
+	const [other] = states.flatMap((state) => [...contentsOf(state).keys()].slice(-1));
+	const hint =
+		other === undefined
+			? 'Files in /tmp and /run do not count, except in the current directory'
+			: `It changes ${nameOf(other)}`;
+	return `The command changes no file in ${data.map(nameOf).join(', ')}, so nothing was tested. ${hint}.`;
+}

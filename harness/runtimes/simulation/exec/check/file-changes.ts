@@ -1,0 +1,94 @@
+import type { CrashState } from '../../../place-observer.ts';
+import type { HostFile } from '../../linux/disk/host-files.ts';
+import type { Ownership } from '../../linux/disk/ownership.ts';
+import { contentHashOf } from '../../nodes/states/content-hash.ts';
+import { entriesOf, hashOfEntries, type StateEntry } from '../../nodes/states/crash-state.ts';
+import type { CommandDisk } from '../command.ts';
+
+/** A file that the host lacks, or has in another form. */
+export interface WrittenEntry extends StateEntry {
+	readonly ownership: Ownership | undefined;
+	/** The host's file at this path. */
+	readonly before: Pick<StateEntry, 'kind' | 'content'> | undefined;
+}
+
+/** A state of the files, as its difference from the host's files. */
+export interface FileChanges {
+	readonly hash: string;
+	/** The paths of the host that are gone. A directory precedes its entries. */
+	readonly removed: readonly string[];
+	/** In the order of their paths. */
+	readonly written: readonly WrittenEntry[];
+}
+
+export const noChanges: FileChanges = { hash: hashOf([], []), removed: [], written: [] };
+
+const hostContents = new WeakMap<HostFile, string>();
+
+/** Call it at the moment of the state, because the disk gets more files of the host as the command runs. */
+export function fileChangesOf({ records, owners = [] }: CrashState, disk: CommandDisk): FileChanges {
+	const entries = entriesOf(records).filter(({ path }) => isPartOfState(path));
+	const ownerships = new Map([
+		...[...disk.hostFiles.values()].map(({ id, ownership }) => [id, ownership] as const),
+		...owners,
+	]);
+	const nameCounts = new Map<number, number>();
+	for (const { id } of entries) nameCounts.set(id, (nameCounts.get(id) ?? 0) + 1);
+	const written = entries.flatMap((entry): WrittenEntry | readonly [] => {
+		const host = disk.hostFiles.get(entry.path);
+		const before: WrittenEntry['before'] = host && { kind: host.kind, content: hostContentOf(host) };
+		const ownership = ownerships.get(entry.id);
+		const isSame = before?.kind === entry.kind && before.content === entry.content && nameCounts.get(entry.id) === 1;
+		const hasSameMode = entry.kind !== 'file' || ownership?.mode === host?.ownership.mode;
+		return isSame && hasSameMode ? [] : { ...entry, ownership, before };
+	});
+	const paths = new Set(entries.map(({ path }) => path));
+	const removed = [...disk.hostFiles.keys()].filter((path) => !paths.has(path) && isPartOfState(path)).sort();
+	return { hash: hashOf(removed, written), removed, written };
+}
+
+/** The changes at or below these absolute paths. */
+export function changesIn({ removed, written }: FileChanges, roots: readonly string[]): FileChanges {
+	const isInside = (path: string): boolean => roots.some((root) => contains(root, path));
+	const [gone, present] = [removed.filter(isInside), written.filter(({ path }) => isInside(path))];
+	return { hash: hashOf(gone, present), removed: gone, written: present };
+}
+
+export function contains(root: string, path: string): boolean {
+	return path === root || path.startsWith(root === '/' ? root : `${root}/`);
+}
+
+/** What each changed path has: its kind and content, or `removed`. */
+export function contentsOf({ removed, written }: FileChanges): ReadonlyMap<string, string> {
+	const changed = written.filter(({ kind, content, before }) => before?.kind !== kind || before.content !== content);
+	return new Map([
+		...removed.map((path) => [path, 'removed'] as const),
+		...changed.map(({ path, kind, content }) => [path, `${kind} ${content}`] as const),
+	]);
+}
+
+/** The paths at which two states have different contents, in order. */
+export function differingPaths(a: FileChanges, b: FileChanges): readonly string[] {
+	const [first, second] = [contentsOf(a), contentsOf(b)];
+	return [...new Set([...first.keys(), ...second.keys()])]
+		.filter((path) => first.get(path) !== second.get(path))
+		.sort();
+}
+
+/** Every simulated disk has `/tmp`. Python's compiled modules belong to its installation. */
+function isPartOfState(path: string): boolean {
+	return path !== '/tmp' && !path.includes('/__pycache__');
+}
+
+function hostContentOf(file: HostFile): string {
+	if (typeof file.content === 'string') return file.content;
+	if (!hostContents.has(file)) hostContents.set(file, contentHashOf(file.content));
+	return hostContents.get(file)!;
+}
+
+function hashOf(removed: readonly string[], written: readonly WrittenEntry[]): string {
+	return hashOfEntries([
+		...removed.map((path) => ({ path, kind: 'symlink' as const, id: 0, content: '' })),
+		...written.map((entry) => ({ ...entry, content: `${entry.content} ${entry.ownership?.mode}` })),
+	]);
+}

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { PowerOutcome } from '../../../../model/index.ts';
+import { PlaceSurvey } from './place-survey.ts';
+import { describeTrial, parseTrial } from './trial.ts';
+
+function write(survey: PlaceSurvey, target: string, occurrence: number, outcomes: readonly PowerOutcome[]): void {
+	survey.visit({
+		node: 'n1',
+		place: { phase: 'serving', call: 'write', target },
+		occurrence,
+		time: 0,
+		errors: ['EIO'],
+		stack: () => [],
+		outcomes: () => outcomes,
+		stateAfter: () => expect.unreachable(),
+	});
+}
+
+it('tries few of 100,000 calls, among them the last one and one with a rare outcome', () => {
+	const survey = new PlaceSurvey(32);
+	for (let i = 1; i <= 100_000; i++) write(survey, 'a: b #1', i, i === 333 ? ['lost', 'last-page'] : ['lost']);
+	const { trials, isSampled } = survey.plan();
+	const faults = trials.map(describeTrial);
+	expect([isSampled, survey.sites.length, faults.length]).toEqual([true, 1, 78]);
+	expect(faults).toEqual(
+		expect.arrayContaining(['write a: b #1 #333: power-failure last-page', 'write a: b #1 #100000: kill']),
+	);
+	expect(faults.map(parseTrial).map(describeTrial)).toEqual(faults);
+});
+
+it('limits the trials of many places', () => {
+	const survey = new PlaceSurvey(1);
+	for (let i = 0; i < 500; i++) write(survey, `file${i}`, 1, []);
+	expect(survey.plan()).toMatchObject({ isSampled: true, trials: { length: 80 } });
+});

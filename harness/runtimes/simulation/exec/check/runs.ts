@@ -1,0 +1,120 @@
+import { type FileSystemName, mergeUnsimulated, type UnsimulatedCall } from '../../../../model/index.ts';
+import type { PlaceVisit } from '../../../place-observer.ts';
+import { RuntimeError } from '../../../runtime-error.ts';
+import { CapturedOutput } from '../captured-output.ts';
+import type { CommandDisk, CommandResult, DiskAccess, SimulatedCommand } from '../command.ts';
+import { runCommand } from '../run-command.ts';
+import { applyChanges } from './apply-changes.ts';
+import type { CrashTest } from './crash-test.ts';
+import { contains, type FileChanges, fileChangesOf, type WrittenEntry } from './file-changes.ts';
+import type { Crash } from './trial.ts';
+
+/** How a run of the command or of a script ended. */
+export interface Run extends Pick<CommandResult, 'exitCode' | 'threads' | 'virtualMs'> {
+	/** Why it counts as hanging; undefined if it exited. */
+	readonly hang: string | undefined;
+	/** The last lines of stdout and stderr. */
+	readonly output: readonly string[];
+	readonly realMs: number;
+}
+
+export interface State {
+	readonly changes: FileChanges;
+	readonly fileSystems: readonly FileSystemName[];
+}
+
+export type CommandHooks = Partial<Pick<DiskAccess, 'visit' | 'error' | 'exited'>> & { readonly seed?: string };
+
+const [outputLines, outputBytes] = [12, 4096];
+/** Reads below these folders load code, not data. */
+const codeFolders = /\/(node_modules|site-packages|\.venv)\//;
+
+/** Runs the command and the user's scripts, each time on a new machine. */
+export class Runs {
+	unsimulated: readonly UnsimulatedCall[] = [];
+	/** The real time that runs have spent hanging. */
+	hangingMs = 0;
+	readonly #test: CrashTest;
+	/** States share their equal entries. */
+	readonly #entries = new Map<string, WrittenEntry>();
+
+	constructor(test: CrashTest) {
+		this.#test = test;
+	}
+
+	/** @param usual a run without a fault, from which the limits for a hang derive */
+	command({ seed = this.#test.seed, ...hooks }: CommandHooks, usual?: Run): Promise<Run> {
+		const { args, fileSystem, sectorSize, data, input } = this.#test;
+		const isData = (path: string): boolean => data.some((root) => contains(root, path)) && !codeFolders.test(path);
+		return this.#run({ args, seed, readInput: input(), disk: { fileSystem, sectorSize, isData, ...hooks } }, usual);
+	}
+
+	/** Runs a shell command on a state. @param usual its run on a good state */
+	script(script: string, changes: FileChanges, usual?: Run): Promise<Run> {
+		const prepare = (root: string): void => applyChanges(root, changes);
+		const { seed } = this.#test;
+		return this.#run({ args: ['sh', '-c', script], seed, readInput: async () => undefined, prepare }, usual);
+	}
+
+	stateAfter(crash: Crash, moment: Pick<PlaceVisit, 'stateAfter'>, disk: CommandDisk): State {
+		const state = moment.stateAfter(crash);
+		const { fileSystems } = state;
+		const changes = fileChangesOf(state, disk);
+		return { changes: { ...changes, written: changes.written.map((entry) => this.#shared(entry)) }, fileSystems };
+	}
+
+	#shared(entry: WrittenEntry): WrittenEntry {
+		const key = `${entry.id} ${entry.kind} ${entry.ownership?.mode} ${entry.path}\0${entry.content}`;
+		if (!this.#entries.has(key)) this.#entries.set(key, entry);
+		return this.#entries.get(key)!;
+	}
+
+	async #run(
+		command: Pick<SimulatedCommand, 'args' | 'seed' | 'readInput' | 'disk' | 'prepare'>,
+		usual?: Run,
+	): Promise<Run> {
+		const { env, signal } = this.#test;
+		const both = new CapturedOutput(outputBytes);
+		const limits = limitsOf(this.#test.timeLimitMs, usual);
+		const startedAt = performance.now();
+		const end = await runCommand({ ...command, ...limits, env, signal, stdout: both, stderr: both }).then(
+			(result) => {
+				this.unsimulated = mergeUnsimulated([...this.unsimulated, ...result.unsimulated]);
+				return { ...result, hang: hangOf(result, limits) };
+			},
+			(error) => endlessComputation(error),
+		);
+		const realMs = performance.now() - startedAt;
+		if (end.hang !== undefined) this.hangingMs += realMs;
+		const text = both.bytes.subarray(-outputBytes).toString().trimEnd();
+		const { exitCode, threads, virtualMs, hang } = end;
+		return {
+			exitCode,
+			threads,
+			virtualMs,
+			hang,
+			realMs,
+			output: text === '' ? [] : text.split('\n').slice(-outputLines),
+		};
+	}
+}
+
+type Limits = Pick<SimulatedCommand, 'timeLimitMs' | 'realLimitMs'>;
+
+/** A loop that polls without sleeping would need many minutes to reach the virtual limit, so real time has one too. */
+function limitsOf(givenMs: number | undefined, usual: Run | undefined): Limits {
+	if (givenMs !== undefined || usual === undefined) return { timeLimitMs: givenMs ?? 3_600_000 };
+	return { timeLimitMs: Math.round(60_000 + 10 * usual.virtualMs), realLimitMs: 20_000 + 20 * usual.realMs };
+}
+
+function hangOf({ end, virtualMs }: CommandResult, { timeLimitMs }: Limits): string | undefined {
+	if (end === 'exit') return undefined;
+	if (end === 'deadlock') return 'is deadlocked';
+	if (virtualMs < timeLimitMs) return 'still runs after more than 20 times its usual real time';
+	return `still runs after ${Math.round(virtualMs / 1000)} s of virtual time`;
+}
+
+function endlessComputation(error: unknown): Omit<Run, 'output' | 'realMs'> {
+	if (!(error instanceof RuntimeError && error.details.isEndless)) throw error;
+	return { exitCode: 124, threads: [error.message], virtualMs: 0, hang: 'computes without end' };
+}

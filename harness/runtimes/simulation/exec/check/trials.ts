@@ -1,0 +1,127 @@
+import type { InjectedError } from '../../../../model/index.ts';
+import { RuntimeError } from '../../../runtime-error.ts';
+import { groupBy } from '../../nodes/unsynced/change.ts';
+import { type Baseline, describeEnd } from './baseline.ts';
+import type { CrashTest } from './crash-test.ts';
+import { Judge, type Problem } from './judge.ts';
+import type { PlannedTrial } from './place-survey.ts';
+import type { CommandHooks, Runs, State } from './runs.ts';
+import { type Crash, describeCall, describeTrial } from './trial.ts';
+
+/** A trial that has gone wrong. */
+export interface Failure extends Problem {
+	readonly trial: PlannedTrial;
+	/** Undefined if the command hangs. */
+	readonly state: State | undefined;
+	/** Set if a kill at its call fails too: the first call of the unbroken series in which it does. */
+	readonly window?: number | undefined;
+}
+
+/** Carries out trials, and collects their failures. */
+export class Trials {
+	readonly failures: Failure[] = [];
+	/** See `CrashReport`. */
+	readonly undecided: string[] = [];
+	readonly judge: Judge;
+	errorCount = 0;
+	readonly #test: CrashTest;
+	readonly #runs: Runs;
+	readonly #baseline: Baseline;
+	readonly #states = new Map<PlannedTrial, State>();
+	/** The series of failing kills that is still open. */
+	#window: { readonly first: number; readonly last: number } | undefined;
+
+	constructor(test: CrashTest, runs: Runs, baseline: Baseline) {
+		this.#test = test;
+		this.#runs = runs;
+		this.#baseline = baseline;
+		this.judge = new Judge(test, runs, baseline);
+	}
+
+	/** Derives the states of all crashes among the trials from one run of the command. */
+	async recordStates(trials: readonly PlannedTrial[]): Promise<readonly State[]> {
+		const byCall = groupBy(
+			trials.filter(({ error }) => error === undefined),
+			({ at }) => describeCall(at),
+		);
+		const take =
+			(call: string): NonNullable<CommandHooks['exited']> =>
+			(moment, disk) => {
+				for (const trial of byCall.get(call) ?? [])
+					this.#states.set(trial, this.#runs.stateAfter(trial.crash!, moment, disk));
+			};
+		const visit: CommandHooks['visit'] = (moment, disk) =>
+			take(describeCall({ ...moment.place, occurrence: moment.occurrence }))(moment, disk);
+		await this.#runs.command({ visit, exited: take('exit') }, this.#baseline.command);
+		return [...this.#states.values()];
+	}
+
+	async carryOut(trial: PlannedTrial): Promise<void> {
+		if (trial.error === undefined) await this.#crash(trial);
+		else await this.#error(trial, trial.error);
+		if (trial.site !== undefined) trial.site.isTried = true;
+	}
+
+	async #crash(trial: PlannedTrial): Promise<void> {
+		const state = this.#states.get(trial);
+		if (state === undefined) throw notReached(trial);
+		await this.#judgeCrash(trial, state, trial.at === undefined ? this.#baseline.final : undefined);
+	}
+
+	/** @param succeeded the state in which the command has exited with its result, if it has */
+	async #judgeCrash(trial: PlannedTrial, state: State, succeeded: State['changes'] | undefined): Promise<void> {
+		let problem = await this.judge.check(state.changes);
+		if (this.#test.durable && succeeded !== undefined)
+			problem ??= await this.judge.durability(state.changes, succeeded);
+		if (trial.crash === 'kill')
+			this.#window = problem && { first: this.#window?.first ?? trial.order, last: trial.order };
+		const window = this.#window?.last === trial.order ? this.#window.first : undefined;
+		if (problem !== undefined) this.failures.push({ ...problem, trial, state, window });
+	}
+
+	async #error(trial: PlannedTrial, error: InjectedError): Promise<void> {
+		const states = new Map<Crash, State>();
+		let hasStruck = false;
+		const struck = (): void => {
+			hasStruck = true;
+		};
+		const exited: CommandHooks['exited'] = (moment, disk) => {
+			const powerFailures = this.#test.only === undefined ? moment.outcomes() : [trial.crash ?? []].flat();
+			for (const crash of ['kill' as const, ...powerFailures])
+				states.set(crash, this.#runs.stateAfter(crash, moment, disk));
+		};
+		const at = { phase: 'serving', ...trial.at! } as const;
+		const run = await this.#runs.command({ error: { at, error, struck }, exited }, this.#baseline.command);
+		if (!hasStruck) throw notReached(trial);
+		this.errorCount++;
+		const alone = { ...trial, crash: undefined };
+		const state = states.get('kill');
+		if (state === undefined) {
+			this.failures.push({
+				type: 'command-hangs',
+				message: `The command ${describeEnd(run)}.`,
+				run,
+				trial: alone,
+				state,
+			});
+			return;
+		}
+		const hasSucceeded = run.exitCode === 0;
+		const problem =
+			(await this.judge.check(state.changes)) ??
+			(hasSucceeded ? await this.judge.result(state.changes, run) : undefined);
+		if (problem === 'undecided') this.undecided.push(describeTrial(alone));
+		else if (problem !== undefined) {
+			this.failures.push({ ...problem, trial: alone, state });
+			return;
+		}
+		states.delete('kill');
+		for (const [crash, after] of states)
+			await this.#judgeCrash({ ...trial, crash }, after, hasSucceeded ? state.changes : undefined);
+	}
+}
+
+function notReached(trial: PlannedTrial): RuntimeError {
+	const why = trial.site === undefined ? '' : ', although it did in an earlier run with the same seed';
+	return new RuntimeError('fault-not-injected', `The command did not reach \`${describeCall(trial.at)}\`${why}`);
+}
