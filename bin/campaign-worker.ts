@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads';
 import { type Repetition, type RepetitionResult, runRepetition } from '../harness/campaign/benchmark/run-repetition.ts';
+import type { RecordingCache } from '../harness/campaign/places/run-slice.ts';
 import { linkThread } from '../harness/campaign/workers/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/workers/run-planned.ts';
 import type { WorkerTask } from '../harness/campaign/workers/worker-pool.ts';
@@ -9,10 +10,12 @@ import { withConfig } from '../harness/options/config.ts';
 import { createSimulation, simulation } from '../harness/runtimes/index.ts';
 import { registry as builtIn } from '../registry.ts';
 
+const recordings: RecordingCache = new Map();
+
 /** Executes one simulated run of a campaign in its own thread. */
 export default async function work(task: WorkerTask): Promise<ExecutedRun> {
 	const onFound = (failure: FoundFailure): void => parentPort?.postMessage(failure);
-	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, onFound });
+	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, onFound, recordings });
 }
 
 /** Executes one repetition of a benchmark. */

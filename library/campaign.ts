@@ -1,6 +1,7 @@
 import { chooseReporters } from '../harness/campaign/choose-reporters.ts';
 import { executeCampaign } from '../harness/campaign/execute-campaign.ts';
 import { recordCampaign } from '../harness/campaign/findings/record-campaign.ts';
+import { checkPlaces } from '../harness/campaign/places/place-tests.ts';
 import { checkPlan, planFrom } from '../harness/campaign/plan/campaign-plan.ts';
 import type { ResolvedCampaign } from '../harness/campaign/plan/resolved-campaign.ts';
 import { openSession } from '../harness/campaign/session.ts';
@@ -73,7 +74,7 @@ export async function campaign(
 	const folder = loaded.config.findings;
 	if (folder !== undefined) {
 		const createExecutor = () => createLocalExecutor({ registry, versions, signal });
-		await recordCampaign(summary.runs, shrunk, { folder, registry, jobs: 1, createExecutor });
+		await recordCampaign(summary, shrunk, { folder, registry, jobs: 1, createExecutor });
 	}
 	for (const reporter of reporters) reporter.onEnd?.(summary);
 	return { ...summary, passed: campaignExitCode(summary) === 0, shrunk };
@@ -95,6 +96,7 @@ function resolve(loaded: LoadedConfig): ResolvedCampaign {
 	assertSystemsNamed(undefined, { ...loaded, file: loaded.file ?? 'the config' });
 	const resolved = planFrom({}, loaded, loaded.file ?? undefined);
 	checkPlan(resolved, loaded);
+	checkPlaces(resolved.matrices, loaded.registry);
 	return { ...resolved, jobs: resolved.jobs ?? 1 };
 }
 

@@ -124,6 +124,11 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			'appendfsync-everysec': { notRun: 'README.md runs the same command' },
 		},
 	},
+	'docs/places.md': {
+		steps: {
+			'campaign redis': { needs: ['redis-server'], options: oneSeed, prints: 'Places of redis/set: ' },
+		},
+	},
 	'docs/campaigns.md': {
 		...useConfig,
 		steps: {

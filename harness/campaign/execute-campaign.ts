@@ -3,12 +3,15 @@ import {
 	type CampaignSummary,
 	closingLine,
 	type PlannedRun,
+	placeTestOf,
 	type Registry,
 	type RuntimeName,
 	type Thresholds,
 } from '../model/index.ts';
 import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
+import { PlaceSearch } from './places/place-search.ts';
+import { placeTestsOf } from './places/place-tests.ts';
 import { countRuns, planRuns, runtimesOf } from './plan/plan.ts';
 import { jobsOf, type ResolvedCampaign } from './plan/resolved-campaign.ts';
 import { ProgramFiles } from './program-files.ts';
@@ -43,18 +46,24 @@ export async function executeCampaign(
 	let stopped = 0;
 	try {
 		const thresholds = shardThresholds(header.thresholds, campaign.shard);
+		const { budgetMs, bail } = campaign;
+		for (const reporter of reporters) reporter.onBegin?.({ runs, jobs: phases[0]?.jobs ?? 1, budgetMs, header });
 		const summary = await runCampaign(
 			phases,
-			{ ...campaign, thresholds, runs, jobs: phases[0]?.jobs ?? 1, header },
+			{ budgetMs, bail, thresholds },
 			{
 				reporters,
 				signal,
 				earlier,
-				async run(planned, budgetMs) {
-					const executed = await executors.of(planned.options.runtime).run(planned, budgetMs);
+				async run(planned, leftMs) {
+					const executed = await executors.of(planned.options.runtime).run(planned, leftMs);
 					if (executed === undefined) {
-						stopped++;
+						if (planned.slice === undefined) stopped++;
 						return undefined;
+					}
+					if (executed.placeReport !== undefined) {
+						journal?.places(executed.placeReport, performance.now() - startedAt);
+						return executed;
 					}
 					const { usedFiles = [], ...run } = executed;
 					await files?.add(run, usedFiles);
@@ -65,6 +74,10 @@ export async function executeCampaign(
 			},
 		);
 		journal?.end(summary.millis);
+		const tried = new Set((summary.placeReports ?? []).map(placeTestOf));
+		for (const { name } of phases.flatMap(({ searches }) => searches))
+			if (!tried.has(name) && campaign.shard === null)
+				note(`The campaign ended before it had tried a place of ${name}.`);
 		if (stopped > 0) note(`The budget ran out: stopped ${countOf(stopped, 'simulation')} without a verdict.`);
 		return summary;
 	} catch (error) {
@@ -86,12 +99,14 @@ function phasesOf(
 	executors: Executors,
 ): readonly CampaignPhase[] {
 	const { matrices, shard } = campaign;
+	const tests = placeTestsOf(matrices, registry);
 	const runtimeOf = (name: RuntimeName) => createRuntime({ runtime: name });
 	return runtimesOf(matrices, only).map((runtime) => ({
 		runs:
 			only === null
 				? planRuns(matrices, runtime, { registry, runtimeOf, shard })
 				: ofShard(only, shard).filter(({ options }) => options.runtime === runtime),
+		searches: tests.filter(({ options }) => options.runtime === runtime).map((test) => new PlaceSearch(test, shard)),
 		jobs: jobsOf(campaign, runtime),
 		capacity: () => executors.of(runtime).capacity?.(),
 	}));

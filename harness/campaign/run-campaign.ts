@@ -3,21 +3,27 @@ import type {
 	CampaignReporter,
 	CampaignRun,
 	CampaignSummary,
+	PlaceReport,
 	PlannedRun,
 	Thresholds,
 } from '../model/index.ts';
+import { BudgetShare } from './places/budget-share.ts';
+import type { PlaceSearch } from './places/place-search.ts';
 import { runKey } from './plan/plan.ts';
+import type { ExecutedRun } from './workers/run-planned.ts';
 
 /** The runs of one runtime. Phases run sequentially, so that they do not disturb each other. */
 export interface CampaignPhase {
 	readonly runs: Iterable<PlannedRun>;
+	/** The tests whose places share the phase with its runs. */
+	readonly searches: readonly PlaceSearch[];
 	/** The number of parallel runs. */
 	readonly jobs: number;
 	/** Overrides `jobs` if it returns a number. Called before each run. */
 	capacity?(): number | undefined;
 }
 
-export interface CampaignOptions extends CampaignPlan {
+export interface CampaignOptions extends Pick<CampaignPlan, 'budgetMs'> {
 	readonly thresholds: Thresholds;
 	/** Starts no further run after this number of runs that are not valid; `null` never stops early. */
 	readonly bail: number | null;
@@ -29,17 +35,18 @@ export interface CampaignEnvironment {
 	/** Finished runs of the interrupted campaign. */
 	readonly earlier?: EarlierRuns;
 	/**
-	 * Executes one run, in a worker or in this thread. Returns undefined if the budget ended a simulation. Rejects only
+	 * Executes one run or slice, in a worker or in this thread. Returns undefined if the budget ended a simulation. Rejects only
 	 * if it was aborted, or if its result cannot be stored.
 	 *
 	 * @param budgetMs the remaining budget
 	 */
-	run(planned: PlannedRun, budgetMs: number): Promise<CampaignRun | undefined>;
+	run(planned: PlannedRun, budgetMs: number): Promise<ExecutedRun | undefined>;
 }
 
 export interface EarlierRuns {
 	/** The runs by their `runKey`. */
 	readonly runs: ReadonlyMap<string, CampaignRun>;
+	readonly placeReports: readonly PlaceReport[];
 	/** The wall time of these runs. */
 	readonly millis: number;
 }
@@ -60,6 +67,7 @@ export async function runCampaign(
 	const startedAt = performance.now() - (earlier?.millis ?? 0);
 	const elapsed = (): number => performance.now() - startedAt;
 	const ended: CampaignRun[] = [];
+	const placeReports: PlaceReport[] = [];
 	let failures = 0;
 
 	const goesOn = (deadline: number): boolean =>
@@ -70,31 +78,49 @@ export async function runCampaign(
 		for (const reporter of reporters) reporter.onRunEnd?.(run);
 	};
 	const execute = async (planned: PlannedRun, deadline: number): Promise<void> => {
+		const before = earlier?.runs.get(runKey(planned));
+		if (before !== undefined) return report(before);
 		for (const reporter of reporters) reporter.onRunBegin?.(planned);
 		const run = await environment.run(planned, deadline - elapsed());
 		if (run !== undefined) report(run);
 	};
-	const runPhase = async ({ runs, jobs, capacity }: CampaignPhase, deadline: number): Promise<void> => {
-		const planned = runs[Symbol.iterator]();
+	const executeSlice = async (search: PlaceSearch, planned: PlannedRun, deadline: number): Promise<void> => {
+		const { index } = planned.slice!;
+		const before = earlier?.placeReports.find((one) => one.index === index && search.owns(one));
+		const executed = before === undefined ? await environment.run(planned, deadline - elapsed()) : undefined;
+		const finished = before ?? executed?.placeReport;
+		if (executed?.result === 'error') report(executed);
+		if (finished !== undefined) placeReports.push(finished);
+		for (const reporter of reporters) reporter.onPlaces?.(placeReports);
+		// A failure that was found within the budget is recorded, also after its end.
+		for (const failure of search.ended(index, finished)) await execute(failure, Number.POSITIVE_INFINITY);
+	};
+	const runPhase = async ({ runs, searches, jobs, capacity }: CampaignPhase, deadline: number): Promise<void> => {
+		const share = new BudgetShare(runs, searches, { isTimed: options.budgetMs !== null });
 		const running = new Tasks();
 		while (goesOn(deadline)) {
-			const next = planned.next();
-			if (next.done) break;
-			const before = earlier?.runs.get(runKey(next.value));
-			if (before === undefined) running.add(execute(next.value, deadline));
-			else report(before);
+			const { planned, search } = share.next() ?? {};
+			if (planned === undefined) break;
+			const task = search === undefined ? execute(planned, deadline) : executeSlice(search, planned, deadline);
+			running.add(share.track(planned, task));
 			while (running.count >= (capacity?.() ?? jobs)) await running.nextEnd();
 		}
 		while (running.count > 0) await running.nextEnd();
 	};
 
-	for (const reporter of reporters) reporter.onBegin?.(options);
 	for (const [index, phase] of phases.entries()) {
 		const deadline = ((options.budgetMs ?? Number.POSITIVE_INFINITY) * (index + 1)) / phases.length;
 		await runPhase(phase, deadline);
 	}
 	signal?.throwIfAborted();
-	return { runs: ended, millis: Math.round(elapsed()), thresholds: options.thresholds, missing: [] };
+	const { thresholds } = options;
+	return {
+		runs: ended,
+		...(placeReports.length > 0 && { placeReports }),
+		millis: Math.round(elapsed()),
+		thresholds,
+		missing: [],
+	};
 }
 
 /** Running tasks. `Promise.race` would keep a reaction on each of them for every task that ends. */

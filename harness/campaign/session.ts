@@ -57,7 +57,7 @@ export async function openSession(options: SessionOptions): Promise<CampaignSess
 		return {
 			header: fresh,
 			journal: Journal.begin(campaign.out, fresh, controller),
-			earlier: { runs: new Map(), millis: 0 },
+			earlier: { runs: new Map(), placeReports: [], millis: 0 },
 		};
 	}
 	if (isRunning(record)) {
@@ -69,7 +69,8 @@ export async function openSession(options: SessionOptions): Promise<CampaignSess
 	const header = { ...fresh, builds };
 	const changed = changedBuilds(record.header.builds ?? {}, builds);
 	const runs = record.runs.filter((run) => isWorthKeeping(run) && !changed.has(programKey(run.options)));
-	const kept = { ...record, header, runs, millis: Math.round(record.millis * shareOf(runs, record.runs)) };
+	const placeReports = record.placeReports.filter(({ options }) => !changed.has(programKey(options)));
+	const kept = { ...record, header, runs, placeReports, millis: Math.round(record.millis * shareOf(runs, record.runs)) };
 	note(
 		`Resuming the campaign in ${record.file}, which stopped after ${countOf(record.runs.length, 'run')}. Use --fresh to start over.`,
 	);
@@ -82,7 +83,7 @@ export async function openSession(options: SessionOptions): Promise<CampaignSess
 	return {
 		header,
 		journal: Journal.continue(campaign.out, kept, controller),
-		earlier: { runs: new Map(kept.runs.map((run) => [runKey(run), run])), millis: kept.millis },
+		earlier: { runs: new Map(kept.runs.map((run) => [runKey(run), run])), placeReports, millis: kept.millis },
 	};
 }
 

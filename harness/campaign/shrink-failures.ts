@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { loadRun } from '../controller/store/load-run.ts';
 import { versions } from '../controller/store/versions.ts';
-import { type CampaignRun, describeSystem, type Registry, traitsOf } from '../model/index.ts';
+import { type CampaignRun, describeSystem, groupOf, type Registry, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { measureProcess, measureTime } from '../runtimes/shared/host/cpu-time.ts';
 import { runKey } from './plan/plan.ts';
@@ -57,14 +57,15 @@ export async function shrinkFailures(
 	return found;
 }
 
-/** Kinds differ in system, mutant, runtime, checker or type of anomaly. Runs without a folder cannot be shrunk. */
+/** Kinds differ in system, mutant, runtime, checker, type of anomaly or place. Runs without a folder cannot be shrunk. */
 export function firstOfEachKind(runs: readonly CampaignRun[]): readonly CampaignRun[] {
 	const firsts = new Map<string, CampaignRun>();
 	for (const run of runs.filter(({ result }) => result === 'invalid').sort(comparePlanOrder)) {
-		const { options, mutant, runtime, directory } = run;
+		const { options, mutant, runtime, directory, fault } = run;
 		if (directory === null || !existsSync(directory)) continue;
 		const main = mainAnomaly(run);
-		const kind = JSON.stringify([describeSystem(options), mutant, runtime, main?.checker, main?.type]);
+		const place = fault && groupOf({ fault, type: '' });
+		const kind = JSON.stringify([describeSystem(options), mutant, runtime, main?.checker, main?.type, place]);
 		if (!firsts.has(kind)) firsts.set(kind, run);
 	}
 	return [...firsts.values()];

@@ -179,6 +179,27 @@ export {
 } from './run/campaign-outcome.ts';
 export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
+export type {
+	CoveredPlace,
+	EffectKind,
+	PlaceCoverage,
+	PlaceFailure,
+	PlaceReport,
+	PlaceSlice,
+	PlacesMode,
+	UndecidedTrial,
+} from './run/place-search.ts';
+export {
+	describeCoverage,
+	describeFaultAtPlace,
+	groupOf,
+	kindOfEffect,
+	mergePlaces,
+	placeCoverageOf,
+	placeKeyOf,
+	placesMix,
+	placeTestOf,
+} from './run/place-search.ts';
 export { countPlaces, type PlaceCount } from './run/places.ts';
 export type { FolderHashes, Hashes, ProgramIdentity } from './run/program-identity.ts';
 export { recoveryAdvice, usualRecoveryMs } from './run/recovery-limit.ts';

@@ -1,4 +1,4 @@
-import { type CampaignRun, describeSystem } from '../../harness/model/index.ts';
+import { type CampaignRun, describeFaultAtPlace, describeSystem } from '../../harness/model/index.ts';
 import { escapeControl } from '../text/format-value.ts';
 
 /**
@@ -26,13 +26,15 @@ export function describeResult({
 	reason,
 	anomalies,
 	nondeterministic,
-}: Pick<CampaignRun, 'result' | 'reason' | 'anomalies' | 'nondeterministic'>): string {
+	fault,
+}: Pick<CampaignRun, 'result' | 'reason' | 'anomalies' | 'nondeterministic' | 'fault'>): string {
 	if (result === 'valid') return 'valid';
 	const found = [...new Set(anomalies.map(({ type, kind = type, checker }) => `${kind} (${checker})`))];
 	const words = result === 'invalid' && found.length > 0 ? found.join(', ') : (reason ?? '').split('\n', 1).join('');
 	const error = nondeterministic === true ? 'not deterministic' : 'could not run';
 	const name = result === 'error' ? error : result;
-	return escapeControl(words === '' ? name : `${name}: ${words}`);
+	const cause = fault === undefined ? '' : `, after ${describeFaultAtPlace(fault)}`;
+	return escapeControl(`${words === '' ? name : `${name}: ${words}`}${cause}`);
 }
 
 /** Groups runs by names, in the order in which the names first appear. */

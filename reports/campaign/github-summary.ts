@@ -4,11 +4,13 @@ import {
 	type CampaignSummary,
 	closingLine,
 	countResults,
+	placeCoverageOf,
 	shortfallsOf,
 } from '../../harness/model/index.ts';
 import { escapeHtml } from '../text/escape.ts';
 import { formatCount, formatDuration } from '../text/format.ts';
 import { firstReviewItemsOf, reviewLines } from '../verdict/to-review.ts';
+import { describePlaceCoverage } from './describe-places.ts';
 import { describeResult, describeTest, runsBy } from './describe-run.ts';
 
 /** GitHub accepts at most 1 MiB for a summary, and shows nothing of a longer one. */
@@ -33,6 +35,9 @@ export function githubSummary(summary: CampaignSummary): string {
 		...(bad.length > failuresMax ? [`… and ${bad.length - failuresMax} more that were not valid.`] : []),
 		...firstReviewItemsOf(runs).map(
 			({ item, run }) => `<pre>${escapeHtml([...reviewLines(item), run.replay].join('\n'))}</pre>`,
+		),
+		...placeCoverageOf(summary.placeReports ?? []).map(
+			(coverage) => `<pre>${escapeHtml(describePlaceCoverage(coverage).join('\n'))}</pre>`,
 		),
 		testTable(runs),
 	];

@@ -7,6 +7,9 @@ import {
 	countResults,
 	mergeUnsimulated,
 	type PlaceCount,
+	type PlaceCoverage,
+	type PlaceFault,
+	placeCoverageOf,
 	type ReviewItem,
 	shortfallsOf,
 	type UnsimulatedCall,
@@ -30,6 +33,8 @@ export interface CampaignFailure {
 	readonly dir: string | null;
 	/** The command that replays the run. */
 	readonly replay: string;
+	/** The fault at the earliest place that shows it, if it was found at a place. */
+	readonly fault?: PlaceFault;
 	/** The reason for a missing verdict. */
 	readonly reason?: string;
 }
@@ -59,6 +64,8 @@ export interface CampaignJson {
 	readonly unsimulated?: readonly UnsimulatedCall[];
 	/** Absent if no program declares any. */
 	readonly places?: readonly PlaceCount[];
+	/** What was tried at the places of Linux programs, by test. Absent if nothing was. */
+	readonly faultPlaces?: readonly PlaceCoverage[];
 }
 
 /** `campaign.json`: the machine-readable summary. */
@@ -72,7 +79,7 @@ export const json: CampaignReporterChoice = {
 
 /** The output of `--json`, and the content of `campaign.json`. */
 export function campaignJson(summary: CampaignSummary): CampaignJson {
-	const { runs, millis } = summary;
+	const { runs, millis, placeReports } = summary;
 	const { valid, invalid, unknown, error } = countResults(runs);
 	const places = countPlaces(runs);
 	const unsimulated = mergeUnsimulated(runs.flatMap((run) => run.unsimulated ?? []));
@@ -96,6 +103,7 @@ export function campaignJson(summary: CampaignSummary): CampaignJson {
 		...(toReview.length > 0 && { toReview }),
 		...(unsimulated.length > 0 && { unsimulated }),
 		...(places.length > 0 && { places }),
+		...(placeReports && { faultPlaces: placeCoverageOf(placeReports) }),
 	};
 }
 
@@ -109,9 +117,9 @@ function failuresOf(run: CampaignRun): CampaignFailure[] {
 }
 
 function failure(run: CampaignRun, kind: Pick<CampaignFailure, 'checker' | 'type'>): CampaignFailure {
-	const { project, system, workload, nemeses, mutant, runtime, directory, replay } = run;
+	const { project, system, workload, nemeses, mutant, runtime, directory, replay, fault } = run;
 	const number = Number(run.seed);
 	const seed = Number.isSafeInteger(number) ? number : run.seed;
 	const where = { system, workload, nemeses, mutant, runtime, seed };
-	return { ...(project !== null && { project }), ...where, ...kind, dir: directory, replay };
+	return { ...(project !== null && { project }), ...where, ...kind, dir: directory, replay, ...(fault && { fault }) };
 }

@@ -1,4 +1,9 @@
-import type { CampaignReporterChoice, CampaignRun, CampaignSummary } from '../../harness/model/index.ts';
+import {
+	type CampaignReporterChoice,
+	type CampaignRun,
+	type CampaignSummary,
+	describeFaultAtPlace,
+} from '../../harness/model/index.ts';
 import { escapeHtml } from '../text/escape.ts';
 import { describeResult, describeTest, runsBy } from './describe-run.ts';
 
@@ -40,7 +45,10 @@ function suiteXml(name: string, runs: readonly CampaignRun[]): string[] {
  * the name of the swarm, not of the drawn mix.
  */
 function caseXml(run: CampaignRun): string[] {
-	const name = [run.mix, run.mutant, run.runtime, `seed ${run.seed}`].filter((word) => word !== null).join(' · ');
+	const fault = run.fault === undefined ? null : describeFaultAtPlace(run.fault);
+	const name = [run.mix, fault, run.mutant, run.runtime, `seed ${run.seed}`]
+		.filter((word) => word !== null)
+		.join(' · ');
 	const classname = [run.project, run.system, run.workload].filter((word) => word !== null).join('.');
 	const attributes = `name="${escapeHtml(name)}" classname="${escapeHtml(classname)}" time="${seconds(run.millis)}"`;
 	if (run.result === 'valid') return [`\t\t<testcase ${attributes}/>`];

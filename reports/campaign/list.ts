@@ -8,10 +8,12 @@ import {
 	type FoundFailure,
 	mergeUnsimulated,
 	type PlaceCount,
+	placeCoverageOf,
 } from '../../harness/model/index.ts';
 import { formatSeconds } from '../text/format.ts';
 import { escapeControl } from '../text/format-value.ts';
 import { firstReviewItemsOf, reviewLines } from '../verdict/to-review.ts';
+import { describePlaceCoverage } from './describe-places.ts';
 import { describeResult, describeTest } from './describe-run.ts';
 
 /** For campaigns up to this size, valid runs are listed too. */
@@ -29,6 +31,7 @@ export const list: CampaignReporterChoice = {
 		const chalk = new Chalk({ level: color ? 1 : 0 });
 		let named = false;
 		let failures = 0;
+		const completed = new Set<string>();
 		return {
 			onBegin: ({ runs }) => {
 				named = runs !== null && runs <= namedMax;
@@ -39,7 +42,16 @@ export const list: CampaignReporterChoice = {
 				if (run.result !== 'valid') write(describeFailure(run, failures++ < detailedMax, chalk));
 				else if (named) write(describeLine(run, chalk));
 			},
-			onEnd({ runs }) {
+			onPlaces(reports) {
+				for (const { test, isComplete } of placeCoverageOf(reports)) {
+					if (!isComplete || completed.has(test)) continue;
+					completed.add(test);
+					write(chalk.dim(escapeControl(`All trials at the places of ${test} have run. Random faults get the rest.`)));
+				}
+			},
+			onEnd({ runs, placeReports = [] }) {
+				for (const coverage of placeCoverageOf(placeReports))
+					write(describePlaceCoverage(coverage).map(escapeControl).join('\n'));
 				const places = countPlaces(runs);
 				if (places.length > 0) write(describePlaces(places, chalk));
 				const unsimulated = describeUnsimulated(mergeUnsimulated(runs.flatMap((run) => run.unsimulated ?? [])));
@@ -58,8 +70,17 @@ function describePlaces(places: readonly PlaceCount[], chalk: ChalkInstance): st
 	return [head, ...lines].join('\n');
 }
 
-function describeFound({ planned: { options, mix, project }, anomalies }: FoundFailure): string {
-	const run = { ...options, options, mix, project, result: 'invalid', reason: null, anomalies } as const;
+function describeFound({ planned: { options, mix, project, fault }, anomalies }: FoundFailure): string {
+	const run = {
+		...options,
+		options,
+		mix,
+		project,
+		result: 'invalid',
+		reason: null,
+		anomalies,
+		...(fault && { fault }),
+	} as const;
 	return `${marks.invalid} ${describeTest(run)}, seed ${escapeControl(options.seed)}  ${describeResult(run)}  (recording it)`;
 }
 

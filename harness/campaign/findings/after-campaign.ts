@@ -1,5 +1,12 @@
 import { createHash } from 'node:crypto';
-import { type CampaignAnomaly, type CampaignRun, describeSystem } from '../../model/index.ts';
+import {
+	type CampaignAnomaly,
+	type CampaignRun,
+	describeSystem,
+	type PlaceCoverage,
+	placesMix,
+	placeTestOf,
+} from '../../model/index.ts';
 import type { FindingRecord, FindingState, Sighting } from '../shrink/repro/finding-record.ts';
 import type { Repro } from '../shrink/repro/repro.ts';
 import type { ReproductionRate } from '../shrink/trials/reproduction-rate.ts';
@@ -18,6 +25,7 @@ export interface Identified {
 export interface EndedCampaign {
 	readonly runs: readonly CampaignRun[];
 	readonly identified: readonly Identified[];
+	readonly places?: readonly PlaceCoverage[];
 	/** The time and the code of the campaign. */
 	readonly now: Pick<Sighting, 'at' | 'commit' | 'dirty'>;
 }
@@ -83,6 +91,7 @@ function stateAfterSighting(before: FindingState | undefined): FindingState {
 
 function recordCleanRuns(finding: Finding, campaign: EndedCampaign): Finding {
 	const old = finding.finding;
+	if (old.test.mix === placesMix) return recordCleanPlaces(finding, campaign);
 	const { runs, suspects } = runsOfFinding(finding, campaign.runs);
 	const counted = hashOf(runs);
 	if (old.state === 'fixed' || runs.length === 0 || old.counted === counted) return finding;
@@ -92,6 +101,16 @@ function recordCleanRuns(finding: Finding, campaign: EndedCampaign): Finding {
 	const cleanRuns = old.cleanRuns + runs.length - suspects.length;
 	const state = cleanRuns >= cleanRunsNeeded(old.rate) ? 'fixed' : 'known';
 	return { ...finding, finding: { ...old, state, cleanRuns, counted } };
+}
+
+/** A finding at a place is fixed when every trial of its test has a verdict, and none fails. A partial search proves nothing. */
+function recordCleanPlaces(finding: Finding, { places = [] }: EndedCampaign): Finding {
+	const { options } = finding.finding.test;
+	const name = placeTestOf({ options, project: null });
+	const coverage = places.find(({ test }) => test === name || test.endsWith(`, ${name}`));
+	const isClean = coverage?.isComplete && coverage.undecided.length === 0 && coverage.failures.length === 0;
+	if (finding.finding.state === 'fixed' || !isClean) return finding;
+	return { ...finding, finding: { ...finding.finding, state: 'fixed', cleanRuns: coverage.states + coverage.runs } };
 }
 
 type TestKeyFields = Pick<CampaignRun, 'options' | 'workload' | 'mutant' | 'runtime' | 'mix'>;

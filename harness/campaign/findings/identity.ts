@@ -1,5 +1,12 @@
 import { createHash } from 'node:crypto';
-import { describeSystem, type Registry, type SystemChoice } from '../../model/index.ts';
+import {
+	type CampaignRun,
+	describePlace,
+	describeSystem,
+	isAimed,
+	type Registry,
+	type SystemChoice,
+} from '../../model/index.ts';
 import type { FindingTest } from '../shrink/repro/finding-record.ts';
 import type { Shrunk } from '../shrink/shrink.ts';
 import { shapeOf } from './shape.ts';
@@ -25,18 +32,27 @@ export function idOf({ system, server, mutant, checker, type, shape }: Identity)
 }
 
 /** The identity of a shrunk failure. */
-export async function identify(shrunk: Shrunk, test: FindingTest, registry: Registry): Promise<Failure> {
+export async function identify(
+	shrunk: Shrunk,
+	test: FindingTest & Pick<CampaignRun, 'fault'>,
+	registry: Registry,
+): Promise<Failure> {
 	const { system, server, mutant } = shrunk.repro.options;
+	const { checker } = shrunk.kind;
+	const { fault } = test;
+	// The search for the earliest place has already made such a failure independent of its seed.
+	if (fault !== undefined && shrunk.repro.options.scenario.faults.some((one) => isAimed(one.fault)))
+		return {
+			system,
+			server,
+			mutant,
+			checker,
+			type: shrunk.kind.type,
+			shape: [describePlace(fault.at)],
+			isFullyShrunk: true,
+		};
 	const { type, shape } = await shapeOf(shrunk.run, shrunk.kind, test, registry);
-	return {
-		system,
-		server,
-		mutant,
-		checker: shrunk.kind.checker,
-		type,
-		shape,
-		isFullyShrunk: shrunk.extent === 'fully',
-	};
+	return { system, server, mutant, checker, type, shape, isFullyShrunk: shrunk.extent === 'fully' };
 }
 
 export interface Failure extends Identity {

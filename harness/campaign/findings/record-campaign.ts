@@ -1,4 +1,11 @@
-import { type CampaignRun, describeSystem, type Registry, type RuntimeName } from '../../model/index.ts';
+import {
+	type CampaignRun,
+	type CampaignSummary,
+	describeSystem,
+	placeCoverageOf,
+	type Registry,
+	type RuntimeName,
+} from '../../model/index.ts';
 import { jobsDefault } from '../plan/resolved-campaign.ts';
 import type { Repro } from '../shrink/repro/repro.ts';
 import { mainAnomaly, type ShrunkFailure } from '../shrink-failures.ts';
@@ -27,7 +34,7 @@ export interface RecordOptions {
 
 /** Updates a folder of findings after a campaign. Returns the findings that have changed. */
 export async function recordCampaign(
-	runs: readonly CampaignRun[],
+	{ runs, placeReports = [] }: Pick<CampaignSummary, 'runs' | 'placeReports'>,
 	failures: readonly ShrunkFailure[],
 	options: RecordOptions,
 ): Promise<readonly Finding[]> {
@@ -37,7 +44,7 @@ export async function recordCampaign(
 	const identified = withoutSymptoms(all, known, options);
 	const now = { at: new Date().toISOString(), ...(await codeVersion()) };
 	const changed: Finding[] = [];
-	for (const finding of afterCampaign(known, { runs, identified, now })) {
+	for (const finding of afterCampaign(known, { runs, identified, now, places: placeCoverageOf(placeReports) })) {
 		if (known.includes(finding)) continue;
 		const failure = identified.find(({ about }) => about.id === finding.finding.id);
 		const isNew = known.every((old) => old.finding.id !== finding.finding.id);

@@ -1,7 +1,7 @@
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { runTest } from '../../controller/run-test.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type CampaignRun, MissingVariableError, traitsOf } from '../../model/index.ts';
+import { type CampaignRun, describeCoverage, MissingVariableError, placesMix, traitsOf } from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { assertRunnable, optionsOf } from '../shrink/repro/repro.ts';
 import { showsKind } from '../shrink/trials/kind.ts';
@@ -10,6 +10,7 @@ import { type ReproductionRate, runsUntilShown } from '../shrink/trials/reproduc
 import { chanceOfNone, cleanRunsNeeded, errorMax } from './clean-runs.ts';
 import { hasInvariant, rejects } from './evidence.ts';
 import type { Finding } from './finding-files.ts';
+import { tryFreshPlaces } from './fresh-places.ts';
 import { freshTest } from './fresh-test.ts';
 import { mapConcurrently, missedNow, type PlantedEnvironment } from './planted.ts';
 import { variantOf } from './variants.ts';
@@ -48,6 +49,8 @@ export interface FreshRuns {
 	readonly firstSeed: string;
 	/** The confidence that it is gone, from 0 to 1, by these runs alone. */
 	readonly confidence: number;
+	/** For a finding at a place, what was tried instead of random runs: `63 places, 63 tried, 412 states`. */
+	readonly places?: string;
 }
 
 export interface VerifyEnvironment extends PlantedEnvironment {
@@ -168,6 +171,7 @@ function noRuns({ finding }: Finding, { firstSeed }: VerifyEnvironment): FreshRu
 async function runFresh(finding: Finding, environment: VerifyEnvironment): Promise<FreshRuns> {
 	const { registry, executor, jobs, firstSeed, budgetMs, signal } = environment;
 	const { test, rate } = finding.finding;
+	if (test.mix === placesMix) return runFreshPlaces(finding, environment);
 	const needed = cleanRunsNeeded(rate, errorMax);
 	const startedAt = performance.now();
 	const runs: CampaignRun[] = [];
@@ -193,6 +197,29 @@ async function runFresh(finding: Finding, environment: VerifyEnvironment): Promi
 	const clean = runs.length - shown.length - undecided.length;
 	const confidence = shown.length > 0 ? 0 : 1 - chanceOfNone(rate, clean);
 	return { needed, clean, shown, others, undecided, firstSeed: String(firstSeed), confidence };
+}
+
+/** Each trial counts as a run. All of them are needed. */
+async function runFreshPlaces(finding: Finding, environment: VerifyEnvironment): Promise<FreshRuns> {
+	environment.onProgress('trying all places');
+	const { runs, coverage } = await tryFreshPlaces(finding, environment);
+	const shown = runs.filter((run) => shows(run, finding));
+	const others = runs.filter((run) => run.result === 'invalid' && !shown.includes(run) && !environment.isKnown(run));
+	const undecided = runs.filter(({ result }) => result === 'unknown' || result === 'error');
+	const open = coverage?.undecided.length ?? 0;
+	const clean = coverage === undefined ? 0 : coverage.states + coverage.runs - open;
+	const needed = clean + open + (coverage?.isComplete ? 0 : 1);
+	const places = coverage && { places: describeCoverage(coverage) };
+	return {
+		needed,
+		clean,
+		shown,
+		others,
+		undecided,
+		firstSeed: String(environment.firstSeed),
+		confidence: 0,
+		...places,
+	};
 }
 
 /** Whether a run of a campaign shows an anomaly of the finding's kind. */

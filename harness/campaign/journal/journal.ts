@@ -1,7 +1,7 @@
 import { closeSync, openSync, renameSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder } from '../../controller/store/output-folder.ts';
-import type { CampaignHeader, CampaignRun, FolderHashes } from '../../model/index.ts';
+import type { CampaignHeader, CampaignRun, FolderHashes, PlaceReport } from '../../model/index.ts';
 import type { CampaignRecord } from './read-record.ts';
 import type { CampaignLine, Controller } from './records.ts';
 
@@ -23,9 +23,10 @@ export class Journal {
 	}
 
 	/** Takes over the journal of an interrupted campaign. */
-	static continue(out: string, { header, runs, millis }: CampaignRecord, controller: Controller): Journal {
+	static continue(out: string, { header, runs, placeReports, millis }: CampaignRecord, controller: Controller): Journal {
 		const ended = runs.map((run) => ({ type: 'run', run, elapsedMs: millis }) as const);
-		return new Journal(out, [{ type: 'campaign', header, controller }, ...ended]);
+		const tried = placeReports.map((report) => ({ type: 'places', report, elapsedMs: millis }) as const);
+		return new Journal(out, [{ type: 'campaign', header, controller }, ...ended, ...tried]);
 	}
 
 	/** Replaces the file atomically. A process that still writes to the old file does no harm. */
@@ -42,6 +43,10 @@ export class Journal {
 
 	append(run: CampaignRun, elapsedMs: number): void {
 		this.#write({ type: 'run', run, elapsedMs: Math.round(elapsedMs) });
+	}
+
+	places(report: PlaceReport, elapsedMs: number): void {
+		this.#write({ type: 'places', report, elapsedMs: Math.round(elapsedMs) });
 	}
 
 	/** @param program see `programKey` */

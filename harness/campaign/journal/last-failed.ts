@@ -23,11 +23,12 @@ function failedRuns({ ended, header, runs }: CampaignRecord): readonly PlannedRu
 	if (!ended && header.only !== null) return header.only;
 	return runs
 		.filter(({ result }) => result !== 'valid')
-		.map(({ options, project, mix, explore }) => ({
+		.map(({ options, project, mix, explore, fault }) => ({
 			options,
 			project,
 			mix,
 			...(explore && { explore }),
+			...(fault && { fault }),
 			repeat: true,
 		}));
 }

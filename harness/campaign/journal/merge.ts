@@ -3,6 +3,10 @@ import {
 	type CampaignHeader,
 	type CampaignRun,
 	type CampaignSummary,
+	type PlaceFailure,
+	type PlaceReport,
+	placeCoverageOf,
+	placesMix,
 	type Shard,
 	UsageError,
 } from '../../model/index.ts';
@@ -32,16 +36,33 @@ export function checkMergeable(records: readonly CampaignRecord[]): void {
  */
 export function mergeRecords(records: readonly [CampaignRecord, ...CampaignRecord[]]): MergedCampaign {
 	const [first] = records;
+	const placeReports = records.flatMap((record) => record.placeReports);
 	return {
 		header: { ...first.header, shard: null },
 		summary: {
-			runs: records.flatMap((record) => record.runs),
+			runs: withFirstFailures(
+				records.flatMap((record) => record.runs),
+				placeReports,
+			),
+			...(placeReports.length > 0 && { placeReports }),
 			// The shards ran at the same time.
 			millis: Math.max(...records.map(({ millis }) => millis)),
 			thresholds: first.header.thresholds,
 			missing: [...missingShards(records), ...unfinishedShards(records)],
 		},
 	};
+}
+
+/** Each shard has a run for each failure at a place that it met. The whole campaign would only have run the first. */
+function withFirstFailures(runs: readonly CampaignRun[], reports: readonly PlaceReport[]): readonly CampaignRun[] {
+	const keysOf = (failures: readonly PlaceFailure[]): Set<string> =>
+		new Set(failures.map(({ options }) => JSON.stringify(options)));
+	const all = keysOf(reports.flatMap(({ failures }) => failures));
+	const firsts = keysOf(placeCoverageOf(reports).flatMap(({ failures }) => failures));
+	return runs.filter(({ mix, options }) => {
+		const key = JSON.stringify(options);
+		return mix !== placesMix || !all.has(key) || firsts.delete(key);
+	});
 }
 
 function checkSameCampaign(a: CampaignRecord, b: CampaignRecord): void {
@@ -92,7 +113,7 @@ function assertNoDuplicates(records: readonly CampaignRecord[]): void {
 		const before = files.get(name);
 		if (before !== undefined) throw new UsageError(`Expected each shard once: ${before} and ${file} are both ${name}`);
 		files.set(name, file);
-		for (const run of own) rejectDuplicate(run, file, runs);
+		for (const run of own.filter(({ mix }) => mix !== placesMix)) rejectDuplicate(run, file, runs);
 	}
 }
 

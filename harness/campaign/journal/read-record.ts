@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { type CampaignHeader, type CampaignRun, UsageError } from '../../model/index.ts';
+import { type CampaignHeader, type CampaignRun, type PlaceReport, UsageError } from '../../model/index.ts';
 import { noBuild } from '../plan/builds.ts';
 import { type CampaignLine, type Controller, parseLine } from './records.ts';
 
@@ -10,6 +10,7 @@ export interface CampaignRecord {
 	readonly controller: Controller;
 	/** In order of completion. */
 	readonly runs: readonly CampaignRun[];
+	readonly placeReports: readonly PlaceReport[];
 	/** Wall time until the last line. */
 	readonly millis: number;
 	/** False for a campaign that was interrupted or is still running. */
@@ -29,6 +30,7 @@ export function readRecord(file: string): CampaignRecord {
 		);
 	}
 	const runs: CampaignRun[] = [];
+	const placeReports: PlaceReport[] = [];
 	const builds = { ...first.header.builds };
 	let millis = 0;
 	let ended = false;
@@ -38,6 +40,9 @@ export function readRecord(file: string): CampaignRecord {
 		if (line.type === 'run') {
 			runs.push(line.run);
 			millis = line.elapsedMs;
+		} else if (line.type === 'places') {
+			placeReports.push(line.report);
+			millis = line.elapsedMs;
 		} else if (line.type === 'files') {
 			builds[line.program] = { ...(builds[line.program] ?? noBuild), computer: line.files };
 		} else {
@@ -46,7 +51,7 @@ export function readRecord(file: string): CampaignRecord {
 		}
 	}
 	const header = Object.keys(builds).length === 0 ? first.header : { ...first.header, builds };
-	return { file, header, controller: first.controller, runs, millis, ended };
+	return { file, header, controller: first.controller, runs, placeReports, millis, ended };
 }
 
 function readText(file: string): string {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { folderHashesSchema, identitySchema } from '../../controller/identity/identity-schema.ts';
-import { type CampaignHeader, type CampaignRun, type FolderHashes, runtimeNames } from '../../model/index.ts';
+import { type CampaignHeader, type CampaignRun, type FolderHashes, type PlaceReport, runtimeNames } from '../../model/index.ts';
 import { runOptionsSchema } from '../shrink/repro/finding-record.ts';
 
 /**
@@ -10,6 +10,7 @@ import { runOptionsSchema } from '../shrink/repro/finding-record.ts';
 export type CampaignLine =
 	| { readonly type: 'campaign'; readonly header: CampaignHeader; readonly controller: Controller }
 	| { readonly type: 'run'; readonly run: CampaignRun; readonly elapsedMs: number }
+	| { readonly type: 'places'; readonly report: PlaceReport; readonly elapsedMs: number }
 	/** All host files that a program is known to use so far. */
 	| { readonly type: 'files'; readonly program: string; readonly files: FolderHashes }
 	| { readonly type: 'end'; readonly millis: number };
@@ -24,11 +25,16 @@ export interface Controller {
 
 export const formatVersion = 1;
 
+const place = z.object({ phase: z.string(), call: z.string(), target: z.string() });
+const fault = z.object({ node: z.string(), at: place.extend({ occurrence: z.int().positive() }), effect: z.string() });
+const strings = z.array(z.string());
+
 const planned = z.object({
 	options: runOptionsSchema,
 	project: z.string().nullable(),
 	mix: z.string(),
 	explore: z.literal(true).optional(),
+	fault: fault.optional(),
 	repeat: z.boolean(),
 });
 
@@ -75,6 +81,18 @@ const run = planned.omit({ repeat: true }).extend({
 	text: z.string().nullable(),
 });
 
+const placeReport = planned.pick({ options: true, project: true }).extend({
+	index: z.int().nonnegative(),
+	mode: z.enum(['default', 'on', 'all']),
+	isLast: z.boolean(),
+	places: z.array(place.extend({ stack: strings, effects: strings, tried: strings })),
+	states: strings,
+	runs: z.number(),
+	failures: z.array(z.object({ options: runOptionsSchema, fault: fault.optional(), type: z.string(), others: strings })),
+	undecided: z.array(z.object({ reason: z.string(), replay: z.string() })),
+	obstacle: z.string().optional(),
+});
+
 const line = z.discriminatedUnion('type', [
 	z.object({
 		type: z.literal('campaign'),
@@ -82,6 +100,7 @@ const line = z.discriminatedUnion('type', [
 		controller: z.object({ space: z.string(), pid: z.number(), startedAt: z.string() }),
 	}),
 	z.object({ type: z.literal('run'), run, elapsedMs: z.number() }),
+	z.object({ type: z.literal('places'), report: placeReport, elapsedMs: z.number() }),
 	z.object({ type: z.literal('files'), program: z.string(), files: folderHashesSchema }),
 	z.object({ type: z.literal('end'), millis: z.number() }),
 ]);

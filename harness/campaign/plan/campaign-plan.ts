@@ -5,6 +5,7 @@ import { defaultRuntimeOf, resolveOptions } from '../../controller/prepare/resol
 import {
 	defaultThresholds,
 	findByName,
+	type PlacesMode,
 	type PlannedRun,
 	programOf,
 	type Registry,
@@ -131,6 +132,7 @@ function matricesOf(
 		workloads: words.workload === undefined ? [null] : parseList('--workload', words.workload),
 		nemeses: mixesOf(words.nemesis),
 		strategy: strategyOf(words),
+		...placesOf(words),
 		mutants: mutantsOf(words.mutant),
 		seeds: seedsOf(words.seeds, budgetMs),
 		common: { ...common, ...(server && { server }), config },
@@ -228,6 +230,16 @@ function strategyOf({ strategy, nemesis }: CampaignArguments): string | null {
 		);
 	}
 	return strategy;
+}
+
+/** By default, only a campaign that leaves the choice of faults to Faultline tries places. */
+function placesOf({ places, nemesis, schedule, strategy }: CampaignArguments): { readonly places?: PlacesMode } {
+	if (places !== undefined) {
+		const mode = parseChoice('--places', places, ['on', 'all', 'off'] as const);
+		return mode === 'off' ? {} : { places: mode };
+	}
+	const isOpen = (nemesis === undefined || [nemesis].flat().includes(swarmName)) && schedule === undefined;
+	return isOpen && (strategy ?? swarmName) === swarmName ? { places: 'default' } : {};
 }
 
 function mutantsOf(given: string | undefined): readonly (string | null)[] {

@@ -1,6 +1,7 @@
 import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import {
+	type PlacesMode,
 	type PlannedRun,
 	type Registry,
 	type RuntimeName,
@@ -21,6 +22,8 @@ export interface CampaignMatrix {
 	readonly nemeses: readonly (readonly string[] | null)[];
 	/** The exploration strategy; `null` without one. Applies to swarms only. */
 	readonly strategy?: string | null;
+	/** Absent if no faults at places are tried. */
+	readonly places?: PlacesMode;
 	/** `null` means no mutant. */
 	readonly mutants: readonly (string | null)[];
 	readonly runtimes: readonly RuntimeName[];
@@ -139,7 +142,7 @@ function* eachSeed(ranges: readonly SeedRange[]): Generator<bigint, undefined> {
 }
 
 /** One choice for each dimension except the seed, and its position among all combinations. */
-interface Combination {
+export interface Combination {
 	readonly matrix: CampaignMatrix;
 	readonly position: number;
 	readonly runtime: RuntimeName;
@@ -149,7 +152,7 @@ interface Combination {
 	readonly mutant: string | null;
 }
 
-function combinationsOf(matrices: readonly CampaignMatrix[]): readonly Combination[] {
+export function combinationsOf(matrices: readonly CampaignMatrix[]): readonly Combination[] {
 	return matrices
 		.flatMap((matrix) =>
 			matrix.runtimes.flatMap((runtime) =>

@@ -64,13 +64,14 @@ export function createExecutor(runtime: RuntimeName, options: ExecutorOptions): 
 /** Executes every run in this thread. Required for systems that no module exports. */
 export function createLocalExecutor(environment: Omit<RunEnvironment, 'runtime' | 'onFolder'>): JobExecutor {
 	const runtimes = new Map<string | undefined, Runtime>();
+	const recordings = new Map();
 	const environmentOf = (options: TestOptions): RunEnvironment => {
 		const runtime = runtimes.get(options.image) ?? createRuntime(options);
 		runtimes.set(options.image, runtime);
 		return { ...environment, runtime };
 	};
 	return {
-		run: (planned) => runPlanned(planned, environmentOf(planned.options)),
+		run: (planned) => runPlanned(planned, { ...environmentOf(planned.options), recordings }),
 		call: (job, task) => job.run(task, environmentOf(task.options)),
 		close: async () => {},
 	};

@@ -3,6 +3,8 @@ import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import {
 	type CampaignRun,
 	type FoundFailure,
+	type PlaceReport,
+	type PlaceSlice,
 	type PlannedRun,
 	type RunRecord,
 	replayCommand,
@@ -13,6 +15,7 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
+import { type RecordingCache, runSlice } from '../places/run-slice.ts';
 
 /** The same seed gave two different runs, so no result of this system is reliable. */
 class NondeterminismError extends Error {
@@ -23,12 +26,16 @@ class NondeterminismError extends Error {
 export interface ExecutedRun extends CampaignRun {
 	/** See `RunRecord`. */
 	readonly usedFiles?: readonly string[];
+	/** The result of a slice that has finished. The other fields then mean nothing. */
+	readonly placeReport?: PlaceReport;
 }
 
 /** The environment of a campaign's run. */
 export interface PlannedEnvironment extends RunEnvironment {
 	/** Called as soon as a simulation has failed, before it is repeated. */
 	onFound?(failure: FoundFailure): void;
+	/** Shared by the slices that one thread runs in a campaign. */
+	readonly recordings?: RecordingCache;
 }
 
 /**
@@ -44,6 +51,10 @@ export async function runPlanned(planned: PlannedRun, environment: PlannedEnviro
 		directory = path;
 	};
 	try {
+		if (planned.slice !== undefined) {
+			const placeReport = await reportOn(planned, planned.slice, environment);
+			return { ...describe(planned), ...withoutVerdict, result: 'valid', millis: millis(), placeReport };
+		}
 		const run = await execute(planned, { ...environment, onFolder });
 		const replay = run.call ?? replayCommand(run.options);
 		const used = run.usedFiles && { usedFiles: run.usedFiles };
@@ -60,6 +71,15 @@ export function failedRun(planned: PlannedRun, error: unknown, millis: number): 
 	return { ...describe(planned), ...failed(error, null), millis };
 }
 
+async function reportOn(
+	{ options, project }: PlannedRun,
+	slice: PlaceSlice,
+	{ out: _, onFound: __, recordings = new Map(), ...quiet }: PlannedEnvironment,
+): Promise<PlaceReport> {
+	const runtime = createSimulation({ keepTrace: false });
+	return { options, project, ...slice, ...(await runSlice(options, slice, recordings, { ...quiet, runtime })) };
+}
+
 function execute(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
 	const { options } = planned;
 	if (planned.explore)
@@ -68,8 +88,13 @@ function execute(planned: PlannedRun, environment: PlannedEnvironment): Promise<
 }
 
 async function simulate(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
-	const { options, repeat } = planned;
+	const { options, repeat, failedWith } = planned;
 	const { out, onFolder, onFound, ...quiet } = environment;
+	if (failedWith !== undefined) {
+		const run = await runTest(options, { ...environment, runtime: createSimulation() });
+		compare({ verdict: { valid: false, traceHash: failedWith } }, run);
+		return run;
+	}
 	const runtime = createSimulation({ keepTrace: false });
 	const first = await runTest(options, { ...quiet, runtime }).catch((error) =>
 		recordFailure(error, planned, environment),
@@ -114,7 +139,10 @@ async function exploreSeed(planned: PlannedRun, environment: PlannedEnvironment)
  * Throws a `NondeterminismError` unless both runs and their verdicts are equal. A checker that timed out in one of
  * them is not compared.
  */
-function compare({ verdict: first }: RunRecord, { verdict: second }: RunRecord): void {
+function compare(
+	{ verdict: first }: { readonly verdict: Pick<Verdict, 'valid' | 'traceHash'> },
+	{ verdict: second }: RunRecord,
+): void {
 	if (first.traceHash !== second.traceHash) {
 		throw new NondeterminismError(
 			`The run is not deterministic: the same seed gave the trace hash ${first.traceHash}, then ${second.traceHash}. ` +
@@ -136,6 +164,7 @@ type Description = Pick<
 	| 'project'
 	| 'mix'
 	| 'explore'
+	| 'fault'
 	| 'options'
 	| 'system'
 	| 'workload'
@@ -146,13 +175,14 @@ type Description = Pick<
 	| 'replay'
 >;
 
-function describe({ options, project, mix, explore }: PlannedRun): Description {
+function describe({ options, project, mix, explore, fault }: PlannedRun): Description {
 	const { system, workload, nemeses, mutant, runtime, seed } = options;
 	const replay = replayCommand(options);
 	return {
 		project,
 		mix,
 		...(explore && { explore }),
+		...(fault && { fault }),
 		system,
 		workload,
 		nemeses,
@@ -193,15 +223,22 @@ export function anomaliesOf({ checkers }: Verdict): CampaignRun['anomalies'] {
 	);
 }
 
+const withoutVerdict = {
+	reason: null,
+	operations: { ok: 0, fail: 0, info: 0 },
+	traceHash: null,
+	anomalies: [],
+	directory: null,
+	text: null,
+} as const;
+
 function failed(error: unknown, directory: string | null): Judgement {
 	const reason = textOfError(error);
 	return {
+		...withoutVerdict,
 		result: 'error',
 		...(error instanceof NondeterminismError && { nondeterministic: true }),
 		reason,
-		operations: { ok: 0, fail: 0, info: 0 },
-		traceHash: null,
-		anomalies: [],
 		directory,
 		text: reason,
 	};

@@ -7,9 +7,11 @@ import {
 	type CampaignSummary,
 	closingLine,
 	commandLine,
+	describeCoverage,
 	describeSystem,
 	type Outcome,
 	outcomeWith,
+	placeCoverageOf,
 	type Registry,
 	shortfallsOf,
 } from '../../model/index.ts';
@@ -85,7 +87,11 @@ function outcomeOfAll(summary: CampaignSummary): Outcome {
 		return outcomeWith({ verdict, reason: shortfalls.map(({ message }) => `${message}.`).join(' ') });
 	}
 	const faults = [...new Set(summary.runs.flatMap(({ nemeses }) => nemeses))].sort().join(', ');
-	const reason = `No checker found an anomaly: ${closingLine(summary.runs)}. Nemeses: ${faults || 'none'}.`;
+	const places = placeCoverageOf(summary.placeReports ?? []).map(
+		(coverage) =>
+			` Places of ${coverage.test}: ${coverage.obstacle === undefined ? describeCoverage(coverage) : 'none tried'}.`,
+	);
+	const reason = `No checker found an anomaly: ${closingLine(summary.runs)}. Nemeses: ${faults || 'none'}.${places.join('')}`;
 	return outcomeWith({ verdict: 'valid', reason });
 }
 

@@ -5,7 +5,7 @@ import { jobsDefault } from '../../campaign/plan/resolved-campaign.ts';
 import { firstOfEachKind, type ShrunkFailure } from '../../campaign/shrink-failures.ts';
 import { createExecutor } from '../../campaign/workers/executor.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type CampaignRun, commandLine } from '../../model/index.ts';
+import { type CampaignSummary, commandLine, placesMix } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import type { LoadedConfig } from '../../options/config.ts';
 import type { PostProcessing } from '../agents/campaign-outcomes.ts';
@@ -24,19 +24,19 @@ export interface RecordingEnvironment extends CommandEnvironment {
 
 /** Updates the folder of findings after a campaign, and prints what has changed. */
 export async function recordAndPrint(
-	runs: readonly CampaignRun[],
+	summary: CampaignSummary,
 	failures: readonly ShrunkFailure[],
 	{ loaded, folder, jobs, runTimeoutMs, output, workerFile }: RecordingEnvironment,
 ): Promise<PostProcessing['findings']> {
 	const { registry, file } = loaded;
-	const left = firstOfEachKind(runs).length - failures.length;
+	const left = firstOfEachKind(summary.runs).length - failures.length;
 	if (left > 0)
 		output.note(
 			`${countOf(left, 'kind')} of failures not recorded in ${folder}: a finding needs a shrunk run. If time ran out, increase --shrink-budget`,
 		);
 	const changed = await interruptible(output.note, (signal) => {
 		const common = { registry, versions, signal, workerFile, configFile: file, runTimeoutMs };
-		return recordCampaign(runs, failures, {
+		return recordCampaign(summary, failures, {
 			...{ folder, registry, jobs },
 			onSymptom: (type, id) =>
 				output.line(`\`${type}\` counts as a symptom of ${id}: it occurs in every run of that finding.`),
@@ -64,7 +64,8 @@ function printFindings(changed: readonly Finding[], folder: string, output: Outp
 export function formatFinding({ finding }: Finding): string {
 	const { state, id, rate, cleanRuns, first } = finding;
 	const commit = first.commit === undefined ? '' : ` (${first.commit.slice(0, 8)})`;
-	const share = `in ${rate.shown} of ${countOf(rate.runs, 'run')}`;
+	const isAtPlace = finding.test.mix === placesMix && finding.test.options.schedule !== undefined;
+	const share = isAtPlace ? `at ${finding.shape[0] ?? 'a place'}` : `in ${rate.shown} of ${countOf(rate.runs, 'run')}`;
 	const since = `since ${first.at.slice(0, 10)}${commit}`;
 	const pause =
 		cleanRuns === 0 ? '' : `; not in the last ${cleanRuns}, fixed after ${cleanRunsNeeded(rate)} without it`;

@@ -1,5 +1,13 @@
 import { runKey } from '../../campaign/plan/plan.ts';
-import { type CampaignReporter, type CampaignRun, closingLine, type PlannedRun } from '../../model/index.ts';
+import {
+	type CampaignReporter,
+	type CampaignRun,
+	closingLine,
+	describeCoverage,
+	type PlannedRun,
+	placeCoverageOf,
+	placesMix,
+} from '../../model/index.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import type { Output } from '../print/output.ts';
 import { startProgress } from '../print/progress.ts';
@@ -29,6 +37,8 @@ export class CampaignView {
 	#planned: number | null = null;
 	#budgetMs: number | null = null;
 	#lastFailure: CampaignRun | undefined;
+	/** The coverage of each test with places. */
+	#places: readonly string[] = [];
 
 	constructor(earlier = 0, now: () => number = () => performance.now()) {
 		this.#earlier = earlier;
@@ -46,13 +56,20 @@ export class CampaignView {
 			this.#running.delete(runKey(run));
 			this.#ended.push(run);
 			if (run.result !== 'valid') this.#lastFailure = run;
+			// The plan does not count the runs that record failures at places.
+			if (run.mix === placesMix && this.#planned !== null) this.#planned++;
+		},
+		onPlaces: (reports) => {
+			this.#places = placeCoverageOf(reports)
+				.filter(({ obstacle }) => obstacle === undefined)
+				.map(describeCoverage);
 		},
 	};
 
 	/** One line for a log. */
 	line(): string {
 		const within = this.#budgetMs === null ? '' : ` of ${formatDuration(this.#budgetMs * 1e6)}`;
-		return `${this.#count()}: ${closingLine(this.#ended)}; ${formatDuration(this.#elapsed() * 1e6, 1)}${within}`;
+		return `${this.#count()}: ${[closingLine(this.#ended), ...this.#places].join('; ')}; ${formatDuration(this.#elapsed() * 1e6, 1)}${within}`;
 	}
 
 	/** For a terminal: also the current runs, the rate and the last failure. */
@@ -64,6 +81,7 @@ export class CampaignView {
 		const lines = [
 			[this.#bar(), this.#count(), this.#pace()].filter((part) => part !== '').join('  '),
 			closingLine(this.#ended),
+			...this.#places,
 			...running,
 			...(failed === undefined ? [] : [`last failure: ${nameOf(failed, failed.mix)}, ${failed.result}`]),
 		];

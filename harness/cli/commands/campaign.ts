@@ -2,6 +2,7 @@ import { chooseReporters } from '../../campaign/choose-reporters.ts';
 import { executeCampaign } from '../../campaign/execute-campaign.ts';
 import { codeVersion } from '../../campaign/findings/code-version.ts';
 import { readBaseline } from '../../campaign/journal/read-baseline.ts';
+import { checkPlaces } from '../../campaign/places/place-tests.ts';
 import { changesDuring } from '../../campaign/plan/builds.ts';
 import { checkPlan, checkRuns, planFrom, replayPlanFrom } from '../../campaign/plan/campaign-plan.ts';
 import { jobsOf, type ResolvedCampaign } from '../../campaign/plan/resolved-campaign.ts';
@@ -62,6 +63,9 @@ const campaignOptions = {
 	runtime: text('sim, process or docker; several run sequentially [default: sim]'),
 	project: text('Config projects to run: a,b [default: all]'),
 	strategy: text('Fault exploration strategy: random, swarm, pct or coverage [default: swarm, for --nemesis swarm]'),
+	places: text(
+		'Faults at each file call of a Linux program: on, all (until all are tried), off [default: on without --nemesis]',
+	),
 	seeds: text('1..200, 7, 3,5,8, or 1.. for as many as the budget allows [default: 1..20, or 1.. with a budget]'),
 	shard: text('Run one shard of the campaign: 2/5. `faultline report --merge` merges the shards'),
 	budget: text('Time budget; when it runs out, running simulations are stopped too: 10m'),
@@ -131,8 +135,12 @@ export const campaign: Command = defineCommand({
 		const budgetMs = parseDurationMs('--shrink-budget', shrinkBudget);
 		const again = args['last-failed'] ? runsNamedBy(args) : null;
 		const programs = program && { system: undefined, systems: against ? [program, against] : [program] };
-		const resolved = again === null ? planFrom({ ...args, ...programs }, loaded, config) : replayPlanFrom(args, loaded);
+		// Two builds have different places, so their runs could not be compared.
+		const places = args.places ?? (against && 'off');
+		const resolved =
+			again === null ? planFrom({ ...args, ...programs, places }, loaded, config) : replayPlanFrom(args, loaded);
 		checkPlan(resolved, loaded);
+		checkPlaces(resolved.matrices, loaded.registry);
 		const reporters = chooseReporters(resolved.reporters, resolved.out, loaded.registry, output);
 		// Read it first: the new campaign may overwrite the same journal.
 		const baseline = args.compare === undefined ? undefined : baselineOf(args.compare, resolved);
@@ -163,7 +171,7 @@ export const campaign: Command = defineCommand({
 		const findings =
 			folder === undefined || isPart
 				? undefined
-				: await recordAndPrint(summary.runs, failures, { ...environment, loaded, folder, ...resolved });
+				: await recordAndPrint(summary, failures, { ...environment, loaded, folder, ...resolved });
 		if (program !== undefined && against !== undefined)
 			for (const line of formatDifferences(summary.runs, program.system, against.system)) output.line(line);
 		const compared = { ...summary, ...(baseline && { baseline }) };

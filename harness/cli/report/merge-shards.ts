@@ -50,7 +50,7 @@ export async function mergeShards(
 	const folder = args.findings ?? config.findings;
 	const recording = { ...environment, loaded, jobs: null, runTimeoutMs: runTimeoutMsDefault };
 	const findings =
-		folder === undefined ? undefined : await recordAndPrint(summary.runs, failures, { ...recording, folder });
+		folder === undefined ? undefined : await recordAndPrint(summary, failures, { ...recording, folder });
 	return endCampaign(summary, { ...args, reporters, registry, output, after: { shrunk: failures, findings } });
 }
 
@@ -93,6 +93,7 @@ function withFolder(run: CampaignRun, from: string, out: string, output: Output)
 function keepJournal(out: string, header: Parameters<typeof Journal.begin>[1], summary: CampaignSummary): void {
 	const journal = Journal.begin(out, header, { space: processSpace(), pid: process.pid, startedAt: '' });
 	for (const run of summary.runs) journal.append(run, summary.millis);
+	for (const report of summary.placeReports ?? []) journal.places(report, summary.millis);
 	journal.end(summary.millis);
 	journal.close();
 }

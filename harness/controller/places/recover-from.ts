@@ -1,16 +1,7 @@
 import { AssertionLog } from '../../model/assertions/assertion-log.ts';
-import {
-	type CheckerInput,
-	type FaultEvent,
-	type GeneratorEvent,
-	History,
-	maskError,
-	type PowerOutcome,
-} from '../../model/index.ts';
+import { type FaultEvent, type GeneratorEvent, History, type PowerOutcome } from '../../model/index.ts';
 import type { CrashState } from '../../runtimes/place-observer.ts';
-import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import { driveTest } from '../drive/drive-test.ts';
-import { check } from '../judge/check.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
 import { deploy, type RunEnvironment } from '../run-test.ts';
@@ -18,6 +9,7 @@ import { Tour } from '../steps/tour.ts';
 import { Work } from '../steps/work.ts';
 import { type HistoryUntil, historyUntil } from './history-until.ts';
 import type { Moment } from './record-tour.ts';
+import { quickStartLimit, type Sign, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
 
 /** A crash of the only node of a recorded tour. */
 export interface RecordedCrash {
@@ -26,19 +18,6 @@ export interface RecordedCrash {
 	/** The disk that the crash leaves. */
 	readonly state: CrashState;
 }
-
-/** Why a state looks wrong. It accuses nobody: only a whole run with that crash does. */
-export interface Suspicion {
-	readonly checker: string;
-	/** The type of the anomaly. */
-	readonly type: string;
-	readonly message: string;
-}
-
-/** A start may take this many times as long as the first one, and at least `startMsMin`. */
-const startFactor = 10;
-const startMsMin = 5_000;
-const failedStartsMax = 3;
 
 /**
  * Starts one node on the disk that a crash leaves, checks its recovery as a run with `--steps` does, and judges the
@@ -53,23 +32,8 @@ export async function recoverFrom(crash: RecordedCrash, environment: RunEnvironm
 	if (test.nodes.length !== 1) throw new Error(`Expected a tour of one node, got ${test.nodes.length}`);
 	const past = historyUntil(crash.moment, crash.effect);
 	const recorded = { history: historyOf([...past.events, ...past.completions]), faults: [...past.faults] };
-	try {
-		const unrecovered = await runRecovery(crash, past, recorded, environment);
-		return (await findAnomaly(test, recorded)) ?? unrecovered;
-	} catch (error) {
-		const type = error instanceof RuntimeError ? failureTypes[error.reason] : undefined;
-		if (type === undefined) throw maskError(error);
-		return { checker: 'programs', type, message: maskError(error as RuntimeError).message };
-	}
+	return suspicionOf(test, recorded, () => runRecovery(crash, past, recorded, environment));
 }
-
-const failureTypes: Partial<Record<RuntimeError['reason'], string>> = {
-	'program-failed': 'node-crashed',
-	'node-exited': 'node-crashed',
-	'node-not-ready': 'failed-start',
-	'event-storm': 'event-storm',
-	'endless-loop': 'endless-loop',
-};
 
 function historyOf(events: readonly GeneratorEvent[]): History {
 	const history = new History();
@@ -80,22 +44,25 @@ function historyOf(events: readonly GeneratorEvent[]): History {
 	return history;
 }
 
-/** Appends its operations and faults to `recorded`. Returns a suspicion if the node did not recover. */
+/** Appends its operations and faults to `recorded`. See `whyIncomplete`. */
 async function runRecovery(
 	{ moment, state }: RecordedCrash,
 	past: HistoryUntil,
 	recorded: { readonly history: History; readonly faults: FaultEvent[] },
 	environment: RunEnvironment,
-): Promise<Suspicion | undefined> {
+): Promise<Sign | undefined> {
 	const { startNanos } = moment.recording;
 	const test = withoutInspection(moment.recording.test);
 	const { options, workload } = test;
-	const waitMs = Math.max(startMsMin, (startFactor * startNanos) / 1e6);
-	const tour = new Tour(options, workload, {
-		work: new Work(moment.work, [...past.events]),
-		completions: past.completions,
-		startLimit: { waitMs, failedStarts: failedStartsMax },
-	});
+	const tour = new Tour(
+		options,
+		workload,
+		{
+			work: new Work(moment.work, [...past.events]),
+			completions: past.completions,
+		},
+		quickStartLimit(startNanos),
+	);
 	const firstProcess = firstUnusedProcess(recorded.history, options.concurrency);
 	const plan: TestPlan = { nemeses: tour.nemeses, generator: tour, tour, firstProcess, triggers: [], waiting: [] };
 	const cluster = await deploy(test, plan, environment, undefined, {
@@ -112,10 +79,7 @@ async function runRecovery(
 			signal: environment.signal,
 			onDeployed: undefined,
 		});
-		if (tour.isComplete) return undefined;
-		return cluster.startingNodes().size > 0
-			? { checker: 'recovery', type: 'failed-start', message: 'The node did not start again' }
-			: { checker: 'recovery', type: 'no-recovery', message: 'The node started, but operations kept failing' };
+		return whyIncomplete(tour, cluster);
 	} finally {
 		await cluster.shutdown();
 	}
@@ -131,14 +95,4 @@ function withoutInspection(test: PreparedTest): PreparedTest {
 function firstUnusedProcess(history: History, concurrency: number): number {
 	const highest = Array.from(history.columns.processes).reduce((a, b) => Math.max(a, b), -1);
 	return (Math.floor(highest / concurrency) + 1) * concurrency;
-}
-
-/** An anomaly that still needs a control run counts too. */
-async function findAnomaly({ checks, options }: PreparedTest, input: CheckerInput): Promise<Suspicion | undefined> {
-	const deciding = checks.filter(({ name }) => name !== 'statistics');
-	for (const [checker, result] of Object.entries(await check(input, deciding, options.checkTimeoutMs))) {
-		const anomaly = (result.valid === false ? result.anomalies[0] : undefined) ?? result.unconfirmed?.[0];
-		if (anomaly !== undefined) return { checker, type: anomaly.type, message: anomaly.message };
-	}
-	return undefined;
 }

@@ -4,6 +4,7 @@ import { idleCrashesOf } from '../faults/idle-crashes.ts';
 import { Strikes } from '../faults/strikes.ts';
 import { scenarioGenerator, scenarioNemeses, scenarioStrikes } from '../recorded-run/scenario-generator.ts';
 import type { FaultTrigger } from '../schedule/plan-schedule.ts';
+import type { StartLimit } from '../steps/step.ts';
 import { Tour } from '../steps/tour.ts';
 import type { PreparedTest } from './prepare-test.ts';
 import { testGenerator } from './test-generator.ts';
@@ -26,11 +27,19 @@ export interface TestPlan {
 	readonly firstProcess?: number;
 }
 
+/** The plan of a run with `--steps`. */
+export function planTour(
+	{ options, workload, nemeses, schedule: planned }: PreparedTest,
+	startLimit?: StartLimit,
+): TestPlan & { readonly tour: Tour } {
+	const tour = new Tour(options, workload, undefined, startLimit);
+	const all = [...nemeses, ...(planned?.nemeses ?? []), ...tour.nemeses];
+	return { nemeses: all, generator: tour, tour, triggers: [], strikes: new Strikes(planned?.strikes), waiting: [] };
+}
+
 /** Creates the operations and faults of a run, from its scenario or from its workload and nemeses. */
-export function planTest(
-	{ options, workload, nemeses, program, schedule: planned }: PreparedTest,
-	schedule: Generator | undefined,
-): TestPlan {
+export function planTest(test: PreparedTest, schedule: Generator | undefined): TestPlan {
+	const { options, workload, nemeses, program, schedule: planned } = test;
 	const { scenario, recoveryMs } = options;
 	if (scenario !== undefined) {
 		return {
@@ -41,12 +50,8 @@ export function planTest(
 			waiting: [],
 		};
 	}
+	if (options.steps !== undefined) return planTour(test);
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
-	if (options.steps !== undefined) {
-		const tour = new Tour(options, workload);
-		const strikes = new Strikes(planned?.strikes);
-		return { nemeses: [...chosen, ...tour.nemeses], generator: tour, tour, triggers: [], strikes, waiting: [] };
-	}
 	// A program written against `NodeContext` starts at once. A given schedule has its own times.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined;
 	return {

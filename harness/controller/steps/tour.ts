@@ -23,7 +23,6 @@ export interface Resumption {
 	readonly work: Work;
 	/** The completions of the operations that were pending at the crash. */
 	readonly completions: readonly GeneratorEvent[];
-	readonly startLimit: StartLimit;
 }
 
 /** Six minutes outlast the common five-minute lease, as in `awaitRecovery`. */
@@ -51,7 +50,7 @@ export class Tour implements Generator {
 	#step: Step = { generator: nothing };
 	#completions: GeneratorEvent[] = [];
 
-	constructor(options: TestOptions, workload: Workload, resumption?: Resumption) {
+	constructor(options: TestOptions, workload: Workload, resumption?: Resumption, ownLimit?: StartLimit) {
 		const restarts = new Restarts();
 		this.#resumption = resumption;
 		this.#unheard = resumption?.completions ?? [];
@@ -59,7 +58,7 @@ export class Tour implements Generator {
 		this.#idleCrashes = workload.preparation === undefined ? [] : [idleKill, idlePowerFailure];
 		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes];
 		const waitMs = options.recoveryLimitMs ?? startWaitMs;
-		const startLimit = resumption?.startLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
+		const startLimit = ownLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
 		const node = createRandom(options.seed, 'tour').pick(nodesOf(options));
 		this.#context = { options, workload, work: this.work, restarts, startLimit, node };
 	}

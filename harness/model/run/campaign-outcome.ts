@@ -1,6 +1,7 @@
 import type { Validity } from '../checker/verdict.ts';
 import { countOf } from '../support/words.ts';
 import type { CampaignResult, CampaignRun, CampaignSummary, Thresholds } from './campaign.ts';
+import { describeCoverage, type PlaceCoverage, placeCoverageOf } from './place-search.ts';
 import { countPlaces } from './places.ts';
 
 /** The thresholds of a campaign that sets none: no unknown run, no error, at least one run. */
@@ -44,7 +45,7 @@ export function campaignExitCode(summary: CampaignSummary): 0 | 1 | 2 | 255 {
 }
 
 /** All reasons why a campaign does not pass; empty if it passes. */
-export function shortfallsOf({ runs, thresholds, missing }: CampaignSummary): readonly Shortfall[] {
+export function shortfallsOf({ runs, thresholds, missing, placeReports = [] }: CampaignSummary): readonly Shortfall[] {
 	const { unknownShareMax, errorShareMax, runsMin, okShareMin } = thresholds;
 	const counts = countResults(runs);
 	const shareOf = (count: number): number => (runs.length === 0 ? 0 : count / runs.length);
@@ -81,6 +82,7 @@ export function shortfallsOf({ runs, thresholds, missing }: CampaignSummary): re
 			message: `${percent(okShare)} of the operations succeeded, expected at least ${percent(okShareMin)}`,
 		},
 		missedPlaces(runs, thresholds),
+		...placeCoverageOf(placeReports).map(untriedPlaces),
 	];
 	return shortfalls.filter((shortfall) => shortfall !== false);
 }
@@ -92,6 +94,14 @@ function missedPlaces(runs: readonly CampaignRun[], { reachedShareMin = 0 }: Thr
 	const reached = places.filter((place) => place.reached > 0).length;
 	const message = `The runs reached ${reached} of ${countOf(places.length, 'place')}, expected at least ${percent(reachedShareMin)}`;
 	return reached / places.length < reachedShareMin && { exitCode: 2, message };
+}
+
+/** Only for places that were asked for. By default they get a share of the budget, and the coverage says how far it reached. */
+function untriedPlaces(coverage: PlaceCoverage): Shortfall | false {
+	const { test, mode, obstacle, isComplete, undecided } = coverage;
+	if (mode !== 'default' && obstacle !== undefined) return { exitCode: 2, message: `No place of ${test} was tried` };
+	const message = `Expected a verdict for all trials at the places of ${test}, got ${describeCoverage(coverage)}`;
+	return mode === 'all' && (!isComplete || undecided.length > 0) && { exitCode: 2, message };
 }
 
 /** The share of successful operations in all runs; 0 without operations. */

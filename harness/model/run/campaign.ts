@@ -1,6 +1,8 @@
 import type { UnsimulatedCall } from '../checker/unsimulated.ts';
 import type { ReviewItem } from '../checker/verdict.ts';
+import type { PlaceFault } from '../fault/place.ts';
 import type { Places } from '../node/assertions.ts';
+import type { PlaceReport, PlaceSlice } from './place-search.ts';
 import type { ProgramIdentity } from './program-identity.ts';
 import type { TestOptions } from './run.ts';
 import type { RuntimeName } from './runtime-traits.ts';
@@ -64,6 +66,12 @@ export interface PlannedRun {
 	readonly mix: string;
 	/** The strategy `coverage`: further runs of this seed branch off where it reached a new state. */
 	readonly explore?: true;
+	/** In the mix `places`: the fault of its schedule at the earliest place that shows the anomaly. */
+	readonly fault?: PlaceFault;
+	/** Set if a slice has found that the run fails. It is then recorded at once, and must have this trace hash. */
+	readonly failedWith?: string;
+	/** If set, this is no run but a slice of the trials at the places of `options`. Its result is a `PlaceReport`. */
+	readonly slice?: PlaceSlice;
 	/** The run is executed twice and compared, even if its verdict is valid. */
 	readonly repeat: boolean;
 }
@@ -80,7 +88,7 @@ export interface CampaignPlan {
 }
 
 /** One run of a campaign, for reporters. It is plain JSON data, because workers send it and blob files store it. */
-export interface CampaignRun extends Omit<PlannedRun, 'repeat'> {
+export interface CampaignRun extends Omit<PlannedRun, 'repeat' | 'slice' | 'failedWith'> {
 	readonly system: string;
 	readonly workload: string;
 	/** Names of nemeses; empty for none. */
@@ -136,6 +144,8 @@ export interface CampaignAnomaly {
 export interface CampaignSummary {
 	/** In order of completion. */
 	readonly runs: readonly CampaignRun[];
+	/** The results of faults at places. Absent if none were tried. */
+	readonly placeReports?: readonly PlaceReport[];
 	/** Wall time of the campaign. */
 	readonly millis: number;
 	readonly thresholds: Thresholds;
@@ -171,6 +181,8 @@ export interface CampaignReporter {
 	/** Called before `onRunEnd`, as soon as a simulation has failed. */
 	onFound?(failure: FoundFailure): void;
 	onRunEnd?(run: CampaignRun): void;
+	/** Called with all reports so far when a slice of the trials at places has ended. */
+	onPlaces?(reports: readonly PlaceReport[]): void;
 	onEnd?(summary: CampaignSummary): void;
 }
 

@@ -17,6 +17,7 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 import { runsBy } from '../describe-run.ts';
 import { Anomalies } from './anomalies.tsx';
 import { Comparison } from './comparison.tsx';
+import { FaultPlaces } from './fault-places.tsx';
 import { Flaky, Slowest } from './flaky-and-slow.tsx';
 import { Matrix, results } from './matrix.tsx';
 import { Places } from './places.tsx';
@@ -34,6 +35,7 @@ export function campaignPage(summary: CampaignSummary): string {
 				<Matrix runs={runs} />
 				{baseline !== undefined && <Comparison runs={runs} millis={millis} baseline={baseline} />}
 				<Anomalies runs={runs} />
+				<FaultPlaces summary={summary} />
 				<Inconclusive runs={runs} />
 				<ToReview runs={runs} />
 				<Places runs={runs} />

@@ -1,0 +1,44 @@
+import {
+	type CampaignRun,
+	defaultThresholds,
+	type EffectKind,
+	type Fault,
+	type PlaceCoverage,
+	placeCoverageOf,
+} from '../../model/index.ts';
+import { PlaceSearch } from '../places/place-search.ts';
+import { runCampaign } from '../run-campaign.ts';
+import type { Finding } from './finding-files.ts';
+import type { PlantedEnvironment } from './planted.ts';
+
+export interface FreshPlacesEnvironment extends PlantedEnvironment {
+	readonly signal: AbortSignal;
+	readonly firstSeed: bigint;
+	readonly budgetMs: number | null;
+}
+
+/**
+ * Tries all places of a finding's test in new recordings, because a fix may only have moved the bug to another place.
+ * Returns the runs that fail. The coverage is undefined if no slice has finished.
+ */
+export async function tryFreshPlaces(
+	finding: Finding,
+	{ executor, jobs, signal, firstSeed, budgetMs }: FreshPlacesEnvironment,
+): Promise<{ readonly runs: readonly CampaignRun[]; readonly coverage: PlaceCoverage | undefined }> {
+	const { schedule: _, ...recorded } = finding.finding.test.options;
+	const kinds = [
+		...new Set(['kill' as const, ...finding.options.scenario.faults.flatMap(({ fault }) => kindsOf(fault))]),
+	];
+	const test = { options: { ...recorded, seed: String(firstSeed) }, project: null, kinds, mode: 'all' } as const;
+	const { runs, placeReports = [] } = await runCampaign(
+		[{ runs: [], searches: [new PlaceSearch(test, null)], jobs }],
+		{ budgetMs, bail: null, thresholds: defaultThresholds },
+		{ reporters: [], signal, run: (planned, leftMs) => executor.run(planned, leftMs) },
+	);
+	return { runs, coverage: placeCoverageOf(placeReports)[0] };
+}
+
+function kindsOf(fault: Fault): readonly EffectKind[] {
+	if (fault.kind === 'syscall-error') return fault.at.call === 'sync' ? ['error', 'power-failure'] : ['error'];
+	return fault.kind === 'crash' && fault.unsynced !== undefined ? ['power-failure'] : [];
+}

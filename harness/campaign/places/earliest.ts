@@ -1,0 +1,75 @@
+import { type EffectKind, kindOfEffect, type PlaceEffect } from '../../model/index.ts';
+import type { RecordedCall } from './recording.ts';
+
+/** A fault at a recorded call. */
+export interface Cause {
+	readonly call: RecordedCall;
+	readonly effect: PlaceEffect;
+}
+
+export interface CauseSearch {
+	/** The calls of the recording. */
+	readonly calls: readonly RecordedCall[];
+	readonly kinds: readonly EffectKind[];
+	/** Whether a whole run with this fault has the anomaly. */
+	fails(cause: Cause): Promise<boolean>;
+}
+
+/**
+ * Returns the mildest and earliest fault with the anomaly of a failed trial. A bug opens a window in which every crash
+ * shows it, and the call that opens the window is nearest to the cause.
+ */
+export async function earliestCause(failed: Cause, search: CauseSearch): Promise<Cause> {
+	const mildest = (await firstFailing(milderThan(failed, search), search)) ?? failed;
+	const start = kindOfEffect(mildest.effect) === 'error' ? mildest : await startOfWindow(mildest, search);
+	return (await firstFailing(earlierAlike(start, search), search)) ?? start;
+}
+
+async function firstFailing(causes: readonly Cause[], search: CauseSearch): Promise<Cause | undefined> {
+	for (const cause of causes) if (await search.fails(cause)) return cause;
+	return undefined;
+}
+
+/** The same code may open the window many times. These are the first call on the same file, and the first one while serving. */
+function earlierAlike({ call, effect }: Cause, { calls }: CauseSearch): readonly Cause[] {
+	const isAlike = ({ index, at }: RecordedCall): boolean =>
+		index < call.index && at.call === call.at.call && at.target === call.at.target;
+	const alike = calls.filter(isAlike);
+	const chosen = new Set([alike[0], alike.find(({ at }) => at.phase === 'serving')]);
+	return [...chosen].flatMap((one) => (one === undefined ? [] : { call: one, effect }));
+}
+
+/** A failed call changes nothing, like a kill before it. A failed sync is followed by a power failure. */
+function milderThan({ call, effect }: Cause, { calls, kinds }: CauseSearch): readonly Cause[] {
+	const lost: readonly Cause[] = kinds.includes('power-failure') ? [{ call, effect: 'lost' }] : [];
+	const kill: Cause = { call, effect: 'kill' };
+	if (effect === 'kill') return [];
+	if (kindOfEffect(effect) === 'power-failure') return effect === 'lost' ? [kill] : [kill, ...lost];
+	if (call.at.call === 'sync') return [kill, ...lost];
+	const before = calls.findLast(({ index, node }) => index < call.index && node === call.node);
+	return before === undefined ? [] : [{ call: before, effect: 'kill' }];
+}
+
+/**
+ * Steps back through the node's calls until a crash passes, and then bisects. The steps end at multiples of growing
+ * powers of two, so that searches from different calls share their runs.
+ */
+async function startOfWindow({ call, effect }: Cause, search: CauseSearch): Promise<Cause> {
+	const own = search.calls.filter(({ node }) => node === call.node);
+	const failsAt = (position: number): Promise<boolean> => search.fails({ call: own[position]!, effect });
+	let failing = own.indexOf(call);
+	let passing = -1;
+	for (let step = 1; failing > 0 && passing === -1; step *= 4) {
+		const position = Math.floor((failing - 1) / step) * step;
+		if (await failsAt(position)) failing = position;
+		else passing = position;
+	}
+	while (failing - passing > 1) {
+		const position = Math.floor((failing + passing) / 2);
+		if (await failsAt(position)) failing = position;
+		else passing = position;
+	}
+	const start: Cause = { call: own[failing]!, effect };
+	const kill: Cause = { ...start, effect: 'kill' };
+	return effect !== 'kill' && (await search.fails(kill)) ? kill : start;
+}

@@ -1,0 +1,118 @@
+import {
+	describeFaultAtPlace,
+	type EffectKind,
+	kindOfEffect,
+	type PlaceEffect,
+	type PlaceFailure,
+	type PlaceFault,
+	type TestOptions,
+} from '../../model/index.ts';
+import { type Cause, earliestCause } from './earliest.ts';
+import type { Recording } from './recording.ts';
+import { type Invalid, shows, type TrialResult } from './trial-result.ts';
+import { faultAt } from './whole-runs.ts';
+
+/** See `WholeRuns`. */
+export interface Runs {
+	readonly recording: Recording;
+	optionsOf(faults: readonly PlaceFault[]): TestOptions;
+	quick(faults: readonly PlaceFault[]): Promise<TrialResult>;
+	verdict(faults: readonly PlaceFault[]): Promise<TrialResult>;
+}
+
+interface OpenFailure extends PlaceFailure {
+	/** The results of the trials that it explains. */
+	readonly results: readonly Invalid[];
+	readonly others: string[];
+}
+
+/** Confirms the suspicions of a slice, and attributes each to its earliest cause. */
+export class Failures {
+	readonly #runs: Runs;
+	readonly #kinds: readonly EffectKind[];
+	readonly #all: OpenFailure[] = [];
+	/** The failure of the recording itself. It explains every trial with the same anomalies. */
+	readonly #ofRecording: OpenFailure | undefined;
+	/** For each kind of crash, the failure that began at an earlier call, while no such crash has passed since. */
+	readonly #windows = new Map<PlaceEffect, { readonly failure: OpenFailure; readonly from: number }>();
+
+	constructor(runs: Runs, kinds: readonly EffectKind[]) {
+		this.#runs = runs;
+		this.#kinds = kinds;
+		const { options, result } = runs.recording;
+		if (result.kind === 'invalid') this.#ofRecording = this.#push({ options }, result, result);
+	}
+
+	list(): readonly PlaceFailure[] {
+		return this.#all.map(({ results: _, ...failure }) => failure);
+	}
+
+	passed({ effect }: Cause): void {
+		this.#windows.delete(effect);
+	}
+
+	/** Groups a trial under a known failure that explains its anomalies. Returns false if there is none. */
+	group({ call, effect }: Cause, suspicion: Invalid): boolean {
+		const milder: readonly PlaceEffect[] = effect === 'kill' ? ['kill'] : ['kill', 'lost', effect];
+		const windows = kindOfEffect(effect) === 'error' ? [] : milder.flatMap((one) => this.#windows.get(one) ?? []);
+		const types = this.#newTypes(suspicion);
+		const explains = ({ results }: OpenFailure): boolean =>
+			types.every((type) => results.some((result) => shows(result, type)));
+		const known =
+			types.length === 0
+				? this.#ofRecording
+				: windows.find(({ from, failure }) => from <= call.index && explains(failure))?.failure;
+		known?.others.push(describeFaultAtPlace(faultAt(call, effect)));
+		return known !== undefined;
+	}
+
+	/** Decides about a trial whose quick run has failed. Returns its verdict. */
+	async judge(trial: Cause, suspicion: Invalid): Promise<TrialResult> {
+		if (this.group(trial, suspicion)) return suspicion;
+		const fails = async ({ call, effect }: Cause): Promise<boolean> =>
+			this.#isAlike(await this.#runs.quick([faultAt(call, effect)]), suspicion);
+		const earliest = await earliestCause(trial, { calls: this.#runs.recording.calls, kinds: this.#kinds, fails });
+		const failure = await this.#confirm([faultAt(earliest.call, earliest.effect)], suspicion);
+		const own = [faultAt(trial.call, trial.effect)];
+		if (failure === undefined) return this.#judgeAlone(own, suspicion);
+		failure.others.push(describeFaultAtPlace(own[0]!));
+		if (kindOfEffect(earliest.effect) !== 'error')
+			this.#windows.set(earliest.effect, { failure, from: earliest.call.index });
+		return suspicion;
+	}
+
+	/** The same for a run with two crashes. The second one is to blame only if the first one alone does no harm. */
+	async judgeSecond(faults: readonly [PlaceFault, PlaceFault], suspicion: Invalid): Promise<TrialResult> {
+		if (this.#newTypes(suspicion).length === 0) return suspicion;
+		const isFirstEnough = this.#isAlike(await this.#runs.quick([faults[0]]), suspicion);
+		return this.#judgeAlone(isFirstEnough ? [faults[0]] : faults, suspicion);
+	}
+
+	async #judgeAlone(faults: readonly PlaceFault[], suspicion: Invalid): Promise<TrialResult> {
+		await this.#confirm(faults, suspicion);
+		return this.#runs.verdict(faults);
+	}
+
+	/** Adds a failure if an ordinary run with these faults has an anomaly that the recording lacks. */
+	async #confirm(faults: readonly PlaceFault[], suspicion: Invalid): Promise<OpenFailure | undefined> {
+		const verdict = await this.#runs.verdict(faults);
+		if (verdict.kind !== 'invalid' || this.#newTypes(verdict).length === 0) return undefined;
+		return this.#push({ options: this.#runs.optionsOf(faults), fault: faults.at(-1)! }, verdict, suspicion);
+	}
+
+	#isAlike(result: TrialResult, suspicion: Invalid): boolean {
+		return this.#newTypes(suspicion).some((type) => shows(result, type));
+	}
+
+	#newTypes({ types }: Invalid): readonly string[] {
+		return this.#ofRecording === undefined ? types : types.filter((type) => !shows(this.#runs.recording.result, type));
+	}
+
+	#push(run: Pick<PlaceFailure, 'options' | 'fault'>, verdict: Invalid, suspicion: Invalid): OpenFailure {
+		const { traceHash } = verdict;
+		const type = this.#newTypes(verdict)[0]!;
+		const failure = { ...run, type, ...(traceHash && { traceHash }), results: [verdict, suspicion], others: [] };
+		this.#all.push(failure);
+		return failure;
+	}
+}

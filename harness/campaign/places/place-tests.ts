@@ -1,0 +1,87 @@
+import { swarmName } from '../../controller/exploration/swarm.ts';
+import { partsOf } from '../../controller/prepare/prepare-test.ts';
+import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
+import {
+	type EffectKind,
+	type FaultKind,
+	findNemesis,
+	nodesOf,
+	type PlacesMode,
+	placeTestOf,
+	programOf,
+	programTraitsOf,
+	type Registry,
+	type TestOptions,
+	UsageError,
+} from '../../model/index.ts';
+import { type CampaignMatrix, type Combination, combinationsOf } from '../plan/plan.ts';
+
+/** A test whose places a campaign tries. */
+export interface PlaceTest {
+	/** The first recorded run. */
+	readonly options: TestOptions;
+	readonly project: string | null;
+	readonly kinds: readonly EffectKind[];
+	readonly mode: PlacesMode;
+}
+
+/** The operations before the first restart of a recording: enough to fill a few pages and to compact. */
+const stepsDefault = 60;
+
+/** The simulated Linux programs of a campaign that must survive crashes. */
+export function placeTestsOf(matrices: readonly CampaignMatrix[], registry: Registry): readonly PlaceTest[] {
+	const tests = new Map<string, PlaceTest>();
+	for (const row of combinationsOf(matrices)) {
+		const test = placeTestOfRow(row, registry);
+		if (test === undefined) continue;
+		const kinds = [...new Set([...(tests.get(placeTestOf(test))?.kinds ?? []), ...test.kinds])];
+		tests.set(placeTestOf(test), { ...test, kinds });
+	}
+	return [...tests.values()];
+}
+
+/** Throws a `UsageError` if a campaign asks for places, and none of its tests can have any. */
+export function checkPlaces(matrices: readonly CampaignMatrix[], registry: Registry): void {
+	const asked = matrices.find(({ places }) => places === 'on' || places === 'all');
+	if (asked === undefined || placeTestsOf(matrices, registry).length > 0) return;
+	throw new UsageError(
+		`Expected a Linux program in the simulation, and a nemesis that crashes it, for \`--places ${asked.places}\``,
+	);
+}
+
+function placeTestOfRow(row: Combination, registry: Registry): PlaceTest | undefined {
+	const { matrix, system, workload, mutant, runtime } = row;
+	if (runtime !== 'sim' || matrix.places === undefined) return undefined;
+	const { image: _, schedule: __, delays: ___, ...common } = matrix.common;
+	const seed = String(matrix.seeds[0]!.first);
+	// With one client, the history shows exactly what was acknowledged at each call.
+	const own = { nemeses: [], steps: common.steps ?? stepsDefault, concurrency: common.concurrency ?? 1 };
+	const plain = { ...common, system, workload: workload ?? undefined, mutant, runtime, seed, nemeses: [] };
+	const resolved = resolveOptions(plain, registry, () => seed);
+	const kinds = effectKindsOf(resolved, row.nemeses, registry);
+	if (kinds.length === 0) return undefined;
+	const options = resolveOptions({ ...plain, ...own }, registry, () => seed);
+	return { options, project: matrix.project, kinds, mode: matrix.places };
+}
+
+/**
+ * The faults that a test must survive: those that its system tolerates, if its nemeses crash nodes at all.
+ *
+ * @param mix `null` for the system's own
+ */
+function effectKindsOf(options: TestOptions, mix: readonly string[] | null, registry: Registry): readonly EffectKind[] {
+	const { system, workload } = partsOf(options, registry);
+	const tolerates = (kind: FaultKind): boolean => system.tolerates?.includes(kind) ?? true;
+	if (!programTraitsOf(programOf(system)).isLinuxProgram || !tolerates('crash')) return [];
+	const names = mix ?? workload.nemeses ?? system.nemeses;
+	const nemeses = names.includes(swarmName)
+		? registry.nemeses
+		: names.map((name) => findNemesis(registry.nemeses, name, nodesOf(options)));
+	if (!nemeses.some(({ kinds }) => kinds.includes('crash') || kinds.includes('crash-loop'))) return [];
+	const cutsPower = nemeses.some((nemesis) => nemesis.cutsPower || nemesis.withoutPowerFailures !== undefined);
+	return [
+		'kill',
+		...(cutsPower ? (['power-failure'] as const) : []),
+		...(tolerates('syscall-error') ? (['error'] as const) : []),
+	];
+}

@@ -1,0 +1,75 @@
+import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
+import {
+	describePlace,
+	type InjectedError,
+	type NodeId,
+	type PlaceTrigger,
+	type PowerOutcome,
+	type TestOptions,
+} from '../../model/index.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
+import type { PlaceVisit } from '../../runtimes/place-observer.ts';
+import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
+
+/** A run without faults at places, and the places that it reached. */
+export interface Recording {
+	readonly options: TestOptions;
+	readonly result: TrialResult;
+	/** The duration of the first start. */
+	readonly startNanos: number;
+	/** In order of time. */
+	readonly calls: readonly RecordedCall[];
+}
+
+/** One call at a place. */
+export interface RecordedCall {
+	/** Its position in `Recording.calls`. */
+	readonly index: number;
+	readonly node: NodeId;
+	readonly at: PlaceTrigger;
+	/** Absent for most calls at a very frequent place. */
+	readonly details?: CallDetails;
+}
+
+export interface CallDetails {
+	readonly stack: readonly string[];
+	readonly outcomes: readonly PowerOutcome[];
+	readonly errors: readonly InjectedError[];
+}
+
+/** Details cost time and memory. After this number of calls at a place, ever fewer calls get them. */
+const detailedCallsMax = 256;
+
+/** Runs a test and records its calls. A run that cannot finish has the result `undecided`. */
+export async function record(options: TestOptions, environment: RunEnvironment): Promise<Recording> {
+	const calls: RecordedCall[] = [];
+	const visit = (one: PlaceVisit): void => void calls.push(recordCall(one, calls.length));
+	let startNanos = 0;
+	const onDeployed = (cluster: Cluster): void => {
+		startNanos = cluster.startNanos;
+	};
+	const result = await runTest(options, { ...environment, placeObserver: { visit }, onDeployed }).then(
+		resultOfRun,
+		(error) => resultOfError(error, environment),
+	);
+	return { options, result, startNanos, calls };
+}
+
+/** The number of calls at a place of a node, up to and including the call with this index. See `describePlace` for `name`. */
+export function callsUntil({ calls }: Recording, index: number, node: NodeId, name: string): number {
+	const last = calls.findLast((call) => call.index <= index && call.node === node && describePlace(call.at) === name);
+	return last?.at.occurrence ?? 0;
+}
+
+export function recordCall(visit: PlaceVisit, index: number): RecordedCall {
+	const { node, place, occurrence, errors } = visit;
+	const call = { index, node, at: { ...place, occurrence } };
+	if (!isSampled(occurrence)) return call;
+	return { ...call, details: { stack: visit.stack(), outcomes: visit.outcomes(), errors } };
+}
+
+/** Each doubling of the calls adds at most `detailedCallsMax`. Odd strides also meet calls that alternate between two stacks. */
+function isSampled(occurrence: number): boolean {
+	const stride = 2 ** (32 - Math.clz32(Math.floor(occurrence / detailedCallsMax)) + 1) - 1;
+	return occurrence % stride === 0;
+}

@@ -1,0 +1,99 @@
+import { kindOfEffect, type PlaceSlice } from '../../model/index.ts';
+import type { Recording } from './recording.ts';
+import { type DetailedCall, inTrialOrder, type Opportunity, opportunitiesOf, type Rank, type Trial } from './trials.ts';
+
+/** The trials of a slice. They all belong to one recording. */
+export interface SliceTrials {
+	readonly recording: Recording;
+	readonly trials: readonly Trial[];
+	/** Everything that can happen in the recording, if no earlier slice uses it. */
+	readonly discovered: readonly Opportunity[];
+}
+
+/** A round of trials in one recording. */
+interface Pass {
+	/** From 0. */
+	readonly recording: number;
+	readonly ranks: readonly Rank[];
+	/** Chooses among the calls at a place. */
+	readonly choose: (calls: readonly DetailedCall[]) => readonly DetailedCall[];
+	/** Leaves out the effects that an earlier pass has tried at the same place. */
+	readonly onlyNew?: true;
+}
+
+/** By the last call at a place, the program has promised the most. */
+const last: Pass['choose'] = (calls) => calls.slice(-1);
+const first: Pass['choose'] = (calls) => calls.slice(0, 1);
+/** The first call, and up to three between it and the last. */
+const earlier: Pass['choose'] = (calls) => {
+	const indexes = new Set([0, 1, 2, 3].map((quarter) => Math.floor(((calls.length - 1) * quarter) / 4)));
+	return calls.length === 1 ? [] : [...indexes].map((index) => calls[index]!);
+};
+
+/** Many bugs need a certain history as well as a place, so the likely trials are repeated in other recordings. */
+const passes: readonly Pass[] = [
+	{ recording: 0, ranks: [0], choose: last },
+	{ recording: 0, ranks: [1], choose: last },
+	{ recording: 1, ranks: [0], choose: last },
+	{ recording: 0, ranks: [2], choose: last },
+	{ recording: 1, ranks: [1, 2], choose: last, onlyNew: true },
+	{ recording: 2, ranks: [0, 1, 2], choose: last, onlyNew: true },
+	{ recording: 3, ranks: [0, 1, 2], choose: last, onlyNew: true },
+	{ recording: 0, ranks: [0], choose: earlier },
+	{ recording: 2, ranks: [0, 1], choose: first },
+];
+
+/** The size of a slice, in recoveries from a disk state. A slice should take seconds, because the budget may stop it. */
+const sliceCost = 32;
+const wholeRunCost = 2;
+
+/**
+ * Returns the trials of a slice; undefined if earlier slices have all trials.
+ *
+ * @param recordingOf returns the recording with this number, from 0. Later ones are only requested for later slices
+ */
+export async function trialsOfSlice(
+	{ index, kinds }: PlaceSlice,
+	recordingOf: (number: number) => Promise<Recording>,
+): Promise<SliceTrials | undefined> {
+	const planned = new Set<string>();
+	const used = new Set<Recording>();
+	let left = index;
+	for (const pass of passes) {
+		const recording = await recordingOf(pass.recording);
+		const all = recording.result.kind === 'undecided' ? [] : opportunitiesOf(recording, kinds);
+		const chosen = all.filter(({ key, rank }) => pass.ranks.includes(rank) && !(pass.onlyNew && planned.has(key)));
+		for (const { key } of chosen) planned.add(key);
+		const slices = cut(inTrialOrder(trialsOf(chosen, pass)), recording.options.nodeCount);
+		// A recording that fails or has no verdict needs a slice to say so.
+		if (slices.length === 0 && !used.has(recording) && recording.result.kind !== 'valid') slices.push([]);
+		const trials = slices[left];
+		if (trials !== undefined) return { recording, trials, discovered: left > 0 || used.has(recording) ? [] : all };
+		if (slices.length > 0) used.add(recording);
+		left -= slices.length;
+	}
+	return undefined;
+}
+
+function trialsOf(opportunities: readonly Opportunity[], { choose }: Pass): readonly Trial[] {
+	return opportunities.flatMap(({ calls, effect }) => choose(calls).map((call) => ({ call, effect })));
+}
+
+function cut(trials: readonly Trial[], nodeCount: number): Trial[][] {
+	const slices: Trial[][] = [];
+	let cost = sliceCost;
+	for (const trial of trials) {
+		if (cost >= sliceCost) {
+			slices.push([]);
+			cost = 0;
+		}
+		slices.at(-1)!.push(trial);
+		cost += needsWholeRun(trial, nodeCount) ? wholeRunCost * nodeCount : 1;
+	}
+	return slices;
+}
+
+/** A disk state does not show what a program does after an error, or what its peers do. */
+export function needsWholeRun({ effect }: Trial, nodeCount: number): boolean {
+	return nodeCount > 1 || kindOfEffect(effect) === 'error';
+}

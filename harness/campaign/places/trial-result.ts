@@ -1,0 +1,46 @@
+import type { Suspicion } from '../../controller/places/suspicion.ts';
+import type { RunEnvironment } from '../../controller/run-test.ts';
+import { type RunRecord, textOfError } from '../../model/index.ts';
+
+export type TrialResult =
+	| { readonly kind: 'valid' }
+	| Invalid
+	| { readonly kind: 'undecided'; readonly reason: string };
+
+export interface Invalid {
+	readonly kind: 'invalid';
+	/** The types of its anomalies; at least one. */
+	readonly types: readonly string[];
+	/** Set for an ordinary run. */
+	readonly traceHash?: string;
+}
+
+/** A node that does not work again gets one of these types, depending on the moment and on how long a run waits. */
+const outageTypes: readonly string[] = ['failed-start', 'no-recovery', 'no-progress', 'node-crashed', 'endless-loop'];
+
+export function resultOfRun({ verdict: { valid, checkers, traceHash } }: RunRecord): TrialResult {
+	if (valid === true) return { kind: 'valid' };
+	const deciding = Object.values(checkers).filter((result) => result.valid === valid);
+	if (valid === 'unknown') {
+		const { reason } = checkers['recovery'] ?? deciding[0] ?? {};
+		return { kind: 'undecided', reason: reason ?? 'no checker could decide' };
+	}
+	const types = deciding.flatMap(({ anomalies }) => anomalies.map(({ type }) => type));
+	return { kind: 'invalid', types: [...new Set(types)], ...(traceHash !== null && { traceHash }) };
+}
+
+export function resultOfSuspicion(suspicion: Suspicion | undefined): TrialResult {
+	return suspicion === undefined ? { kind: 'valid' } : { kind: 'invalid', types: suspicion.types };
+}
+
+/** Rethrows the error if the campaign was interrupted. */
+export function resultOfError(error: unknown, { signal }: RunEnvironment): TrialResult {
+	if (signal?.aborted) throw error;
+	return { kind: 'undecided', reason: textOfError(error) };
+}
+
+/** Whether the result has an anomaly of this type, or another outage if it is one. */
+export function shows(result: TrialResult, type: string): boolean {
+	const alike = outageTypes.includes(type) ? outageTypes : [type];
+	return result.kind === 'invalid' && result.types.some((one) => alike.includes(one));
+}

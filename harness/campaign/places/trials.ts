@@ -1,0 +1,79 @@
+import {
+	type EffectKind,
+	kindOfEffect,
+	type PlaceCall,
+	type PlaceEffect,
+	type PlacePhase,
+	placeKeyOf,
+} from '../../model/index.ts';
+import type { CallDetails, RecordedCall, Recording } from './recording.ts';
+
+/** One effect at one recorded call. */
+export interface Trial {
+	readonly call: DetailedCall;
+	readonly effect: PlaceEffect;
+}
+
+export type DetailedCall = RecordedCall & { readonly details: CallDetails };
+
+/** How likely a trial is to find a bug. 0 is the most likely. */
+export type Rank = 0 | 1 | 2;
+
+/** The calls of a recording at which one effect can hit one place, in order of time. */
+export interface Opportunity {
+	/** Identifies the place and the effect across recordings. */
+	readonly key: string;
+	readonly effect: PlaceEffect;
+	readonly rank: Rank;
+	readonly calls: readonly DetailedCall[];
+}
+
+/** Calls that change nothing. A power failure after them leaves the same states as one before them. */
+const readOnlyCalls: readonly PlaceCall[] = ['open', 'read'];
+const rareOutcomes: readonly PlaceEffect[] = ['middle-page', 'zeros', 'one-file'];
+/** Most promises are made while a program serves. */
+const phaseOrder: readonly PlacePhase[] = ['serving', 'first-start', 'shutdown', 'recovery'];
+
+/** Each effect of the given kinds at each place of a recording. */
+export function opportunitiesOf(
+	{ calls }: Pick<Recording, 'calls'>,
+	kinds: readonly EffectKind[],
+): readonly Opportunity[] {
+	const found = new Map<string, Opportunity & { readonly calls: DetailedCall[] }>();
+	for (const call of calls.filter(isDetailed)) {
+		for (const effect of effectsAt(call).filter((one) => isAmong(kinds, call.at.call, one))) {
+			const key = `${placeKeyOf(call.at, call.details.stack)}\n${effect}`;
+			const opportunity = found.get(key) ?? { key, effect, rank: rankOf(call.at.call, effect), calls: [] };
+			opportunity.calls.push(call);
+			found.set(key, opportunity);
+		}
+	}
+	return [...found.values()];
+}
+
+/** Sorts by phase, and then by time, so that neighbours often leave equal states. */
+export function inTrialOrder(trials: readonly Trial[]): readonly Trial[] {
+	const phaseOf = ({ call }: Trial): number => phaseOrder.indexOf(call.at.phase);
+	return trials.toSorted((a, b) => phaseOf(a) - phaseOf(b) || a.call.index - b.call.index);
+}
+
+function isDetailed(call: RecordedCall): call is DetailedCall {
+	return call.details !== undefined;
+}
+
+function effectsAt({ at, details }: DetailedCall): readonly PlaceEffect[] {
+	return ['kill', ...(readOnlyCalls.includes(at.call) ? [] : details.outcomes), ...details.errors];
+}
+
+/** A run with a failed sync ends with a power failure. */
+function isAmong(kinds: readonly EffectKind[], call: PlaceCall, effect: PlaceEffect): boolean {
+	const kind = kindOfEffect(effect);
+	return kinds.includes(kind) && (kind !== 'error' || call !== 'sync' || kinds.includes('power-failure'));
+}
+
+function rankOf(call: PlaceCall, effect: PlaceEffect): Rank {
+	if (readOnlyCalls.includes(call)) return 2;
+	if (kindOfEffect(effect) !== 'error') return rareOutcomes.includes(effect) ? 1 : 0;
+	if (call === 'sync') return 0;
+	return call === 'write' ? 1 : 2;
+}

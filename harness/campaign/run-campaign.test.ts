@@ -1,0 +1,121 @@
+import { expect, test } from 'vitest';
+import {
+	type CampaignSummary,
+	campaignExitCode,
+	defaultThresholds,
+	type PlaceFailure,
+	type PlaceReport,
+	type PlacesMode,
+	type PlannedRun,
+	placeCoverageOf,
+	type Shard,
+} from '../model/index.ts';
+import { mergeRecords } from './journal/merge.ts';
+import { PlaceSearch } from './places/place-search.ts';
+import { type EarlierRuns, runCampaign } from './run-campaign.ts';
+import { endedRun, header, recordOf } from './testing/runs.ts';
+
+const { options } = endedRun(1);
+const sliceCount = 6;
+
+/** Slices 1 and 4 meet the same bug, in different phases. */
+function reportOf({ slice }: PlannedRun): PlaceReport {
+	const { index } = slice!;
+	const place = { phase: index === 1 ? 'serving' : 'recovery', call: 'rename', target: 'state' } as const;
+	const fault = { node: 'n1', at: { ...place, occurrence: 1 }, effect: 'kill' } as const;
+	const failure: PlaceFailure = {
+		options: { ...options, schedule: `slice ${index}` },
+		fault,
+		type: 'lost',
+		others: [],
+	};
+	const isLast = index >= sliceCount;
+	const places = isLast
+		? []
+		: [{ ...place, stack: [`f${index}`], effects: ['kill' as const], tried: ['kill' as const] }];
+	const failures = index === 1 || index === 4 ? [failure] : [];
+	return {
+		...slice!,
+		options,
+		project: null,
+		isLast,
+		places,
+		states: isLast ? [] : ['a'],
+		runs: 0,
+		failures,
+		undecided: [],
+	};
+}
+
+interface Setup {
+	readonly seeds: number;
+	readonly jobs?: number;
+	readonly mode?: PlacesMode;
+	readonly shard?: Shard;
+	readonly earlier?: EarlierRuns;
+}
+
+async function campaign({ seeds, jobs = 1, mode = 'default', shard, earlier }: Setup) {
+	const executed: string[] = [];
+	const runs = Array.from({ length: seeds }, (_, i) => ({ ...endedRun(100 * (shard?.index ?? 1) + i), repeat: false }));
+	const searches = [new PlaceSearch({ options, project: null, kinds: ['kill'], mode }, shard ?? null)];
+	const run = async (planned: PlannedRun) => {
+		const { slice, options, mix } = planned;
+		executed.push(slice === undefined ? (options.schedule === undefined ? 'run' : 'failure') : String(slice.index));
+		// An early slice ends after later ones.
+		for (let turn = 0; turn < (slice?.index === 1 ? 200 : 1); turn++) await Promise.resolve();
+		if (slice !== undefined) return { ...endedRun(1), placeReport: reportOf(planned) };
+		return { ...endedRun(1), options, mix, result: options.schedule === undefined ? 'valid' : 'invalid' } as const;
+	};
+	const limits = { budgetMs: null, bail: null, thresholds: defaultThresholds };
+	const summary = await runCampaign([{ runs, searches, jobs }], limits, {
+		reporters: [],
+		run,
+		...(earlier && { earlier }),
+	});
+	return { summary, executed: executed.join(' '), coverage: placeCoverageOf(summary.placeReports ?? [])[0]! };
+}
+
+const failuresOf = ({ runs }: CampaignSummary) => runs.flatMap(({ options }) => options.schedule ?? []);
+
+test('slices alternate with runs until none is left, and every seed still runs', async () => {
+	const { executed, coverage } = await campaign({ seeds: 6 });
+	expect(executed).toBe('run 0 1 failure run 2 3 run 4 5 run 6 run run');
+	expect(coverage).toMatchObject({ tried: 6, states: 1, isComplete: true });
+	expect(coverage.failures).toMatchObject([{ others: ['kill at recovery rename state'] }]);
+});
+
+test('a short campaign is incomplete, unless it must try all places', async () => {
+	expect((await campaign({ seeds: 1 })).coverage).toMatchObject({ tried: 2, isComplete: false });
+	expect((await campaign({ seeds: 1, mode: 'all' })).coverage).toMatchObject({ tried: 6, isComplete: true });
+});
+
+test('the reported failure does not depend on the order in which slices end, or on shards', async () => {
+	expect(failuresOf((await campaign({ seeds: 6, jobs: 5 })).summary)).toEqual(['slice 1']);
+	const shardOf = async (index: number) => {
+		const shard = { index, of: 2 };
+		const { runs, placeReports = [] } = (await campaign({ seeds: 3, shard })).summary;
+		return recordOf(runs, { header: { ...header, shard }, placeReports });
+	};
+	const { summary } = mergeRecords([await shardOf(1), await shardOf(2)]);
+	expect(failuresOf(summary)).toEqual(['slice 1']);
+	expect(placeCoverageOf(summary.placeReports ?? [])).toMatchObject([{ tried: 6, isComplete: true }]);
+});
+
+test('a resumed campaign repeats no slice, and records a failure that it had not yet recorded', async () => {
+	const { placeReports = [] } = (await campaign({ seeds: 1 })).summary;
+	const { executed } = await campaign({ seeds: 2, earlier: { runs: new Map(), placeReports, millis: 0 } });
+	expect(executed).toBe('run failure run 2 3');
+});
+
+test('a trial without a verdict fails the campaign only if all places were required', async () => {
+	const { summary } = await campaign({ seeds: 6 });
+	const undecided = [{ reason: 'too few operations', replay: 'faultline run' }];
+	const exitCodeOf = (mode: PlacesMode) =>
+		campaignExitCode({
+			...summary,
+			runs: [endedRun(1)],
+			placeReports: summary.placeReports!.map((report) => ({ ...report, mode, undecided })),
+		});
+	expect([exitCodeOf('default'), exitCodeOf('all')]).toEqual([0, 2]);
+});

@@ -1,0 +1,80 @@
+import { type CheckerInput, maskError } from '../../model/index.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
+import { RuntimeError } from '../../runtimes/runtime-error.ts';
+import { check } from '../judge/check.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import type { StartLimit } from '../steps/step.ts';
+import type { Tour } from '../steps/tour.ts';
+
+/** Why a quick check looks wrong. It accuses nobody: only an ordinary run with the same fault does. */
+export interface Suspicion {
+	readonly checker: string;
+	/** The type of the first anomaly. */
+	readonly type: string;
+	readonly message: string;
+	/** The types of all anomalies. */
+	readonly types: readonly string[];
+}
+
+/** One anomaly. */
+export type Sign = Omit<Suspicion, 'types'>;
+
+/** A start may take this many times as long as the first one, and at least `startMsMin`. */
+const startFactor = 10;
+const startMsMin = 5_000;
+const failedStartsMax = 3;
+
+const failureTypes: Partial<Record<RuntimeError['reason'], string>> = {
+	'program-failed': 'node-crashed',
+	'node-exited': 'node-crashed',
+	'node-not-ready': 'failed-start',
+	'event-storm': 'event-storm',
+	'endless-loop': 'endless-loop',
+};
+
+/**
+ * How long a quick check waits for a start. An ordinary run waits for minutes, which costs dozens of starts.
+ *
+ * @param startNanos the duration of the first start without faults
+ */
+export function quickStartLimit(startNanos: number): StartLimit {
+	return { waitMs: Math.max(startMsMin, (startFactor * startNanos) / 1e6), failedStarts: failedStartsMax };
+}
+
+/** Why a tour has ended early; undefined if it is complete. */
+export function whyIncomplete(tour: Tour, cluster: Cluster): Sign | undefined {
+	if (tour.isComplete) return undefined;
+	return cluster.hasStarted === false || cluster.startingNodes().size > 0
+		? { checker: 'recovery', type: 'failed-start', message: 'The node did not start again' }
+		: { checker: 'recovery', type: 'no-recovery', message: 'The node started, but operations kept failing' };
+}
+
+/**
+ * Drives a tour, and checks what it has recorded. A failure of the program is a suspicion, not an error.
+ *
+ * @param drive fills `recorded`, and returns the result of `whyIncomplete`
+ */
+export async function suspicionOf(
+	test: PreparedTest,
+	recorded: CheckerInput,
+	drive: () => Promise<Sign | undefined>,
+): Promise<Suspicion | undefined> {
+	const unrecovered = await drive().catch(signOfError);
+	const signs = [...(await findAnomalies(test, recorded)), ...(unrecovered === undefined ? [] : [unrecovered])];
+	return signs[0] && { ...signs[0], types: [...new Set(signs.map(({ type }) => type))] };
+}
+
+function signOfError(error: unknown): Sign {
+	const type = error instanceof RuntimeError ? failureTypes[error.reason] : undefined;
+	if (type === undefined) throw maskError(error);
+	return { checker: 'programs', type, message: maskError(error as RuntimeError).message };
+}
+
+/** An anomaly that still needs a control run counts too. */
+async function findAnomalies({ checks, options }: PreparedTest, input: CheckerInput): Promise<readonly Sign[]> {
+	const deciding = checks.filter(({ name }) => name !== 'statistics');
+	return Object.entries(await check(input, deciding, options.checkTimeoutMs)).flatMap(([checker, result]) => {
+		const anomalies = [...(result.valid === false ? result.anomalies : []), ...(result.unconfirmed ?? [])];
+		return anomalies.map(({ type, message }) => ({ checker, type, message }));
+	});
+}
