@@ -68,6 +68,12 @@ export function writeReadable(root: string, path: string, content: string | Uint
 	if (isNew) chmodSync(file, 0o644);
 }
 
+/** A faster `writeReadable` for a folder that no program has touched yet. The mode does not depend on the `umask`. */
+export function writeNewFile(file: string, content: string, mode = 0o644): void {
+	writeFileSync(file, content);
+	chmodSync(file, mode);
+}
+
 /** Returns whether a regular file is at the path. Removes anything else: a write would follow a link, and block on a FIFO. */
 export function keepIfRegular(path: string): boolean {
 	const entry = entryAt(path);

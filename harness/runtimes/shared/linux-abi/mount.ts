@@ -7,3 +7,6 @@ export const MS_REMOUNT = 32;
 export const MS_BIND = 0x1000;
 export const MS_REC = 0x4000;
 export const MS_PRIVATE = 0x40000;
+
+// Flags of umount2(2).
+export const MNT_DETACH = 2;

@@ -1,5 +1,5 @@
-import { readdirSync } from 'node:fs';
-import { MS_BIND, MS_NOEXEC, MS_NOSUID, MS_RDONLY, MS_REMOUNT } from '../../../shared/linux-abi/mount.ts';
+import { type Dirent, readdirSync } from 'node:fs';
+import { MNT_DETACH, MS_BIND, MS_NOEXEC, MS_NOSUID, MS_RDONLY, MS_REMOUNT } from '../../../shared/linux-abi/mount.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { SyscallInjector } from '../kernel/syscall-injector.ts';
 
@@ -26,20 +26,27 @@ export const maskedInProc: readonly string[] = [
  * is mounted.
  */
 export function protectKernelFiles(injector: SyscallInjector, root: string): void {
+	const entries = readdirSync('/proc', { withFileTypes: true }).filter(
+		(entry) => !entry.isSymbolicLink() && !/^\d+$/.test(entry.name),
+	);
+	const isMasked = ({ name }: Dirent): boolean => maskedInProc.includes(name);
+	const bind = (source: string, path: string): number =>
+		injector.run(`mount ${path}`, call.mount, source, root + path, 0, MS_BIND, 0);
+
+	// A bind mount inherits the flags of its source. A temporary read-only copy of `/proc` thus saves a remount for each entry.
 	const sys = `${root}/sys`;
+	bind(`${root}/proc`, '/sys');
+	makeReadOnly(injector, sys);
+	for (const { name } of entries.filter((entry) => !isMasked(entry))) bind(`${sys}/${name}`, `/proc/${name}`);
+	injector.run('unmount /sys', call.umount2, sys, MNT_DETACH);
+
 	const emptyFolder = `${sys}/firmware`;
 	// It exists after a restart.
 	injector.attempt(call.mkdir, emptyFolder, 0o755);
-	injector.run('mount /sys', call.mount, sys, sys, 0, MS_BIND, 0);
+	bind(sys, '/sys');
 	makeReadOnly(injector, sys);
-	for (const entry of readdirSync('/proc', { withFileTypes: true })) {
-		if (entry.isSymbolicLink() || /^\d+$/.test(entry.name)) continue;
-		const path = `${root}/proc/${entry.name}`;
-		const empty = entry.isDirectory() ? emptyFolder : `${root}/dev/null`;
-		const source = maskedInProc.includes(entry.name) ? empty : path;
-		injector.run(`mount /proc/${entry.name}`, call.mount, source, path, 0, MS_BIND, 0);
-		if (source === path) makeReadOnly(injector, path);
-	}
+	for (const entry of entries.filter(isMasked))
+		bind(entry.isDirectory() ? emptyFolder : `${root}/dev/null`, `/proc/${entry.name}`);
 }
 
 /** @param path a bind mount */

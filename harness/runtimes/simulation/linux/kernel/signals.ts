@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
 import { ptrace, syscall, transfer } from '../../../shared/linux-abi/libc.ts';
 import { PTRACE_GETSIGMASK, PTRACE_PEEKSIGINFO, PTRACE_SETSIGMASK } from '../../../shared/linux-abi/ptrace.ts';
 import { SI_TIMER, SIGCHLD, SIGCONT, SIGSTOP, SIGTRAP, SIGURG, SIGWINCH } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
+import { readProcFile } from './proc-file.ts';
 import type { Tracee } from './tracee.ts';
 
 /** Sets of signals: bit 0 is signal 1. */
@@ -33,7 +33,7 @@ const none: SignalState = { own: 0n, shared: 0n, blocked: 0n, ignored: 0n, caugh
 export function signalStateOf(pid: number, tid: number): SignalState {
 	let status: string;
 	try {
-		status = readFileSync(`/proc/${pid}/task/${tid}/status`, 'latin1');
+		status = readProcFile(`/proc/${pid}/task/${tid}/status`);
 	} catch {
 		// It has been killed.
 		return none;

@@ -1,4 +1,4 @@
-import { writeReadable } from '../../../shared/host/access.ts';
+import { makeFolder, writeNewFile } from '../../../shared/host/access.ts';
 import { allCpus, cpuCount } from '../process/processors.ts';
 
 const cpus = Array.from({ length: cpuCount }, (_, cpu) => cpu);
@@ -38,11 +38,10 @@ function topologyOf(cpu: number): Readonly<Record<string, string | number>> {
 
 /** Writes `/sys/devices/system/cpu`: one socket, with one thread on each core. A machine has no cgroup files, and so no CPU quota. */
 export function writeCpuFiles(root: string): void {
-	const write = (path: string, value: string | number): void =>
-		writeReadable(root, `/sys/devices/system/cpu/${path}`, `${value}\n`);
-	for (const name of ['online', 'possible', 'present']) write(name, cpuRange);
-	write('kernel_max', cpuCount - 1);
-	for (const cpu of cpus) {
-		for (const [name, value] of Object.entries(topologyOf(cpu))) write(`cpu${cpu}/topology/${name}`, value);
-	}
+	const write = (path: string, files: Readonly<Record<string, string | number>>): void => {
+		const folder = makeFolder(root, `/sys/devices/system/cpu/${path}`);
+		for (const [name, value] of Object.entries(files)) writeNewFile(`${folder}/${name}`, `${value}\n`);
+	};
+	write('', { online: cpuRange, possible: cpuRange, present: cpuRange, kernel_max: cpuCount - 1 });
+	for (const cpu of cpus) write(`cpu${cpu}/topology`, topologyOf(cpu));
 }

@@ -18,6 +18,7 @@ import { showsHostFile } from './hidden-folders.ts';
 import { InitProcess } from './init-process.ts';
 import type { ImageFiles } from './mounts.ts';
 import { foldersOfLinks, type PathLink, pathLinks, simulatedPath, writePathLinks } from './path-links.ts';
+import { SnapshotFiles } from './snapshot-files.ts';
 import { writeHostFiles, writeSubstitutes } from './stable-files.ts';
 import { UsedFiles } from './used-files.ts';
 
@@ -50,6 +51,7 @@ export class LinuxMachine {
 	readonly usedFiles: UsedFiles;
 	/** A program has created a FIFO, so each `open` may have to wait. */
 	hasFifos = false;
+	readonly snapshots: SnapshotFiles = new SnapshotFiles();
 	readonly identities: FileIdentities;
 	readonly #name: string;
 	readonly #filter: Buffer;
@@ -146,6 +148,7 @@ export class LinuxMachine {
 		this.#init?.dispose();
 		this.#init = undefined;
 		this.bootId = undefined;
+		this.snapshots.clear();
 	}
 
 	/**

@@ -3,11 +3,11 @@
  * lookup would change the run, so a seed would mean something else under `npx` or in CI. The program's PATH is constant instead, and its first
  * folder has an entry for each command that the user's PATH finds elsewhere than in the other folders.
  */
-import { chmodSync, existsSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, realpathSync, symlinkSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { quoted } from '../../../../model/support/command-line.ts';
-import { makeFolder } from '../../../shared/host/access.ts';
+import { makeFolder, writeNewFile } from '../../../shared/host/access.ts';
 import { isScript } from '../../../shared/host/executable.ts';
 import { findInPath, isOtherBuild, namesIn, searchFolders, standardFolders } from '../../../shared/host/search-path.ts';
 import { statusOf } from '../../../shared/host/status-of.ts';
@@ -40,10 +40,16 @@ export function pathLinks(): readonly PathLink[] {
 	return cached.links;
 }
 
+const knownFolders = new WeakMap<readonly PathLink[], readonly string[]>();
+
 /** The folders of the host that contain the targets. */
 export function foldersOfLinks(links: readonly PathLink[]): readonly string[] {
+	const known = knownFolders.get(links);
+	if (known !== undefined) return known;
 	const files = links.flatMap(({ target }) => (existsSync(target) ? [target, realpathSync(target)] : []));
-	return [...new Set(files.map((file) => dirname(file)))];
+	const folders = [...new Set(files.map((file) => dirname(file)))];
+	knownFolders.set(links, folders);
+	return folders;
 }
 
 /** @param changes the folder with the files of a new machine, which no program has touched yet */
@@ -52,10 +58,7 @@ export function writePathLinks(changes: string, links: readonly PathLink[]): voi
 	for (const { target, wrapper } of links) {
 		const entry = join(folder, basename(target));
 		if (wrapper === undefined) symlinkSync(target, entry);
-		else {
-			writeFileSync(entry, wrapper);
-			chmodSync(entry, 0o755);
-		}
+		else writeNewFile(entry, wrapper, 0o755);
 	}
 }
 

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { writeReadable } from '../../../shared/host/access.ts';
+import { makeFolder, writeNewFile, writeReadable } from '../../../shared/host/access.ts';
 import { nameServer } from '../../os/network/name-server.ts';
 import { cpuInfo, cpuStatistics } from './cpu-files.ts';
 
@@ -98,8 +98,10 @@ export function fixedFileFor(path: string): string | undefined {
 	return names.get(path);
 }
 
+/** @param root the folder with the files of a new machine */
 export function writeSubstitutes(root: string): void {
-	for (const [path, name] of names) writeReadable(root, name, contents[path]!);
+	makeFolder(root, substitutesFolder);
+	for (const [path, name] of names) writeNewFile(root + name, contents[path]!);
 }
 
 /** Replaces host files that installations change. Images have their own. */

@@ -70,13 +70,14 @@ function open(program: ProgramState, thread: Thread, folder: number, pathAt: num
 		const input = inputNamed(process, path);
 		if (input !== undefined) return servedAs(input);
 		const table = socketTableFor(program, process, path);
-		const substitute = table === undefined ? substituteFor(program, thread, path) : { path: table };
+		const substitute = table ?? substituteFor(program, thread, path);
 		if (substitute === undefined) {
 			program.machine.usedFiles.opened(path);
 			return passthrough;
 		}
-		openInstead(program, thread, substitute.path);
-		return () => substitute.opened?.();
+		openInstead(program, thread, substitute);
+		// The stop at the end of the syscall restores its path argument.
+		return () => {};
 	}
 	const output = (flags & (O_WRONLY | O_APPEND)) === 0 ? undefined : outputNamed(process, path);
 	if (output !== undefined) {

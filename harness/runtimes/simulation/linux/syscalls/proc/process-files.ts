@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readProcFile } from '../../kernel/proc-file.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import { allCpus } from '../../process/processors.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -107,7 +107,7 @@ export function filteredProcessFile(program: ProgramState, reader: Thread, path:
 	if (filter === undefined) return undefined;
 	let real: string;
 	try {
-		real = readFileSync(`${reader.process.root}${path.folder}/${path.name}`, 'latin1');
+		real = readProcFile(`${reader.process.root}${path.folder}/${path.name}`);
 	} catch {
 		return undefined;
 	}

@@ -1,56 +1,35 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
-import { writeReadable } from '../../../../shared/host/access.ts';
-import { realFolderOf } from '../../../../shared/host/paths-in-root.ts';
 import { maskedInProc } from '../../containment/kernel-files.ts';
-import { fixedFileFor, substitutesFolder } from '../../machine/stable-files.ts';
+import { fixedFileFor } from '../../machine/stable-files.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { isHostDependent } from './host-dependent-files.ts';
 import { processPathOf } from './proc-path.ts';
 import { filteredProcessFile } from './process-files.ts';
 
-/** The file that a program opens instead of another one. */
-export interface Substitute {
-	readonly path: string;
-	/** Call it when the kernel has opened the file. */
-	readonly opened?: () => void;
-}
-
 /**
- * Replaces a file whose content would differ between runs. If there is no replacement for such a file, the verdict names it.
+ * Returns the file that a program opens instead of one whose content would differ between runs. If there is no replacement for such a file, the verdict names it.
  *
  * @param path absolute and normalized
  */
-export function substituteFor(program: ProgramState, thread: Thread, path: string): Substitute | undefined {
+export function substituteFor(program: ProgramState, thread: Thread, path: string): string | undefined {
 	// A definition may provide its own `/etc/resolv.conf`.
-	if (!path.startsWith('/proc/')) return program.host.provided?.has(path) ? undefined : fixed(path);
+	if (!path.startsWith('/proc/')) return program.host.provided?.has(path) ? undefined : fixedFileFor(path);
 	const { root } = thread.process;
 	const own = processPathOf(thread, path.replace(/^\/proc\/net\//, '/proc/self/net/'));
+	const content = own === undefined ? generatedFile(program, path) : filteredProcessFile(program, thread, own);
+	if (content !== undefined) return program.machine.snapshots.pathFor(root, basename(path), content);
 	// Programs find out in this way whether a process still exists.
 	if (own !== undefined && !existsSync(root + own.folder)) return undefined;
-	const content = own === undefined ? generatedFile(program, path) : filteredProcessFile(program, thread, own);
-	if (content !== undefined) return snapshot(root, basename(path), content);
 	const name = own?.name ?? path.slice('/proc/'.length);
 	const general = own === undefined || name.startsWith('net/') ? `/proc/${name}` : `/proc/self/${name}`;
-	const substitute = fixed(general);
+	const substitute = fixedFileFor(general);
 	if (substitute !== undefined || maskedInProc.includes(name)) return substitute;
 	if (isHostDependent(name, own !== undefined, root + (own === undefined ? path : `${own.folder}/${name}`))) {
 		program.hostDependent(thread, `read ${general.replace(/\/\d+$/, '/N')}`);
 	}
 	return undefined;
-}
-
-function fixed(path: string): Substitute | undefined {
-	const file = fixedFileFor(path);
-	return file === undefined ? undefined : { path: file };
-}
-
-/** The file loses its name once it is open, so that a later snapshot does not change it. */
-function snapshot(root: string, name: string, content: string): Substitute {
-	const path = `${substitutesFolder}/${name}`;
-	writeReadable(root, path, Buffer.from(content, 'latin1'));
-	return { path, opened: () => rmSync(root + realFolderOf(root, path), { force: true }) };
 }
 
 function generatedFile(program: ProgramState, path: string): string | undefined {
