@@ -36,7 +36,8 @@ export async function connect({ host, port, login }: Address, commandTimeoutMs?:
 		await redis.connect();
 		return redis;
 	} catch (error) {
-		redis.disconnect();
+		// A refused connection has ended already, and `disconnect` would only start a timer.
+		if (redis.status !== 'end') redis.disconnect();
 		throw error;
 	}
 }

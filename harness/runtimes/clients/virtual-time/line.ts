@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Socket } from 'node:net';
 import type { ConnectionError } from '../../../model/index.ts';
+import { withoutStack } from '../../shared/without-stack.ts';
 import type { Stream, StreamEvents } from '../connections/stream.ts';
 import type { World } from './world.ts';
 
@@ -73,7 +74,8 @@ export class Line implements StreamEvents {
 		const syscall = this.isOpen ? 'read' : 'connect';
 		const { host: address, port } = this;
 		const message = this.isOpen ? `read ${code}` : `connect ${code} ${address}:${port}`;
-		return Object.assign(new Error(message), { code, syscall, ...(!this.isOpen && { address, port }) });
+		const error = withoutStack(() => new Error(message));
+		return Object.assign(error, { code, syscall, ...(!this.isOpen && { address, port }) });
 	}
 
 	#happen(event: () => void): void {

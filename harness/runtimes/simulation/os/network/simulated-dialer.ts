@@ -1,5 +1,6 @@
 import { ConnectionError, type ConnectionErrorCode, type NodeId } from '../../../../model/index.ts';
 import type { Dialer, Stream, StreamEvents } from '../../../clients/connections/stream.ts';
+import { withoutStack } from '../../../shared/without-stack.ts';
 import { errno } from '../errno.ts';
 import { addressOf } from './addresses.ts';
 import type { Connection } from './connection.ts';
@@ -158,5 +159,5 @@ class SimulatedStream implements Stream {
 }
 
 function connectionError(code: number): ConnectionError {
-	return new ConnectionError(codes[code] ?? 'ECONNRESET');
+	return withoutStack(() => new ConnectionError(codes[code] ?? 'ECONNRESET'));
 }
