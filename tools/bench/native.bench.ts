@@ -10,6 +10,7 @@ import { whyNoLinuxSimulation } from '../../harness/runtimes/simulation/linux/in
 import { registry } from '../../registry.ts';
 import { servers } from '../../systems/index.ts';
 import { type Measurement, median } from './measurement.ts';
+import { measureProcessTree } from './tree-cpu-time.ts';
 
 const seedCount = Number(process.env['FAULTLINE_BENCH_SEEDS'] ?? 5);
 const wanted = process.env['FAULTLINE_BENCH_SERVERS']?.split(',');
@@ -32,7 +33,8 @@ type Server = (typeof measured)[number];
  * Unmodified servers in the simulation with their default faults: the ratio of virtual to real time, on an idle host. `value`
  * counts from the start of the nodes to their removal. `withVerdict` adds the checks and the explanation of an anomaly, which may
  * repeat the run: Redis with Sentinel loses writes with most seeds. `ceiling` leaves out the CPU time of the simulation's thread:
- * what remains is that of the servers and of their stops.
+ * what remains is that of the servers and of their stops. `perCpuSecond` divides by the CPU time of that thread and of the servers
+ * instead of real time, and so depends less on the host's load. It is null without permission for `perf_event_open`.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
 	const reason = whyNoLinuxSimulation();
@@ -49,11 +51,29 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		const bySeed = runs.map(({ simulation }) => simulation);
 		const withVerdict = median(runs.map((one) => one.withVerdict));
 		const ceiling = median(runs.map((one) => one.ceiling));
-		yield { bench: `native/${server.name}`, value: median(bySeed), unit: '× real time', withVerdict, ceiling, bySeed };
+		const byCpu = runs.flatMap((one) => one.perCpuSecond ?? []);
+		const perCpuSecond = byCpu.length === 0 ? null : median(byCpu);
+		const details = { withVerdict, ceiling, perCpuSecond, bySeed };
+		yield { bench: `native/${server.name}`, value: median(bySeed), unit: '× real time', ...details };
 	}
 }
 
-type Speeds = Readonly<Record<'simulation' | 'withVerdict' | 'ceiling', number>>;
+interface Speeds {
+	readonly simulation: number;
+	readonly withVerdict: number;
+	readonly ceiling: number;
+	readonly perCpuSecond: number | undefined;
+}
+
+const speedOf = (ms: number): number => Number(((virtualSeconds * 1_000) / ms).toPrecision(2));
+
+function measureIfPermitted(): (() => number) | undefined {
+	try {
+		return measureProcessTree();
+	} catch {
+		return undefined;
+	}
+}
 
 async function speedsOf({ system, words }: Server, seed: number, time = '50s'): Promise<Speeds> {
 	const all = { ...words, runtime: 'sim', time, recovery: '10s', seed: String(seed) } as const;
@@ -62,14 +82,16 @@ async function speedsOf({ system, words }: Server, seed: number, time = '50s'): 
 	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
 	const start = performance.now();
 	const ownCpuMs = measureThread();
-	const speed = (lessMs = 0): number =>
-		Number(((virtualSeconds * 1_000) / (performance.now() - start - lessMs)).toPrecision(2));
+	const allCpuMs = measureIfPermitted();
+	const speed = (lessMs = 0): number => speedOf(performance.now() - start - lessMs);
+	let perCpuSecond: number | undefined;
 	let simulation = 0;
 	let ceiling = 0;
 	const onRemoved = (): void => {
 		simulation = speed();
 		ceiling = speed(ownCpuMs());
+		perCpuSecond ??= allCpuMs && speedOf(allCpuMs());
 	};
 	await runTest(options, { registry, runtime, versions, onRemoved });
-	return { simulation, withVerdict: speed(), ceiling };
+	return { simulation, withVerdict: speed(), ceiling, perCpuSecond };
 }
