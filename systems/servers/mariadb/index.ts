@@ -43,8 +43,6 @@ export const mariadb: System = {
 	],
 	defaults,
 	hasLeader: false,
-	// InnoDB verifies each page that it reads (`innodb_checksum_algorithm`), and its redo log.
-	hasChecksums: true,
 	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [1],
 };
@@ -86,8 +84,6 @@ export const galera: System = {
 	],
 	defaults,
 	hasLeader: false,
-	// InnoDB verifies each page that it reads (`innodb_checksum_algorithm`), and its redo log.
-	hasChecksums: true,
 	// A server that is killed during a state transfer needs manual repair.
 	tolerates: ['cut', 'loss', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [3],

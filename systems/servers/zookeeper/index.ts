@@ -31,7 +31,7 @@ export const zookeeper: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants: [],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
-	// Transaction logs and snapshots have checksums, and the data tree has a digest (`digest.enabled`).
+	// Transaction logs and snapshots have checksums.
 	hasChecksums: true,
 	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
 	swarmNodeCounts: [3, 5],
