@@ -30,7 +30,7 @@ export async function replayRun(recorded: RunRecord, environment: Environment): 
 	}
 	const replayed = await runTest(recorded.options, environment);
 	const difference = compare(recorded, replayed);
-	const reason = difference === null ? '' : await reasonOf(recorded, environment);
+	const reason = difference === null ? '' : await reasonOf(recorded, replayed, environment);
 	const identical = difference === null;
 	const isUnexplained = !identical && reason === '';
 	return { recorded, replayed, identical, difference: difference && difference + reason, isUnexplained };
@@ -56,13 +56,20 @@ export function compareHistories(recorded: History, replayed: History, length: n
 	return null;
 }
 
-/** Why a run may differ from its recording: a different version of Faultline, or a different build of the program. */
-async function reasonOf({ options, versions, build }: RunRecord, environment: Environment): Promise<string> {
+/** Why a run may differ from its recording: a different version of Faultline, a different build of the program, or another host. */
+async function reasonOf(
+	{ options, versions, build }: RunRecord,
+	replayed: RunRecord,
+	environment: Environment,
+): Promise<string> {
 	const version = environment.versions.faultline;
 	const changes = describeChanges(await changesSince(build, options, environment.registry));
 	return [
 		versions.faultline !== version && ` It was recorded with Faultline ${versions.faultline}, and this is ${version}.`,
 		changes && ` Since the run, ${changes}.`,
+		build?.processor &&
+			!replayed.processor &&
+			' Its threads stalled at hardware breakpoints, which do not work on this host.',
 	]
 		.filter(Boolean)
 		.join('');

@@ -23,6 +23,7 @@ import type { Deployment, SimulationSettings, StateObserver } from '../runtimes/
 import type { PlaceObserver } from '../runtimes/place-observer.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
 import { EventStarvedError, RuntimeError } from '../runtimes/runtime-error.ts';
+import { hostProcessor } from '../runtimes/shared/host/processor.ts';
 import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
 import { assertDeterministic, isDeterministic } from '../runtimes/simulation/deterministic-cluster.ts';
 import { AbortedError, type Driven, driveTest } from './drive/drive-test.ts';
@@ -153,6 +154,7 @@ async function runOnce(
 	if (cluster.image !== undefined) folder?.writeTest({ ...record, image: cluster.image });
 	let traceHash: string | null;
 	let usedFiles: readonly string[] | undefined;
+	let processor: RunRecord['processor'];
 	let unsimulated: Verdict['unsimulated'];
 	let driven: Driven | ProgramFailure;
 	let invariants: InvariantReport | null;
@@ -166,6 +168,7 @@ async function runOnce(
 		}).catch(async (error) => failureOf(await locateLoop(error, test, environment, limits), cluster, recorder));
 		traceHash = cluster.traceHash();
 		usedFiles = isDeterministic(cluster) ? cluster.usedFiles() : undefined;
+		processor = isDeterministic(cluster) && cluster.usesBreakpoints() ? hostProcessor() : undefined;
 		unsimulated = isDeterministic(cluster) ? cluster.unsimulated() : undefined;
 		invariants = cluster.invariants();
 		// The trace hash ends before this wait, so that it does not depend on the chosen checkers. A benchmark, which
@@ -228,11 +231,13 @@ async function runOnce(
 	const kept = folder && { directory: folder.path, trace: () => cluster.trace() };
 	const call = environment.callOf && { call: environment.callOf(options) };
 	const { versions } = record;
-	const build = folder && (await withHostFiles(record.build ?? { program: {}, definition: {} }, usedFiles ?? []));
-	if (build?.computer !== undefined) folder?.writeTest({ ...record, build });
+	const withProcessor = { program: {}, definition: {}, ...record.build, ...(processor && { processor }) };
+	const build = folder && (await withHostFiles(withProcessor, usedFiles ?? []));
+	if (build?.computer ?? build?.processor) folder?.writeTest({ ...record, build });
 	const identity = {
 		...(build && hasHashes(build) && { build }),
 		...(usedFiles && usedFiles.length > 0 && { usedFiles }),
+		...(processor && { processor }),
 	};
 	const { places } = assertions;
 	const run = maskRun({
@@ -376,6 +381,7 @@ export async function deploy(
 		simulation: {
 			placeObserver,
 			pollsEachStart: options.steps !== undefined,
+			withoutStalls: options.steps !== undefined,
 			beforeFirstStart: (cluster) => plan.strikes?.beforeFirstStart(cluster),
 			branches: options.branches,
 			fileSystem: options.fileSystem,

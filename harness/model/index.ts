@@ -201,7 +201,7 @@ export {
 	placeTestOf,
 } from './run/place-search.ts';
 export { countPlaces, type PlaceCount } from './run/places.ts';
-export type { FolderHashes, Hashes, ProgramIdentity } from './run/program-identity.ts';
+export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from './run/program-identity.ts';
 export { recoveryAdvice, usualRecoveryMs } from './run/recovery-limit.ts';
 export type {
 	HistorySource,

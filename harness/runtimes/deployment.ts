@@ -73,6 +73,8 @@ export interface SimulationSettings {
 	readonly resumesAt?: { readonly startNanos: number; readonly time: number };
 	/** Whether servers are polled for readiness after each start, and not only after the first. */
 	readonly pollsEachStart?: boolean;
+	/** Turns off the stalls that Linux programs have in some seeds. */
+	readonly withoutStalls?: boolean;
 	/** How long the deployment waits for servers that a fault has hit in their first start. Default: as long as for others. */
 	readonly readyLimitNanos?: number;
 	/** Environment variables for client programs. In real time they inherit the whole environment. */

@@ -3,6 +3,7 @@ import { optionsOf, type Repro, readRepro } from '../../campaign/shrink/repro/re
 import { formatStep } from '../../controller/explain/build-story.ts';
 import { firstDifferentSyscall } from '../../controller/first-different-syscall.ts';
 import { changesSince, describeChanges } from '../../controller/identity/changes.ts';
+import { processorChange } from '../../controller/identity/processor-change.ts';
 import { replay as replayRun } from '../../controller/replay.ts';
 import { runTest } from '../../controller/run-test.ts';
 import { maskTrace } from '../../controller/secrets/mask-trace.ts';
@@ -109,6 +110,8 @@ export const replay: Command = defineCommand({
 		const recordedTraceHash = recorded.verdict.traceHash;
 		if (args.json)
 			output.json({ identical, difference, firstSyscall, valid, traceHash, recordedTraceHash, outcomes: [outcome] });
+		const otherCpu = identical ? processorChange(build?.processor) : undefined;
+		if (otherCpu !== undefined) output.note(`Since the run, ${otherCpu}.`);
 		if (!identical) {
 			output.note(reason);
 			if (firstSyscall !== undefined) output.note(firstSyscall);

@@ -3,6 +3,7 @@ import type { Hashes, ProgramIdentity, Registry } from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';
 import { changedNames } from '../../runtimes/shared/host/hashes.ts';
 import { flatten, presentFiles } from './host-files.ts';
+import { processorChange } from './processor-change.ts';
 import { identifyProgram, type ProgramChoice } from './program-identity.ts';
 
 /** The names of files and images that differ between two builds. */
@@ -17,6 +18,8 @@ export interface BuildChanges {
 	readonly missing?: readonly string[];
 	/** Programs that are now found in a different folder. */
 	readonly moved?: readonly Move[];
+	/** How the CPU differs, if the run depends on it. */
+	readonly processor?: string;
 }
 
 interface Move {
@@ -59,7 +62,9 @@ export async function changesSince(
 	registry: Registry,
 ): Promise<BuildChanges> {
 	if (recorded === undefined) return { program: [], definition: [] };
-	return changesBetween(recorded, await presentBuild(recorded, await identifyProgram(choice, registry)));
+	const changes = changesBetween(recorded, await presentBuild(recorded, await identifyProgram(choice, registry)));
+	const processor = processorChange(recorded.processor);
+	return { ...changes, ...(processor !== undefined && { processor }) };
 }
 
 /**
@@ -83,6 +88,7 @@ export function describeChanges({
 	computer = [],
 	missing = [],
 	moved = [],
+	processor,
 }: BuildChanges): string | undefined {
 	const names = new Set([...program, ...definition, ...computer]);
 	for (const name of [...missing, ...moved.flatMap(({ from, to }) => [from, to])]) names.delete(name);
@@ -90,6 +96,7 @@ export function describeChanges({
 		...moved.map(({ from, to }) => `\`${basename(from)}\` is ${to} instead of ${from}`),
 		...sentence([...names], 'has changed', 'have changed'),
 		...sentence(missing, 'is missing', 'are missing'),
+		...(processor === undefined ? [] : [processor]),
 	];
 	return parts.length === 0 ? undefined : listOf(parts);
 }

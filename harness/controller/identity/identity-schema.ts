@@ -10,4 +10,5 @@ export const identitySchema: z.ZodType<ProgramIdentity> = z.strictObject({
 	program: hashes,
 	definition: hashes,
 	computer: folderHashesSchema.optional(),
+	processor: z.strictObject({ model: z.string(), features: z.array(z.string()) }).optional(),
 }) as z.ZodType<ProgramIdentity>;

@@ -37,6 +37,6 @@ function withCompose(program: Program, { compose }: ProgramChoice): Program {
 }
 
 /** Whether there is anything to record. A built-in system has no files of its own. */
-export function hasHashes({ program, definition, computer = {} }: ProgramIdentity): boolean {
-	return [program, definition, computer].some((hashes) => Object.keys(hashes).length > 0);
+export function hasHashes({ program, definition, computer = {}, processor }: ProgramIdentity): boolean {
+	return processor !== undefined || [program, definition, computer].some((hashes) => Object.keys(hashes).length > 0);
 }

@@ -4,7 +4,7 @@ export interface UnsimulatedCall {
 	readonly call: string;
 	/**
 	 * `ignored` if the call succeeded without its effect. `host-dependent` if the host has influenced the run, so that the seed may not
-	 * repeat it. Otherwise the error that the program got: `ENOSYS`.
+	 * repeat it. Otherwise the error that the program got (`ENOSYS`), or why the host lacks a feature of the simulation.
 	 */
 	readonly result: string;
 	/** The names of the processes that made the call, sorted. */

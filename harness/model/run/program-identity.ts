@@ -4,6 +4,14 @@ export type Hashes = { readonly [name: string]: string };
 /** The first 16 digits of each file's SHA-256, by folder and file name. */
 export type FolderHashes = { readonly [folder: string]: Hashes };
 
+/** The properties of a CPU that decide which machine code a program executes. */
+export interface ProcessorIdentity {
+	/** `AuthenticAMD family 25 model 1` */
+	readonly model: string;
+	/** Instruction set extensions, named as in `/proc/cpuinfo`, and sorted. */
+	readonly features: readonly string[];
+}
+
 /**
  * The build that a test runs, so that results of one build are never mistaken for those of another. A built-in system
  * belongs to the version of Faultline, and has no hashes.
@@ -15,4 +23,6 @@ export interface ProgramIdentity {
 	readonly definition: Hashes;
 	/** Other host files that the programs used in the simulation: libraries, interpreters, modules. */
 	readonly computer?: FolderHashes;
+	/** The host's CPU, if threads stalled at hardware breakpoints. Only such runs depend on it. */
+	readonly processor?: ProcessorIdentity;
 }

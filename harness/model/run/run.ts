@@ -5,7 +5,7 @@ import type { Places } from '../node/assertions.ts';
 import { type NodeId, nodeNames } from '../node/message.ts';
 import type { Delays, Scenario, SeedBranch } from '../scenario.ts';
 import { commandLine } from '../support/command-line.ts';
-import type { ProgramIdentity } from './program-identity.ts';
+import type { ProcessorIdentity, ProgramIdentity } from './program-identity.ts';
 import {
 	durationWord,
 	fieldOf,
@@ -63,6 +63,8 @@ export interface RunRecord {
 	readonly build?: ProgramIdentity;
 	/** Host files that simulated programs used. Set only right after the run. Some may not exist. */
 	readonly usedFiles?: readonly string[];
+	/** See `ProgramIdentity.processor`. Set only right after the run, also if it was not stored. */
+	readonly processor?: ProcessorIdentity;
 	/** The program's assertions, and whether each was reached. Set only right after the run, if the program has any. */
 	readonly places?: Places;
 	readonly verdict: Verdict;

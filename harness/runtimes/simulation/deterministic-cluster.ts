@@ -46,6 +46,8 @@ export interface DeterministicCluster extends Cluster {
 	faultsWithoutEffect(): readonly ClusterFaultKind[];
 	/** The files of the host that the programs have used so far. */
 	usedFiles(): readonly string[];
+	/** Whether threads stall at hardware breakpoints. The run then depends on the host's CPU. */
+	usesBreakpoints(): boolean;
 	/** The syscalls, flags and options that the programs have used so far, and that were ignored or refused. */
 	unsimulated(): readonly UnsimulatedCall[];
 }

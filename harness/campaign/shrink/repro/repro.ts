@@ -160,7 +160,9 @@ export async function reproOf(
 	registry: Registry,
 	share?: ReproductionRate,
 ): Promise<Repro> {
-	const build = await withHostFiles(await identifyProgram(record.options, registry), record.usedFiles ?? []);
+	const { options, usedFiles = [], processor } = record;
+	const program = await identifyProgram(options, registry);
+	const build = await withHostFiles({ ...program, ...(processor && { processor }) }, usedFiles);
 	return { ...reproWithoutBuild(record, found, extent), ...(hasHashes(build) && { build }), ...(share && { share }) };
 }
 

@@ -1,5 +1,7 @@
 // Requests of ptrace(2).
+export const PTRACE_PEEKUSER = 3;
 export const PTRACE_POKEDATA = 5;
+export const PTRACE_POKEUSER = 6;
 export const PTRACE_CONT = 7;
 export const PTRACE_SINGLESTEP = 9;
 export const PTRACE_SYSCALL = 24;

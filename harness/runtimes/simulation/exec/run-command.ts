@@ -92,6 +92,7 @@ class CommandRun {
 				errorOf: machineFailed,
 				load: () =>
 					loadLinuxNodes(
+						runHasStalls({ seed }),
 						process.cwd(),
 						(programs) => (context) => {
 							this.#programs = programs;

@@ -1,6 +1,6 @@
 import { supported, unsupported } from '../../support.ts';
 import { epochMs } from '../engine/epoch.ts';
-import { whyNoLinuxSimulation } from '../linux/index.ts';
+import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { loadServices } from '../services/load-services.ts';
 import { SimulatedCluster } from '../simulated-cluster.ts';
 import { serverFailed } from '../trace/program-errors.ts';
@@ -21,7 +21,10 @@ export const composeInSimulation: SimulationLauncher<'compose'> = {
 		const services = await prepareServices(deployment);
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
-			load: (environment) => ({ ...loadServices(services, environment, epochMs), eventRealMs: linuxEventRealMs }),
+			load: (environment) => ({
+				...loadServices(runHasStalls(deployment), services, environment, epochMs),
+				eventRealMs: linuxEventRealMs,
+			}),
 		});
 	},
 };

@@ -3,7 +3,7 @@ import type { ExecutableProgram } from '../../../model/index.ts';
 import { canStart, withInterpreter } from '../../shared/host/executable.ts';
 import { supported, unsupported } from '../../support.ts';
 import { epochMs } from '../engine/epoch.ts';
-import { whyNoLinuxSimulation } from '../linux/index.ts';
+import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { RestartEnvironment } from '../os/restarts.ts';
 import { stdioNode } from '../os/stdio-node.ts';
@@ -24,18 +24,19 @@ export const executableInSimulation: SimulationLauncher<'executable'> = {
 	deploy: (deployment, options) =>
 		SimulatedCluster.deploy(deployment, options, {
 			errorOf: machineFailed,
-			load: (restarts) => load(deployment.program, restarts),
+			load: (restarts) => load(runHasStalls(deployment), deployment.program, restarts),
 		}),
 };
 
 /** Compiled modules are not files of the store, and a power failure may leave half of one. Python still reads those that exist. */
 const noBytecodeFiles = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 
-function load(program: ExecutableProgram, restarts: RestartEnvironment): LoadedNodes {
+function load(hasStalls: boolean, program: ExecutableProgram, restarts: RestartEnvironment): LoadedNodes {
 	const command = withInterpreter(program.command);
 	const { protocol } = program;
 	const env = { ...simulatedOutputEnv, ...(protocol === 'store' && noBytecodeFiles), ...program.env };
 	return loadLinuxNodes(
+		hasStalls,
 		process.cwd(),
 		(programs) => stdioNode(programs, { command, protocol, env, epochMs, restarts }),
 		restarts.crashState,

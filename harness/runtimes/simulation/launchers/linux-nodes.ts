@@ -10,22 +10,28 @@ export const linuxEventRealMs = 600_000;
 
 /** Loads nodes that run a Linux program of the host. */
 export function loadLinuxNodes(
+	hasStalls: boolean,
 	workingFolder: string,
 	createNode: (programs: LinuxPrograms) => CreateNode,
 	crashState?: CrashState,
 	setups: Setups = new Map(),
 	files: MachineFiles = {},
 ): LoadedNodes {
-	const programs = linuxPrograms(workingFolder, (node) => ({
-		...files,
-		owners: (crashState ?? setups.get(node))?.owners,
-	}));
+	const programs = linuxPrograms(
+		workingFolder,
+		(node) => ({
+			...files,
+			owners: (crashState ?? setups.get(node))?.owners,
+		}),
+		hasStalls,
+	);
 	return {
 		createNode: createNode(programs),
 		eventRealMs: linuxEventRealMs,
 		openFiles: (node, disk) => programs.openFiles(node, disk),
 		ownersOf: (node) => programs.ownersOf(node),
 		usedFiles: () => [...programs.usedFiles(), ...[...setups.values()].flatMap(({ usedFiles }) => usedFiles)],
+		usesBreakpoints: () => programs.usesBreakpoints(),
 		unsimulated: () => programs.unsimulated(),
 		dispose: () => programs.dispose(),
 	};

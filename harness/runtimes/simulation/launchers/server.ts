@@ -5,7 +5,7 @@ import { absoluteCommand } from '../../shared/host/executable.ts';
 import { areInstalled, ownFolders } from '../../shared/host/installed-programs.ts';
 import { supported, unsupported } from '../../support.ts';
 import { epochMs } from '../engine/epoch.ts';
-import { whyNoLinuxSimulation } from '../linux/index.ts';
+import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { simulatedPath } from '../linux/machine/path-links.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import { NodeLogs } from '../nodes/node-logs.ts';
@@ -35,7 +35,7 @@ export const serverInSimulation: SimulationLauncher<'server'> = {
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
 			firstRecords: (node) => setups.get(node)?.records,
-			load: (environment) => load(server, environment, setups),
+			load: (environment) => load(runHasStalls(deployment), server, environment, setups),
 		});
 	},
 };
@@ -65,9 +65,10 @@ function withAbsolutePaths({ command }: ServerProgram): Pick<ServerProgram, 'com
 	return { command: (place) => absoluteCommand(command(place)) };
 }
 
-function load(program: ServerProgram, environment: ServerEnvironment, setups: Setups): LoadedNodes {
+function load(hasStalls: boolean, program: ServerProgram, environment: ServerEnvironment, setups: Setups): LoadedNodes {
 	const options = { ...environment, program, epochMs };
 	return loadLinuxNodes(
+		hasStalls,
 		program.dataFolder ?? '/',
 		(programs) => serverNode(programs, options),
 		environment.crashState,

@@ -27,10 +27,13 @@ export function whyNoLinuxSimulation(): string | undefined {
 }
 
 export type { ImageFiles } from './machine/mounts.ts';
+export { runHasStalls } from './stalls/seeds.ts';
 
 export interface LinuxPrograms extends LoadedProgram {
 	/** The host files that the programs have used so far: executables, libraries, modules. Some may not exist. */
 	usedFiles(): readonly string[];
+	/** Whether threads stall at hardware breakpoints. The run then depends on the host's CPU. */
+	usesBreakpoints(): boolean;
 	/** The syscalls, flags and options that the programs have used so far, and that were ignored or refused. */
 	unsimulated(): readonly UnsimulatedCall[];
 	/** The files of a node at this moment. The programs must not run until they are disposed of. */
@@ -50,10 +53,12 @@ export interface LinuxPrograms extends LoadedProgram {
  *
  * @param workingFolder where it starts; its files there survive a restart
  * @param filesOf the files with which the machine of a node begins. Default: those of the host
+ * @param hasStalls whether threads and requests stall between syscalls: see `runHasStalls`
  */
 export function linuxPrograms(
 	workingFolder: string,
 	filesOf: (node: string) => MachineFiles = () => ({}),
+	hasStalls = false,
 ): LinuxPrograms {
 	const reason = whyNoLinuxSimulation();
 	if (reason !== undefined) throw new Error(reason);
@@ -65,6 +70,7 @@ export function linuxPrograms(
 	const filter = buildSeccompFilter(untrappedSyscalls, fastPathCode);
 	const machines = new Map<string, LinuxMachine>();
 	const unsimulated = new UnsimulatedCalls();
+	const stalls = hasStalls ? { usesBreakpoints: false } : undefined;
 	let isDisposed = false;
 	const machineOf = (node: string): LinuxMachine => {
 		const machine = machines.get(node);
@@ -72,6 +78,7 @@ export function linuxPrograms(
 		return machine;
 	};
 	return {
+		hasStalls,
 		start(host) {
 			const name = host.env['HOSTNAME'] ?? 'node';
 			const known = machines.get(name);
@@ -93,11 +100,13 @@ export function linuxPrograms(
 				disk: disk.mirror,
 				workingFolder,
 				unsimulated,
+				stalls,
 				ended: isTwin ? () => machine.dispose() : undefined,
 				trace: listener && new SyscallLogger(name, machine.clock, listener),
 			});
 		},
 		usedFiles: () => [...new Set([...machines.values()].flatMap(({ usedFiles }) => [...usedFiles.paths]))],
+		usesBreakpoints: () => stalls?.usesBreakpoints ?? false,
 		unsimulated: () => unsimulated.list(),
 		openFiles(node, disk) {
 			const machine = machineOf(node);

@@ -13,6 +13,8 @@ export interface LoadedNodes {
 	ownersOf?(node: NodeId): CrashState['owners'];
 	/** The host files that programs have used so far, if they can use any. */
 	usedFiles?(): readonly string[];
+	/** Whether threads of Linux programs stall at hardware breakpoints. */
+	usesBreakpoints?(): boolean;
 	/** What Linux programs have used so far, and the simulation has ignored or refused. */
 	unsimulated?(): readonly UnsimulatedCall[];
 	/** Call it after all nodes have stopped. */

@@ -93,6 +93,8 @@ export interface Execution {
 export interface LoadedProgram {
 	/** Prepares it for a machine. `Execution.start` runs it. */
 	start(environment: ProgramEnvironment): Execution;
+	/** Whether its requests stall between two calls to other nodes: see `ConnectionStalls`. */
+	readonly hasStalls?: boolean;
 }
 
 export { SimulationLimit } from './simulation-limit.ts';

@@ -16,6 +16,7 @@ import { RuntimeError } from '../../runtime-error.ts';
 import { type Unreachable, whyUnreachable } from '../../shared/open-ports.ts';
 import { filesOf } from '../../shared/server-files.ts';
 import { restartDelayMs, Supervisor } from '../../shared/supervisor.ts';
+import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
 import { FirstStarts } from './first-starts.ts';
 import { addressOf } from './network/addresses.ts';
@@ -83,6 +84,7 @@ class ServerNode implements NodeProgram {
 	readonly #loaded: LoadedProgram;
 	readonly #options: ServerNodeOptions & SharedByNodes;
 	readonly #network: NetworkStack;
+	readonly #stalls: ConnectionStalls | undefined;
 	readonly #monitor: ServerMonitor;
 	readonly #supervisor: Supervisor;
 	#running: Execution | undefined;
@@ -107,6 +109,7 @@ class ServerNode implements NodeProgram {
 			() => this.#continue(),
 		);
 		this.#network = network;
+		if (program.hasStalls) this.#stalls = new ConnectionStalls(context, (src, packet) => network.receive(src, packet));
 		this.#monitor = new ServerMonitor({ context, network, portOf, loop, later });
 		this.#supervisor = new Supervisor({ now: monotonic, healthyFor });
 	}
@@ -120,7 +123,7 @@ class ServerNode implements NodeProgram {
 	receive({ src, body }: Message): void {
 		if (!isPacket(body))
 			throw new UsageError(`Expected clients to use \`http\` or \`connect\`, got the message \`${body.type}\``);
-		this.#network.receive(src, body);
+		if (this.#running === undefined || !this.#stalls?.holds(src, body)) this.#network.receive(src, body);
 	}
 
 	inspect(): Inspection {

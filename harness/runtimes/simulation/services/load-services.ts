@@ -10,6 +10,7 @@ const dependencyIntervalMs = 100;
 
 /** The nodes of a Compose project: each has the files and the program of its service. */
 export function loadServices(
+	hasStalls: boolean,
 	services: SimulatedServices,
 	environment: ServerEnvironment,
 	epochMs: number,
@@ -23,7 +24,7 @@ export function loadServices(
 	const nodes = new Map<NodeId, CreateNode>();
 	const portOf = (node: NodeId): number => services.get(node)?.program.port ?? 0;
 	for (const [node, { program, image, workingFolder, after, condition }] of services) {
-		const loaded = linuxPrograms(workingFolder, () => ({ image, owners: environment.crashState?.owners }));
+		const loaded = linuxPrograms(workingFolder, () => ({ image, owners: environment.crashState?.owners }), hasStalls);
 		programs.set(node, loaded);
 		const createNode = serverNode(loaded, {
 			...environment,
@@ -49,6 +50,7 @@ export function loadServices(
 		createNode: (context) => nodes.get(context.id)!(context),
 		openFiles: (node, disk) => programsOf(node).openFiles(node, disk),
 		ownersOf: (node) => programsOf(node).ownersOf(node),
+		usesBreakpoints: () => [...programs.values()].some((loaded) => loaded.usesBreakpoints()),
 		unsimulated: () => [...programs.values()].flatMap((loaded) => loaded.unsimulated()),
 		dispose() {
 			for (const loaded of programs.values()) loaded.dispose();

@@ -34,6 +34,8 @@ interface Detour {
 export class CallSites {
 	readonly #detours: Buffer;
 	readonly #bySite = new Map<string, Detour | undefined>();
+	/** The bytes that each detour's jump has overwritten, by the detour's address. */
+	readonly #originals = new Map<number, Buffer>();
 	readonly #taken = new Set<number>();
 	#readings = 0;
 
@@ -76,6 +78,16 @@ export class CallSites {
 		return true;
 	}
 
+	/** Returns a copy of the program's code without the patches. */
+	readOriginal(tracee: Tracee, process: Process, from: number, length: number): Buffer {
+		const code = Buffer.from(tracee.read(from, length));
+		for (let at = 1 - jumpSize; at < code.length; at++) {
+			const detour = process.sites.get(from + at);
+			if (detour !== undefined) this.#originals.get(detour)!.copy(code, Math.max(0, at), Math.max(0, -at));
+		}
+		return code;
+	}
+
 	#makeDetour(replaced: Replaced, site: number, code: Buffer): Detour | undefined {
 		const base = detourAddresses.find((address) => Math.abs(address - site) < jumpMax);
 		const assemble = code.length < codeSize ? undefined : detourFor(replaced, site, code);
@@ -83,6 +95,7 @@ export class CallSites {
 		const address = this.#findRoom(site, base);
 		if (address === undefined) return undefined;
 		assemble(address).copy(this.#detours, address - base);
+		this.#originals.set(address, code.subarray(0, jumpSize));
 		return { address, patch: Buffer.concat([jump(site, address), code.subarray(jumpSize)]).readBigInt64LE(0) };
 	}
 

@@ -10,15 +10,17 @@ afterEach(() => {
 	vi.restoreAllMocks();
 });
 
-for (const { system, nodes } of [
+for (const { system, nodes, seed = 3, time = '3s' } of [
 	{ system: redis, nodes: 1 },
 	{ system: etcd, nodes: 3 },
 	// Reads the CPU's clock, and has blocking sockets.
 	{ system: mariadb, nodes: 1 },
+	// Threads stall at breakpoints with this seed.
+	{ system: etcd, nodes: 1, seed: 4, time: '1s' },
 ]) {
 	describeInSimulation(system, () => {
-		it('has the same trace hash without the fast path', async () => {
-			const test = { system, runtime: 'sim', nodes, nemesis: 'crash', seed: 3, time: '3s', recovery: '1s' } as const;
+		it(`has the same trace hash without the fast path, with seed ${seed}`, async () => {
+			const test = { system, runtime: 'sim', nodes, nemesis: 'crash', seed, time, recovery: '1s' } as const;
 			const fast = await run(test);
 			let traced = 0;
 			vi.stubEnv('FAULTLINE_TRACE_CALLS', '1');

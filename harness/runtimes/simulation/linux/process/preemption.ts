@@ -1,4 +1,5 @@
 import type { Random } from '../../../../model/index.ts';
+import { logUniform } from '../../os/log-uniform.ts';
 import type { ClockPage } from '../clock/clock-page.ts';
 
 /** The longest time slice, in ptrace stops. */
@@ -45,7 +46,8 @@ export interface Stallable {
 export class Preemption {
 	readonly #random: Random;
 	readonly #clock: Pick<ClockPage, 'now' | 'left'>;
-	readonly #profile: StallProfile;
+	#profile: StallProfile;
+	#usesBreakpoints = false;
 	#isStarting: (() => boolean) | undefined;
 	#lostNanos = 0;
 
@@ -58,6 +60,12 @@ export class Preemption {
 		this.#renew();
 	}
 
+	/** Threads will stall at breakpoints (`../stalls/`). Other stalls would use up their budget. */
+	useBreakpoints(): void {
+		this.#usesBreakpoints = true;
+		this.#profile = noStalls;
+	}
+
 	/** Returns the real duration of a sleep. Short sleeps last 0.5 to 2 ms, as on a busy host. */
 	sleep(nanos: number): number {
 		return nanos >= shortSleepNanos ? nanos : this.#random.integer(shortSleepNanos / 2, 2 * shortSleepNanos);
@@ -65,7 +73,8 @@ export class Preemption {
 
 	/** Returns a time slice, in ptrace stops. */
 	quantum(): number {
-		return this.#random.integer(1, quantumMax);
+		// A thread that has woken another one must often yield at once, or it does all the work alone.
+		return this.#usesBreakpoints ? logUniform(this.#random, 1, quantumMax) : this.#random.integer(1, quantumMax);
 	}
 
 	/** Call it when a thread is preempted at a syscall. Returns the stall in nanoseconds, usually 0. */
@@ -81,14 +90,22 @@ export class Preemption {
 		return this.#lose(thread, this.#profile.stallMax);
 	}
 
+	/** Whether the thread's budget allows another stall. */
+	mayStall(thread: Stallable): boolean {
+		return thread.restedAt - this.#clock.now <= debtMaxNanos && !this.#isLate();
+	}
+
+	/** Charges a stall to the thread's budget. Returns its nanoseconds, or 0 if the budget is used up. */
+	grant(thread: Stallable, stall: number): number {
+		if (!this.mayStall(thread)) return 0;
+		this.#lostNanos += stall;
+		thread.restedAt = Math.max(thread.restedAt, this.#clock.now) + 2 * stall;
+		return stall;
+	}
+
 	#lose(thread: Stallable, longest: number): number {
 		// Most stalls are short.
-		const stall = Math.round(longest * this.#random.next() ** 3);
-		const { now } = this.#clock;
-		if (thread.restedAt - now > debtMaxNanos || this.#isLate()) return 0;
-		this.#lostNanos += stall;
-		thread.restedAt = Math.max(thread.restedAt, now) + 2 * stall;
-		return stall;
+		return this.grant(thread, Math.round(longest * this.#random.next() ** 3));
 	}
 
 	#isLate(): boolean {

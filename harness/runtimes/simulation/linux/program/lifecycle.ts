@@ -46,6 +46,7 @@ export function executed(program: ProgramState, thread: Thread): number {
 	thread.clearAddress = 0;
 	endVfork(program, thread.process.pid);
 	thread.process.sites = new Map();
+	program.stalls?.executed(thread);
 	thread.finish = () => program.prepare(thread);
 	return PTRACE_SYSCALL;
 }

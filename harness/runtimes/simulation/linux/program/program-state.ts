@@ -18,6 +18,7 @@ import { Preemption } from '../process/preemption.ts';
 import { type Process, Thread, type Waiting } from '../process/process.ts';
 import { Scheduler } from '../process/scheduler.ts';
 import { WakeupCounter } from '../process/wakeup-counter.ts';
+import type { ThreadStalls } from '../stalls/thread-stalls.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
 import { prepareImage } from './prepare-image.ts';
 import type { UnsimulatedCalls } from './unsimulated-calls.ts';
@@ -59,8 +60,10 @@ export class ProgramState {
 	/** Whether the program has set `SO_RCVLOWAT` on a Unix socket. If not, no read has to ask for it. */
 	hasLowWaterMarks = false;
 	readonly processLimit: ProcessLimit = new ProcessLimit();
-	/** When threads be preempted. */
+	/** Decides when threads are preempted. */
 	readonly preemption: Preemption;
+	/** Set if threads also stall between syscalls. */
+	stalls: ThreadStalls | undefined;
 	/** Set if somebody wants a log of all syscalls. The fast path is then off. */
 	readonly trace: SyscallLogger | undefined;
 	/** Set while the places of the node are watched. The fast path then leaves files and sockets to the tracer. */
@@ -119,6 +122,11 @@ export class ProgramState {
 	 */
 	hostDependent({ process }: Thread, what: string): void {
 		this.#unsimulated.add(process, what, 'host-dependent');
+	}
+
+	/** Tells the verdict that the run lacks a feature of the simulation, and why. */
+	unavailable({ process }: Thread, feature: string, reason: string): void {
+		this.#unsimulated.add(process, feature, reason);
 	}
 
 	/** Like `ignored`, for a syscall that fails although Linux may support it. Returns the result of the syscall. */
@@ -195,6 +203,7 @@ export class ProgramState {
 		thread.process.threads.delete(thread.tracee.tid);
 		this.threads.delete(thread.tracee.tid);
 		this.scheduler.remove(thread);
+		this.stalls?.forget(thread);
 		this.endWait(thread);
 	}
 

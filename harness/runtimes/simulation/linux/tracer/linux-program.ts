@@ -21,6 +21,7 @@ import { ProgramState } from '../program/program-state.ts';
 import { settleTerminals } from '../program/terminals.ts';
 import type { UnsimulatedCalls } from '../program/unsimulated-calls.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
+import { enableBreakpoints } from './breakpoints.ts';
 import { describeThreads } from './describe-threads.ts';
 import { guarded } from './hang-watchdog.ts';
 import { continueThread } from './stops.ts';
@@ -33,6 +34,8 @@ export interface LinuxProgramOptions {
 	readonly workingFolder: string;
 	readonly unsimulated: UnsimulatedCalls;
 	readonly trace?: SyscallLogger | undefined;
+	/** Present if threads should stall between syscalls. The program notes there whether the host allows that. */
+	readonly stalls?: { usesBreakpoints: boolean } | undefined;
 	/** Called once when the program has ended. */
 	readonly ended?: (() => void) | undefined;
 }
@@ -46,6 +49,7 @@ export class LinuxProgram implements Execution {
 	readonly #places: PlaceWatch | undefined;
 	/** A crash has struck at a place. The node is about to die, and no thread runs again. */
 	#isFrozen = false;
+	readonly #stalls: LinuxProgramOptions['stalls'];
 	#whenEnded: (() => void) | undefined;
 	/** The network's change counter when the program last ran. */
 	#seenChanges = -1;
@@ -56,11 +60,12 @@ export class LinuxProgram implements Execution {
 	constructor(
 		host: ProgramEnvironment,
 		machine: LinuxMachine,
-		{ disk, workingFolder, unsimulated, trace, ended }: LinuxProgramOptions,
+		{ disk, workingFolder, unsimulated, trace, stalls, ended }: LinuxProgramOptions,
 	) {
 		this.#state = new ProgramState(host, machine, disk, unsimulated, trace);
 		this.#workingFolder = workingFolder;
 		this.#places = host.places && new PlaceWatch(this.#state, host.places, workingFolder);
+		this.#stalls = stalls;
 		if (host.network !== undefined) host.network.udp.hosts = parseHosts(host.provided?.get('/etc/hosts') ?? '');
 		this.#whenEnded = ended;
 		this.#input = host.streams?.stdin ?? new StandardInput();
@@ -93,7 +98,10 @@ export class LinuxProgram implements Execution {
 		processes.set(pid, process);
 		const thread = this.#state.addThread(pid, process);
 		scheduler.makeReady(thread);
-		this.#run(() => this.#state.prepare(thread));
+		this.#run(() => {
+			this.#state.prepare(thread);
+			if (this.#stalls !== undefined) this.#stalls.usesBreakpoints = enableBreakpoints(this.#state, thread);
+		});
 	}
 
 	/** Returns the PID of the first process, or why it cannot start. That is never a verdict on the program. */

@@ -8,12 +8,12 @@ import {
 } from '../../../shared/linux-abi/stubs/code.generated.ts';
 import { startsWith } from '../../../shared/linux-abi/stubs/stub.ts';
 import { pointers, registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import type { ClockPage } from '../clock/clock-page.ts';
 import { isInFastPath } from '../fast-path/layout.ts';
 import { stops, type Tracee } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import { chargeWhileSpinning } from '../program/cpu-time.ts';
 import type { ProgramState } from '../program/program-state.ts';
+import { movesFlags } from '../stalls/program-code.ts';
 import { SpinLoop } from './spin-loop.ts';
 
 /** How long others run, in nanoseconds. */
@@ -76,8 +76,16 @@ export function sameStack(tracee: Tracee): LoopDetector {
 	};
 }
 
-/** Returns the loop in which a stopped thread waits for another one, if it does. Returns a signal instead if one has arrived. */
-export function spins(tracee: Tracee, clock: ClockPage, detector: LoopDetector): SpinLoop | number | undefined {
+/**
+ * Returns the loop in which a stopped thread waits for another one, if it does. Returns a signal instead if one has arrived, and `SIGTRAP`
+ * at a hardware breakpoint.
+ */
+export function spins(
+	{ clock, stalls }: ProgramState,
+	thread: Thread,
+	detector: LoopDetector,
+): SpinLoop | number | undefined {
+	const { tracee } = thread;
 	const { now } = clock;
 	let loop: SpinLoop | undefined;
 	for (let step = 0; loop !== undefined || step < detector.stepsMax; step++) {
@@ -90,12 +98,12 @@ export function spins(tracee: Tracee, clock: ClockPage, detector: LoopDetector):
 		if (isInFastPath(tracee.get(registers.rip))) return undefined;
 		const code = tracee.read(tracee.get(registers.rip), 2);
 		// A step would take the breakpoint of a patch for its own end.
-		if (startsWith(code, breakpointInstruction)) return undefined;
+		if (startsWith(code, breakpointInstruction) || movesFlags(code)) return undefined;
 		if (leavesLoop.some((start) => start.equals(code))) return undefined;
 		tracee.resume(PTRACE_SINGLESTEP, 0);
 		const status = tracee.wait();
 		if (status === undefined || (status & 0x7f) !== 0x7f) return undefined;
-		if (status >> 8 !== stops.trap) return (status >> 8) & 0xff;
+		if (status >> 8 !== stops.trap || stalls?.isHit(thread)) return (status >> 8) & 0xff;
 	}
 	return undefined;
 }

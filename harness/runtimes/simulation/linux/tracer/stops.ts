@@ -31,6 +31,7 @@ import { handlers } from '../syscalls/dispatch.ts';
 import { locksAreAwaited } from '../syscalls/files/locks.ts';
 import type { Handler } from '../syscalls/handler.ts';
 import { callHandler, recoverInFastPath } from './bad-addresses.ts';
+import { armBreakpoints, handleBreakpoint } from './breakpoints.ts';
 import { interrupt, interruptedResult, isInterruptedNow } from './interrupts.ts';
 import { pauseForOthers, sameStack, sameState, spins, waitForOthers } from './spin-detection.ts';
 import { isInThreadedExec, waitForThreadedExec } from './threaded-exec.ts';
@@ -64,6 +65,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	thread.quantum = program.preemption.quantum();
 	let request = thread.isInCall ? perform(program, thread) : thread.isAfterCall ? repeat(thread) : thread.request;
 	thread.request = PTRACE_CONT;
+	if (request !== 0) armBreakpoints(program, thread);
 	let signal = 0;
 	const { shared } = program.machine;
 	shared.locksAreAwaited = locksAreAwaited(program);
@@ -108,7 +110,12 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		} else if (event === PTRACE_EVENT_STOP) request = thread.finish === undefined ? PTRACE_CONT : PTRACE_SYSCALL;
 		else {
 			signal = stop === SIGSTOP ? look(program, thread, takeAlarm() ?? 'computes') : stop;
+			const afterBreakpoint = signal === SIGTRAP ? handleBreakpoint(program, thread) : undefined;
 			if (thread.waiting !== undefined) return;
+			if (afterBreakpoint !== undefined) {
+				signal = afterBreakpoint;
+				ignoreStop(thread);
+			}
 			if (stopsProcess(program, thread, signal)) signal = 0;
 			if (signal === SIGSYS) refuseForeignCall(thread);
 			if (signal === SIGSEGV && handleRdtsc(program, thread)) signal = 0;
@@ -134,7 +141,7 @@ function handleRdtsc({ clock, machine, trace }: ProgramState, thread: Thread): b
 	return true;
 }
 
-/** The watchdog may stop a thread in `fast-path.c`, when half of a record is in the log. That thread does not spin, so it goes on. */
+/** The watchdog or a watchpoint may stop a thread in `fast-path.c`, when half of a record is in the log. That thread continues. */
 function waitOutsideFastPath(
 	program: ProgramState,
 	thread: Thread,
@@ -150,9 +157,10 @@ function waitOutsideFastPath(
 			tracee.resume(request, 0);
 			continue;
 		}
-		if (status !== ((SIGSTOP << 8) | 0x7f)) return status;
+		const stalls = status === ((SIGTRAP << 8) | 0x7f) ? program.stalls : undefined;
+		if (status !== ((SIGSTOP << 8) | 0x7f) && stalls === undefined) return status;
 		tracee.load();
-		if (!isInFastPath(tracee.get(registers.rip)) || !dismissAlarm()) return status;
+		if (!isInFastPath(tracee.get(registers.rip)) || !(stalls?.ignoreHit(thread) ?? dismissAlarm())) return status;
 		tracee.resume(request, 0);
 	}
 }
@@ -188,11 +196,17 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 		throw alarm === 'waits in the kernel' ? new NotSimulated(message) : new EndlessComputation(message);
 	}
 	const isSuspect = alarm === 'computes for long' && process.threads.size > 1;
-	const found = spins(tracee, program.clock, isSuspect ? sameStack(tracee) : sameState(tracee));
+	const found = spins(program, thread, isSuspect ? sameStack(tracee) : sameState(tracee));
+	// The caller handles a breakpoint as if the watchdog had not stopped the thread.
+	if (found === SIGTRAP) return found;
 	const loop = typeof found === 'object' ? found : undefined;
-	if (loop?.isDeterministic === false) program.hostDependent(thread, 'preemption in a loop without syscalls');
-	if (loop === undefined) ignoreStop(thread);
-	else if (isSuspect) pauseForOthers(program, thread);
+	// A loop that counts in a register never repeats. It must not wait forever for a lock that a stalled thread holds.
+	const mayAwaitStalled = found === undefined && alarm === 'computes for long' && program.stalls?.hasStalledThreads;
+	const dependsOnHost = mayAwaitStalled || loop?.isDeterministic === false;
+	if (dependsOnHost) program.hostDependent(thread, 'preemption in a loop without syscalls');
+	if (loop !== undefined || mayAwaitStalled) program.stalls?.spun(thread, dependsOnHost || isSuspect);
+	if (loop === undefined && !mayAwaitStalled) ignoreStop(thread);
+	else if (isSuspect || mayAwaitStalled) pauseForOthers(program, thread);
 	else waitForOthers(program, thread);
 	if (typeof found === 'number') return found;
 	thread.hasSpun = loop !== undefined;
