@@ -5,7 +5,7 @@ import { RuntimeError } from '../../runtime-error.ts';
 import { canStart } from '../../shared/host/executable.ts';
 import { defaultSimulationOptions } from '../engine/options.ts';
 import { loadLinuxNodes } from '../launchers/linux-nodes.ts';
-import { type LinuxPrograms, whyNoLinuxSimulation } from '../linux/index.ts';
+import { type LinuxPrograms, runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { SimulatedDisk } from '../nodes/disk.ts';
 import type { ProgramEnd } from '../os/program.ts';
 import { endedBySimulation } from '../os/program-machine.ts';
