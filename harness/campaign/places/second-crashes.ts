@@ -42,7 +42,7 @@ function crashesIn({ calls, trials }: Screened, recording: Recording, kinds: rea
 	const first = trials.at(-1)!;
 	const crashKinds = kinds.filter((kind) => kind !== 'error');
 	return opportunitiesOf({ calls }, crashKinds)
-		.filter(({ rank }) => rank === 0)
+		.filter(({ rank }) => rank <= 1)
 		.map(({ effect, calls: [call] }) => {
 			const { node, at } = call!;
 			const occurrence = callsUntil(recording, first.call.index, node, describePlace(at)) + at.occurrence;

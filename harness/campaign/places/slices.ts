@@ -32,15 +32,15 @@ const earlier: Pass['choose'] = (calls) => {
 
 /** Many bugs need a certain history as well as a place, so the likely trials are repeated in other recordings. */
 const passes: readonly Pass[] = [
-	{ recording: 0, ranks: [0], choose: last },
-	{ recording: 0, ranks: [1], choose: last },
-	{ recording: 1, ranks: [0], choose: last },
+	{ recording: 0, ranks: [0, 1], choose: last },
 	{ recording: 0, ranks: [2], choose: last },
-	{ recording: 1, ranks: [1, 2], choose: last, onlyNew: true },
-	{ recording: 2, ranks: [0, 1, 2], choose: last, onlyNew: true },
-	{ recording: 3, ranks: [0, 1, 2], choose: last, onlyNew: true },
-	{ recording: 0, ranks: [0], choose: earlier },
-	{ recording: 2, ranks: [0, 1], choose: first },
+	{ recording: 1, ranks: [0, 1], choose: last },
+	{ recording: 0, ranks: [3], choose: last },
+	{ recording: 1, ranks: [2, 3], choose: last, onlyNew: true },
+	{ recording: 2, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
+	{ recording: 3, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
+	{ recording: 0, ranks: [0, 1], choose: earlier },
+	{ recording: 2, ranks: [0, 1, 2], choose: first },
 ];
 
 /** The size of a slice, in recoveries from a disk state. A slice should take seconds, because the budget may stop it. */
@@ -64,7 +64,7 @@ export async function trialsOfSlice(
 		const all = recording.result.kind === 'undecided' ? [] : opportunitiesOf(recording, kinds);
 		const chosen = all.filter(({ key, rank }) => pass.ranks.includes(rank) && !(pass.onlyNew && planned.has(key)));
 		for (const { key } of chosen) planned.add(key);
-		const slices = cut(inTrialOrder(trialsOf(chosen, pass)), recording.options.nodeCount);
+		const slices = cut(trialsOf(chosen, pass), recording.options.nodeCount);
 		// A recording that fails or has no verdict needs a slice to say so.
 		if (slices.length === 0 && !used.has(recording) && recording.result.kind !== 'valid') slices.push([]);
 		const trials = slices[left];
@@ -75,8 +75,12 @@ export async function trialsOfSlice(
 	return undefined;
 }
 
-function trialsOf(opportunities: readonly Opportunity[], { choose }: Pass): readonly Trial[] {
-	return opportunities.flatMap(({ calls, effect }) => choose(calls).map((call) => ({ call, effect })));
+function trialsOf(opportunities: readonly Opportunity[], { ranks, choose }: Pass): readonly Trial[] {
+	const trialsOfOne = ({ calls, effect }: Opportunity): readonly Trial[] =>
+		choose(calls).map((call) => ({ call, effect }));
+	return ranks.flatMap((wanted) =>
+		inTrialOrder(opportunities.filter(({ rank }) => rank === wanted).flatMap(trialsOfOne)),
+	);
 }
 
 function cut(trials: readonly Trial[], nodeCount: number): Trial[][] {

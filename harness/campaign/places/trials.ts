@@ -17,7 +17,7 @@ export interface Trial {
 export type DetailedCall = RecordedCall & { readonly details: CallDetails };
 
 /** How likely a trial is to find a bug. 0 is the most likely. */
-export type Rank = 0 | 1 | 2;
+export type Rank = 0 | 1 | 2 | 3;
 
 /** The calls of a recording at which one effect can hit one place, in order of time. */
 export interface Opportunity {
@@ -48,7 +48,12 @@ export function opportunitiesOf(
 			found.set(key, opportunity);
 		}
 	}
-	return [...found.values()];
+	return [...found.values()].map((one) => (repeatsServing(one, found) ? { ...one, rank: 3 } : one));
+}
+
+/** A recovery ends with the first successful operation, which runs the same code as later ones. */
+function repeatsServing({ key }: Opportunity, all: ReadonlyMap<string, Opportunity>): boolean {
+	return key.startsWith('recovery ') && all.has(key.replace('recovery ', 'serving '));
 }
 
 /** Sorts by phase, and then by time, so that neighbours often leave equal states. */
@@ -72,8 +77,9 @@ function isAmong(kinds: readonly EffectKind[], call: PlaceCall, effect: PlaceEff
 }
 
 function rankOf(call: PlaceCall, effect: PlaceEffect): Rank {
-	if (readOnlyCalls.includes(call)) return 2;
-	if (kindOfEffect(effect) !== 'error') return rareOutcomes.includes(effect) ? 1 : 0;
-	if (call === 'sync') return 0;
-	return call === 'write' ? 1 : 2;
+	if (readOnlyCalls.includes(call)) return 3;
+	if (effect === 'kill') return 0;
+	if (kindOfEffect(effect) !== 'error') return rareOutcomes.includes(effect) ? 2 : 1;
+	if (call === 'sync') return 1;
+	return call === 'write' ? 2 : 3;
 }

@@ -27,7 +27,7 @@ export const serverInSimulation: SimulationLauncher<'server'> = {
 	supportsPowerFailure: () => supported,
 	async deploy(deployment, options) {
 		const { program } = deployment;
-		const env = envOf(program);
+		const env = envOf(program, deployment);
 		const setups: Setups = deployment.simulation?.crashState
 			? new Map()
 			: await prepareSetups(deployment, env).catch((error) => keepSetupLog(error, deployment));
@@ -43,11 +43,18 @@ export const serverInSimulation: SimulationLauncher<'server'> = {
 /** A power failure may leave half of a compiled module, with which Python never starts again. */
 const volatileCaches = { PYTHONPYCACHEPREFIX: '/dev/shm/python' } as const;
 
-function envOf(program: ServerProgram): Readonly<Record<string, string>> {
+/**
+ * That folder is empty on each new machine, so Python compiles every module again. A search at places starts hundreds of
+ * machines for short runs, which read the installed bytecode instead.
+ */
+const readOnlyCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
+
+function envOf(program: ServerProgram, { simulation }: Deployment): Readonly<Record<string, string>> {
 	const own = ownFolders(program);
 	const path = own.length > 0 && { PATH: [...own, ...simulatedPath].join(':') };
 	// Built-in servers name their executables, and none is written in Python.
-	return { ...(program.executables === undefined && volatileCaches), ...path, ...program.env };
+	const caches = simulation?.pollsEachStart ? readOnlyCaches : volatileCaches;
+	return { ...(program.executables === undefined && caches), ...path, ...program.env };
 }
 
 /** Writes the log of a failed setup to `nodes/setup.log`, and rethrows. */
