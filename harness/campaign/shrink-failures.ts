@@ -44,9 +44,11 @@ export async function shrinkFailures(
 			options.onLeftOut?.(failures.slice(index));
 			break;
 		}
+		// A failure at a place is short already, so it leaves time for the others.
+		const shareMs = run.fault === undefined ? leftMs : leftMs / (failures.length - index);
 		const usedMs = traitsOf(run.runtime).deterministic ? measureProcess() : measureTime();
 		try {
-			const failure = await shrinkOne(run, leftMs, options);
+			const failure = await shrinkOne(run, shareMs, options);
 			found.push(failure);
 			options.onShrunk?.(failure);
 		} catch (error) {

@@ -13,14 +13,18 @@ export interface SecondCrash {
 /** The number of such places in one slice. */
 const placesMax = 4;
 
-/** The crashes at the places of these recoveries that the recording lacks. */
+/** The crashes at the places of these recoveries whose code the recording has not run, in any phase. */
 export function secondCrashesOf(
 	recording: Recording,
 	screened: readonly Screened[],
 	kinds: readonly EffectKind[],
 	sliceIndex: number,
 ): readonly SecondCrash[] {
-	const known = new Set(recording.calls.flatMap(({ at, details }) => (details ? placeKeyOf(at, details.stack) : [])));
+	const known = new Set(
+		recording.calls.flatMap(({ at, details }) =>
+			details ? placeKeyOf({ ...at, phase: 'recovery' }, details.stack) : [],
+		),
+	);
 	const byPlace = new Map<string, readonly SecondCrash[]>();
 	for (const recovery of screened.filter(({ result }) => result.kind === 'valid')) {
 		const crashes = crashesIn(recovery, recording, kinds);
