@@ -2,6 +2,7 @@ import {
 	type Delays,
 	defaultTestOptions,
 	defaultWorkloadOf,
+	familyOf,
 	fieldOf,
 	findByName,
 	findNemesis,
@@ -52,8 +53,15 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 	const program = programOf(system);
 	const nodes = nodesOfProgram(program, given);
 	const runtime = given.runtime ?? (given.steps === undefined ? defaultRuntimeOf(program, given.image) : 'sim');
-	const nemeses = nemesesOf(given, system, workload);
-	for (const name of nemeses) findNemesis(registry.nemeses, name, nodes);
+	const named = nemesesOf(given, system, workload);
+	const nodeCount = nodes?.length ?? nodeCountOf(given, system, workload);
+	const needsPeers = (name: string): boolean => {
+		const { kinds } = findNemesis(registry.nemeses, name, nodes);
+		return kinds.length > 0 && kinds.every((kind) => familyOf(kind) === 'network');
+	};
+	// The default mix is meant for the system's own cluster size.
+	const isDefaultOfCluster = given.nemeses === undefined && nodeCount === 1 && system.nodeCount > 1;
+	const nemeses = named.filter((name) => !(needsPeers(name) && isDefaultOfCluster));
 	assertSimulation({ ...given, runtime });
 	assertSimulatedDisk({ ...given, runtime }, program);
 	const defaults = { ...defaultTestOptions, ...system.defaults, ...workload.defaults };
@@ -71,7 +79,7 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 		...(runtime === 'sim' && mayRunElsewhere(program) && { choosesSimulation: true as const }),
 		nemeses: [...new Set(nemeses)],
 		mutant: mutant?.name ?? null,
-		nodeCount: nodes?.length ?? nodeCountOf(given, system, workload),
+		nodeCount,
 		...(nodes !== undefined && { nodeNames: nodes }),
 		...((given.firstNode ?? system.firstNode) === 0 && { firstNode: 0 as const }),
 		...common,
