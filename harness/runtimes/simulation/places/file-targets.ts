@@ -64,8 +64,8 @@ export function patternOf(name: string): string {
 }
 
 function isRandom(word: string): boolean {
+	if (/^([0-9a-f]+|[0-9A-F]+)$/.test(word)) return word.length >= 8 || (/\d/.test(word) && !/^db\d$/.test(word));
 	if (word.length < 6) return false;
-	if (/^([0-9a-f]+|[0-9A-F]+)$/.test(word)) return word.length >= 8 || /\d/.test(word);
 	// Names such as `LogFile2` have few changes between small letters, capitals and digits.
 	const changes = word.match(/[a-z](?=[A-Z\d])|[A-Z](?=\d|[A-Z][a-z])|\d(?=[A-Za-z])/g)?.length ?? 0;
 	const isReadable = /^([A-Z]?[a-z]{2,}|\d+)+$/.test(word) || /^\d+T\d+Z?$/.test(word);

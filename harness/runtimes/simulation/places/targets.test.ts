@@ -7,6 +7,7 @@ describe('the target of a file', () => {
 	test.each([
 		['wal/0000000000000001-00000000000003af.wal', 'wal/N-N.wal'],
 		['pg_wal/00000001000000000000000A', 'pg_wal/N'],
+		['version-2/log.1a', 'version-N/log.N'],
 		['db/MANIFEST-000004', 'db/MANIFEST-N'],
 		['appendonly.aof.12.incr.aof', 'appendonly.aof.N.incr.aof'],
 		['temp-appendonly.aof.manifest', 'temp-appendonly.aof.manifest'],

@@ -6,7 +6,7 @@ import { python, whyNoPython } from '../fixtures/python.ts';
 import { at, serverOf, type WatchedCluster, type WatchOptions, watch } from './fixtures/watched-cluster.ts';
 
 const program = serverOf(() => `${python} -u ${fileURLToPath(new URL('fixtures/calls.py', import.meta.url))}`);
-const log = 'wal/N-Naf.log';
+const log = 'wal/N-N.log';
 const nodes = ['n1'];
 const failing = (trigger: PlaceTrigger, error: InjectedError): AimedFault => ({
 	kind: 'syscall-error',
@@ -185,6 +185,16 @@ describe.skipIf(whyNoPython)('places on files', () => {
 			expect(found).not.toBe(killed);
 		},
 	);
+
+	test('the data folder can be synced while it is empty', async () => {
+		const seen: string[] = [];
+		const run = await watch(
+			serverOf(() => 'sync .; echo > a; echo done'),
+			{ visit: ({ place }) => seen.push(`${place.call} ${place.target}`) },
+		);
+		await run.until(() => run.lines().includes('done'));
+		expect(seen).toEqual(['create a', 'write a']);
+	});
 
 	test('no process runs after the strike, and a cancelled fault does not strike', async () => {
 		const writer = 'for i in {1..500}; do echo >> shared; sleep 0.001; done';

@@ -25,7 +25,8 @@ function writtenFile({ disk }: ProgramState, thread: Thread, fd: number): Writte
 	const path = ownPathOf(thread, fd);
 	const kernel = path === undefined ? undefined : thread.process.file(fd);
 	if (path === undefined || !kernel?.isRegular || (kernel.flags & O_ACCMODE) === O_RDONLY) return undefined;
-	return { path, kernel, inode: disk.inodeOf(kernel.identity) };
+	const entry = disk.entryAt(path);
+	return { path, kernel, inode: entry?.kind === 'file' ? entry : disk.inodeOf(kernel.identity) };
 }
 
 /**
@@ -80,7 +81,16 @@ const copy =
 	(program, thread) => {
 		const file = writtenFile(program, thread, thread.tracee.int(index.target));
 		const range = file && copiedRange(thread, index);
-		return file && range && describeWrite(program, file, range.at, range.length, 0);
+		if (file === undefined || range === undefined) return undefined;
+		// `splice` copies what the pipe has, and waits if that is nothing.
+		const source = thread.process.file(thread.tracee.int(index.source))!;
+		return describeWrite(
+			program,
+			file,
+			range.at,
+			source.isRegular ? range.length : Math.min(range.length, source.available),
+			0,
+		);
 	};
 
 const allocate: Recognizer = (program, thread) => {
