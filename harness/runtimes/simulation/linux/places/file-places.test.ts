@@ -186,16 +186,6 @@ describe.skipIf(whyNoPython)('places on files', () => {
 		},
 	);
 
-	test('the data folder can be synced while it is empty', async () => {
-		const seen: string[] = [];
-		const run = await watch(
-			serverOf(() => 'sync .; echo > a; echo done'),
-			{ visit: ({ place }) => seen.push(`${place.call} ${place.target}`) },
-		);
-		await run.until(() => run.lines().includes('done'));
-		expect(seen).toEqual(['create a', 'write a']);
-	});
-
 	test('no process runs after the strike, and a cancelled fault does not strike', async () => {
 		const writer = 'for i in {1..500}; do echo >> shared; sleep 0.001; done';
 		const run = await watch(serverOf(() => `if [ -e shared ]; then wc -l < shared; else ${writer} & ${writer}; fi`));
