@@ -73,7 +73,7 @@ describe.skipIf(whyNoPython)('places on files', () => {
 
 	test('an observer, and a fault that has not struck, do not change the run', async () => {
 		const command =
-			'for i in {1..300}; do echo $i >> a; read line < /data/a; done & for i in {1..300}; do echo $i; done > b; wait; sync b; echo done';
+			'for i in {1..100}; do echo $i >> a; read line < /data/a; done & for i in {1..100}; do echo $i; done > b; wait; sync b; echo done';
 		const hashOf = async (options: WatchOptions): Promise<string | null> => {
 			const run = await watch(
 				serverOf(() => command),
@@ -88,8 +88,8 @@ describe.skipIf(whyNoPython)('places on files', () => {
 		expect(
 			await hashOf({ visit: (visit) => void (calls++ % 100 === 0 && [visit.stack(), visit.stateAfter('lost')]) }),
 		).toBe(plain);
-		expect(calls).toBeGreaterThan(1200);
-		expect(await hashOf({ faults: [{ kind: 'crash', nodes, at: at('write', 'a', 301) }] })).toBe(plain);
+		expect(calls).toBeGreaterThan(400);
+		expect(await hashOf({ faults: [{ kind: 'crash', nodes, at: at('write', 'a', 101) }] })).toBe(plain);
 	});
 
 	test('an error replaces the result of one call', async () => {

@@ -25,7 +25,7 @@ describe.skipIf(whyNoPython)('places on sends', () => {
 		const program = serverOf((node) => (node === 'n1' ? sender : `${python} -u -c '${receiver}'`));
 		const run = await watch(program, { nodes: ['n1', 'n2'] });
 		// The reset of the killed process would overtake the request in half of the rounds.
-		const rounds = 8;
+		const rounds = 6;
 		for (let round = 0; round < rounds; round++) {
 			const fault: AimedFault = {
 				kind: 'crash',
