@@ -11,11 +11,12 @@ const attributeFlags = (1 << 1) | (1 << 5);
 
 /**
  * Measures the CPU time of the calling thread and of all processes that it starts from now on: see perf_event_open(2). `getrusage` misses
- * the programs of a machine, because nobody waits for its init process. Returns a function that ends the measurement and returns milliseconds.
+ * the programs of a machine, because nobody waits for its init process. Returns a function that returns milliseconds,
+ * and ends the measurement unless its argument is false.
  *
  * @throws if the host does not permit performance counters
  */
-export function measureProcessTree(): () => number {
+export function measureProcessTree(): (isLast?: boolean) => number {
 	const { address, bytes } = allocate(attributesSize);
 	bytes.writeUInt32LE(PERF_TYPE_SOFTWARE, 0);
 	bytes.writeUInt32LE(attributesSize, 4);
@@ -23,9 +24,9 @@ export function measureProcessTree(): () => number {
 	bytes.writeUInt32LE(attributeFlags, 40);
 	const fd = syscall(call.perf_event_open, address, 0, -1, -1, PERF_FLAG_FD_CLOEXEC);
 	if (fd < 0) throw new Error(`perf_event_open failed with errno ${errno()}`);
-	return () => {
+	return (isLast = true) => {
 		readSync(fd, bytes, 0, 8, null);
-		closeSync(fd);
+		if (isLast) closeSync(fd);
 		return Number(bytes.readBigUInt64LE(0)) / 1e6;
 	};
 }

@@ -1,0 +1,5 @@
+module store
+
+go 1.21
+
+require github.com/akrylysov/pogreb v0.10.2
