@@ -51,7 +51,7 @@ test('the slices try each effect at each place of any recording, and no trial tw
 		expect.arrayContaining([
 			'1 write a 40 kill',
 			'1 write l 33 last-page',
-			'1 sync c 40 EIO',
+			'1 sync c 33 EIO',
 			'4 rename rare 1 ENOSPC',
 		]),
 	);

@@ -76,11 +76,18 @@ export async function trialsOfSlice(
 }
 
 function trialsOf(opportunities: readonly Opportunity[], { ranks, choose }: Pass): readonly Trial[] {
-	const trialsOfOne = ({ calls, effect }: Opportunity): readonly Trial[] =>
-		choose(calls).map((call) => ({ call, effect }));
+	const trialsOfOne = (one: Opportunity): readonly Trial[] =>
+		choose(promisingCalls(one)).map((call) => ({ call, effect: one.effect }));
 	return ranks.flatMap((wanted) =>
 		inTrialOrder(opportunities.filter(({ rank }) => rank === wanted).flatMap(trialsOfOne)),
 	);
+}
+
+/** The next append dirties the last page of a log again. So a failed sync leaves a hole only if it has several pages. */
+function promisingCalls({ calls, effect }: Opportunity): readonly DetailedCall[] {
+	if (calls[0]?.at.call !== 'sync' || kindOfEffect(effect) !== 'error') return calls;
+	const large = calls.filter(({ details }) => details.outcomes.includes('last-page'));
+	return large.length > 0 ? large : calls;
 }
 
 function cut(trials: readonly Trial[], nodeCount: number): Trial[][] {
