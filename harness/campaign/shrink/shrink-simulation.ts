@@ -81,7 +81,8 @@ export async function shrinkSimulation(
 		if (!correctFails) guards.push((candidate) => correctProgramFails(candidate, trial));
 		if (await needsEveryOperation(first, trial)) guards.push((candidate) => failsWithoutFaults(candidate, trial));
 		trials.keepsFinalOperations = await needsFinalOperations(first, kind, trial);
-		await untilFixedPoint(trials, isSlow ? slowPassesOf : passesOf, options);
+		const isInFirstStart = failure.record.history.length === 0 && first.scenario.faults.some((one) => one.beforeStart);
+		await untilFixedPoint(trials, isInFirstStart ? firstStartPasses : isSlow ? slowPassesOf : passesOf, options);
 	}, deadline.signal);
 	const smallest = { ...trials.best, timeMs: Math.max(1, Math.ceil(trials.best.scenario.endMs)) };
 	const extent = extentOf(trials.best !== first, ended);
@@ -127,6 +128,15 @@ function slowPassesOf(round: number): readonly Pass[] {
 		['time', trimStart],
 	];
 	return [...(round === 0 ? opening : []), ...reductionsOf(round)];
+}
+
+/** If the servers never came up, the run has no operations and no times to reduce. */
+function firstStartPasses(): readonly Pass[] {
+	return [
+		['faults', (trials) => fewerFaults(trials, 0)],
+		['faults', simplerFaults],
+		['nodes', (trials) => fewerNodes(trials, 0)],
+	];
 }
 
 /** The fewer events are left, the more seeds are tried. */

@@ -5,6 +5,7 @@ import { restartDelayMs } from '../../shared/supervisor.ts';
 /** Failed starts are retried every second for this many milliseconds, and then with backoff. */
 const backoffAfterMs = 8_000;
 const delayMaxMs = 30_000;
+const delayAfterStrikeMaxMs = 50_000;
 
 /** What a node needs to retry a failed start. */
 export interface RestartEnvironment {
@@ -24,7 +25,12 @@ export interface RestartEnvironment {
  *
  * @param failingMs the time since the first failed start
  */
-export function restartDelayOf(failingMs: number, { healthyFor, recoveryLimitMs = 0 }: RestartEnvironment): number {
-	const overdueMs = Math.min(failingMs, healthyFor()) - Math.max(backoffAfterMs, recoveryLimitMs);
+export function restartDelayOf(node: NodeId, failingMs: number, environment: RestartEnvironment): number {
+	const { healthyFor, wasStruck, recoveryLimitMs = 0 } = environment;
+	const waitedMs = Math.min(failingMs, healthyFor());
+	// A campaign tries many places, so the delay after a strike doubles from the beginning.
+	if (wasStruck?.(node))
+		return Math.min(Math.max(restartDelayMs, Math.round(waitedMs - recoveryLimitMs)), delayAfterStrikeMaxMs);
+	const overdueMs = waitedMs - Math.max(backoffAfterMs, recoveryLimitMs);
 	return Math.min(Math.max(restartDelayMs, Math.round(overdueMs / 2)), delayMaxMs);
 }

@@ -289,7 +289,7 @@ class ServerNode implements NodeProgram {
 		// A server may need the struck peer for its first start.
 		const mayWork = firstStarts.hasWorked(id) || [id, ...this.#context.peers].some((node) => wasStruck?.(node));
 		if (mayWork && supervisor.isAfterFault && !this.#hasServed)
-			return restartDelayOf(supervisor.startFailed(), this.#options);
+			return restartDelayOf(id, supervisor.startFailed(), this.#options);
 		firstStarts.ended(id, this.#network.isUsed);
 		return firstStarts.isHopeless(id) || !supervisor.ended() ? undefined : restartDelayMs;
 	}

@@ -181,7 +181,7 @@ class StdioNode implements NodeProgram {
 		this.#early = [];
 		this.#failedStarts++;
 		this.#failingSince ??= monotonic();
-		const delayMs = restartDelayOf(monotonic() - this.#failingSince, restarts);
+		const delayMs = restartDelayOf(this.#context.id, monotonic() - this.#failingSince, restarts);
 		log(`(${describeEnd(end)}, starts again in ${delayMs / 1000} s)`);
 		cancelTimer('program');
 		setTimer('restart', delayMs, () => this.start());
