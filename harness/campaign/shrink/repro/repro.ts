@@ -304,9 +304,10 @@ export function assertRunnable(file: string, repro: Repro, registry: Registry): 
 		const { system, workload } = partsOf(options, registry);
 		const judges = [
 			...workload.checkers.map((choice) => choice.checker),
-			// A failed assertion and a crash of a program are failures in every workload.
+			// A failed assertion, a crash of a program and a failed recovery are failures in every workload.
 			'invariants',
 			'programs',
+			'recovery',
 		];
 		if (judges.includes(checker)) return;
 		throw new UsageError(
