@@ -283,6 +283,26 @@ describe('durability', () => {
 		expect(await typesOf((h) => loses(h.create(9).crash().read(9)).create(2).read(2))).toEqual([]);
 	});
 
+	const at = { phase: 'serving', call: 'write', target: 'log', occurrence: 1 } as const;
+
+	it('is learned from the idle service even if a crash at a place came first, and applies to such crashes', async () => {
+		const struck = (h: ApiHistory) => h.during({ kind: 'crash', nodes: ['n1'], at }, () => {});
+		expect(await typesOf((h) => struck(sampled(struck(h)).read(9).create(1)).read(1, null))).toEqual(['lost-object']);
+	});
+
+	it('applies to an injected error, because the service may exit on it', async () => {
+		const error = { kind: 'syscall-error', nodes: ['n1'], error: 'ENOSPC', at } as const;
+		const exits = (h: ApiHistory) =>
+			h
+				.create(2)
+				.read(2)
+				.create(1)
+				.during(error, () => {})
+				.read(1, null);
+		expect(await typesOf((h) => exits(sampled(h).read(9, null)))).toEqual([]);
+		expect(await typesOf((h) => exits(sampled(h).read(9)))).toEqual(['lost-object']);
+	});
+
 	it('is not required of a field that a restart resets', async () => {
 		const restarted = (h: ApiHistory) => sampled(h).read(9, { color: 'grey' }).create(1).crash();
 		expect(await typesOf((h) => restarted(h).read(1, { color: 'grey' }))).toEqual([]);

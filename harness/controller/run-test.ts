@@ -196,6 +196,7 @@ async function runOnce(
 				? await judgeHistory(driven, test, recorder, environment, control)
 				: {};
 	const unconfirmed = {
+		...passedByDefault(environment.checkers),
 		...results,
 		...(plan.tour?.isComplete === false && !('error' in driven) && { recovery: endedEarly }),
 		...(!hasStarted && { recovery: startedLate }),
@@ -255,6 +256,12 @@ async function runOnce(
 	folder?.writeVerdict(run.verdict);
 	folder?.writeFile('report.html', registry.reports.html(await withRunnable(run, registry)));
 	return run;
+}
+
+/** `programs` and `recovery` appear in a verdict only if they fail, unless they were asked for by name, as a repro does. */
+function passedByDefault(checkers: readonly string[] = []): Verdict['checkers'] {
+	const names = checkers.filter((name) => name === 'programs' || name === 'recovery');
+	return Object.fromEntries(names.map((name) => [name, { valid: true, anomalies: [], millis: 0 }]));
 }
 
 /**

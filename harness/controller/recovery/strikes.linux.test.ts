@@ -16,9 +16,14 @@ function strike(mode: string, schedule: string, settings: Partial<TestDefinition
 	return run({ system: counter(mode), runtime: 'sim', seed: 1, schedule, ...settings });
 }
 
-function asScenario(mode: string, original: RunRecord): Promise<RunRecord> {
-	const own = { ...registry, systems: [counter(mode)] };
-	return runTest(candidateOf(original), { registry: own, versions, runtime: createSimulation() });
+function asScenario(mode: string, original: RunRecord, checkers?: readonly string[]): Promise<RunRecord> {
+	const own = { ...registry, systems: [{ ...counter(mode), name: original.options.system }] };
+	return runTest(candidateOf(original), {
+		registry: own,
+		versions,
+		runtime: createSimulation(),
+		...(checkers && { checkers }),
+	});
 }
 
 const anomaly = (type: string, message: RegExp) => ({
@@ -63,9 +68,12 @@ describe.skipIf(whyNoPython !== undefined)('a fault at a place', () => {
 		const schedule = 'when n1 reaches "first-start create config": kill';
 
 		it('is invalid if the server never starts afterwards', async () => {
-			expect((await strike('empty-config', schedule, { recoveryLimit: '5s' })).verdict).toMatchObject(
+			const struck = await strike('empty-config', schedule, { recoveryLimit: '5s' });
+			expect(struck.verdict).toMatchObject(
 				anomaly('failed-start', /killed right after it creates config in its first start.*ValueError/s),
 			);
+			// The fixed program never reaches the place.
+			expect((await asScenario('correct', struck, ['recovery'])).verdict.valid).toBe(true);
 		});
 
 		it('does not accuse a server that never starts without it either', async () => {
