@@ -1,0 +1,81 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { afterAll, describe, expect, it } from 'vitest';
+import { campaign } from '../../../library/campaign.ts';
+import { set } from '../../../systems/servers/shared/workloads.ts';
+import { asyncClient, describeFaultAtPlace, placeCoverageOf, type System } from '../../model/index.ts';
+import type { FaultlineConfig } from '../../options/define-config.ts';
+import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
+import { findingsIn } from '../findings/finding-files.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'faultline-places-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const createClient = asyncClient(({ home, http }) => ({
+	async invoke({ f, value }) {
+		const { status, text } = await (f === 'add' ? http(home, 'POST', `/${value}`) : http(home, 'GET', '/'));
+		if (status !== 200) return { type: 'info', error: `status ${status}` };
+		return { type: 'ok', value: f === 'add' ? value : JSON.parse(text) };
+	},
+}));
+
+function serviceOf(name: string, fixed = ''): System {
+	const file = fileURLToPath(new URL(`fixtures/${name}.py`, import.meta.url));
+	const program = { command: () => [python, file], port: 8080, env: { FIXED: fixed }, dataFolder: '/data' };
+	const traits = { description: name, nodeCount: 1, nemeses: ['crash'], mutants: [], hasLeader: false };
+	return { name, program, createClient, workloads: [set], defaultWorkload: 'set', ...traits };
+}
+
+/** The default campaign, with short random runs. */
+async function search(system: System, config: FaultlineConfig = {}) {
+	const short = { time: '300ms', recovery: '500ms', rate: 50, idleNemeses: 'allowed', shrinkBudget: '0s' } as const;
+	const report = await campaign({ systems: [system], out: join(folder, 'runs'), ...short, ...config });
+	const [coverage] = placeCoverageOf(report.placeReports ?? []);
+	const failures = coverage!.failures.map(({ type, fault }) => `${type}: ${fault && describeFaultAtPlace(fault)}`);
+	return { report, coverage: coverage!, failures };
+}
+
+describe.skipIf(whyNoPython !== undefined)(
+	'faults at places (need Python and the simulation)',
+	{ timeout: 600_000 },
+	() => {
+		it.each([
+			['torn_record', /^failed-start: power failure \(\S+\) at serving write journal$/],
+			['migration', /^failed-start: kill at first-start unlink items.db-journal$/],
+			['two_copies', /^lost\S*: power failure \(middle-page\) at serving write state$/],
+		])('find the bug of %s at its place', async (name, expected) => {
+			const { report, failures } = await search(serviceOf(name), { bail: true });
+			expect(failures).toContainEqual(expect.stringMatching(expected));
+			expect(report.runs.at(-1)).toMatchObject({ mix: 'places', result: 'invalid', directory: expect.any(String) });
+		});
+
+		it('give one finding for a truncation, which is fixed when all places pass', async () => {
+			const findings = join(folder, 'findings');
+			const broken = await search(serviceOf('truncate_and_write'), { seeds: 1, findings, shrinkBudget: '2s' });
+			expect(broken.failures).toEqual([expect.stringMatching(/^failed-start: kill at \S+ create state.json$/)]);
+			const [{ finding } = {}] = findingsIn(findings);
+			expect(finding).toMatchObject({ state: 'new', shape: [expect.stringMatching(/^\S+ create state.json$/)] });
+
+			const fixed = await search(serviceOf('truncate_and_write', '1'), { seeds: 1, findings, places: 'all' });
+			expect([fixed.failures, fixed.report.passed]).toEqual([[], true]);
+			expect(fixed.coverage).toMatchObject({ tried: fixed.coverage.places.length, isComplete: true });
+			expect(findingsIn(findings).map((one) => one.finding.state)).toEqual(['fixed']);
+		});
+
+		it.each([
+			['torn_record', 'all'],
+			['two_copies', '1'],
+		])('do not accuse the correct form of %s', async (name, fixed) => {
+			const { report, coverage } = await search(serviceOf(name, fixed), { seeds: '1..2' });
+			expect([coverage.failures, coverage.undecided, report.passed]).toEqual([[], [], true]);
+			expect(coverage.places.flatMap(({ tried }) => tried)).toEqual(expect.arrayContaining(['last-page', 'EIO']));
+		});
+
+		it('say so if the program has no file', async () => {
+			const { coverage } = await search(serviceOf('no_file'), { seeds: 1 });
+			expect(coverage.obstacle).toContain('The program wrote no file');
+		});
+	},
+);
