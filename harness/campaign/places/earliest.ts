@@ -30,12 +30,13 @@ async function firstFailing(causes: readonly Cause[], search: CauseSearch): Prom
 	return undefined;
 }
 
-/** The same code may open the window many times. These are the first call on the same file, and the first one while serving. */
+/** The same code may open the window many times. These are earlier calls on the same file, in the earliest phases. */
 function earlierAlike({ call, effect }: Cause, { calls }: CauseSearch): readonly Cause[] {
 	const isAlike = ({ index, at }: RecordedCall): boolean =>
 		index < call.index && at.call === call.at.call && at.target === call.at.target;
 	const alike = calls.filter(isAlike);
-	const chosen = new Set([alike[0], alike.find(({ at }) => at.phase === 'serving')]);
+	const serving = alike.filter(({ at }) => at.phase === 'serving');
+	const chosen = new Set([alike[0], serving[0], call.at.phase === 'serving' ? undefined : serving.at(-1)]);
 	return [...chosen].flatMap((one) => (one === undefined ? [] : { call: one, effect }));
 }
 
