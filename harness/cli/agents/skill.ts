@@ -13,6 +13,7 @@ Read what the program promises, and which faults it must survive. Test exactly t
 | a node that speaks Maelstrom's protocol on stdin and stdout | \`./node.py --workload WORKLOAD --runtime sim\` |
 | an HTTP service with an OpenAPI description | \`"uvicorn app:app" --port 8000\` |
 | another service | \`"python3 shop.py" --port 8080 --client client.ts --workload WORKLOAD\`: \`npx faultline docs without a definition\` |
+| an embedded database or a log file | \`"python3 store.py" --workload store\`: \`npx faultline docs embedded store\` |
 | a Compose project | \`compose.yaml\` |
 
 Maelstrom's workloads are \`lin-kv\`, \`unique-ids\`, \`broadcast\`, \`g-set\`, \`g-counter\`, \`pn-counter\`, \`txn-list-append\`, \`txn-rw-register\` and \`kafka\`.
