@@ -1,9 +1,6 @@
 import { randomBytes } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { Writable } from 'node:stream';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { python, whyNoPython } from '../harness/runtimes/simulation/linux/fixtures/python.ts';
 import { type ExecOptions, exec, UsageError } from '../index.ts';
 
@@ -18,15 +15,6 @@ describe.skipIf(whyNoPython !== undefined)('exec', () => {
 		const result = await shell('printf "a\\n\\377$NAME"; printf b >&2; exit 3', { env: { NAME: 'c' } });
 		expect(result).toMatchObject({ end: 'exit', exitCode: 3, threads: [] });
 		expect([result.stdout.toString('latin1'), String(result.stderr)]).toEqual(['a\n\xffc', 'b']);
-	});
-
-	it('checks the states that a command can leave, and gives each run the same input', async () => {
-		const out = mkdtempSync(join(tmpdir(), 'faultline-test-'));
-		onTestFinished(() => rmSync(out, { recursive: true }));
-		const check = 'test ! -e new.tmp || grep -q text new.tmp';
-		const options = { stdin: 'text\n', data: 'new.tmp', check, only: 'create new.tmp #1: kill', out };
-		const { stdout, crashes } = await shell('read -r line; echo "$line" >new.tmp; echo "$line"', options);
-		expect([String(stdout), crashes?.valid, crashes?.findings[0]?.type]).toEqual(['text\n', false, 'check-fails']);
 	});
 
 	it('returns 128 + n after a signal', async () => {

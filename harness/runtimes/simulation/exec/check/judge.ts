@@ -1,14 +1,7 @@
-import { fileOf } from '../../os/files/file-system.ts';
 import { type Baseline, describeEnd } from './baseline.ts';
+import { compareResult } from './compare-result.ts';
 import type { CrashTest } from './crash-test.ts';
-import {
-	changesIn,
-	contentsOf,
-	differingPaths,
-	type FileChanges,
-	noChanges,
-	type WrittenEntry,
-} from './file-changes.ts';
+import { changesIn, contentsOf, differingPaths, type FileChanges, noChanges } from './file-changes.ts';
 import type { CrashFinding } from './report.ts';
 import type { CommandHooks, Run, Runs } from './runs.ts';
 
@@ -71,33 +64,10 @@ export class Judge {
 			message: 'The command exits with code 0, but its result is missing.',
 		} as const;
 		if (this.#test.result !== undefined) return this.#failing(problem, this.#test.result, state);
-		const [expected, actual] = [this.#baseline.final, state].map((one) => contentsOf(this.#data(one)));
-		if ([...expected!].every(([path, content]) => actual!.get(path) === content)) return undefined;
-		for (const root of this.#test.data) if (await this.#lacksResult(state, root)) return { ...problem, run: command };
-		return 'undecided';
-	}
-
-	/**
-	 * Other bytes prove little: they may be a timestamp or an optional file, or the result may be in a log that was not merged. So this
-	 * is true only if no file below the root is right, and no further file can hold the result.
-	 */
-	async #lacksResult(state: FileChanges, root: string): Promise<boolean> {
-		const { final } = this.#baseline;
-		const [expected, actual] = [contentsOf(changesIn(final, [root])), contentsOf(changesIn(state, [root]))];
-		const files = [...expected].filter(([, content]) => content !== 'directory ');
-		if (
-			expected.size === 0 ||
-			(files.length > 0 ? files : [...expected]).some(([path, content]) => actual.get(path) === content)
-		)
-			return false;
-		const known = contentsOf(final);
-		const contents = new Set(known.values());
-		const further = state.written.filter(({ path, kind }) => kind === 'file' && !known.has(path));
-		// A file with the very bytes of the result was meant to be renamed.
-		const isUnused = ({ content, records }: WrittenEntry): boolean =>
-			contents.has(`file ${content}`) || fileOf(records).size === 0;
-		if (!further.every(isUnused)) return false;
-		return further.filter(({ path }) => actual.has(path)).length === actual.size || (await this.#repeats());
+		const comparisons = this.#test.data.map((root) => compareResult(state, this.#baseline.final, root));
+		if (comparisons.every((one) => one === 'there')) return undefined;
+		const isMissing = comparisons.includes('untouched') || (comparisons.includes('wrong') && (await this.#repeats()));
+		return isMissing ? { ...problem, run: command } : 'undecided';
 	}
 
 	/** Whether the command leaves the same data with another seed, and so with other times and random numbers. */

@@ -213,8 +213,12 @@ export class DiskMirror {
 
 	/** The file has a new hard link. @param from its other name, if the syscall has one */
 	linked(process: Process, to: string, from?: () => string): void {
-		if (this.#host !== undefined && from !== undefined) this.#adoptNamed(process, from());
-		if (this.#find(to, true) !== undefined) this.#adoptNamed(process, to);
+		// In a user namespace, overlayfs gives the two names of a host's file different inode numbers.
+		const source = this.#host && from && this.#find(from())?.inode;
+		const place = this.#find(to, true);
+		if (place === undefined) return;
+		if (source?.kind === 'file' && place.inode === undefined) this.#files.link(place, source);
+		this.#adoptNamed(process, to);
 	}
 
 	linkedSymbolically(target: string, path: string): void {

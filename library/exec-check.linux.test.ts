@@ -1,0 +1,94 @@
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
+import { type CrashReport, type ExecOptions, exec } from '../index.ts';
+
+async function check(script: string, options: ExecOptions): Promise<CrashReport> {
+	return (await exec(['sh', '-c', script], { out: '../out', ...options })).crashes!;
+}
+
+const isOldOrNew = { data: 'value', check: 'read -r line <value && test "$line" = old -o "$line" = new' };
+const summaryOf = ({ findings }: CrashReport): readonly string[] =>
+	findings.map(({ type, fault }) => `${type} ${fault}`);
+
+describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () => {
+	beforeEach(() => {
+		const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'faultline-test-'))];
+		mkdirSync(join(folder, 'project'));
+		process.chdir(join(folder, 'project'));
+		writeFileSync('value', 'old\n');
+		return () => {
+			process.chdir(before);
+			rmSync(folder, { recursive: true });
+		};
+	});
+
+	it('accepts a durable replacement, and finds the missing sync of the directory', async () => {
+		const replace = 'echo new >next && sync next && mv next value';
+		const correct = await check(`${replace} && sync .`, { ...isOldOrNew, durable: true });
+		expect(correct).toMatchObject({ valid: true, undecided: [] });
+		expect(correct.coverage.errors).toBeGreaterThan(5);
+		const only = 'exit: power-failure lost';
+		for (const result of [undefined, 'grep -q new value'])
+			expect(summaryOf(await check(replace, { ...isOldOrNew, durable: true, only, result }))).toEqual([
+				`not-durable ${only}`,
+			]);
+	});
+
+	it('accepts a rename without a sync only on ext4', async () => {
+		const script = 'echo new >next && mv next value';
+		const options = { ...isOldOrNew, only: 'exit: power-failure names' };
+		expect((await check(script, { ...options, fileSystem: 'ext4' })).valid).toBe(true);
+		expect((await check(script, { ...options, fileSystem: 'xfs' })).valid).toBe(false);
+	});
+
+	it('finds a success without the result once, and gives each run the same input', async () => {
+		const report = await check('read -r line || exit; echo $line >value; exit 0', { check: 'true', stdin: 'new\n' });
+		expect(summaryOf(report)).toEqual([expect.stringMatching(/^result-missing create value #1: fail /)]);
+		expect(report.findings[0]!.others).toContain('write value #1: fail ENOSPC');
+	});
+
+	it('does not accuse a command whose result may be in another file', async () => {
+		const only = 'create value #1: fail EIO';
+		const report = await check('echo new >value || echo pending new >log', { data: 'value', check: 'true', only });
+		expect(report).toMatchObject({ findings: [], undecided: [only] });
+	});
+
+	it('undoes and keeps removals, renames, links and overwrites of files that the host has', async () => {
+		mkdirSync('folder');
+		for (const name of ['moved', 'linked', 'folder/inner']) writeFileSync(name, `${name}\n`);
+		const script =
+			'rm value; mv moved there; ln linked hard; chmod 700 hard; sync .; echo more >>hard; rm folder/inner; rmdir folder; : >done';
+		const show = 'grep -r . | sort; ls -p; stat -c "%a %h" linked; test -e value -o -e done';
+		const stateAfter = async (only: string): Promise<unknown> =>
+			(await check(script, { check: show, only })).findings[0]?.output.join(' ');
+		expect(await stateAfter('exit: power-failure lost')).toBe(
+			'folder/inner:folder/inner hard:linked linked:linked there:moved folder/ hard linked there 700 2',
+		);
+		expect(await stateAfter('unlink folder #1: kill')).toBe(
+			'hard:linked hard:more linked:linked linked:more there:moved hard linked there 700 2',
+		);
+		expect(readdirSync('.').sort()).toEqual(['folder', 'linked', 'moved', 'value']);
+	});
+
+	it('reports a check that hangs, once for all calls while the lock is held', async () => {
+		const { findings } = await check('set -e; : >lock; : >a; : >b; exec unlink lock', {
+			check: 'while test -e lock; do sleep 40; done',
+			occurrences: 1,
+		});
+		expect(findings).toMatchObject([{ type: 'check-hangs', fault: 'create lock #1: kill' }]);
+		expect(findings[0]!.files).toContainEqual({ path: 'lock', difference: 'is left over, with 0 bytes' });
+		expect(findings[0]!.others).toContain('create b #1: kill');
+	});
+
+	it('rejects scripts that cannot judge, and a fault that is not reached', async () => {
+		await expect(check('rm value', isOldOrNew)).rejects.toThrow('the check to pass after the command');
+		await expect(check('rm value', { check: 'true', result: 'true' })).rejects.toThrow('to fail before the command');
+		await expect(check('rm value', { durable: true })).rejects.toThrow('Expected `check` with `durable`');
+		await expect(check('rm value', { check: 'true', only: 'unlink value #2: kill' })).rejects.toThrow(
+			'did not reach `unlink value #2`',
+		);
+	});
+});
