@@ -66,7 +66,7 @@ export interface RunEnvironment {
 	readonly signal?: AbortSignal;
 	/** The operations of the nemesis; by default drawn from the seed. */
 	readonly schedule?: Generator;
-	/** Called before the nodes are deployed. */
+	/** Called before the nodes are deployed. @internal */
 	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: Recording): void;
@@ -362,7 +362,7 @@ class Recorder implements Recording {
 	}
 }
 
-/** Starts the nodes of a test. */
+/** Starts the nodes of a test. @internal */
 export async function deploy(
 	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
 	plan: TestPlan,

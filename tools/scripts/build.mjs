@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { buildKernel } from './build-kernel.mjs';
 import { buildReportPage } from './build-report-page.mjs';
+import { bundleCheckers } from './bundle-checkers.mjs';
 import { bundlePrograms } from './bundle-programs.mjs';
 import { slimLibrary } from './slim-library.mjs';
 
@@ -17,7 +18,7 @@ process.chdir(root);
 await rm('dist', { recursive: true, force: true });
 await Promise.all([buildKernel(), buildReportPage()]);
 await compileLibrary();
-await bundlePrograms('dist/bin', { minify: true });
+await bundlePrograms('dist/bin', { minify: true, checkersHash: await bundleCheckers('dist') });
 await linkProgram();
 
 /** One JavaScript file for each source file, with declarations: the library that `import 'faultline'` loads. */

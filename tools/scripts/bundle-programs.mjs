@@ -14,12 +14,24 @@ const reportPageOfLibrary = {
 	},
 };
 
+/** The same for the checkers. */
+const checkersOfLibrary = {
+	name: 'checkers-of-library',
+	setup(bundler) {
+		bundler.onResolve({ filter: /\/checkers\/index\.ts$/ }, () => ({
+			path: '../../checkers/index.js',
+			external: true,
+		}));
+	},
+};
+
 /**
  * Bundles the command line and its worker threads, because a bundle starts faster than the library.
  * `minify` is for the package: the bundle is half as large, and its stack traces have short names.
+ * With `checkersHash`, it uses the library's bundle of the checkers. The hash then changes the names of the chunks, which identify a build.
  * `forCoverage` keeps every statement, and writes source maps.
  */
-export async function bundlePrograms(outdir, { minify = false, forCoverage = false } = {}) {
+export async function bundlePrograms(outdir, { minify = false, forCoverage = false, checkersHash } = {}) {
 	const { peerDependencies } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 	const clientLibraries = Object.keys(peerDependencies);
 	await build({
@@ -39,15 +51,16 @@ export async function bundlePrograms(outdir, { minify = false, forCoverage = fal
 		banner: {
 			js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
 		},
+		...(checkersHash && { footer: { js: `// checkers ${checkersHash}` } }),
 		entryPoints: [
 			{ in: 'bin/faultline.ts', out: 'faultline' },
 			{ in: 'bin/campaign-worker.ts', out: 'campaign-worker' },
 			{ in: 'bin/commit-worker.ts', out: 'commit-worker' },
 			{ in: 'bin/queue-runner.ts', out: 'queue-runner' },
-			{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' },
+			...(checkersHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
 		],
 		splitting: true,
-		plugins: minify ? [reportPageOfLibrary] : [],
+		plugins: [...(minify ? [reportPageOfLibrary] : []), ...(checkersHash ? [checkersOfLibrary] : [])],
 		chunkNames: 'chunks/[name]-[hash]',
 		// Packages with native parts, packages that load files next to them, and those that users install are not bundled.
 		external: [

@@ -23,12 +23,14 @@ export interface SimulatedCommand {
 	readonly realLimitMs?: number | undefined;
 	/** Changes the machine's files before the command starts. @param root the machine's `/`, as this process sees it */
 	readonly prepare?: ((root: string) => void) | undefined;
+	/** @internal */
 	readonly disk?: DiskAccess | undefined;
 }
 
+/** @internal */
 export type CommandDisk = Pick<MachineDisk, 'hostFiles'>;
 
-/** Observes the disk of a command, and injects an error. The disk then also has the host's files that the command changes. */
+/** Observes the disk of a command, and injects an error. The disk then also has the host's files that the command changes. @internal */
 export interface DiskAccess extends Pick<SimulationSettings, 'fileSystem' | 'sectorSize'> {
 	/** Whether reads of this file of the host are places. */
 	isData(path: string): boolean;
