@@ -366,7 +366,7 @@ class Recorder implements Recording {
 export async function deploy(
 	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
 	plan: TestPlan,
-	{ runtime, registry, checkers, stateObserver, placeObserver, signal }: RunEnvironment,
+	{ runtime, registry, checkers, stateObserver, placeObserver, schedule, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
 	{ assertions, ...settings }: SimulationSettings & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
@@ -388,7 +388,8 @@ export async function deploy(
 		simulation: {
 			placeObserver,
 			pollsEachStart: options.steps !== undefined,
-			withoutStalls: options.steps !== undefined,
+			// A benchmark has its own schedule, and stalls would distort its figures.
+			withoutStalls: options.steps !== undefined || schedule !== undefined,
 			beforeFirstStart: (cluster) => plan.strikes?.beforeFirstStart(cluster),
 			branches: options.branches,
 			fileSystem: options.fileSystem,
