@@ -127,6 +127,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 	'docs/places.md': {
 		steps: {
 			'campaign redis': { needs: ['redis-server'], options: oneSeed, prints: 'Places of redis/set: ' },
+			'--steps 60': { needs: ['redis-server'], prints: 'VALID' },
 		},
 	},
 	'docs/campaigns.md': {

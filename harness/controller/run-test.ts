@@ -362,6 +362,9 @@ class Recorder implements Recording {
 	}
 }
 
+/** 300,000 simulated syscalls: far more than the recovery after a short run needs. */
+const recoveryBusyMsMax = 300;
+
 /** Starts the nodes of a test. @internal */
 export async function deploy(
 	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
@@ -387,7 +390,7 @@ export async function deploy(
 		...(recoveryLimitMs !== undefined && { recoveryLimitMs }),
 		simulation: {
 			placeObserver,
-			pollsEachStart: options.steps !== undefined,
+			...(options.steps !== undefined && { pollsEachStart: true, recoveryBusyMsMax }),
 			// A benchmark has its own schedule, and stalls would distort its figures.
 			withoutStalls: options.steps !== undefined || schedule !== undefined,
 			beforeFirstStart: (cluster) => plan.strikes?.beforeFirstStart(cluster),

@@ -71,6 +71,8 @@ export interface SimulationSettings {
 	 * then, and the deployment does not wait until they are ready.
 	 */
 	readonly resumesAt?: { readonly startNanos: number; readonly time: number };
+	/** A Linux program that is busy for this much virtual time during a recovery is in an endless loop. Default: no limit. */
+	readonly recoveryBusyMsMax?: number | undefined;
 	/** Whether servers are polled for readiness after each start, and not only after the first. */
 	readonly pollsEachStart?: boolean;
 	/** Turns off the stalls that Linux programs have in some seeds. */

@@ -4,7 +4,7 @@ import { driveTest } from '../drive/drive-test.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { planTour } from '../prepare/test-plan.ts';
 import { deploy, type RunEnvironment } from '../run-test.ts';
-import { quickStartLimit, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
+import { quickBusyMsMax, quickStartLimit, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
 
 /**
  * Runs a test with `steps` and its faults at places, but gives up early on a node that does not come back, and explains
@@ -21,7 +21,11 @@ export function quickRun(
 	const startLimit = quickStartLimit(startNanos);
 	const plan = planTour(test, startLimit);
 	return suspicionOf(test, recorded, async () => {
-		const settings = { assertions: new AssertionLog([], () => 0), readyLimitNanos: startLimit.waitMs * 1e6 };
+		const settings = {
+			assertions: new AssertionLog([], () => 0),
+			readyLimitNanos: startLimit.waitMs * 1e6,
+			recoveryBusyMsMax: quickBusyMsMax,
+		};
 		const cluster = await deploy(test, plan, environment, undefined, settings);
 		try {
 			await driveTest(test, plan, cluster, {

@@ -9,7 +9,7 @@ import { Tour } from '../steps/tour.ts';
 import { Work } from '../steps/work.ts';
 import { type HistoryUntil, historyUntil } from './history-until.ts';
 import type { Moment } from './record-tour.ts';
-import { quickStartLimit, type Sign, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
+import { quickBusyMsMax, quickStartLimit, type Sign, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
 
 /** A crash of the only node of a recorded tour. */
 export interface RecordedCrash {
@@ -68,6 +68,7 @@ async function runRecovery(
 	const cluster = await deploy(test, plan, environment, undefined, {
 		assertions: new AssertionLog([], () => 0),
 		crashState: state,
+		recoveryBusyMsMax: quickBusyMsMax,
 		resumesAt: { startNanos, time: past.restartedAt },
 	});
 	try {

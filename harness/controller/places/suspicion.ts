@@ -23,6 +23,8 @@ export type Sign = Omit<Suspicion, 'types'>;
 const startFactor = 10;
 const startMsMin = 5_000;
 const failedStartsMax = 3;
+/** The `recoveryBusyMsMax` of a quick check. An ordinary run allows more. */
+export const quickBusyMsMax = 100;
 
 const failureTypes: Partial<Record<RuntimeError['reason'], string>> = {
 	'program-failed': 'node-crashed',

@@ -11,6 +11,7 @@ const backoffsMs = [20, 40, 80, 160, 320, 640, 1280, 2560, 5000, 5000, 5000, 500
 const writesWanted = 2;
 /** Some workloads do not tell reads and writes apart by their function. */
 const servedMax = 8;
+const servedWhileFailingMax = 64;
 const reads: readonly string[] = ['read', 'get', 'poll', 'peek', 'contains', 'compact'];
 
 /** Runs operations of the workload at the rate of the test, whatever their results. */
@@ -23,18 +24,29 @@ export function* operate({ work, options }: TourContext, count: number): Script 
 }
 
 /**
- * Runs operations without pauses until two writes were acknowledged, and ends right after the second. Returns false if
- * operations keep failing.
+ * Runs operations without pauses until two writes were acknowledged, and ends right after the second. It continues while a kind
+ * of operation fails that has worked before. Returns false if operations keep failing.
  */
 export function* write({ work, workload }: TourContext): Script<boolean> {
 	let [writes, served, failures] = [0, 0, 0];
-	while (writes < writesWanted && (served < servedMax || (writes === 0 && failures > 0))) {
+	/** The consecutive failures of each kind that has worked before. */
+	const failing = new Map<string, number>();
+	while ((writes < writesWanted && served < servedMax) || (failing.size > 0 && served < servedWhileFailingMax)) {
 		const [completion] = yield { generator: work.one() };
-		if (completion === undefined || served === 8 * servedMax) break;
-		if (completion.type === 'ok' && !reads.includes(completion.f)) writes++;
-		if (isServed(completion.f, completion, workload)) served++;
-		else if (failures === backoffsMs.length) return false;
-		else yield { generator: sleepMs(backoffsMs[failures++]!) };
+		if (completion === undefined) break;
+		const { f, type } = completion;
+		if (type === 'ok' && !reads.includes(f)) writes++;
+		if (isServed(f, completion, workload)) {
+			served++;
+			failures = 0;
+			failing.delete(f);
+			continue;
+		}
+		const ofKind = failing.get(f) ?? 0;
+		if (work.events.some((event) => event.type === 'ok' && event.f === f)) failing.set(f, ofKind + 1);
+		const backoffMs = backoffsMs[Math.max(failures++, ofKind)];
+		if (backoffMs === undefined) return false;
+		yield { generator: sleepMs(backoffMs) };
 	}
 	return true;
 }
@@ -58,12 +70,13 @@ export function* read(tour: TourContext, isLast: boolean): Script<boolean> {
 }
 
 function readRound(
-	{ workload, options, work }: TourContext,
+	{ workload, options, work, isQuick }: TourContext,
 	isLast: boolean,
 	endsRound: (completion: GeneratorEvent) => boolean,
 ): Generator {
 	const earlier = workload.preparation === undefined ? [] : [...work.events];
 	let rest = clients(workload.finalOperations?.(options, earlier, work.readRounds++) ?? nothing);
+	let first: Invocation | undefined;
 	const round: Generator = {
 		next(context) {
 			const next = rest.next(context);
@@ -71,6 +84,8 @@ function readRound(
 			if (next.type === 'operation') {
 				const { time, invocation } = next.operation;
 				if (time > context.time) return { type: 'pending', rest: round, until: time };
+				if (isQuick && isSameRead(first, invocation)) return { type: 'exhausted' };
+				first ??= invocation;
 				if (mustBeLast(invocation)) {
 					if (!isLast) return { type: 'exhausted' };
 					work.end();
@@ -86,6 +101,10 @@ function readRound(
 		},
 	};
 	return round;
+}
+
+function isSameRead(first: Invocation | undefined, next: Invocation): boolean {
+	return next.f === 'read' && JSON.stringify(first) === JSON.stringify(next);
 }
 
 /** Checkers assume that no write follows a `final-read` or a `final-poll`. */

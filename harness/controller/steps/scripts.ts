@@ -1,11 +1,11 @@
 import { clients, nothing, sleepMs, timeLimitMs } from '../../generator/index.ts';
 import type { Nemesis, NodeId } from '../../model/index.ts';
 import { idleCrashes } from '../faults/idle-crashes.ts';
-import { awaitStart } from './await-start.ts';
+import { awaitStart, until } from './await-start.ts';
 import { operate, read, write } from './client-steps.ts';
 import type { RestartKind } from './restarts.ts';
 import type { Script, TourContext } from './step.ts';
-import type { Strike } from './strike-log.ts';
+import type { Strike, StrikeLog } from './strike-log.ts';
 
 /** Each script returns whether it has run to its end. It ends early if the system does not recover. */
 export type TourScript = Script<boolean>;
@@ -45,11 +45,14 @@ export function* life(tour: TourContext, operations: number): TourScript {
 	return yield* lastStart(tour);
 }
 
-/** What follows a strike. `unsynced` is a node on which a sync has failed, in this strike or an earlier one. */
-export function* afterStrike(tour: TourContext, strike: Strike, unsynced: NodeId | undefined): TourScript {
+/** What follows the newest strike. */
+export function* afterStrike(tour: TourContext, strike: Strike, strikes: StrikeLog): TourScript {
 	const node = strike.fault.nodes[0]!;
 	if (strike.fault.kind === 'syscall-error') yield* afterError(tour, strike, node);
-	return yield* unsynced === undefined ? recovery(tour, 'kill', node) : recovery(tour, 'power-failure', unsynced);
+	yield { generator: until(() => strikes.areHealed) };
+	// Only a power failure shows what a failed sync has lost. After other faults it would blame them for any missing sync.
+	const { nodeOfFailedSync } = strikes;
+	return yield* recovery(tour, nodeOfFailedSync === undefined ? 'kill' : 'power-failure', nodeOfFailedSync ?? node);
 }
 
 /** The recovery of a node that starts on the disk of another run. An unfinished preparation is not repeated. */
@@ -59,7 +62,7 @@ export function* resume(tour: TourContext): TourScript {
 	return yield* recovery(tour, 'kill', tour.node);
 }
 
-/** Checks that a node recovers: start, read, write, crash right after the acknowledgement, start, write, read. */
+/** Checks that a node recovers: start, read, write, crash right after the acknowledgement, start, read. */
 function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScript {
 	if (!(yield* startAndWrite(tour))) return false;
 	yield* restart(tour, crash, node);
@@ -67,12 +70,13 @@ function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScr
 }
 
 function* afterError(tour: TourContext, { fault: { at }, isAcknowledged }: Strike, node: NodeId): Script {
+	const isUp = (): boolean => !tour.cluster.unreadyNodes().includes(node);
 	// The program has ignored a failed sync. A later write could dirty the same page again, and hide the loss.
-	if (at.call === 'sync' && isAcknowledged && !tour.cluster.unreadyNodes().includes(node)) {
+	if (at.call === 'sync' && isAcknowledged && isUp()) {
 		yield* restart(tour, 'power-failure', node);
 		return;
 	}
-	if (at.phase === 'serving' || (yield* awaitStart(tour, startAfterErrorMs))) yield* operate(tour, fewOperations);
+	if (at.phase === 'serving' ? isUp() : yield* awaitStart(tour, startAfterErrorMs)) yield* operate(tour, fewOperations);
 	yield* restart(tour, 'kill', node);
 }
 
@@ -83,10 +87,11 @@ function* startAndWrite(tour: TourContext): TourScript {
 	return (yield* write(tour)) && isRead;
 }
 
+/** The reads come first, because a write could overwrite what the restart has lost. */
 function* lastStart(tour: TourContext): TourScript {
-	if (!(yield* awaitStart(tour))) return false;
-	const isWritten = yield* write(tour);
-	return (yield* read(tour, true)) && isWritten;
+	if (tour.isQuick && tour.workload.finalOperations !== undefined)
+		return (yield* awaitStart(tour)) && (yield* read(tour, true));
+	return (yield* startAndWrite(tour)) && (yield* read(tour, true));
 }
 
 function* restart({ restarts }: TourContext, kind: RestartKind, node: NodeId): Script {

@@ -21,6 +21,8 @@ export interface TourContext {
 	readonly work: Work;
 	readonly restarts: Restarts;
 	readonly startLimit: StartLimit;
+	/** Whether to skip repeated reads and the last writes. A value that appears late then looks lost, so it must not accuse. */
+	readonly isQuick: boolean;
 	/** The node that the tour restarts until a fault strikes. */
 	readonly node: NodeId;
 }

@@ -11,7 +11,6 @@ import {
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
-import { until } from './await-start.ts';
 import { Restarts } from './restarts.ts';
 import { afterStrike, life, prepare, resume, type TourScript } from './scripts.ts';
 import type { Script, StartLimit, Step, TourContext } from './step.ts';
@@ -60,7 +59,15 @@ export class Tour implements Generator {
 		const waitMs = options.recoveryLimitMs ?? startWaitMs;
 		const startLimit = ownLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
 		const node = createRandom(options.seed, 'tour').pick(nodesOf(options));
-		this.#context = { options, workload, work: this.work, restarts, startLimit, node };
+		this.#context = {
+			options,
+			workload,
+			work: this.work,
+			restarts,
+			startLimit,
+			node,
+			isQuick: resumption !== undefined,
+		};
 	}
 
 	/** Call it before the first `next`. */
@@ -102,8 +109,7 @@ export class Tour implements Generator {
 		else if (yield* prepare(tour, this.#idleCrashes)) {
 			yield* this.#untilStrike(life(tour, tour.options.steps ?? 0));
 			while (this.strikes.hasNew) {
-				yield { generator: until(() => this.strikes.areHealed) };
-				yield* this.#untilStrike(afterStrike(tour, this.strikes.take(), this.strikes.nodeOfFailedSync));
+				yield* this.#untilStrike(afterStrike(tour, this.strikes.take(), this.strikes));
 			}
 		}
 		yield { generator: nemesis(once({ f: 'heal-all', value: '' })) };

@@ -32,6 +32,8 @@ export interface ReachedPlace {
 export interface ProgramPlaces {
 	/** Whether there is an observer or an armed fault. Calls are reported only then. */
 	readonly isWatched: boolean;
+	/** Set if the busy time of a recovery is limited. Its methods throw at the limit. */
+	readonly spinWatch: { ran(virtualNanos: number): void; computed(realMs: number): void } | undefined;
 	/** A program starts. Each start but the first begins the phase `recovery`. */
 	started(): void;
 	/** The program can serve clients, which ends the phase `first-start`. */

@@ -307,6 +307,7 @@ class ServerNode implements NodeProgram {
 	#scheduleInspection(): void {
 		this.#context.setTimer('inspect', inspectionIntervalMs, () => {
 			this.#scheduleInspection();
+			if (this.#readiness?.isReady === false && !this.#listens) return;
 			this.askNow((inspection) => {
 				this.#inspection = inspection;
 			});

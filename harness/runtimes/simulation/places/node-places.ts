@@ -17,6 +17,7 @@ import { ArmedFaults, type WaitingFault } from './armed-faults.ts';
 import { FileTargets, patternOf } from './file-targets.ts';
 import { Phases } from './phases.ts';
 import { requestTarget } from './request-targets.ts';
+import { SpinWatch } from './spin-watch.ts';
 
 /** Routes may contain keys. Further kinds of requests become `*`. */
 const requestTargetsMax = 64;
@@ -27,6 +28,8 @@ export interface PlacesEnvironment {
 	readonly observer: PlaceObserver | undefined;
 	/** Whether the nodes start with a disk that a crash has left. */
 	readonly hasCrashed: boolean;
+	/** See `SimulationSettings`. */
+	readonly recoveryBusyMsMax: number | undefined;
 	/** Nanoseconds since the nodes began to start. */
 	now(): number;
 	/** Nanoseconds since the start of the run. */
@@ -45,6 +48,7 @@ export interface PlacesEnvironment {
 export class NodePlaces implements ProgramPlaces {
 	readonly armed: ArmedFaults = new ArmedFaults();
 	readonly phases: Phases;
+	readonly spinWatch: SpinWatch | undefined;
 	readonly #id: NodeId;
 	readonly #environment: PlacesEnvironment;
 	readonly #files = new FileTargets();
@@ -56,6 +60,9 @@ export class NodePlaces implements ProgramPlaces {
 		this.#id = id;
 		this.#environment = environment;
 		this.phases = new Phases(environment.hasCrashed);
+		const { recoveryBusyMsMax: busyMsMax, hasCrashed, now } = environment;
+		const isRecovering = (): boolean => this.phases.current === 'recovery';
+		if (busyMsMax !== undefined) this.spinWatch = new SpinWatch({ node: id, busyMsMax, hasCrashed, now, isRecovering });
 	}
 
 	get isWatched(): boolean {
@@ -64,10 +71,12 @@ export class NodePlaces implements ProgramPlaces {
 
 	started(): void {
 		this.phases.started(this.#environment.now());
+		this.spinWatch?.started();
 		this.#messages.length = 0;
 	}
 
 	ready(): void {
+		if (this.phases.current === 'first-start') this.spinWatch?.firstStartEnded();
 		this.phases.ready();
 	}
 

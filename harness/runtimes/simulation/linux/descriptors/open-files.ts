@@ -167,6 +167,10 @@ export class KernelFile {
 		return { device, inode };
 	}
 
+	get isFolder(): boolean {
+		return this.#stat().isDirectory();
+	}
+
 	/** Whether the file was set-user-ID or set-group-ID when the tracer first saw this descriptor. */
 	get hasSetIdBits(): boolean {
 		return (Number(this.#stat().mode) & (S_ISUID | S_ISGID)) !== 0;

@@ -259,6 +259,8 @@ export class DiskMirror {
 		if (path === undefined || path.endsWith(unnamed)) return undefined;
 		const place = this.#find(path, true);
 		if (place === undefined) return 'none';
+		// A folder of the host that the program has not changed.
+		if (place.inode === undefined && file.isFolder) return 'none';
 		const known = this.#known.get(identityKey(file.identity));
 		let inode = place.inode;
 		if (inode === undefined && known !== undefined && known.linkCount > 0) {

@@ -55,6 +55,8 @@ export class MachineDisk {
 	/** Gives the files the content of the simulated disk. The machine must be off. */
 	load(host: ProgramEnvironment): void {
 		const files = host.openDisk({ isLinux: true }, this.#files);
+		// A power failure may undo a rename, and the file keeps its owner and mode.
+		if (this.#files !== undefined) this.#ownerships.add(ownersIn(this.#folder, this.#files.root));
 		this.restoreIn(this.#folder, files);
 		for (const [path, content] of host.provided ?? []) writeReadable(this.#folder, path, content);
 		this.#files = files;

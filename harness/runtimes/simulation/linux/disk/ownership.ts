@@ -23,6 +23,10 @@ export class Ownerships {
 		if (ownership !== undefined) this.#removed.set(id, ownership);
 	}
 
+	add(entries: Iterable<readonly [number, Ownership]>): void {
+		for (const [id, ownership] of entries) this.#removed.set(id, ownership);
+	}
+
 	entries(): Iterable<readonly [number, Ownership]> {
 		return this.#removed;
 	}

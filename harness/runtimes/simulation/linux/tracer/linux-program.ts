@@ -188,11 +188,14 @@ export class LinuxProgram implements Execution {
 
 	#run(first?: () => void): void {
 		this.wait = undefined;
+		const { clock, host } = this.#state;
+		const beganAt = clock.now;
 		try {
 			guarded(() => {
 				first?.();
 				this.#runUntilAllWait();
 			});
+			host.places?.spinWatch?.ran(clock.now - beganAt);
 		} catch (error) {
 			if (error instanceof Frozen) {
 				this.#isFrozen = true;

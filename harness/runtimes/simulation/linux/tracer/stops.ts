@@ -36,7 +36,7 @@ import { interrupt, interruptedResult, isInterruptedNow } from './interrupts.ts'
 import { pauseForOthers, sameStack, sameState, spins, waitForOthers } from './spin-detection.ts';
 import { isInThreadedExec, waitForThreadedExec } from './threaded-exec.ts';
 import { handleHostInstruction } from './trapped-instructions.ts';
-import { type Alarm, dismissAlarm, isBeingStopped, takeAlarm, watched } from './watchdog.ts';
+import { type Alarm, computedMs, dismissAlarm, isBeingStopped, takeAlarm, watched } from './watchdog.ts';
 
 /** Syscalls that `fast-path.c` may handle. */
 const fastPathCandidates: ReadonlySet<number> = new Set(
@@ -200,6 +200,7 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	// The caller handles a breakpoint as if the watchdog had not stopped the thread.
 	if (found === SIGTRAP) return found;
 	const loop = typeof found === 'object' ? found : undefined;
+	if (loop === undefined) program.host.places?.spinWatch?.computed(computedMs());
 	// A loop that counts in a register never repeats. It must not wait forever for a lock that a stalled thread holds.
 	const mayAwaitStalled = found === undefined && alarm === 'computes for long' && program.stalls?.hasStalledThreads;
 	const dependsOnHost = mayAwaitStalled || loop?.isDeterministic === false;

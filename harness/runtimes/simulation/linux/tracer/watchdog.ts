@@ -26,10 +26,10 @@ const defaultLimits = {
 
 /**
  * The thread of the program that runs now; how many times a program has continued; the alarm, and the thread that it stops; the CPU time
- * between two alarms; the memory limit. The watchdog replaces the thread by -1 when it kills it for exceeding that limit.
+ * between two alarms; the memory limit; the thread's CPU time at the alarm. The watchdog replaces the thread by -1 when it kills it for exceeding that limit.
  */
-const slots = new Int32Array(new SharedArrayBuffer(24));
-const slot = { thread: 0, count: 1, alarm: 2, stopped: 3, computingMs: 4, memoryMb: 5 } as const;
+const slots = new Int32Array(new SharedArrayBuffer(28));
+const slot = { thread: 0, count: 1, alarm: 2, stopped: 3, computingMs: 4, memoryMb: 5, computedMs: 6 } as const;
 
 /** Element 0 is the id of the program's thread that runs now, or 0. */
 export const watchedThread: Int32Array = slots.subarray(slot.thread, slot.thread + 1);
@@ -72,6 +72,7 @@ function watch(
 		else if (usedMs - lookedMs >= untilLookMs) {
 			lookedMs = usedMs;
 			untilLookMs *= 2;
+			Atomics.store(slots, 6, usedMs - startMs);
 			stop(thread, usedMs - startMs >= limits.longMs ? 2 : 1);
 		}
 	};
@@ -146,6 +147,11 @@ export function isBeingStopped(tid: number): boolean {
 export function takeAlarm(): Alarm | undefined {
 	isSame = true;
 	return alarms[Atomics.exchange(slots, slot.alarm, 0) - 1];
+}
+
+/** The CPU time that the thread of the last alarm had used without a stop, in milliseconds. */
+export function computedMs(): number {
+	return Atomics.load(slots, slot.computedMs);
 }
 
 /** Takes the alarm if it only says that the thread computes. Returns whether it did. */
