@@ -199,7 +199,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 					'git init -q . && git config user.name a && git config user.email a@example.com && echo a >a && git add a',
 				replace: { '--data .git': "--only 'exit: power-failure names' --data .git" },
 				exitCode: 1,
-				prints: 'is empty',
+				prints: 'has 0 bytes',
 			},
 		},
 	},
