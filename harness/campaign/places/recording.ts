@@ -1,4 +1,6 @@
-import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
+import { type Moment, recordTour } from '../../controller/places/record-tour.ts';
+import { prepareTest } from '../../controller/prepare/prepare-test.ts';
+import type { RunEnvironment } from '../../controller/run-test.ts';
 import {
 	describePlace,
 	type InjectedError,
@@ -17,13 +19,15 @@ export interface Recording {
 	readonly result: TrialResult;
 	/** The duration of the first start. */
 	readonly startNanos: number;
-	/** In order of time. */
+	/** The number of calls at places. */
+	readonly visits: number;
+	/** Those that a fault may hit, in order of time. */
 	readonly calls: readonly RecordedCall[];
 }
 
 /** One call at a place. */
 export interface RecordedCall {
-	/** Its position in `Recording.calls`. */
+	/** Its position among all calls at places. */
 	readonly index: number;
 	readonly node: NodeId;
 	readonly at: PlaceTrigger;
@@ -42,17 +46,23 @@ const detailedCallsMax = 256;
 
 /** Runs a test and records its calls. A run that cannot finish has the result `undecided`. */
 export async function record(options: TestOptions, environment: RunEnvironment): Promise<Recording> {
+	const test = prepareTest(options, environment.registry, environment.runtime);
 	const calls: RecordedCall[] = [];
-	const visit = (one: PlaceVisit): void => void calls.push(recordCall(one, calls.length));
+	let visits = 0;
+	const visit = (one: PlaceVisit, { work }: Moment): void => {
+		const index = visits++;
+		// A fault during the preparation would distort the rules that it learns.
+		const isPreparing = test.workload.preparation !== undefined && work.generator === undefined;
+		if (!isPreparing || one.place.phase === 'first-start') calls.push(recordCall(one, index));
+	};
 	let startNanos = 0;
 	const onDeployed = (cluster: Cluster): void => {
 		startNanos = cluster.startNanos;
 	};
-	const result = await runTest(options, { ...environment, placeObserver: { visit }, onDeployed }).then(
-		resultOfRun,
-		(error) => resultOfError(error, environment),
+	const result = await recordTour(test, { ...environment, onDeployed }, visit).then(resultOfRun, (error) =>
+		resultOfError(error, environment),
 	);
-	return { options, result, startNanos, calls };
+	return { options, result, startNanos, visits, calls };
 }
 
 /** The number of calls at a place of a node, up to and including the call with this index. See `describePlace` for `name`. */

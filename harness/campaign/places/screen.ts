@@ -38,7 +38,7 @@ export async function screen(
 }
 
 async function collectCrashes(
-	{ options, calls }: Recording,
+	{ options, visits }: Recording,
 	trials: readonly Trial[],
 	environment: RunEnvironment,
 ): Promise<readonly Crash[]> {
@@ -57,8 +57,8 @@ async function collectCrashes(
 			crashes.set(key, { moment, effect, state, trials: [...(crashes.get(key)?.trials ?? []), trial] });
 		}
 	});
-	if (count === calls.length) return [...crashes.values()];
-	throw new Error(`The run is not deterministic: the same seed made ${calls.length} calls at places, then ${count}`);
+	if (count === visits) return [...crashes.values()];
+	throw new Error(`The run is not deterministic: the same seed made ${visits} calls at places, then ${count}`);
 }
 
 async function recover({ trials, ...crash }: Crash, environment: RunEnvironment): Promise<Screened> {

@@ -20,7 +20,13 @@ function recordingOf(number: number): Recording {
 	for (let occurrence = 1; occurrence <= 40; occurrence++)
 		for (const target of 'abcdefghijkl') for (const call of ['write', 'sync'] as const) add(call, target, occurrence);
 	if (number === 3) add('rename', 'rare', 1);
-	return { options: { ...options, seed: String(number + 1) }, result: { kind: 'valid' }, startNanos: 0, calls };
+	return {
+		options: { ...options, seed: String(number + 1) },
+		result: { kind: 'valid' },
+		startNanos: 0,
+		visits: calls.length,
+		calls,
+	};
 }
 
 async function allSlices(kinds: readonly EffectKind[]): Promise<readonly SliceTrials[]> {

@@ -1,4 +1,4 @@
-import type { History, Invocation, Workload } from '../../model/index.ts';
+import { type History, type Invocation, learn, type Workload } from '../../model/index.ts';
 import { type Attempts, attemptsOf } from '../answers/attempts.ts';
 import { errorOf } from '../answers/frequent-errors.ts';
 import { isClientError } from '../answers/refusals.ts';
@@ -74,9 +74,9 @@ export function lastSuccessOf(history: History): number {
  * ones of each stall.
  */
 export function probesOf(history: History, stalls: readonly Stall[]): readonly Invocation[] {
-	const succeeded = attemptsOf(history, {}).flatMap(
-		({ invoked, outcomes }) => invoked[outcomes.lastIndexOf('success')] ?? [],
-	);
+	// Learning is no request, and it ends the run if the service is down.
+	const kinds = attemptsOf(history, {}).filter(({ f }) => f !== learn);
+	const succeeded = kinds.flatMap(({ invoked, outcomes }) => invoked[outcomes.lastIndexOf('success')] ?? []);
 	return [...succeeded, ...stalls.flatMap(({ failed }) => failed.slice(-repeatedMax))].map((index) => {
 		const { f, key, value } = history.event(index);
 		return key === undefined ? { f, value } : { f, key, value };
