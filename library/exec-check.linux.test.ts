@@ -44,6 +44,11 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect((await check(script, { ...options, fileSystem: 'xfs' })).valid).toBe(false);
 	});
 
+	it('finds an ignored error of a sync also on ext4, where no change is pending after the rename', async () => {
+		const report = await check('echo new >next || exit; sync next; mv next value && sync .', { ...isOldOrNew, fileSystem: 'ext4' });
+		expect(summaryOf(report)).toContain('check-fails sync next #1: fail EIO, then power-failure lost');
+	});
+
 	it('finds a success without the result once, and gives each run the same input', async () => {
 		const report = await check('read -r line || exit; echo $line >value; exit 0', { check: 'true', stdin: 'new\n' });
 		expect(summaryOf(report)).toEqual([expect.stringMatching(/^result-missing create value #1: fail /)]);

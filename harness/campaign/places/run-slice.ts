@@ -65,7 +65,7 @@ async function recordOnce(
 
 function obstacleIn({ options, result, calls }: Recording): string | undefined {
 	if (result.kind === 'undecided')
-		return `The run that records them has no verdict: ${result.reason.split('\n', 1)[0]}\nreplay  ${replayCommand(options)}`;
+		return `The run that records them has no verdict: ${result.reason}\nreplay  ${replayCommand(options)}`;
 	return calls.some(({ at }) => at.call !== 'answer')
 		? undefined
 		: 'The program wrote no file and called no other node. Files in /tmp, /run and /dev/shm are not on the disk.';

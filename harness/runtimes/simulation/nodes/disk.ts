@@ -212,7 +212,10 @@ export class SimulatedDisk implements Storage {
 
 	/** The outcomes of a power failure at this moment that may differ from a kill and from each other. It takes constant time. */
 	outcomes(): readonly PowerOutcome[] {
-		return this.#unsynced instanceof PageCache ? this.#unsynced.outcomes(this.#syncs) : [];
+		if (!(this.#unsynced instanceof PageCache)) return [];
+		const outcomes = this.#unsynced.outcomes(this.#syncs);
+		// Pages whose writeback failed are in no pending change, but every power failure loses them.
+		return this.#stale.isEmpty || outcomes.includes('lost') ? outcomes : ['lost', ...outcomes];
 	}
 
 	/** The files of a Linux program after a crash at this moment. The disk stays as it is. */

@@ -13,6 +13,10 @@ export class StalePages {
 	/** The writes that the disk lacks, by file and page. */
 	readonly #files = new Map<string, Map<number, Write[]>>();
 
+	get isEmpty(): boolean {
+		return this.#files.size === 0;
+	}
+
 	of(file: string): ReadonlyMap<number, unknown> | undefined {
 		return this.#files.get(file);
 	}
