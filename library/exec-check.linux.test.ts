@@ -45,7 +45,10 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 	});
 
 	it('finds an ignored error of a sync also on ext4, where no change is pending after the rename', async () => {
-		const report = await check('echo new >next || exit; sync next; mv next value && sync .', { ...isOldOrNew, fileSystem: 'ext4' });
+		const report = await check('echo new >next || exit; sync next; mv next value && sync .', {
+			...isOldOrNew,
+			fileSystem: 'ext4',
+		});
 		expect(summaryOf(report)).toContain('check-fails sync next #1: fail EIO, then power-failure lost');
 	});
 

@@ -70,7 +70,13 @@ export async function openSession(options: SessionOptions): Promise<CampaignSess
 	const changed = changedBuilds(record.header.builds ?? {}, builds);
 	const runs = record.runs.filter((run) => isWorthKeeping(run) && !changed.has(programKey(run.options)));
 	const placeReports = record.placeReports.filter(({ options }) => !changed.has(programKey(options)));
-	const kept = { ...record, header, runs, placeReports, millis: Math.round(record.millis * shareOf(runs, record.runs)) };
+	const kept = {
+		...record,
+		header,
+		runs,
+		placeReports,
+		millis: Math.round(record.millis * shareOf(runs, record.runs)),
+	};
 	note(
 		`Resuming the campaign in ${record.file}, which stopped after ${countOf(record.runs.length, 'run')}. Use --fresh to start over.`,
 	);

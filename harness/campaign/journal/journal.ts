@@ -23,7 +23,11 @@ export class Journal {
 	}
 
 	/** Takes over the journal of an interrupted campaign. */
-	static continue(out: string, { header, runs, placeReports, millis }: CampaignRecord, controller: Controller): Journal {
+	static continue(
+		out: string,
+		{ header, runs, placeReports, millis }: CampaignRecord,
+		controller: Controller,
+	): Journal {
 		const ended = runs.map((run) => ({ type: 'run', run, elapsedMs: millis }) as const);
 		const tried = placeReports.map((report) => ({ type: 'places', report, elapsedMs: millis }) as const);
 		return new Journal(out, [{ type: 'campaign', header, controller }, ...ended, ...tried]);

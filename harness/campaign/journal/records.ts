@@ -1,6 +1,12 @@
 import * as z from 'zod';
 import { folderHashesSchema, identitySchema } from '../../controller/identity/identity-schema.ts';
-import { type CampaignHeader, type CampaignRun, type FolderHashes, type PlaceReport, runtimeNames } from '../../model/index.ts';
+import {
+	type CampaignHeader,
+	type CampaignRun,
+	type FolderHashes,
+	type PlaceReport,
+	runtimeNames,
+} from '../../model/index.ts';
 import { runOptionsSchema } from '../shrink/repro/finding-record.ts';
 
 /**
@@ -88,7 +94,9 @@ const placeReport = planned.pick({ options: true, project: true }).extend({
 	places: z.array(place.extend({ stack: strings, effects: strings, tried: strings })),
 	states: strings,
 	runs: z.number(),
-	failures: z.array(z.object({ options: runOptionsSchema, fault: fault.optional(), type: z.string(), others: strings })),
+	failures: z.array(
+		z.object({ options: runOptionsSchema, fault: fault.optional(), type: z.string(), others: strings }),
+	),
 	undecided: z.array(z.object({ reason: z.string(), replay: z.string() })),
 	obstacle: z.string().optional(),
 });

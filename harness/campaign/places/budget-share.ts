@@ -17,7 +17,11 @@ export class BudgetShare {
 	readonly #ofRuns = new TimeAccount();
 	readonly #ofSlices = new TimeAccount();
 
-	constructor(runs: Iterable<PlannedRun>, searches: readonly PlaceSearch[], { isTimed }: { readonly isTimed: boolean }) {
+	constructor(
+		runs: Iterable<PlannedRun>,
+		searches: readonly PlaceSearch[],
+		{ isTimed }: { readonly isTimed: boolean },
+	) {
 		this.#runs = runs[Symbol.iterator]();
 		this.#searches = searches;
 		this.#isTimed = isTimed;

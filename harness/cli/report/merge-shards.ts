@@ -49,8 +49,7 @@ export async function mergeShards(
 	const failures = await shrinkAndPrint(summary.runs, { budgetMs, registry, output });
 	const folder = args.findings ?? config.findings;
 	const recording = { ...environment, loaded, jobs: null, runTimeoutMs: runTimeoutMsDefault };
-	const findings =
-		folder === undefined ? undefined : await recordAndPrint(summary, failures, { ...recording, folder });
+	const findings = folder === undefined ? undefined : await recordAndPrint(summary, failures, { ...recording, folder });
 	return endCampaign(summary, { ...args, reporters, registry, output, after: { shrunk: failures, findings } });
 }
 
