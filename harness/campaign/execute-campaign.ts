@@ -39,7 +39,8 @@ export async function executeCampaign(
 	const executors = new Executors(environment);
 	const phases = phasesOf(campaign, header.only, environment, executors);
 	const runs = countPlanned(campaign, header.only);
-	if (runs === 0) note(whyNoRuns(campaign));
+	if (runs === 0 && !phases.some(({ searches }) => searches.some(({ test }) => test.mode === 'all')))
+		note(whyNoRuns(campaign));
 	const files = journal && new ProgramFiles(header.builds ?? {}, journal);
 	const startedAt = performance.now() - earlier.millis;
 	const ended = [...earlier.runs.values()];

@@ -9,6 +9,7 @@ import {
 	type PlannedRun,
 	placeCoverageOf,
 	type Shard,
+	shortfallsOf,
 } from '../model/index.ts';
 import { mergeRecords } from './journal/merge.ts';
 import { PlaceSearch } from './places/place-search.ts';
@@ -100,6 +101,16 @@ test('the reported failure does not depend on the order in which slices end, or 
 	const { summary } = mergeRecords([await shardOf(1), await shardOf(2)]);
 	expect(failuresOf(summary)).toEqual(['slice 1']);
 	expect(placeCoverageOf(summary.placeReports ?? [])).toMatchObject([{ tried: 6, isComplete: true }]);
+});
+
+test('a shard need not have all trials, but the merged campaign must', async () => {
+	const shard = { index: 1, of: 2 };
+	const { summary } = await campaign({ seeds: 1, shard, mode: 'all' });
+	expect(campaignExitCode(summary)).toBe(1);
+	const missing = expect.objectContaining({ message: expect.stringContaining('all trials') });
+	expect(shortfallsOf(summary)).not.toContainEqual(missing);
+	const record = recordOf(summary.runs, { header: { ...header, shard }, placeReports: summary.placeReports! });
+	expect(shortfallsOf(mergeRecords([record]).summary)).toContainEqual(missing);
 });
 
 test('a resumed campaign repeats no slice, and records a failure that it had not yet recorded', async () => {

@@ -29,7 +29,8 @@ export function titleOfFailure({ type, fault }: PlaceFailure): string {
 	return `${type} after ${fault === undefined ? 'an ordinary restart' : describeFaultAtPlace(fault)}`;
 }
 
-function whatIsLeft({ isComplete, mode }: PlaceCoverage): string {
+function whatIsLeft({ isComplete, isInShard, mode }: PlaceCoverage): string {
+	if (isInShard) return 'Other shards have other trials.';
 	if (isComplete) return 'No trial is left.';
 	return mode === 'all' ? '' : 'More trials are left: `--places all` runs them.';
 }

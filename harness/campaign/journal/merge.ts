@@ -36,7 +36,7 @@ export function checkMergeable(records: readonly CampaignRecord[]): void {
  */
 export function mergeRecords(records: readonly [CampaignRecord, ...CampaignRecord[]]): MergedCampaign {
 	const [first] = records;
-	const placeReports = records.flatMap((record) => record.placeReports);
+	const placeReports = records.flatMap((record) => record.placeReports).map(({ isInShard: _, ...report }) => report);
 	return {
 		header: { ...first.header, shard: null },
 		summary: {

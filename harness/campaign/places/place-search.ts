@@ -32,7 +32,12 @@ export class PlaceSearch {
 			project,
 			mix: placesMix,
 			repeat: false,
-			slice: { index: this.#indexOf(this.begun++), kinds, mode },
+			slice: {
+				index: this.#indexOf(this.begun++),
+				kinds,
+				mode,
+				...(this.#shard.of > 1 && { isInShard: true as const }),
+			},
 		};
 	}
 

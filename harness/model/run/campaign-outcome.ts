@@ -98,10 +98,10 @@ function missedPlaces(runs: readonly CampaignRun[], { reachedShareMin = 0 }: Thr
 
 /** Only for places that were asked for. By default they get a share of the budget, and the coverage says how far it reached. */
 function untriedPlaces(coverage: PlaceCoverage): Shortfall | false {
-	const { test, mode, obstacle, isComplete, undecided } = coverage;
+	const { test, mode, obstacle, isComplete, isInShard, undecided } = coverage;
 	if (mode !== 'default' && obstacle !== undefined) return { exitCode: 2, message: `No place of ${test} was tried` };
 	const message = `Expected a verdict for all trials at the places of ${test}, got ${describeCoverage(coverage)}`;
-	return mode === 'all' && (!isComplete || undecided.length > 0) && { exitCode: 2, message };
+	return mode === 'all' && (!(isComplete || isInShard) || undecided.length > 0) && { exitCode: 2, message };
 }
 
 /** The share of successful operations in all runs; 0 without operations. */

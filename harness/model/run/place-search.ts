@@ -23,6 +23,8 @@ export interface PlaceSlice {
 	readonly index: number;
 	readonly kinds: readonly EffectKind[];
 	readonly mode: PlacesMode;
+	/** Set until the shards are merged. A shard has only some of the slices. */
+	readonly isInShard?: true;
 }
 
 /** The result of a slice. It is plain JSON data, because workers send it and journals store it. */
@@ -73,7 +75,7 @@ export interface UndecidedTrial {
 
 /** What a campaign has tried at the places of one test. */
 export interface PlaceCoverage
-	extends Pick<PlaceReport, 'mode' | 'places' | 'runs' | 'failures' | 'undecided' | 'obstacle'> {
+	extends Pick<PlaceReport, 'mode' | 'isInShard' | 'places' | 'runs' | 'failures' | 'undecided' | 'obstacle'> {
 	/** `redis/set` */
 	readonly test: string;
 	/** The number of places at which every effect has a verdict. */
@@ -138,6 +140,7 @@ function mergeReports(test: string, reports: readonly PlaceReport[]): PlaceCover
 	return {
 		test,
 		mode: reports[0]!.mode,
+		...(reports[0]!.isInShard && { isInShard: true as const }),
 		places,
 		tried: places.filter(({ effects, tried }) => effects.every((effect) => tried.includes(effect))).length,
 		states: new Set(reports.flatMap(({ states }) => states)).size,

@@ -21,7 +21,7 @@ it('tries few of 100,000 calls, among them the last one and one with a rare outc
 	for (let i = 1; i <= 100_000; i++) write(survey, 'a: b #1', i, i === 333 ? ['lost', 'last-page'] : ['lost']);
 	const { trials, isSampled } = survey.plan();
 	const faults = trials.map(describeTrial);
-	expect([isSampled, survey.sites.length, faults.length]).toEqual([true, 1, 78]);
+	expect([isSampled, survey.sites.length, faults.length]).toEqual([true, 1, 79]);
 	expect(faults).toEqual(
 		expect.arrayContaining(['write a: b #1 #333: power-failure last-page', 'write a: b #1 #100000: kill']),
 	);
