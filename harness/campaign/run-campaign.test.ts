@@ -51,12 +51,13 @@ function reportOf({ slice }: PlannedRun): PlaceReport {
 interface Setup {
 	readonly seeds: number;
 	readonly jobs?: number;
+	readonly budgetMs?: number | null;
 	readonly mode?: PlacesMode;
 	readonly shard?: Shard;
 	readonly earlier?: EarlierRuns;
 }
 
-async function campaign({ seeds, jobs = 1, mode = 'default', shard, earlier }: Setup) {
+async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', shard, earlier }: Setup) {
 	const executed: string[] = [];
 	const runs = Array.from({ length: seeds }, (_, i) => ({ ...endedRun(100 * (shard?.index ?? 1) + i), repeat: false }));
 	const searches = [new PlaceSearch({ options, project: null, kinds: ['kill'], mode }, shard ?? null)];
@@ -68,7 +69,7 @@ async function campaign({ seeds, jobs = 1, mode = 'default', shard, earlier }: S
 		if (slice !== undefined) return { ...endedRun(1), placeReport: reportOf(planned) };
 		return { ...endedRun(1), options, mix, result: options.schedule === undefined ? 'valid' : 'invalid' } as const;
 	};
-	const limits = { budgetMs: null, bail: null, thresholds: defaultThresholds };
+	const limits = { budgetMs, bail: null, thresholds: defaultThresholds };
 	const summary = await runCampaign([{ runs, searches, jobs }], limits, {
 		reporters: [],
 		run,
@@ -84,6 +85,11 @@ test('slices alternate with runs until none is left, and every seed still runs',
 	expect(executed).toBe('run 0 1 failure run 2 3 run 4 5 run 6 run run');
 	expect(coverage).toMatchObject({ tried: 6, states: 1, isComplete: true });
 	expect(coverage.failures).toMatchObject([{ others: ['kill at recovery rename state'] }]);
+});
+
+test('places begin a campaign with a long budget, and random faults one with a short budget', async () => {
+	expect((await campaign({ seeds: 2, budgetMs: 3_600_000 })).executed).toBe('0 1 failure 2 3 4 5 6 run run');
+	expect((await campaign({ seeds: 2, budgetMs: 80_000 })).executed).toMatch(/^run /);
 });
 
 test('a short campaign is incomplete, unless it must try all places', async () => {

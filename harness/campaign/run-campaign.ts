@@ -96,7 +96,7 @@ export async function runCampaign(
 		for (const failure of search.ended(index, finished)) await execute(failure, Number.POSITIVE_INFINITY);
 	};
 	const runPhase = async ({ runs, searches, jobs, capacity }: CampaignPhase, deadline: number): Promise<void> => {
-		const share = new BudgetShare(runs, searches, { isTimed: options.budgetMs !== null });
+		const share = new BudgetShare(runs, searches, options.budgetMs);
 		const running = new Tasks();
 		while (goesOn(deadline)) {
 			const { planned, search } = share.next() ?? {};

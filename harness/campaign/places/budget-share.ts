@@ -5,26 +5,26 @@ import type { PlaceSearch } from './place-search.ts';
 const slicesPerRun = 2;
 /** With a time budget, places get up to this multiple of the time of random faults. */
 const timeRatio = 2;
+/** With at least twice this budget, places begin and get this time in advance, because one random run may take minutes. */
+const headStartMs = 45_000;
 /** The assumed minimum duration of work that is still running, in milliseconds. */
 const runningMsMin = 1_000;
 
-/** Shares a campaign between places and random faults. Random faults begin, so that even the shortest campaign has a run. */
+/** Shares a campaign between places and random faults. In a short campaign random faults begin, so that it has a run. */
 export class BudgetShare {
 	readonly #runs: Iterator<PlannedRun>;
 	readonly #searches: readonly PlaceSearch[];
 	readonly #isTimed: boolean;
+	readonly #headStartMs: number;
 	readonly #runCounts = new Map<string, number>();
 	readonly #ofRuns = new TimeAccount();
 	readonly #ofSlices = new TimeAccount();
 
-	constructor(
-		runs: Iterable<PlannedRun>,
-		searches: readonly PlaceSearch[],
-		{ isTimed }: { readonly isTimed: boolean },
-	) {
+	constructor(runs: Iterable<PlannedRun>, searches: readonly PlaceSearch[], budgetMs: number | null) {
 		this.#runs = runs[Symbol.iterator]();
 		this.#searches = searches;
-		this.#isTimed = isTimed;
+		this.#isTimed = budgetMs !== null;
+		this.#headStartMs = budgetMs !== null && budgetMs >= 2 * headStartMs ? headStartMs : 0;
 	}
 
 	/** The next run, or the next slice and its search. Undefined at the end of the plan. */
@@ -45,7 +45,7 @@ export class BudgetShare {
 	}
 
 	#due(): PlaceSearch | undefined {
-		if (this.#isTimed && this.#ofSlices.millis >= timeRatio * this.#ofRuns.millis) return undefined;
+		if (this.#isTimed && this.#ofSlices.millis >= this.#headStartMs + timeRatio * this.#ofRuns.millis) return undefined;
 		const quotaOf = ({ name }: PlaceSearch): number => slicesPerRun * (this.#runCounts.get(name) ?? 0);
 		return this.#leastServed((search) => this.#isTimed || search.begun < quotaOf(search));
 	}

@@ -9,7 +9,7 @@ const store = {
 	compact() {},
 };
 
-(async () => {
+void (async () => {
 	for await (const line of require('node:readline').createInterface({ input: process.stdin })) {
 		const [request, key, value] = line.split(' ');
 		try {
