@@ -1,9 +1,11 @@
 import {
 	type CampaignRun,
 	defaultThresholds,
+	describeCoverage,
 	type EffectKind,
 	type Fault,
 	type PlaceCoverage,
+	type PlaceReport,
 	placeCoverageOf,
 } from '../../model/index.ts';
 import { PlaceSearch } from '../places/place-search.ts';
@@ -15,6 +17,7 @@ export interface FreshPlacesEnvironment extends PlantedEnvironment {
 	readonly signal: AbortSignal;
 	readonly firstSeed: bigint;
 	readonly budgetMs: number | null;
+	onProgress(text: string): void;
 }
 
 /**
@@ -23,17 +26,19 @@ export interface FreshPlacesEnvironment extends PlantedEnvironment {
  */
 export async function tryFreshPlaces(
 	finding: Finding,
-	{ executor, jobs, signal, firstSeed, budgetMs }: FreshPlacesEnvironment,
+	{ executor, jobs, signal, firstSeed, budgetMs, onProgress }: FreshPlacesEnvironment,
 ): Promise<{ readonly runs: readonly CampaignRun[]; readonly coverage: PlaceCoverage | undefined }> {
 	const { schedule: _, ...recorded } = finding.finding.test.options;
 	const kinds = [
 		...new Set(['kill' as const, ...finding.options.scenario.faults.flatMap(({ fault }) => kindsOf(fault))]),
 	];
 	const test = { options: { ...recorded, seed: String(firstSeed) }, project: null, kinds, mode: 'all' } as const;
+	const onPlaces = (reports: readonly PlaceReport[]): void =>
+		onProgress(`new seeds: ${placeCoverageOf(reports).map(describeCoverage).join()}`);
 	const { runs, placeReports = [] } = await runCampaign(
 		[{ runs: [], searches: [new PlaceSearch(test, null)], jobs }],
 		{ budgetMs, bail: null, thresholds: defaultThresholds },
-		{ reporters: [], signal, run: (planned, leftMs) => executor.run(planned, leftMs) },
+		{ reporters: [{ onPlaces }], signal, run: (planned, leftMs) => executor.run(planned, leftMs) },
 	);
 	return { runs, coverage: placeCoverageOf(placeReports)[0] };
 }
