@@ -21,6 +21,8 @@ const credit = { first: 4_000, perSlice: 4, overdraft: 1_000 } as const;
 const threadsWithFullCredit = 32;
 /** In its first time slices, a thread is followed whenever its credit allows: no point of its work is known yet. */
 const earlySlices = 32;
+/** The single steps with which a new thread begins. The C library takes about 150 of them before it calls the thread's function. */
+const firstSteps = { min: 64, max: 1_024 } as const;
 
 /**
  * Follows one thread through code that has no known stall points. A **hop** runs at full speed until a function on the stack makes its next
@@ -34,6 +36,7 @@ export class Follower {
 	#credit: number;
 	#slices = 0;
 	#hopsLeft = 0;
+	#firstStepsLeft = 0;
 
 	constructor(thread: Thread, debugRegisters: DebugRegisters, points: StallPoints, random: Random) {
 		this.#thread = thread;
@@ -45,7 +48,17 @@ export class Follower {
 	}
 
 	get isActive(): boolean {
-		return this.#hopsLeft > 0;
+		return this.#hopsLeft > 0 || this.isInFirstSteps;
+	}
+
+	get isInFirstSteps(): boolean {
+		return this.#firstStepsLeft > 0;
+	}
+
+	/** Makes a new thread begin with a long walk. Hops would miss a loop without calls, and a short-lived thread would end without a stall. */
+	beginFirstSteps(): void {
+		const steps = logUniform(this.#random, firstSteps.min, firstSteps.max);
+		this.#firstStepsLeft = Math.floor((steps * this.#credit) / credit.first);
 	}
 
 	/**
@@ -73,6 +86,10 @@ export class Follower {
 
 	/** Sets breakpoints that the thread can hardly miss. */
 	hop(): void {
+		if (this.isInFirstSteps) {
+			this.#hopToNextCall();
+			return;
+		}
 		const random = this.#random;
 		const { trail } = this.#points;
 		const frames = this.#points.scanStack(this.#thread);
@@ -100,13 +117,16 @@ export class Follower {
 		const { tracee } = this.#thread;
 		this.#registers.clear();
 		let followsAtomic = false;
-		for (let left = this.#random.integer(0, stepsMax); ; left--) {
+		const isFirst = this.isInFirstSteps;
+		if (isFirst) this.#firstStepsLeft--;
+		for (let left = isFirst ? this.#firstStepsLeft : this.#random.integer(0, stepsMax); ; left--) {
+			if (isFirst) this.#firstStepsLeft = left;
 			const address = tracee.get(registers.rip);
 			const code = isInStub(address) ? undefined : this.#points.codeAt(this.#thread, address);
 			if (!code?.allowsStep) return 0;
 			if (left === 0 || followsAtomic) this.#points.add(address);
 			// Many races begin where a lock is released.
-			if (left === 0 || (followsAtomic && this.#random.chance(0.5))) return 0;
+			if (left === 0 || (followsAtomic && !isFirst && this.#random.chance(0.5))) return 0;
 			followsAtomic = code.isAtomic;
 			this.#points.addToTrail(address);
 			this.#credit--;
@@ -114,6 +134,16 @@ export class Follower {
 			if (signal !== SIGTRAP) return signal;
 			tracee.load();
 		}
+	}
+
+	/** Skips code that allows no single steps, such as a syscall. Some `clone` wrappers pop one or two words before their call. */
+	#hopToNextCall(): void {
+		const [frame] = this.#points.scanStack(this.#thread);
+		const top = this.#thread.tracee.get(registers.rsp);
+		const { breakpoints } = this.#registers;
+		for (const slot of [0, 1, 2]) breakpoints[slot] = { on: 'write', address: top + 8 * (slot - 1), hitsLeft: 1 };
+		breakpoints[3] = frame && { on: 'execute', address: frame.returnAddress, hitsLeft: 1 };
+		this.#registers.store();
 	}
 
 	#start(): void {

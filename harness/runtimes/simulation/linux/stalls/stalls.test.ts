@@ -38,6 +38,7 @@ describe.skipIf(whySkipped !== undefined)('stalls at hardware breakpoints', () =
 	it.for([
 		['threads', 'unlocked'],
 		['threads', 'relocked'],
+		['threads', 'brief'],
 		['processes', 'unlocked'],
 	] as const)('find the race of %s: %s', async ([workers, way], { skip }) => {
 		skip(whyNoBreakpoints !== undefined, whyNoBreakpoints);

@@ -83,10 +83,14 @@ export class ThreadBreakpoints {
 
 	#endHop(dismissAlarm: () => void): HitResult {
 		const { follower } = this;
-		const walks = this.#address === this.points.goroutineSwitch(this.#thread) || this.#random.chance(walkShare);
+		const walks =
+			follower.isInFirstSteps ||
+			this.#address === this.points.goroutineSwitch(this.#thread) ||
+			this.#random.chance(walkShare);
 		const signal = walks ? follower.walk(dismissAlarm) : 0;
 		if (signal !== 0) return signal;
 		follower.hop();
+		if (follower.isInFirstSteps) return 'continue';
 		return walks || !follower.isActive ? 'stall while followed' : 'continue';
 	}
 

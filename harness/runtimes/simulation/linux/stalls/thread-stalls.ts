@@ -27,6 +27,8 @@ export class ThreadStalls {
 	readonly #breakpoints = new Map<Thread, ThreadBreakpoints>();
 	/** The threads that have not run since their stall began. */
 	readonly #stalled = new Set<Thread>();
+	/** The threads that have had a time slice. */
+	readonly #started = new WeakSet<Thread>();
 	/** All threads share the budget for known points, because a request may pass through many of them. */
 	readonly #budget: Stallable = { restedAt: 0 };
 
@@ -47,12 +49,15 @@ export class ThreadStalls {
 	 */
 	arm(thread: Thread, mayStall: boolean): void {
 		const wasStalled = this.#stalled.delete(thread);
+		const isNew = !this.#started.has(thread);
+		if (isNew) this.#started.add(thread);
 		const breakpoints = this.#of(thread);
 		const { registers, points, follower } = breakpoints;
 		if (!mayStall || points.spins >= spinsMax) {
 			registers.clear();
 			return;
 		}
+		if (isNew) follower.beginFirstSteps();
 		const hasRival = [...this.#stalled].some((other) => this.#of(other).follower.isActive);
 		follower.startSlice(wasStalled, hasRival);
 		if (follower.isActive) {
