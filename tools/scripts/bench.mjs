@@ -47,6 +47,7 @@ const likeWorkers = [
 	'false-alarms',
 	'mutants',
 	'findings',
+	'places',
 	'shrinking',
 	'wasi-speed',
 ];

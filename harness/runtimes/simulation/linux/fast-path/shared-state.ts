@@ -1,4 +1,3 @@
-import { errno, mmap, munmap, viewAt } from '../../../shared/linux-abi/libc.ts';
 import {
 	bits,
 	capacities,
@@ -16,6 +15,7 @@ import type { Process, Thread } from '../process/process.ts';
 import { CallSites } from './call-sites.ts';
 import { type ReplayTarget, replayLog } from './log.ts';
 import { readerOf } from './loopback-pairs.ts';
+import { mapSharedFile, releaseMapping, type SharedMapping } from './shared-mapping.ts';
 
 const descriptorsMax = capacities.descriptors;
 const tableSize = descriptorsMax * field.count * 4;
@@ -47,7 +47,7 @@ const roomOf = ({ socket, isNonblocking }: SocketOpen): number =>
  */
 export class SharedState {
 	readonly sites: CallSites;
-	readonly #address: number;
+	#mapping: SharedMapping | undefined;
 	#bytes: Buffer;
 	#words: Uint32Array;
 	#log: Buffer;
@@ -60,9 +60,8 @@ export class SharedState {
 	readonly #freeTables = Array.from({ length: tableCount }, (_, i) => offsets.tables + i * tableSize);
 
 	constructor(fd: number) {
-		this.#address = mmap(0, offsets.end, 3, 1, fd, 0);
-		if (this.#address < 0) throw new Error(`mmap: errno ${errno()}`);
-		this.#bytes = viewAt(this.#address, offsets.end);
+		this.#mapping = mapSharedFile(fd);
+		this.#bytes = this.#mapping.bytes;
 		this.#words = new Uint32Array(this.#bytes.buffer, this.#bytes.byteOffset, offsets.end / 4);
 		this.#log = this.#bytes.subarray(offsets.log, offsets.received);
 		this.sites = new CallSites(this.#bytes.subarray(offsets.detours, offsets.end));
@@ -258,11 +257,11 @@ export class SharedState {
 	}
 
 	dispose(): void {
-		// An access to the memory itself would end this process.
 		this.#bytes = Buffer.alloc(0);
 		this.#log = this.#bytes;
 		this.#words = new Uint32Array(0);
-		munmap(this.#address, offsets.end);
+		if (this.#mapping !== undefined) releaseMapping(this.#mapping);
+		this.#mapping = undefined;
 	}
 
 	#entry(table: number, fd: number): number {
