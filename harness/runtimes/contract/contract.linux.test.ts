@@ -13,6 +13,7 @@ const executable = fileURLToPath(new URL('../fixtures/echo-node.mjs', import.met
 /** The simulation with `echo-node.mjs` instead of `echo-system.ts`. */
 const withExecutables: Runtime = {
 	...simulation,
+	supports: (fault) => simulation.supports(fault, { kind: 'executable', command: [executable] }),
 	deploy(deployment: Deployment) {
 		const mutant = 'mutant' in deployment.program ? deployment.program.mutant : undefined;
 		const command: [string, ...string[]] = [executable, ...(mutant === undefined ? [] : [mutant])];
