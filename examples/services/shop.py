@@ -1,9 +1,10 @@
 import os
+import re
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 journal = open("seats.log", "a+")
 journal.seek(0)
-sold = max(map(int, journal), default=0)
+sold = max(map(int, re.findall(r"\d+", journal.read())), default=0)  # A power failure may leave zero bytes.
 
 
 class Shop(BaseHTTPRequestHandler):

@@ -6,10 +6,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 
 public class Shop {
     private final FileOutputStream journal = new FileOutputStream("seats.log", true);
-    private int sold = Files.readAllLines(Path.of("seats.log")).stream().mapToInt(Integer::parseInt).max().orElse(0);
+    // A power failure may leave zero bytes.
+    private int sold = Pattern.compile("\\d+").matcher(Files.readString(Path.of("seats.log"))).results()
+        .mapToInt(seat -> Integer.parseInt(seat.group())).max().orElse(0);
 
     Shop() throws IOException {}
 

@@ -3,12 +3,12 @@ import { createServer } from 'node:http';
 
 const journal = await open('seats.log', 'a');
 const seats = await readFile('seats.log', 'utf8');
-let sold = Math.max(...seats.split('\n').map(Number));
+let sold = Math.max(...seats.split(/\D+/).map(Number)); // A power failure may leave zero bytes.
 
 createServer(async (_request, response) => {
 	sold += 1;
 	const seat = sold;
-	await journal.write(`${seat}\n`);
+	await journal.appendFile(`${seat}\n`);
 	await journal.sync();
 	response.end(String(seat));
 }).listen(8080);
