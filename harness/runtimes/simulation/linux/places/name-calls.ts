@@ -37,8 +37,12 @@ const open =
 		const flags = flagsOf(thread);
 		const named = pathArgument(program, thread, where);
 		if (!isOwnPath(named)) return undefined;
-		if ((flags & (O_CREAT | O_TRUNC)) === 0)
-			return isOwnEntry(program.disk.entryAt(named)) ? { call: 'open', path: named, errors: errorsOfOpen } : undefined;
+		if ((flags & (O_CREAT | O_TRUNC)) === 0) {
+			if (!isOwnEntry(program.disk.entryAt(named))) return undefined;
+			// The JVM opens `.` in order to return there, and ignores an error. Every Java program would then lose its files.
+			const isWorkingFolder = tracee.readText(tracee.arg(where.path)) === '.';
+			return { call: 'open', path: named, errors: isWorkingFolder ? [] : errorsOfOpen };
+		}
 		// A log file is often a symlink to `/dev/stdout`.
 		const path = realPathOf(process.root, named);
 		if (!isOwnPath(path)) return undefined;
