@@ -5,6 +5,7 @@ import {
 	type PlaceEffect,
 	type PlaceFailure,
 	type PlaceFault,
+	type PlacePhase,
 	type TestOptions,
 } from '../../model/index.ts';
 import { type Cause, earliestCause } from './earliest.ts';
@@ -22,7 +23,7 @@ export interface Runs {
 
 interface OpenFailure extends PlaceFailure {
 	/** The results of the trials that it explains. */
-	readonly results: readonly Invalid[];
+	readonly results: readonly [verdict: Invalid, suspicion: Invalid];
 	readonly others: string[];
 }
 
@@ -56,8 +57,9 @@ export class Failures {
 		const milder: readonly PlaceEffect[] = effect === 'kill' ? ['kill'] : ['kill', 'lost', effect];
 		const windows = kindOfEffect(effect) === 'error' ? [] : milder.flatMap((one) => this.#windows.get(one) ?? []);
 		const types = this.#newTypes(suspicion);
-		const explains = ({ results }: OpenFailure): boolean =>
-			types.every((type) => results.some((result) => shows(result, type)));
+		const explains = ({ fault, results }: OpenFailure): boolean =>
+			types.every((type) => results.some((result) => shows(result, type))) &&
+			!isOtherBug([fault!.at.phase, results[1]], [call.at.phase, suspicion]);
 		const known =
 			types.length === 0
 				? this.#ofRecording
@@ -69,8 +71,11 @@ export class Failures {
 	/** Decides about a trial whose quick run has failed. Returns its verdict. */
 	async judge(trial: Cause, suspicion: Invalid): Promise<TrialResult> {
 		if (this.group(trial, suspicion)) return suspicion;
-		const fails = async ({ call, effect }: Cause): Promise<boolean> =>
-			this.#isAlike(await this.#runs.quick([faultAt(call, effect)]), suspicion);
+		const fails = async ({ call, effect }: Cause): Promise<boolean> => {
+			const result = await this.#runs.quick([faultAt(call, effect)]);
+			if (result.kind !== 'invalid' || !this.#isAlike(result, suspicion)) return false;
+			return !isOtherBug([call.at.phase, result], [trial.call.at.phase, suspicion]);
+		};
 		const earliest = await earliestCause(trial, { calls: this.#runs.recording.calls, kinds: this.#kinds, fails });
 		const failure = await this.#confirm([faultAt(earliest.call, earliest.effect)], suspicion);
 		const own = [faultAt(trial.call, trial.effect)];
@@ -111,8 +116,19 @@ export class Failures {
 	#push(run: Pick<PlaceFailure, 'options' | 'fault'>, verdict: Invalid, suspicion: Invalid): OpenFailure {
 		const { traceHash } = verdict;
 		const type = this.#newTypes(verdict)[0]!;
-		const failure = { ...run, type, ...(traceHash && { traceHash }), results: [verdict, suspicion], others: [] };
+		const results = [verdict, suspicion] as const;
+		const failure = { ...run, type, ...(traceHash && { traceHash }), results, others: [] };
 		this.#all.push(failure);
 		return failure;
 	}
+}
+
+type PhaseAndResult = readonly [PlacePhase, Invalid];
+
+/**
+ * Many programs do not survive a crash while they create their files. That bug loses no data, and must not hide one in the same file
+ * that does. So a failed first start explains a later failure only if the program reports the same error.
+ */
+function isOtherBug([phase, { startError }]: PhaseAndResult, [laterPhase, later]: PhaseAndResult): boolean {
+	return phase === 'first-start' && laterPhase !== 'first-start' && startError !== later.startError;
 }

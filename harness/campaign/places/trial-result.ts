@@ -13,6 +13,8 @@ export interface Invalid {
 	readonly types: readonly string[];
 	/** Set for an ordinary run. */
 	readonly traceHash?: string;
+	/** See `Suspicion`. Only a quick run sets it. */
+	readonly startError?: string | undefined;
 }
 
 /** A node that does not work again gets one of these types, depending on the moment and on how long a run waits. */
@@ -30,7 +32,8 @@ export function resultOfRun({ verdict: { valid, checkers, traceHash } }: RunReco
 }
 
 export function resultOfSuspicion(suspicion: Suspicion | undefined): TrialResult {
-	return suspicion === undefined ? { kind: 'valid' } : { kind: 'invalid', types: suspicion.types };
+	if (suspicion === undefined) return { kind: 'valid' };
+	return { kind: 'invalid', types: suspicion.types, startError: suspicion.startError };
 }
 
 /** Rethrows the error if the campaign was interrupted. */

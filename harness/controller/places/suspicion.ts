@@ -1,4 +1,4 @@
-import { type CheckerInput, maskError } from '../../model/index.ts';
+import { type CheckerInput, maskError, type NodeId } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import { check } from '../judge/check.ts';
@@ -14,6 +14,8 @@ export interface Suspicion {
 	readonly message: string;
 	/** The types of all anomalies. */
 	readonly types: readonly string[];
+	/** The last line that the program logged before its start failed, with `N` for each number. */
+	readonly startError?: string;
 }
 
 /** One anomaly. */
@@ -46,9 +48,18 @@ export function quickStartLimit(startNanos: number): StartLimit {
 /** Why a tour has ended early; undefined if it is complete. */
 export function whyIncomplete(tour: Tour, cluster: Cluster): Sign | undefined {
 	if (tour.isComplete) return undefined;
-	return cluster.hasStarted === false || cluster.startingNodes().size > 0
-		? { checker: 'recovery', type: 'failed-start', message: 'The node did not start again' }
-		: { checker: 'recovery', type: 'no-recovery', message: 'The node started, but operations kept failing' };
+	const [starting] = cluster.startingNodes().keys();
+	if (cluster.hasStarted !== false && starting === undefined)
+		return { checker: 'recovery', type: 'no-recovery', message: 'The node started, but operations kept failing' };
+	const startError = startErrorOf(cluster, starting ?? cluster.nodes[0]!);
+	return { checker: 'recovery', type: 'failed-start', message: 'The node did not start again', startError };
+}
+
+function startErrorOf(cluster: Cluster, node: NodeId): string {
+	const lines = cluster.logTail(node, 20).map((line) => line.replace(/^-?[\d.]+ ms /, '').trim());
+	// The runtime adds its own lines in parentheses.
+	const last = lines.findLast((line) => line !== '' && !/^\(.*\)$/.test(line)) ?? '';
+	return last.replaceAll(/(0x)?[\da-f]*\d[\da-f]*/gi, 'N');
 }
 
 /**
@@ -63,7 +74,7 @@ export async function suspicionOf(
 ): Promise<Suspicion | undefined> {
 	const unrecovered = await drive().catch(signOfError);
 	const signs = [...(await findAnomalies(test, recorded)), ...(unrecovered === undefined ? [] : [unrecovered])];
-	return signs[0] && { ...signs[0], types: [...new Set(signs.map(({ type }) => type))] };
+	return signs[0] && { ...unrecovered, ...signs[0], types: [...new Set(signs.map(({ type }) => type))] };
 }
 
 function signOfError(error: unknown): Sign {

@@ -107,13 +107,14 @@ export function placeTestOf({ options, project }: Pick<PlaceReport, 'options' | 
 }
 
 /**
- * Failures of one test in the same group are taken for one bug. The phase does not count, because recovery often runs the
- * same code as the first start. Neither does the kind of an answer.
+ * Failures of one test in the same group are taken for one bug. The kind of an answer does not count, and neither does the phase
+ * after the first start. If the first start has the same bug, the search for the earliest cause has moved the failure there.
  */
 export function groupOf({ fault, type }: Pick<PlaceFailure, 'fault' | 'type'>): string {
 	if (fault === undefined) return type;
-	const { call, target } = fault.at;
-	return [isInjectedError(fault.effect) ? 'error' : 'crash', call, call === 'answer' ? '' : target].join(' ');
+	const { phase, call, target } = fault.at;
+	const kind = isInjectedError(fault.effect) ? 'error' : 'crash';
+	return [kind, phase === 'first-start' ? phase : 'later', call, call === 'answer' ? '' : target].join(' ');
 }
 
 /** `63 places, 63 tried, 412 states, 80 runs` */
