@@ -26,6 +26,7 @@ import { EventStarvedError, RuntimeError } from '../runtimes/runtime-error.ts';
 import { hostProcessor } from '../runtimes/shared/host/processor.ts';
 import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
 import { assertDeterministic, isDeterministic } from '../runtimes/simulation/deterministic-cluster.ts';
+import { bootstrap } from './drive/bootstrap.ts';
 import { AbortedError, type Driven, driveTest } from './drive/drive-test.ts';
 import { explainRun } from './explain/explain-run.ts';
 import { inspectInReplay, type ReplayInspection } from './explain/inspect-in-replay.ts';
@@ -367,12 +368,13 @@ const recoveryBusyMsMax = 300;
 
 /** Starts the nodes of a test. @internal */
 export async function deploy(
-	{ options, system, program, variables, workload, nodes, recoveryLimitMs }: PreparedTest,
+	test: PreparedTest,
 	plan: TestPlan,
 	{ runtime, registry, checkers, stateObserver, placeObserver, schedule, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
 	{ assertions, ...settings }: SimulationSettings & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
+	const { options, system, program, variables, workload, nodes, recoveryLimitMs } = test;
 	const isWatched = options.invariants !== 'off' && (checkers?.includes('invariants') ?? true);
 	const invariants = isWatched ? system.invariants : undefined;
 	const deployment: Deployment = {
@@ -386,6 +388,7 @@ export async function deploy(
 		...(options.delays && { delays: options.delays }),
 		...(folder && { directory: folder.path }),
 		...(workload.setup && { setup: workload.setup(nodes) }),
+		...(system.bootstrap && { bootstrap: (cluster) => bootstrap(test, cluster, signal) }),
 		...(signal && { signal }),
 		...(recoveryLimitMs !== undefined && { recoveryLimitMs }),
 		simulation: {

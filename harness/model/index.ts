@@ -70,6 +70,7 @@ export {
 } from './client/connection.ts';
 export { hintPatterns, splitHints } from './client/hint-lines.ts';
 export { createRpcClient } from './client/rpc-client.ts';
+export type { ScriptContext } from './client/script.ts';
 export type { Distribution } from './fault/distribution.ts';
 export type {
 	AimedFault,
@@ -279,12 +280,25 @@ export type {
 	Place,
 	Program,
 	ProgramDefinition,
+	Role,
+	RolesProgram,
 	ServerProgram,
 	WasiProgram,
 } from './system/program.ts';
 export { noWasmServers, programOf } from './system/program.ts';
 export type { ProgramKind, ProgramsByKind } from './system/program-traits.ts';
 export { clientPortOf, contactsOf, ownNodesOf, programTraitsOf } from './system/program-traits.ts';
+export {
+	externalNodesOf,
+	hostNamesOf,
+	mapServers,
+	roleOf,
+	rolesOf,
+	type Servers,
+	serverOf,
+	serversOf,
+	targetsOf,
+} from './system/roles.ts';
 export type {
 	MembershipOperations,
 	Mutant,

@@ -15,6 +15,7 @@ export { type AsyncClient, asyncClient } from './client/async-client.ts';
 export type { Client, ClientContext, CreateClient } from './client/client.ts';
 export { type ByteConnection, ConnectionError, type HttpOptions, type HttpResponse } from './client/connection.ts';
 export { createRpcClient } from './client/rpc-client.ts';
+export type { ScriptContext } from './client/script.ts';
 // Nemeses
 export type { Fault, FaultEvent, FaultKind, Link } from './fault/fault.ts';
 export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
@@ -30,4 +31,5 @@ export type { CreateNode, Inspection, NodeContext, NodeProgram, Storage } from '
 export type { Random } from './random.ts';
 export type { JsonValue } from './support/json.ts';
 export type { Place, ServerProgram } from './system/program.ts';
+export type { CommandRole, RoleDefinition, RoleDefinitions, ServerRole } from './system/role-definition.ts';
 export type { Mutant, System, Workload, WorkloadOptions } from './system/system.ts';

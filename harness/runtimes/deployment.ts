@@ -40,6 +40,8 @@ export interface Deployment<Deployed extends DeployedProgram = DeployedProgram> 
 	readonly faults?: readonly ClusterFaultKind[];
 	/** A request that every node receives after each start, before any other message. */
 	readonly setup?: MessageBody;
+	/** Called when all servers are ready for the first time. It may drive the cluster; time 0 is when it resolves. */
+	readonly bootstrap?: (cluster: Cluster) => Promise<void>;
 	/** The folder for node logs, `nodes/<id>.log`. Without it, no logs are written. */
 	readonly directory?: string;
 	/** Aborts the wait for servers and services that do not become ready. */

@@ -29,6 +29,7 @@ const launchers: { readonly [Kind in ProgramKind]: Row<Kind> } = {
 	wasi: { sim: wasiInSimulation, process: onlySimulated, docker: onlySimulated },
 	executable: { sim: executableInSimulation, process: executableAsProcess, docker: executableInDocker },
 	server: { sim: serverInSimulation, process: serverAsProcess, docker: serverInDocker },
+	roles: { sim: serverInSimulation, process: serverAsProcess, docker: serverInDocker },
 	compose: { sim: composeInSimulation, process: refusal(serverNeedsContainer), docker: composeInDocker },
 };
 

@@ -60,6 +60,8 @@ export type RuntimeErrorReason =
 	/** Faultline threw, hung, or cannot simulate something. See `defect.ts`. */
 	| 'defect'
 	| 'unsupported-fault'
+	/** The `bootstrap` of the system threw, or did not finish. */
+	| 'bootstrap-failed'
 	| 'no-engine'
 	/** Another process tests the same containers. */
 	| 'target-in-use'

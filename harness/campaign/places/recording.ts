@@ -3,6 +3,7 @@ import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
 import {
 	describePlace,
+	externalNodesOf,
 	type InjectedError,
 	type NodeId,
 	type PlaceTrigger,
@@ -49,8 +50,12 @@ export async function record(options: TestOptions, environment: RunEnvironment):
 	const test = prepareTest(options, environment.registry, environment.runtime);
 	const calls: RecordedCall[] = [];
 	let visits = 0;
-	const visit = (one: PlaceVisit, { work }: Moment): void => {
+	const external = externalNodesOf(test.program);
+	const visit = (one: PlaceVisit, { work, time }: Moment): void => {
 		const index = visits++;
+		if (external.includes(one.node)) return;
+		// A bootstrap need not survive a fault.
+		if (test.system.bootstrap !== undefined && time < 0 && one.place.phase !== 'first-start') return;
 		// A fault during the preparation would distort the rules that it learns.
 		const isPreparing = test.workload.preparation !== undefined && work.generator === undefined;
 		if (!isPreparing || one.place.phase === 'first-start') calls.push(recordCall(one, index));

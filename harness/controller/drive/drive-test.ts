@@ -7,6 +7,7 @@ import {
 	type Nemesis,
 	type RefusedFault,
 	type TestOptions,
+	targetsOf,
 	type Usage,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
@@ -94,6 +95,7 @@ export async function driveTest(
 	};
 	const nemesisProcess = new NemesisProcess(
 		cluster,
+		targetsOf(program, nodes),
 		injector,
 		nemeses,
 		traitorsMax,

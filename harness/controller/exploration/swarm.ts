@@ -1,6 +1,7 @@
 import { isBeyondDurability } from '../../model/fault/fault.ts';
 import {
 	defaultTestOptions,
+	externalNodesOf,
 	type FaultKind,
 	familyOf,
 	type Nemesis,
@@ -61,16 +62,17 @@ export function drawSwarm(
 	const drawn = drawMix(served, system, random);
 	const sizes = system.swarmNodeCounts ?? [Math.min(3, system.nodeCount), system.nodeCount];
 	const nodeCount = wantedNodeCount ?? random.pick(sizes);
+	const targetCount = nodeCount - externalNodesOf(programOf(system)).length;
 	const toleratesTraitors = (system.traitorsMax?.(nodeCount) ?? 0) > 0;
 	const possible = served.filter(
-		(nemesis) => findsTarget(nemesis, nodeCount) && (toleratesTraitors || !needsTraitors(nemesis)),
+		(nemesis) => findsTarget(nemesis, targetCount) && (toleratesTraitors || !needsTraitors(nemesis)),
 	);
 	// Draws again if the cluster is too small for some nemeses, so that the others stay as likely as in a large one.
 	const mix =
 		possible.length === served.length
 			? drawn
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
-	const isLonelyServer = nodeCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
+	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
 	return { nemeses: full.map(({ name }) => name), nodeCount, ...drawLoad(system, seed) };
 }

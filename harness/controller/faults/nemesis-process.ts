@@ -34,6 +34,7 @@ interface ActiveFault {
  */
 export class NemesisProcess {
 	readonly #cluster: Cluster;
+	readonly #targets: readonly NodeId[];
 	readonly #injector: FaultInjector;
 	readonly #nemeses: readonly Nemesis[];
 	readonly #random: Random;
@@ -51,9 +52,13 @@ export class NemesisProcess {
 	#whenSettled: (() => void) | undefined;
 	#ended = false;
 
-	/** @param traitorsMax the number of nodes that may become traitors in this run */
+	/**
+	 * @param targets the nodes that nemeses choose from
+	 * @param traitorsMax the number of nodes that may become traitors in this run
+	 */
 	constructor(
 		cluster: Cluster,
+		targets: readonly NodeId[],
 		injector: FaultInjector,
 		nemeses: readonly Nemesis[],
 		traitorsMax: number,
@@ -63,6 +68,7 @@ export class NemesisProcess {
 		record: (event: FaultEvent | RefusedFault) => void,
 	) {
 		this.#cluster = cluster;
+		this.#targets = targets;
 		this.#injector = injector;
 		this.#nemeses = nemeses;
 		this.#random = cluster.random('nemesis');
@@ -139,7 +145,7 @@ export class NemesisProcess {
 	#viewFor(nemesis: Nemesis): ClusterView {
 		const traitors = (): readonly NodeId[] => this.#traitorsOfRun();
 		return {
-			nodes: this.#cluster.nodes,
+			nodes: this.#targets,
 			random: this.#random,
 			now: this.#cluster.clock.now() / 1e6,
 			get traitors() {

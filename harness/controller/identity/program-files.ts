@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import type { ExecutableProgram, Program, RuntimeName, ServerProgram } from '../../model/index.ts';
+import type { ExecutableProgram, NodeId, Program, RuntimeName, ServerProgram } from '../../model/index.ts';
 import { isBuilt } from '../../runtimes/shared/host/build-step.ts';
 import { absoluteCommand, isPath } from '../../runtimes/shared/host/executable.ts';
 import { installedFiles } from '../../runtimes/shared/host/installed-programs.ts';
@@ -26,6 +26,8 @@ export function filesOfProgram(program: Program, runtime: RuntimeName): readonly
 			return [program.file];
 		case 'server':
 			return runtime === 'docker' ? [] : filesOfServer(program);
+		case 'roles':
+			return runtime === 'docker' ? [] : program.roles.flatMap(({ server, nodes }) => filesOfServer(server, nodes));
 		case 'compose':
 			return program.compose === undefined ? [] : withNamedFiles([program.compose]);
 		case 'executable':
@@ -37,13 +39,12 @@ export function filesOfProgram(program: Program, runtime: RuntimeName): readonly
  * The server's executables or, if it lists none, the programs in its command line and its `setup`. Shared libraries are
  * not included.
  */
-function filesOfServer(program: ServerProgram): readonly string[] {
+function filesOfServer(program: ServerProgram, nodes: readonly NodeId[] = ['n1']): readonly string[] {
 	const { command, setup, port, executables, env } = program;
 	if (executables !== undefined) return installedFiles(program);
-	const node = 'n1';
 	const refuse = (): Promise<never> => Promise.reject(new Error('The server is not running yet'));
 	const address = () => ({ host: '127.0.0.1', port });
-	const place = { node, nodes: [node], address, http: refuse, connect: refuse };
+	const place = { node: nodes[0]!, nodes, address, http: refuse, connect: refuse };
 	const words = command?.(place) ?? [];
 	const [name] = words;
 	const folders = searchFolders(env?.['PATH']);

@@ -1,5 +1,5 @@
 import { AssertionLog } from '../../model/assertions/assertion-log.ts';
-import { type FaultEvent, type GeneratorEvent, History, type PowerOutcome } from '../../model/index.ts';
+import { type FaultEvent, type GeneratorEvent, History, mapServers, type PowerOutcome } from '../../model/index.ts';
 import type { CrashState } from '../../runtimes/place-observer.ts';
 import { driveTest } from '../drive/drive-test.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
@@ -88,9 +88,7 @@ async function runRecovery(
 
 /** Polls for a node's role cost CPU time, and no checker reads them. */
 function withoutInspection(test: PreparedTest): PreparedTest {
-	if (test.program.kind !== 'server') return test;
-	const { inspect: _, ...program } = test.program;
-	return { ...test, program };
+	return { ...test, program: mapServers(test.program, ({ inspect: _, ...server }) => server) };
 }
 
 function firstUnusedProcess(history: History, concurrency: number): number {

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { type Program, type RuntimeName, runtimeNames, type System } from '../../model/index.ts';
+import { type Program, type RuntimeName, runtimeNames, type System, serversOf } from '../../model/index.ts';
 import type { DeployedProgram } from '../../runtimes/deployment.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { type Support, serverNeedsContainer } from '../../runtimes/support.ts';
@@ -31,9 +31,9 @@ export function lacksModule(program: DeployedProgram, builtIn: readonly Pick<Sys
 	);
 }
 
-/** Whether the program is a server that names no container image. */
+/** Whether the program has a server that names no container image. */
 export function lacksImage(program: Program): boolean {
-	return program.kind === 'server' && program.image === undefined;
+	return serversOf(program).some(({ image }) => image === undefined);
 }
 
 function runsHere(runtime: RuntimeName, program: DeployedProgram): Support {

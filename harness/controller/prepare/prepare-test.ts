@@ -1,6 +1,7 @@
 import {
 	addSecretVariables,
 	type CreateClient,
+	externalNodesOf,
 	familyOf,
 	findByName,
 	findNemesis,
@@ -190,7 +191,13 @@ function assertServed(nemesis: Nemesis, { nodes, system, program, options }: Pre
 	const stranger = nemesis.nodes?.find((node) => !nodes.includes(node));
 	if (stranger !== undefined) {
 		throw new UsageError(
-			`Expected the nodes of \`${name}\` to be among ${nodes[0]} to ${nodes.at(-1)}, got \`${stranger}\``,
+			`Expected the nodes of \`${name}\` to be among ${options.nodeNames?.join(', ') ?? `${nodes[0]} to ${nodes.at(-1)}`}, got \`${stranger}\``,
+		);
+	}
+	const external = nemesis.nodes?.find((node) => externalNodesOf(program).includes(node));
+	if (external !== undefined && kinds.some((kind) => ['process', 'disk', 'clock'].includes(familyOf(kind)))) {
+		throw new UsageError(
+			`Expected \`${name}\` not to hit \`${external}\`, which is external: only its connections can fail`,
 		);
 	}
 	if (

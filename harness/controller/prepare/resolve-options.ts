@@ -15,8 +15,9 @@ import {
 	type RunOptionFields,
 	type RuntimeName,
 	runOptionEntries,
-	type ServerProgram,
+	type Servers,
 	type System,
+	serversOf,
 	systemOf,
 	type TestOptions,
 	traitsOf,
@@ -135,7 +136,8 @@ export function defaultRuntimeOf(program: Program, image?: string): RuntimeName 
 			// Only the simulation can cut the power of a store.
 			return program.protocol === 'store' ? 'sim' : 'process';
 		case 'server':
-			return program.image === undefined || (image === undefined && prefersSimulation(program)) ? 'sim' : 'docker';
+		case 'roles':
+			return lacksImage(program) || (image === undefined && prefersSimulation(program)) ? 'sim' : 'docker';
 		case 'compose':
 			return program.isOwnCopy && simulation.runs(program).supported ? 'sim' : 'docker';
 	}
@@ -147,21 +149,23 @@ function mayRunElsewhere(program: Program): boolean {
 }
 
 /** Without a Docker engine, choose the simulation, whose error says what to install. */
-function prefersSimulation(program: ServerProgram): boolean {
-	return program.executables !== undefined && (simulation.runs(program).supported || !mayHaveEngine());
+function prefersSimulation(program: Servers): boolean {
+	const areListed = serversOf(program).every(({ executables }) => executables !== undefined);
+	return areListed && (simulation.runs(program).supported || !mayHaveEngine());
 }
 
-/** The services of a Compose project; undefined for other programs, whose nodes are numbered. */
+/** The nodes of roles, or the services of a Compose project; undefined for other programs, whose nodes are numbered. */
 function nodesOfProgram(
 	program: Program,
 	{ compose, nodeCount, system }: PartialTestOptions,
 ): readonly string[] | undefined {
 	const names = ownNodesOf(program);
-	if (names !== undefined) {
+	if (names !== undefined && (compose === undefined || program.kind === 'compose')) {
 		if (names.length === 0)
 			throw new UsageError(`Expected the program of \`${system}\` to name its \`services\`, got none`);
 		if (nodeCount === undefined || nodeCount === names.length) return names;
-		throw new UsageError(`Expected no \`--nodes\`: the nodes of \`${system}\` are the services ${names.join(', ')}`);
+		const which = `${program.kind === 'compose' ? 'the services ' : ''}${names.join(', ')}`;
+		throw new UsageError(`Expected no \`--nodes\`: the nodes of \`${system}\` are ${which}`);
 	}
 	if (compose === undefined) return undefined;
 	throw new UsageError(

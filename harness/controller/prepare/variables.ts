@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { parseEnv } from 'node:util';
-import { type Program, type TestOptions, UsageError } from '../../model/index.ts';
+import { mapServers, type Program, type TestOptions, UsageError } from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';
 
 /** Environment variables by name. */
@@ -51,17 +51,19 @@ function textOf(path: string): string {
 export function withVariables<Deployed extends Program>(program: Deployed, variables: Variables): Deployed {
 	const [first] = Object.keys(variables);
 	if (first === undefined) return program;
-	if (program.kind === 'compose') {
+	const given: Program = program;
+	if (given.kind === 'compose') {
 		throw new UsageError(
 			`Expected no \`--env\` or \`--env-file\` for a Compose project, because its file decides what each service gets. Add \`environment: [${first}]\` or \`env_file:\` to the service`,
 		);
 	}
-	if (program.kind === 'node') {
+	if (given.kind === 'node') {
 		throw new UsageError(
 			'Expected no `--env` or `--env-file` for a system with `createNode`: its nodes have no environment of their own',
 		);
 	}
 	if ('HOSTNAME' in variables)
 		throw new UsageError('Expected no HOSTNAME in `--env` or `--env-file`: each node has its own name there');
-	return { ...program, env: { ...program.env, ...variables } };
+	if (given.kind === 'roles') return mapServers(program, (server) => withVariables(server, variables));
+	return { ...program, env: { ...given.env, ...variables } };
 }

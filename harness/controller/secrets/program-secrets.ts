@@ -4,6 +4,7 @@ import {
 	expandSecrets,
 	expandVariables,
 	isSecretName,
+	mapServers,
 	type Program,
 	type SystemChoice,
 	serverWords,
@@ -17,6 +18,7 @@ export function withSecrets<Deployed extends Program>(program: Deployed, { syste
 	addSecretsOfEnvironment();
 	const given: Program = program;
 	if (given.kind === 'node' || given.kind === 'compose') return program;
+	if (given.kind === 'roles') return mapServers(program, (one) => withSecrets(one, { system, server }));
 	const env = Object.fromEntries(
 		Object.entries(given.env ?? {}).map(([name, value]) => [name, expandValue(name, value)]),
 	);

@@ -19,13 +19,20 @@ export const nodeChoiceWords: readonly Extract<NodeChoice, string>[] = [
  */
 export function parseNodeChoice(text: string, where: string, nodes: readonly NodeId[] = []): NodeChoice {
 	const word = nodeChoiceWords.find((candidate) => candidate === text);
-	if (word !== undefined && !nodes.includes(word)) return word;
-	const names = text.split(/[+,]/);
-	if (names.every((name) => isNodeName(name, nodes))) return [...new Set(names)];
-	const words = nodeChoiceWords.join(', ');
+	if (word !== undefined && nodesNamed(word, nodes).length === 0) return word;
+	const named = text.split(/[+,]/).map((name) => nodesNamed(name, nodes));
+	if (named.every((some) => some.length > 0)) return [...new Set(named.flat())];
+	const own = nodes.filter((node) => !/^n\d+$/.test(node));
+	const names = own.length === 0 ? 'nodes as in n1+n3' : `the nodes ${own.join(', ')}`;
 	throw new UsageError(
-		`Expected the nodes of \`${where}\` to be one of ${words}, or nodes as in n1+n3, got \`${text}\`.${didYouMean(text, nodeChoiceWords)}`,
+		`Expected the nodes of \`${where}\` to be one of ${nodeChoiceWords.join(', ')}, or ${names}, got \`${text}\`.${didYouMean(text, [...nodeChoiceWords, ...own])}`,
 	);
+}
+
+/** The nodes that a word names: one node, or all replicas of a role (`api` for `api-1` and `api-2`). Empty if none. */
+export function nodesNamed(word: string, nodes: readonly NodeId[] = []): readonly NodeId[] {
+	if (isNodeName(word, nodes)) return [word];
+	return nodes.filter((node) => node.replace(/-\d+$/, '') === word);
 }
 
 /** Whether a word names a node: `n1`, or one of `nodes`. */

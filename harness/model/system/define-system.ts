@@ -1,13 +1,16 @@
 import { createRpcClient } from '../client/rpc-client.ts';
 import type { CreateNode, NodeContext, NodeProgram } from '../node/node.ts';
+import { UsageError } from '../support/errors.ts';
 import { assertMutantFields, assertProgramFields, assertSystemFields } from './known-fields.ts';
 import { type HasProgram, programOf } from './program.ts';
 import { ownNodesOf } from './program-traits.ts';
+import { knownServersOf, readRoles } from './read-roles.ts';
+import type { RoleDefinitions } from './role-definition.ts';
 import type { System } from './system.ts';
 import type { SimpleNode, SystemDefinition } from './system-definition.ts';
 
 /**
- * Defines a system by its node program and its operations.
+ * Defines a system by its node program and its operations. Nodes with different jobs are the roles in `nodes`: see docs/deployments.md.
  *
  * The defaults: three nodes; a client for Maelstrom's protocol (`createRpcClient`); and a swarm, which draws a new
  * mix of faults for each seed. These fields configure the faults:
@@ -33,6 +36,7 @@ import type { SimpleNode, SystemDefinition } from './system-definition.ts';
  */
 export function defineSystem(definition: SystemDefinition): System {
 	assertSystemFields(definition);
+	if ('nodes' in definition) return defineSystem(withRoles(definition));
 	if ('program' in definition) assertProgramFields(programOf({ name: definition.name, program: definition.program }));
 	for (const mutant of definition.mutants ?? []) {
 		assertMutantFields(mutant);
@@ -62,6 +66,22 @@ export function defineSystem(definition: SystemDefinition): System {
 		...rest,
 		...ownSizeOf(rest),
 		workloads,
+	};
+}
+
+/** Replaces `nodes` by a program, and adds what its built-in servers need. */
+function withRoles({ nodes, ...definition }: SystemDefinition & { readonly nodes: RoleDefinitions }): SystemDefinition {
+	const other = ['program', 'createNode', 'nodeCount', 'swarmNodeCounts'].find((field) => field in definition);
+	if (other !== undefined)
+		throw new UsageError(`Expected \`${definition.name}\` to have either \`nodes\` or \`${other}\`, got both`);
+	const program = readRoles(nodes);
+	const withClients = [definition, ...knownServersOf(nodes).values()];
+	return {
+		swarmNodeCounts: [program.roles.flatMap((role) => role.nodes).length],
+		...(program.roles.every(({ server }) => server.inspect === undefined) && { hasLeader: false }),
+		...definition,
+		program,
+		loadClient: () => Promise.all(withClients.map((one) => one.loadClient?.())),
 	};
 }
 

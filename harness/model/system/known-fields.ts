@@ -1,5 +1,6 @@
 import { didYouMean, UsageError } from '../support/errors.ts';
 import { noWasmServers, type Program } from './program.ts';
+import type { CommandRole, ServerRole } from './role-definition.ts';
 import type { Mutant } from './system.ts';
 import type { SystemDefinition } from './system-definition.ts';
 
@@ -15,7 +16,10 @@ const system: Fields<SystemDefinition> = {
 	nodeCountMax: true,
 	module: true,
 	program: true,
+	dependencyProgram: true,
+	nodes: true,
 	createNode: true,
+	bootstrap: true,
 	createClient: true,
 	loadClient: true,
 	workloads: true,
@@ -74,8 +78,13 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		isReady: true,
 		inspect: true,
 	},
+	roles: { kind: true, roles: true },
 	compose: { kind: true, compose: true, isOwnCopy: true, services: true, isReady: true, inspect: true },
 };
+
+const roleOptions = { replicas: true, dependsOn: true, external: true } as const;
+const serverRole: Fields<ServerRole> = { ...roleOptions, server: true };
+const commandRole: Fields<CommandRole> = { ...roleOptions, ...programs.server, sidecars: true };
 
 /** Throws a `UsageError` for a field that does not exist: many systems are written without a type checker. */
 export function assertSystemFields(definition: object): void {
@@ -92,6 +101,11 @@ export function assertProgramFields(program: Program): void {
 	if (program.kind === 'server' && ('wasi' in program || ('file' in program && String(program.file).endsWith('.wasm'))))
 		throw new UsageError(`A program with a \`port\` cannot be a .wasm file. ${noWasmServers}`);
 	assertFields(program, programs[program.kind], '`program`');
+}
+
+/** See `assertSystemFields`. */
+export function assertRoleFields(name: string, role: CommandRole | ServerRole): void {
+	assertFields(role, 'server' in role ? serverRole : commandRole, `the role \`${name}\``);
 }
 
 function assertFields(given: object, known: object, of: string): void {

@@ -1,5 +1,6 @@
 import type { NodeId } from '../node/message.ts';
 import type { Program } from './program.ts';
+import { serverOf } from './roles.ts';
 
 export type ProgramKind = Program['kind'];
 
@@ -36,6 +37,16 @@ const traits: { readonly [Kind in ProgramKind]: ProgramTraits<Kind> } = {
 		needsImages: false,
 		portOf: ({ port }) => port,
 	},
+	roles: {
+		startsAtOnce: false,
+		hasOwnFiles: true,
+		hasAddresses: true,
+		isLinuxProgram: true,
+		needsImages: false,
+		ownNodes: ({ roles }) => roles.flatMap(({ nodes }) => nodes),
+		portOf: (program, node) =>
+			program.roles.some(({ nodes }) => nodes.includes(node)) ? serverOf(program, node).port || undefined : undefined,
+	},
 	compose: {
 		startsAtOnce: false,
 		hasOwnFiles: true,
@@ -65,5 +76,9 @@ export function clientPortOf(program: Program, node: NodeId): number | undefined
 /** The nodes that clients contact. */
 export function contactsOf(program: Program, nodes: readonly NodeId[]): readonly NodeId[] {
 	if (!programTraitsOf(program).hasAddresses) return nodes;
+	if (program.kind === 'roles') {
+		const contacts = program.roles.filter(({ isContact }) => isContact).flatMap((role) => role.nodes);
+		return contacts.length > 0 ? contacts : nodes;
+	}
 	return nodes.filter((node) => clientPortOf(program, node) !== undefined);
 }

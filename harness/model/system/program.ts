@@ -8,7 +8,7 @@ import { UsageError } from '../support/errors.ts';
  * The program on the nodes of a system. A runtime decides which programs it runs (`Runtime.runs`) and which faults it
  * can inject into them (`Runtime.supports`).
  */
-export type Program = ContextProgram | ExecutableProgram | WasiProgram | ServerProgram | ComposeProgram;
+export type Program = ContextProgram | ExecutableProgram | WasiProgram | ServerProgram | RolesProgram | ComposeProgram;
 
 /** A program that uses `NodeContext`. It runs in every runtime and supports every fault. */
 export interface ContextProgram {
@@ -62,7 +62,7 @@ export interface ServerProgram {
 	readonly packages?: readonly string[];
 	/** The Debian release that `packages` come from: `trixie`. Default: the package sources of the host. */
 	readonly debianRelease?: string;
-	/** The port for clients. */
+	/** The port for clients; 0 if it has none. */
 	readonly port: number;
 	/**
 	 * In the simulation, clients also reach a server that listens only on loopback (127.0.0.1), as development servers
@@ -119,6 +119,26 @@ export interface ServerProgram {
 	inspect?(place: Place, signal: AbortSignal): Promise<Inspection>;
 }
 
+/** Servers with different jobs: the `nodes` of `defineSystem`. A `ServerProgram` is the short form of one role. */
+export interface RolesProgram {
+	readonly kind: 'roles';
+	readonly roles: readonly Role[];
+}
+
+/** The nodes of a deployment that run the same server. */
+export interface Role {
+	/** A host name that resolves to all its nodes. Absent for the only role of a `ServerProgram`. */
+	readonly name?: string;
+	readonly nodes: readonly NodeId[];
+	readonly server: ServerProgram;
+	/** The nodes that must be ready before its first start. */
+	readonly after: readonly NodeId[];
+	/** It stands for a third party, so no fault hits its processes, disk or clock. */
+	readonly isExternal: boolean;
+	/** Whether the `home` of a client may be one of its nodes. */
+	readonly isContact: boolean;
+}
+
 /**
  * Services of a Docker Compose project. If the project is already running, the test injects and heals faults, and leaves the project running. Otherwise the project is started for the test and removed afterwards.
  */
@@ -142,6 +162,7 @@ export interface ComposeProgram {
 /** One node of a server cluster, and the addresses of all nodes. */
 export interface Place {
 	readonly node: NodeId;
+	/** The nodes of its role. */
 	readonly nodes: readonly NodeId[];
 	address(node: NodeId): Address;
 	readonly http: SendRequest;

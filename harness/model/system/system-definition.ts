@@ -1,5 +1,6 @@
 import type { NodeContext, NodeProgram } from '../node/node.ts';
 import type { ProgramDefinition } from './program.ts';
+import type { RoleDefinitions } from './role-definition.ts';
 import type { System, Workload } from './system.ts';
 
 /** The workload of a system that has only one. */
@@ -21,4 +22,8 @@ export type SimpleNode = (Partial<NodeProgram> & Pick<NodeProgram, 'receive'>) |
 export type SystemDefinition = Omit<Partial<System>, 'createNode' | 'program'> & {
 	readonly name: string;
 } & (SystemOperations | SystemWorkloads) &
-	({ readonly program: ProgramDefinition } | { readonly createNode: (node: NodeContext) => SimpleNode });
+	(
+		| { readonly program: ProgramDefinition }
+		| { readonly nodes: RoleDefinitions }
+		| { readonly createNode: (node: NodeContext) => SimpleNode }
+	);

@@ -1,6 +1,7 @@
 import type { Invariant } from '../checker/invariant.ts';
 import type { CheckerChoice } from '../checker/verdict.ts';
 import type { CreateClient } from '../client/client.ts';
+import type { ScriptContext } from '../client/script.ts';
 import type { FaultKind } from '../fault/fault.ts';
 import type { Generator, GeneratorEvent } from '../generator.ts';
 import type { Invocation } from '../history/operation.ts';
@@ -9,7 +10,7 @@ import type { CreateNode, Inspection } from '../node/node.ts';
 import type { TestOptions } from '../run/run.ts';
 import type { JsonValue } from '../support/json.ts';
 import type { SuspectedRun } from './control-run.ts';
-import type { HasProgram } from './program.ts';
+import type { HasProgram, ServerProgram } from './program.ts';
 
 /** A system under test: its node program, its workloads, and everything else that the harness needs. */
 export interface System extends HasProgram {
@@ -26,6 +27,13 @@ export interface System extends HasProgram {
 	 * simulation and built-in systems do not need it.
 	 */
 	readonly module?: string;
+	/** For a server: its program as a role of a deployment, if `program` has settings that only its own tests need. */
+	readonly dependencyProgram?: ServerProgram;
+	/**
+	 * Runs once, when all servers are ready and before the first operation or fault: it creates tables, or forms a
+	 * cluster. If it rejects or takes more than 60 s, the run ends with an error and without a verdict.
+	 */
+	bootstrap?(context: ScriptContext): Promise<unknown>;
 	/** The client of every workload that does not define its own. */
 	readonly createClient: CreateClient;
 	/**

@@ -70,7 +70,7 @@ export class PodCluster {
 
 	createPod(
 		id: NodeId,
-		options: Pick<PodOptions, 'network' | 'node' | 'files' | 'traffic' | 'netem' | 'hasProxy'>,
+		options: Pick<PodOptions, 'network' | 'node' | 'files' | 'traffic' | 'netem' | 'hasProxy' | 'hosts'>,
 	): Promise<Pod> {
 		const { engine, deployment, sidecarImage, agentFiles } = this.#options;
 		const { runId, nodes, seed } = deployment;

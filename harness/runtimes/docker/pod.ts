@@ -38,6 +38,8 @@ export interface PodOptions {
 	readonly netem: boolean;
 	/** Whether peers reach the node through a proxy. */
 	readonly hasProxy: boolean;
+	/** Entries of its `/etc/hosts`, as `name:address`. */
+	readonly hosts?: readonly string[];
 	/** The addresses of the other pods. */
 	readonly peers: readonly string[];
 }
@@ -182,7 +184,7 @@ function needsProxy({ delays, duplicateProbability, reorderProbability }: LinkCo
 const tablesFolder = '/tmp';
 
 function createSidecar(options: PodOptions): Promise<Container> {
-	const { engine, runId, id, address, network, sidecarImage, hasProxy, seed } = options;
+	const { engine, runId, id, address, network, sidecarImage, hasProxy, seed, hosts = [] } = options;
 	const proxy = hasProxy ? [`--proxy-port=${proxyPort}`, `--node-port=${nodePort}`] : [];
 	return engine.createContainer({
 		...agentConfig([`--seed=${seed}`, ...proxy]),
@@ -192,6 +194,7 @@ function createSidecar(options: PodOptions): Promise<Container> {
 		Labels: labelsOf(runId),
 		HostConfig: {
 			NetworkMode: network.name,
+			ExtraHosts: [...hosts],
 			CapDrop: ['ALL'],
 			CapAdd: ['NET_ADMIN'],
 			SecurityOpt: ['no-new-privileges'],

@@ -1,7 +1,7 @@
 import type { Program, TestOptions } from '../../model/index.ts';
 import { connectEngine, type Engine } from '../shared/docker-engine/engine.ts';
 import { imagesOfProject } from './attached/compose-project.ts';
-import { ensureServerImage } from './servers/server-image.ts';
+import { ensureServerImages } from './servers/server-image.ts';
 
 /**
  * The ids of the images that a program runs in, by name. Pulls or builds the image of a server, as the run would. Empty
@@ -29,9 +29,10 @@ async function find(
 			const file = compose ?? program.compose;
 			return file === undefined ? new Map() : imagesOfProject(engine, file);
 		}
-		case 'server': {
-			const { name, id } = await ensureServerImage(engine, program, image);
-			return new Map([[name, id]]);
+		case 'server':
+		case 'roles': {
+			const images = await ensureServerImages(engine, program, image);
+			return new Map([...images.values()].map(({ name, id }) => [name, id]));
 		}
 		case 'node':
 		case 'executable':

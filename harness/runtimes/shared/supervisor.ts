@@ -87,3 +87,6 @@ export function startingAmong(
 	}
 	return starting;
 }
+
+/** A server without a port is ready when it has run for this long, in milliseconds. One that cannot start exits earlier. */
+export const portlessStartMs = 1_000;

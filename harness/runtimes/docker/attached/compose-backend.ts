@@ -55,7 +55,7 @@ export class ComposeBackend implements NodeBackend {
 	#opening: Promise<unknown> = Promise.resolve();
 
 	constructor(options: ComposeBackendOptions) {
-		const { engine, deployment, program, sidecarImage: image, events } = options;
+		const { engine, deployment, sidecarImage: image, events } = options;
 		const { runId, directory } = deployment;
 		this.#options = options;
 		this.#cluster = new PodCluster({ ...options, isAttached: true, failed: (error) => events.failed(error) });
@@ -69,7 +69,7 @@ export class ComposeBackend implements NodeBackend {
 			changed: (node, how) => this.#changed(node, how),
 			failed: (error) => this.#cluster.engineDied(error),
 		});
-		this.#inspector = new Inspector(program, events);
+		this.#inspector = new Inspector(events);
 	}
 
 	async startAll(): Promise<void> {
@@ -184,7 +184,7 @@ export class ComposeBackend implements NodeBackend {
 			deployment,
 		});
 		this.#unready.delete(node);
-		this.#inspector.watch(place);
+		this.#inspector.watch(place, program);
 	}
 
 	async #isReady(place: Place, signal: AbortSignal): Promise<boolean> {

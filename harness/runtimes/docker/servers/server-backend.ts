@@ -1,5 +1,16 @@
 import type { ContainerCreateOptions } from 'dockerode';
-import type { Address, ClusterFaultKind, Message, NodeId, Place, ServerProgram } from '../../../model/index.ts';
+import {
+	type Address,
+	type ClusterFaultKind,
+	hostNamesOf,
+	type Message,
+	type NodeId,
+	type Place,
+	roleOf,
+	type ServerProgram,
+	type Servers,
+	serverOf,
+} from '../../../model/index.ts';
 import { realPlace } from '../../clients/connections/real-place.ts';
 import type { ServerImage } from '../../cluster.ts';
 import type { ClockCondition, DiskCondition, Unsynced } from '../../conditions.ts';
@@ -10,8 +21,9 @@ import { hasNetem } from '../../shared/real-time/kernel-faults.ts';
 import type { BackendEvents, LinkChange, NodeBackend } from '../../shared/real-time/node-backend.ts';
 import { nodeExited, notAMessageReceiver } from '../../shared/real-time/node-errors.ts';
 import { filesOf } from '../../shared/server-files.ts';
+import { startInOrder } from '../../shared/servers/first-start.ts';
 import { Inspector } from '../../shared/servers/inspector.ts';
-import { untilReady } from '../../shared/servers/readiness.ts';
+import { readinessOf, untilReady } from '../../shared/servers/readiness.ts';
 import { hasOwnDisk } from '../../shared/servers/server-faults.ts';
 import { ServerNode } from '../../shared/servers/server-node.ts';
 import type { PodNetwork } from '../bridge-network.ts';
@@ -30,8 +42,8 @@ const diskFaults: readonly ClusterFaultKind[] = ['crash', 'disk-full', 'disk-slo
 export interface ServerBackendOptions {
 	readonly engine: Engine;
 	readonly deployment: Deployment;
-	readonly program: ServerProgram;
-	readonly image: ServerImage;
+	readonly program: Servers;
+	readonly images: ReadonlyMap<ServerProgram, ServerImage>;
 	/** The image of the containers that inject network and disk faults. */
 	readonly sidecarImage: string;
 	readonly agentFiles: Buffer;
@@ -47,7 +59,8 @@ interface ServerPod {
 
 /** The servers of one run, each in a pod, and the network between them. */
 export class ServerBackend implements NodeBackend {
-	readonly image: ServerImage;
+	/** Absent if the roles have different images. */
+	readonly image?: ServerImage;
 	readonly #options: ServerBackendOptions;
 	readonly #cluster: PodCluster;
 	readonly #pods = new Map<NodeId, ServerPod>();
@@ -58,9 +71,9 @@ export class ServerBackend implements NodeBackend {
 	readonly #unready = new Map<NodeId, (how: string) => void>();
 
 	constructor(options: ServerBackendOptions) {
-		const { program, image, events } = options;
+		const { images, events } = options;
 		this.#options = options;
-		this.image = image;
+		if (images.size === 1) this.image = [...images.values()][0]!;
 		this.#cluster = new PodCluster({ ...options, failed: (error) => events.failed(error) });
 		const { addresses, privileged } = this.#cluster;
 		this.#links = new PodLinks({
@@ -70,16 +83,17 @@ export class ServerBackend implements NodeBackend {
 			sendSilenceTolerance() {},
 		});
 		this.#clocks = new ProgramClocks({ privileged, mayHavePrograms: true });
-		this.#inspector = new Inspector(program, events);
+		this.#inspector = new Inspector(events);
 	}
 
 	async startAll(): Promise<void> {
 		await this.#cluster.create((id, network) => this.#create(id, network));
-		await Promise.all(this.#options.deployment.nodes.map((id) => this.#startFirst(id)));
+		const { program, deployment } = this.#options;
+		await startInOrder(program, deployment.nodes, (id) => this.#startFirst(id));
 	}
 
 	address(node: NodeId): Address {
-		return { host: this.#cluster.addressOf(node), port: this.#options.program.port };
+		return { host: this.#cluster.addressOf(node), port: this.#serverOf(node).port };
 	}
 
 	/** Does not wait until the server is healthy: behind a partition, it may wait long for its peers. */
@@ -148,6 +162,7 @@ export class ServerBackend implements NodeBackend {
 			traffic: 'everything',
 			netem: hasNetem(),
 			hasProxy: false,
+			hosts: this.#hosts(),
 		});
 		const log = this.#cluster.log(id);
 		const server = new ServerNode({
@@ -172,10 +187,10 @@ export class ServerBackend implements NodeBackend {
 
 	/** A separate volume is needed only for power failures and disk faults. */
 	async #createVolume(id: NodeId): Promise<Volume | undefined> {
-		const { engine, deployment, program } = this.#options;
+		const { engine, deployment } = this.#options;
 		const { runId, faults } = deployment;
 		const isNeeded = faults === undefined || faults.some((kind) => diskFaults.includes(kind));
-		if (!isNeeded || !hasOwnDisk(program).supported) return undefined;
+		if (!isNeeded || !hasOwnDisk(this.#serverOf(id)).supported) return undefined;
 		return Volume.create({
 			engine,
 			runId,
@@ -187,7 +202,8 @@ export class ServerBackend implements NodeBackend {
 	}
 
 	#containerOf(id: NodeId, volume: Volume | undefined): ContainerCreateOptions {
-		const { program, image } = this.#options;
+		const program = this.#serverOf(id);
+		const image = this.#options.images.get(program)!;
 		const command = program.command?.(this.#placeOf(id));
 		return {
 			Image: image.name,
@@ -202,33 +218,28 @@ export class ServerBackend implements NodeBackend {
 	}
 
 	#filesOf(id: NodeId): Promise<Buffer> {
-		const files = filesOf(this.#options.program, this.#placeOf(id));
+		const files = filesOf(this.#serverOf(id), this.#placeOf(id));
 		return tar([...files].map(([path, text]) => ({ path: path.slice(1), content: Buffer.from(text), mode: 0o644 })));
 	}
 
 	async #startFirst(id: NodeId): Promise<void> {
-		const { program, readyTimeoutMs: timeoutMs, deployment } = this.#options;
-		const { isReady, port } = program;
+		if (this.#cluster.isDisposing) return;
+		const { readyTimeoutMs: timeoutMs, deployment } = this.#options;
+		const program = this.#serverOf(id);
 		const place = this.#placeOf(id);
 		const exited = new Promise<string>((resolve) => this.#unready.set(id, resolve));
 		const { pod, node } = this.#pod(id);
 		await node.start();
 		await untilReady({
 			place,
-			...(isReady && { isReady }),
-			server: {
-				port,
-				hasOwnCheck: isReady !== undefined,
-				sockets: () => pod.sockets(),
-				cpuMs: () => pod.cpuMs(),
-			},
+			...readinessOf(program, node, pod),
 			log: this.#cluster.log(id),
 			exited,
 			timeoutMs,
 			deployment,
 		});
 		this.#unready.delete(id);
-		this.#inspector.watch(place);
+		this.#inspector.watch(place, program);
 	}
 
 	#volume(node: NodeId): Volume {
@@ -237,8 +248,18 @@ export class ServerBackend implements NodeBackend {
 		return volume;
 	}
 
+	#hosts(): readonly string[] {
+		const names = hostNamesOf(this.#options.program, this.#options.deployment.nodes);
+		return [...names].flatMap(([node, own]) => own.map((name) => `${name}:${this.#cluster.addressOf(node)}`));
+	}
+
+	#serverOf(node: NodeId): ServerProgram {
+		return serverOf(this.#options.program, node);
+	}
+
 	#placeOf(node: NodeId): Place {
-		return realPlace(node, this.#options.deployment.nodes, (other) => this.address(other));
+		const { nodes } = roleOf(this.#options.program, this.#options.deployment.nodes, node);
+		return realPlace(node, nodes, (other) => this.address(other));
 	}
 
 	#pod(id: NodeId): ServerPod {

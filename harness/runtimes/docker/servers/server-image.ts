@@ -1,8 +1,26 @@
-import type { ServerProgram } from '../../../model/index.ts';
+import { type ServerProgram, type Servers, serversOf } from '../../../model/index.ts';
 import type { ServerImage } from '../../cluster.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { type Engine, hasStatus } from '../../shared/docker-engine/engine.ts';
 import { buildDebianImage, debianImageName, packagesLabel } from './debian-image.ts';
+
+/**
+ * Finds or creates the image of each server.
+ *
+ * @param chosen the image of `--image`. Of several roles, only those without an image use it
+ */
+export async function ensureServerImages(
+	engine: Engine,
+	program: Servers,
+	chosen: string | undefined,
+): Promise<ReadonlyMap<ServerProgram, ServerImage>> {
+	const images = new Map<ServerProgram, ServerImage>();
+	for (const server of serversOf(program)) {
+		const keepsOwn = program.kind === 'roles' && server.image !== undefined;
+		images.set(server, await ensureServerImage(engine, server, keepsOwn ? undefined : chosen));
+	}
+	return images;
+}
 
 /**
  * Finds or creates the image of a server. A selected image must exist. Otherwise it is the official one, from the

@@ -1,6 +1,16 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Address, Message, NodeId, Place, ServerProgram } from '../../../model/index.ts';
+import {
+	type Address,
+	hostNamesOf,
+	type Message,
+	type NodeId,
+	type Place,
+	roleOf,
+	type ServerProgram,
+	type Servers,
+	serverOf,
+} from '../../../model/index.ts';
 import { realPlace } from '../../clients/connections/real-place.ts';
 import type { Deployment } from '../../deployment.ts';
 import { removeFolder } from '../../shared/host/access.ts';
@@ -8,21 +18,23 @@ import { absoluteCommand } from '../../shared/host/executable.ts';
 import { ownFolders } from '../../shared/host/installed-programs.ts';
 import { RunState } from '../../shared/host/run-state.ts';
 import { searchFolders } from '../../shared/host/search-path.ts';
+import { hostsFile } from '../../shared/hosts-file.ts';
 import { PodLinks } from '../../shared/linux-network/pod-links.ts';
 import { ServerNetwork } from '../../shared/linux-network/server-network.ts';
 import type { BackendEvents, LinkChange, NodeBackend } from '../../shared/real-time/node-backend.ts';
 import { logNotWritten, nodeExited, notAMessageReceiver } from '../../shared/real-time/node-errors.ts';
 import { NodeLog } from '../../shared/real-time/node-log.ts';
 import { filesOf } from '../../shared/server-files.ts';
+import { startInOrder } from '../../shared/servers/first-start.ts';
 import { Inspector } from '../../shared/servers/inspector.ts';
-import { untilReady } from '../../shared/servers/readiness.ts';
+import { readinessOf, untilReady } from '../../shared/servers/readiness.ts';
 import { ServerNode } from '../../shared/servers/server-node.ts';
 import { makeMachineFolder } from '../../simulation/linux/machine/folders.ts';
 import { ServerProcess } from './server-process.ts';
 
 export interface ServerBackendOptions {
 	readonly deployment: Deployment;
-	readonly program: ServerProgram;
+	readonly program: Servers;
 	readonly readyTimeoutMs: number;
 	readonly events: BackendEvents;
 }
@@ -48,14 +60,14 @@ export class LocalServers implements NodeBackend {
 	#isDisposing = false;
 
 	constructor(options: ServerBackendOptions) {
-		const { deployment, program, events } = options;
+		const { deployment, events } = options;
 		this.#options = options;
 		this.#state = RunState.create(deployment.runId);
 		this.#network = new ServerNetwork({
 			nodes: deployment.nodes,
 			spawned: (pid) => this.#state.recordProcess(pid),
 		});
-		this.#inspector = new Inspector(program, events);
+		this.#inspector = new Inspector(events);
 	}
 
 	async startAll(): Promise<void> {
@@ -68,11 +80,11 @@ export class LocalServers implements NodeBackend {
 			// Only node runners accept this setting.
 			sendSilenceTolerance() {},
 		});
-		await Promise.all(nodes.map((id) => this.#startFirst(id)));
+		await startInOrder(this.#options.program, nodes, (id) => this.#startFirst(id));
 	}
 
 	address(node: NodeId): Address {
-		return { host: this.#network.addressOf(node), port: this.#options.program.port };
+		return { host: this.#network.addressOf(node), port: serverOf(this.#options.program, node).port };
 	}
 
 	/** Does not wait until the server is healthy: behind a partition, it may wait long for its peers. */
@@ -126,7 +138,8 @@ export class LocalServers implements NodeBackend {
 	}
 
 	#create(id: NodeId): LocalServer {
-		const { deployment, program, events } = this.#options;
+		const { deployment, events } = this.#options;
+		const program = serverOf(this.#options.program, id);
 		const place = this.#placeOf(id);
 		const folder = join(this.#folder, id);
 		mkdirSync(folder);
@@ -158,32 +171,33 @@ export class LocalServers implements NodeBackend {
 	}
 
 	async #startFirst(id: NodeId): Promise<void> {
-		const { program, readyTimeoutMs: timeoutMs, deployment } = this.#options;
-		const { isReady, port } = program;
+		if (this.#isDisposing) return;
+		const { readyTimeoutMs: timeoutMs, deployment } = this.#options;
+		const program = serverOf(this.#options.program, id);
 		const place = this.#placeOf(id);
 		const exited = new Promise<string>((resolve) => this.#unready.set(id, resolve));
 		const { process: own, node, log } = this.#server(id);
 		await node.start();
 		await untilReady({
 			place,
-			...(isReady && { isReady }),
-			server: { port, hasOwnCheck: isReady !== undefined, sockets: () => own.sockets(), cpuMs: () => own.cpuMs() },
+			...readinessOf(program, node, own),
 			log,
 			exited,
 			timeoutMs,
 			deployment,
 		});
 		this.#unready.delete(id);
-		this.#inspector.watch(place);
+		this.#inspector.watch(place, program);
 	}
 
 	#hosts(): string {
-		const { nodes } = this.#options.deployment;
-		return ['127.0.0.1 localhost', ...nodes.map((node) => `${this.#network.addressOf(node)} ${node}`), ''].join('\n');
+		const { program, deployment } = this.#options;
+		return hostsFile(hostNamesOf(program, deployment.nodes), (node) => this.#network.addressOf(node));
 	}
 
 	#placeOf(node: NodeId): Place {
-		return realPlace(node, this.#options.deployment.nodes, (other) => this.address(other));
+		const { nodes } = roleOf(this.#options.program, this.#options.deployment.nodes, node);
+		return realPlace(node, nodes, (other) => this.address(other));
 	}
 
 	#server(id: NodeId): LocalServer {

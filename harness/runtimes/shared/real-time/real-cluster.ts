@@ -9,6 +9,7 @@ import {
 	programTraitsOf,
 	type Random,
 	type RuntimeName,
+	serversOf,
 	traitsOf,
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
@@ -29,7 +30,7 @@ import { RealTrace, type TraceRow } from './real-trace.ts';
 import { Services } from './services.ts';
 import { TaskQueues } from './task-queues.ts';
 
-type ClusterDeployment = Pick<Deployment, 'nodes' | 'seed' | 'program' | 'services'>;
+type ClusterDeployment = Pick<Deployment, 'nodes' | 'seed' | 'program' | 'services' | 'bootstrap'>;
 
 /** What a launcher contributes to a cluster. */
 export interface RealClusterOptions {
@@ -73,6 +74,8 @@ export class RealCluster implements Cluster {
 		try {
 			await cluster.#backend.startAll();
 			cluster.startNanos = (performance.now() - beganAt) * 1e6;
+			await deployment.bootstrap?.(cluster);
+			cluster.#hasBegun = false;
 		} catch (error) {
 			await cluster.shutdown();
 			throw error;
@@ -84,7 +87,7 @@ export class RealCluster implements Cluster {
 		this.nodes = deployment.nodes;
 		this.#seed = deployment.seed;
 		this.#options = options;
-		this.#pollsStates = 'inspect' in deployment.program;
+		this.#pollsStates = [deployment.program, ...serversOf(deployment.program)].some((one) => 'inspect' in one);
 		// Servers talk to each other over a real network, not through the controller.
 		this.#seesMessages = traitsOf(options.runtime).seesMessages && !programTraitsOf(deployment.program).hasAddresses;
 		this.#backend = options.createBackend({

@@ -7,17 +7,14 @@ const intervalMs = 500;
 
 /** Polls the state of servers, and sends each result to the controller. */
 export class Inspector {
-	readonly #program: Pick<ServerProgram, 'inspect'>;
 	readonly #events: Pick<BackendEvents, 'message'>;
 	readonly #ending = new AbortController();
 
-	constructor(program: Pick<ServerProgram, 'inspect'>, events: Pick<BackendEvents, 'message'>) {
-		this.#program = program;
+	constructor(events: Pick<BackendEvents, 'message'>) {
 		this.#events = events;
 	}
 
-	watch(place: Place): void {
-		const { inspect } = this.#program;
+	watch(place: Place, { inspect }: Pick<ServerProgram, 'inspect'>): void {
 		const { signal } = this.#ending;
 		if (inspect === undefined || signal.aborted) return;
 		const ask = async (): Promise<void> => {

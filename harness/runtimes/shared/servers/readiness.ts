@@ -54,6 +54,17 @@ export async function untilReady(options: ReadinessOptions): Promise<void> {
 	}
 }
 
+/** The options of `untilReady` that depend on a server's definition. */
+export function readinessOf(
+	{ isReady, port }: ServerProgram,
+	node: { readonly keepsRunning: boolean },
+	seen: Pick<StartingServer, 'sockets' | 'cpuMs'>,
+): Pick<ReadinessOptions, 'isReady' | 'server'> {
+	if (port === 0) return { isReady: isReady ?? (async () => node.keepsRunning) };
+	const server = { port, hasOwnCheck: isReady !== undefined, sockets: () => seen.sockets(), cpuMs: () => seen.cpuMs() };
+	return { isReady, server };
+}
+
 /** Polls a server until it is ready. */
 class ReadinessCheck {
 	/** Why the last check did not pass. */

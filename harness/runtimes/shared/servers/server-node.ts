@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../model/index.ts';
 import { watchForStarvation } from '../real-time/cpu-starvation.ts';
 import type { NodeLog } from '../real-time/node-log.ts';
-import { restartDelayMs, Supervisor } from '../supervisor.ts';
+import { portlessStartMs, restartDelayMs, Supervisor } from '../supervisor.ts';
 
 /** Where a server runs: in a pod, or as processes on the host. */
 export interface ServerPlace {
@@ -39,6 +39,7 @@ export class ServerNode {
 	/** Counts starts, so that a kill cancels the restart after an exit. */
 	#life = 0;
 	#restart: Promise<void> = Promise.resolve();
+	#runsSince = Number.POSITIVE_INFINITY;
 
 	constructor(options: ServerNodeOptions) {
 		this.#options = options;
@@ -54,6 +55,7 @@ export class ServerNode {
 		const { death: exitCode } = await pod.startNode((line) => log.write(line));
 		const death = exitCode.then((code) => `exited with code ${code}`);
 		this.#death = death;
+		this.#runsSince = performance.now();
 		death.then((how) => this.#exited(life, how), engineFailed);
 		const pid = await pod.nodePid();
 		if (pid !== undefined) {
@@ -83,6 +85,11 @@ export class ServerNode {
 		await this.#options.pod.resumeNode();
 	}
 
+	/** The readiness of a server without a port. */
+	get keepsRunning(): boolean {
+		return performance.now() - this.#runsSince >= portlessStartMs;
+	}
+
 	/** See `Supervisor`. */
 	get failedStarts(): number | undefined {
 		return this.#supervisor.failedStarts;
@@ -95,6 +102,7 @@ export class ServerNode {
 
 	#exited(life: number, how: string): void {
 		if (life !== this.#life) return;
+		this.#runsSince = Number.POSITIVE_INFINITY;
 		this.#options.log.note(how);
 		this.#options.exited();
 		if (this.#supervisor.isAfterFault) this.#supervisor.startFailed();

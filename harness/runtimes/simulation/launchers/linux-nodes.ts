@@ -6,7 +6,7 @@ import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { Setups } from '../setup/run-setup.ts';
 
 /** The real-time limit of an event is generous, so that a busy host does not end a run. `linux/` limits CPU time instead. */
-export const linuxEventRealMs = 600_000;
+const linuxEventRealMs = 600_000;
 
 /** Loads nodes that run a Linux program of the host. */
 export function loadLinuxNodes(

@@ -1,44 +1,67 @@
 import { simulatedOutputEnv } from '../../../model/assertions/sdk-lines.ts';
-import type { ServerProgram } from '../../../model/index.ts';
+import {
+	hostNamesOf,
+	type NodeId,
+	type Role,
+	rolesOf,
+	type ServerProgram,
+	type Servers,
+} from '../../../model/index.ts';
 import type { Deployment } from '../../deployment.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
 import { areInstalled, ownFolders } from '../../shared/host/installed-programs.ts';
-import { supported, unsupported } from '../../support.ts';
-import { epochMs } from '../engine/epoch.ts';
+import { supportOfRoles } from '../../shared/servers/each-role.ts';
+import { type Support, supported, unsupported } from '../../support.ts';
 import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { simulatedPath } from '../linux/machine/path-links.ts';
-import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import { NodeLogs } from '../nodes/node-logs.ts';
-import { type ServerEnvironment, serverNode } from '../os/server-node.ts';
+import type { SimulatedRole } from '../os/simulated-role.ts';
 import { prepareSetups } from '../setup/index.ts';
-import { SetupError, type Setups } from '../setup/run-setup.ts';
+import { type Setup, SetupError, type Setups } from '../setup/run-setup.ts';
 import { SimulatedCluster } from '../simulated-cluster.ts';
 import { serverFailed } from '../trace/program-errors.ts';
 import { type SimulationLauncher, supportsWithOwnProtocol } from './launcher.ts';
-import { loadLinuxNodes } from './linux-nodes.ts';
+import { loadServerNodes } from './server-nodes.ts';
 
 /** Each node is a simulated Linux machine that runs a server installed on the host. */
-export const serverInSimulation: SimulationLauncher<'server'> = {
-	runs(program) {
-		const reason = program.command === undefined ? 'its definition has no `command`' : whyNoLinuxSimulation();
-		return reason === undefined ? areInstalled(program) : unsupported(reason);
-	},
+export const serverInSimulation: SimulationLauncher<Servers['kind']> = {
+	runs: (program) => supportOfRoles(program, runsServer),
 	supports: supportsWithOwnProtocol,
 	supportsPowerFailure: () => supported,
 	async deploy(deployment, options) {
-		const { program } = deployment;
-		const env = envOf(program, deployment);
-		const setups: Setups = deployment.simulation?.crashState
-			? new Map()
-			: await prepareSetups(deployment, env).catch((error) => keepSetupLog(error, deployment));
-		const server = { ...program, ...withAbsolutePaths(program), env: { ...simulatedOutputEnv, ...env } };
+		const { program, nodes } = deployment;
+		const given = rolesOf(program, nodes);
+		const setups = await setupsOf(given, deployment).catch((error) => keepSetupLog(error, deployment));
+		const roles = given.map((role) => simulatedRoleOf(role, deployment));
+		const servers = { roles, setups, hostNames: hostNamesOf(program, nodes), hasStalls: runHasStalls(deployment) };
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
+			supports: supportsWithOwnProtocol,
 			firstRecords: (node) => setups.get(node)?.records,
-			load: (environment) => load(runHasStalls(deployment), server, environment, setups),
+			load: (environment) => loadServerNodes(servers, environment),
 		});
 	},
 };
+
+function runsServer(server: ServerProgram): Support {
+	const reason = server.command === undefined ? 'its definition has no `command`' : whyNoLinuxSimulation();
+	return reason === undefined ? areInstalled(server) : unsupported(reason);
+}
+
+async function setupsOf(roles: readonly Role[], deployment: Deployment): Promise<Setups> {
+	const setups = new Map<NodeId, Setup>();
+	for (const role of deployment.simulation?.crashState ? [] : roles) {
+		for (const [node, setup] of await prepareSetups(role, envOf(role.server, deployment), deployment.signal))
+			setups.set(node, setup);
+	}
+	return setups;
+}
+
+function simulatedRoleOf({ nodes, server, after }: Role, deployment: Deployment): SimulatedRole {
+	const env = { ...simulatedOutputEnv, ...envOf(server, deployment) };
+	const program = { ...server, ...withAbsolutePaths(server), env };
+	return { nodes, members: nodes, program, workingFolder: server.dataFolder ?? '/', after };
+}
 
 /** A power failure may leave half of a compiled module, with which Python never starts again. */
 const volatileCaches = { PYTHONPYCACHEPREFIX: '/dev/shm/python' } as const;
@@ -70,15 +93,4 @@ function keepSetupLog(error: unknown, { directory }: Deployment): never {
 function withAbsolutePaths({ command }: ServerProgram): Pick<ServerProgram, 'command'> {
 	if (command === undefined) return {};
 	return { command: (place) => absoluteCommand(command(place)) };
-}
-
-function load(hasStalls: boolean, program: ServerProgram, environment: ServerEnvironment, setups: Setups): LoadedNodes {
-	const options = { ...environment, program, epochMs };
-	return loadLinuxNodes(
-		hasStalls,
-		program.dataFolder ?? '/',
-		(programs) => serverNode(programs, options),
-		environment.crashState,
-		setups,
-	);
 }

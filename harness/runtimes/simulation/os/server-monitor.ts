@@ -17,6 +17,8 @@ export type Question<Answer> = (place: Place, signal: AbortSignal) => Promise<An
 export interface MonitorOptions {
 	readonly context: NodeContext;
 	readonly network: NetworkStack;
+	/** The `nodes` of the `Place`. Default: all. */
+	readonly members: readonly NodeId[] | undefined;
 	/** The client port of a node's server. */
 	portOf(node: NodeId): number;
 	readonly loop: ClientLoop;
@@ -75,7 +77,7 @@ export class ServerMonitor {
 		});
 		this.place = {
 			node: context.id,
-			nodes,
+			nodes: options.members ?? nodes,
 			address: (node) => ({ host: addressOf(node), port: portOf(node) }),
 			http: requestsOf(() => this.#dialer, portOf, this.#kept),
 			connect: (node, to = portOf(node)) => openConnection(this.#dialer, node, to),

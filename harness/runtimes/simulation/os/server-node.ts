@@ -13,9 +13,10 @@ import { textOfError, UsageError } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { ClientLoop } from '../../clients/virtual-time/client-loop.ts';
 import { RuntimeError } from '../../runtime-error.ts';
+import { hostsFile } from '../../shared/hosts-file.ts';
 import { type Unreachable, whyUnreachable } from '../../shared/open-ports.ts';
 import { filesOf } from '../../shared/server-files.ts';
-import { restartDelayMs, Supervisor } from '../../shared/supervisor.ts';
+import { portlessStartMs, restartDelayMs, Supervisor } from '../../shared/supervisor.ts';
 import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
 import { FirstStarts } from './first-starts.ts';
@@ -39,8 +40,6 @@ export interface ServerEnvironment extends RestartEnvironment {
 	isAwaited(node: NodeId): boolean;
 	/** See `SimulationSettings`. */
 	readonly pollsEachStart?: boolean | undefined;
-	/** The client port of a node's server. Default: the port of `program`, the same on all nodes. */
-	portOf?(node: NodeId): number;
 	/** The node can serve clients. */
 	ready(node: NodeId): void;
 	/** Called while the node is not ready, with the reason if clients cannot reach its port. */
@@ -49,6 +48,12 @@ export interface ServerEnvironment extends RestartEnvironment {
 
 export interface ServerNodeOptions extends ServerEnvironment {
 	readonly program: ServerProgram;
+	/** The `nodes` of its `Place`. Default: all. */
+	readonly members: readonly NodeId[] | undefined;
+	/** The names of each node in `/etc/hosts`. */
+	readonly hostNames: ReadonlyMap<NodeId, readonly string[]>;
+	/** The client port of a node's server; 0 if it has none. */
+	portOf(node: NodeId): number;
 	/** Milliseconds since 1970 when the node's clock reads 0. */
 	readonly epochMs: number;
 }
@@ -93,13 +98,15 @@ class ServerNode implements NodeProgram {
 	#logTail: readonly string[] = [];
 	/** Whether the server has answered a client since its last start. */
 	#hasServed = false;
+	/** When the running program started, in milliseconds. */
+	#startedAt = 0;
 	/** Set during a clean stop. */
 	#exited: (() => void) | undefined;
 
 	constructor(context: NodeContext, program: LoadedProgram, options: ServerNodeOptions & SharedByNodes) {
 		const { id, peers, random, setTimer, monotonic } = context;
 		const send = (machine: string, packet: Packet): void => this.#send(machine, packet);
-		const { healthyFor, clientLoop: loop, later, program: server, portOf = () => server.port } = options;
+		const { healthyFor, clientLoop: loop, later, program: server, portOf, members } = options;
 		this.#context = context;
 		this.#loaded = program;
 		this.#options = options;
@@ -110,7 +117,7 @@ class ServerNode implements NodeProgram {
 		);
 		this.#network = network;
 		if (program.hasStalls) this.#stalls = new ConnectionStalls(context, (src, packet) => network.receive(src, packet));
-		this.#monitor = new ServerMonitor({ context, network, portOf, loop, later });
+		this.#monitor = new ServerMonitor({ context, network, members, portOf, loop, later });
 		this.#supervisor = new Supervisor({ now: monotonic, healthyFor });
 	}
 
@@ -165,11 +172,11 @@ class ServerNode implements NodeProgram {
 	}
 
 	failedStarts(): number | undefined {
-		const { id, peers } = this.#context;
+		const { id } = this.#context;
 		const { firstStarts, program } = this.#options;
+		const allListen = firstStarts.listeners.size >= this.#monitor.place.nodes.length;
 		// With its own `isReady`, a cluster may have standbys that do not listen.
-		const mustListen =
-			firstStarts.listeners.has(id) && (program.isReady === undefined || firstStarts.listeners.size > peers.length);
+		const mustListen = firstStarts.listeners.has(id) && (program.isReady === undefined || allListen);
 		return this.#supervisor.failedStarts ?? (mustListen && !this.#listens ? 0 : undefined);
 	}
 
@@ -186,11 +193,15 @@ class ServerNode implements NodeProgram {
 	}
 
 	get #port(): number {
-		return this.#options.portOf?.(this.#context.id) ?? this.#options.program.port;
+		return this.#options.program.port;
 	}
 
 	get #listens(): boolean {
 		return this.#port !== 0 && this.#network.serves(this.#port);
+	}
+
+	get #keepsRunning(): boolean {
+		return this.#running !== undefined && this.#context.monotonic() - this.#startedAt >= portlessStartMs;
 	}
 
 	#send(machine: string, packet: Packet): void {
@@ -211,11 +222,12 @@ class ServerNode implements NodeProgram {
 			log(line);
 		};
 		const provided = new Map([
-			['/etc/hosts', hostsFile(this.#monitor.place.nodes)],
+			['/etc/hosts', hostsFile(this.#options.hostNames, addressOf)],
 			['/etc/nsswitch.conf', 'hosts: files dns\n'],
 			...fromDefinition('files', () => filesOf(program, this.#monitor.place)),
 		]);
 		this.#supervisor.started();
+		this.#startedAt = this.#context.monotonic();
 		if (this.#options.pollsEachStart)
 			this.#readiness = new ReadinessPoll({ ask: (then) => this.#askWhetherReady(then), later: this.#options.later });
 		this.#running = this.#loaded.start({
@@ -325,12 +337,13 @@ class ServerNode implements NodeProgram {
 
 	#askWhetherReady(then: (isReady: boolean) => void): void {
 		const { program, ready, notReady, firstStarts } = this.#options;
-		this.#monitor.ask(program.isReady ?? acceptsConnections, readinessLimitMs, (isReady) => {
+		const byDefault = this.#port === 0 ? async () => this.#keepsRunning : acceptsConnections;
+		this.#monitor.ask(program.isReady ?? byDefault, readinessLimitMs, (isReady) => {
 			if (isReady === true) {
 				firstStarts.worked(this.#context.id);
 				if (this.#listens) firstStarts.listeners.add(this.#context.id);
 				ready(this.#context.id);
-			} else {
+			} else if (this.#port !== 0) {
 				notReady(this.#context.id, whyUnreachable(this.#context.id, program.port, this.#network.openPorts));
 			}
 			then(isReady === true);
@@ -351,8 +364,4 @@ function fromDefinition<Result>(name: string, call: () => Result): Result {
 async function acceptsConnections({ node, connect }: Place): Promise<boolean> {
 	(await connect(node)).close();
 	return true;
-}
-
-function hostsFile(nodes: readonly string[]): string {
-	return ['127.0.0.1 localhost', ...nodes.map((node) => `${addressOf(node)} ${node}`), ''].join('\n');
 }

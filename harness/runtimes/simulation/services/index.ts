@@ -11,11 +11,13 @@ import { readProject } from '../../shared/compose/read-project.ts';
 import { type UnpackedImage, unpackImage } from '../../shared/compose/unpacked-image.ts';
 import { assertAnswers, connectEngine } from '../../shared/docker-engine/engine.ts';
 import { notSimulated } from './not-simulated.ts';
-import { simulate } from './simulate.ts';
-import type { SimulatedService, SimulatedServices } from './simulated-service.ts';
+import { type SimulatedService, simulate } from './simulate.ts';
 
 /** Reads the Compose file of a program, and unpacks the images of its services. */
-export async function prepareServices({ program, nodes }: Deployment<ComposeProgram>): Promise<SimulatedServices> {
+export async function prepareServices({
+	program,
+	nodes,
+}: Deployment<ComposeProgram>): Promise<readonly SimulatedService[]> {
 	if (program.compose === undefined) throw new UsageError('Expected a Compose file: `--compose compose.yaml`');
 	const project = await readProject(program.compose);
 	const chosen = nodes.map((node) => [node, serviceOf(node, project)] as const);
@@ -27,11 +29,11 @@ export async function prepareServices({ program, nodes }: Deployment<ComposeProg
 	const engine = connectEngine();
 	await assertAnswers(engine);
 	const images = new Map<ComposeService, UnpackedImage>();
-	const services = new Map<NodeId, SimulatedService>();
+	const services: SimulatedService[] = [];
 	for (const [node, service] of chosen) {
 		const image = images.get(service) ?? (await unpackImage(engine, project, service));
 		images.set(service, image);
-		services.set(node, simulate(node, service, project, program, image));
+		services.push(simulate(node, service, project, program, image));
 	}
 	return services;
 }

@@ -12,9 +12,13 @@ import {
 import type { UnpackedImage } from '../../shared/compose/unpacked-image.ts';
 import { realPathOf, statIn } from '../../shared/host/paths-in-root.ts';
 import { statusOf } from '../../shared/host/status-of.ts';
+import type { ImageFiles } from '../linux/index.ts';
 import { addressOf } from '../os/network/addresses.ts';
+import type { SimulatedRole } from '../os/simulated-role.ts';
 import { conditionOf } from './conditions.ts';
-import type { SimulatedService } from './simulated-service.ts';
+
+/** One replica of a service, with the files of its image. */
+export type SimulatedService = SimulatedRole & { readonly image: ImageFiles };
 
 /**
  * A power failure may leave a truncated `.pyc` file. With an in-memory cache folder, Python 3.11 cannot import
@@ -22,7 +26,7 @@ import type { SimulatedService } from './simulated-service.ts';
  */
 const noCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 
-/** Converts a Compose service to a simulated node. */
+/** Converts a Compose service to a role of one node. */
 export function simulate(
 	node: NodeId,
 	service: ComposeService,
@@ -36,6 +40,7 @@ export function simulate(
 	const nodes = services.filter((one) => nodesOfService(one).some((other) => other in ports));
 	const missing = Object.keys(service.binds).filter((path) => !existsSync(service.binds[path]!));
 	return {
+		nodes: [node],
 		program: {
 			kind: 'server',
 			// Clients never connect to a service without a port.

@@ -1,13 +1,13 @@
-import type { NodeId, ServerProgram } from '../../../model/index.ts';
-import type { Deployment } from '../../deployment.ts';
+import type { NodeId, Role } from '../../../model/index.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
 import { runSetup, type Setup, type SetupCommand, type Setups } from './run-setup.ts';
 import { storedSetup } from './stored-setup.ts';
 
 /** Runs a server's `setup`, unless its files are cached from an earlier run. */
 export async function prepareSetups(
-	{ program, nodes, signal }: Deployment<ServerProgram>,
+	{ server: program, nodes }: Role,
 	env: SetupCommand['env'],
+	signal: AbortSignal | undefined,
 ): Promise<Setups> {
 	const setups = new Map<NodeId, Setup>();
 	if (program.setup === undefined) return setups;

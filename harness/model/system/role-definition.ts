@@ -1,0 +1,47 @@
+import type { HasProgram, Place, ServerProgram } from './program.ts';
+
+/** A server that Faultline knows how to start, such as `postgresql` from `faultline/systems`. */
+export interface KnownServerSystem extends HasProgram {
+	readonly name: string;
+	readonly nodeCountMin?: number;
+	readonly nodeCountMax?: number;
+	/** The program with the server's ordinary settings, if `program` has others for the tests of the server itself. */
+	readonly dependencyProgram?: ServerProgram;
+	loadClient?(): Promise<unknown>;
+}
+
+/** The fields of every role. */
+interface RoleOptions {
+	/** The number of nodes; default 1. Several nodes are named `api-1`, `api-2`, … */
+	readonly replicas?: number;
+	/** The roles whose nodes must be ready before the first start of this one. Restarts do not wait. */
+	readonly dependsOn?: readonly string[];
+	/** It stands for a third party, such as a payment provider. It is never killed, but its answers fail, are late or get lost. */
+	readonly external?: boolean;
+}
+
+/** A role that runs a program of the user. The other fields are those of `ServerProgram`. */
+export interface CommandRole extends RoleOptions, Omit<ServerProgram, 'kind' | 'command' | 'port'> {
+	/** The command line. It starts in `dataFolder`, which is the current folder unless the role has an `image`. */
+	readonly command?: readonly string[] | ((place: Place) => readonly string[]);
+	/** The port for clients and other nodes. Without one, a node is ready when it has run for a second. */
+	readonly port?: number;
+	/** Further processes on each node. They share its disk and its address, and the node restarts if one of them exits. They need `sh`. */
+	readonly sidecars?: readonly (readonly string[])[];
+}
+
+/** A role that runs a built-in server. */
+export interface ServerRole extends RoleOptions {
+	readonly server: KnownServerSystem;
+}
+
+/** One entry of `nodes`. A built-in server is the short form of `{ server }`. */
+export type RoleDefinition = CommandRole | ServerRole | KnownServerSystem;
+
+/** The roles of a deployment, by name. A name is a host name: lower-case letters, digits and `-`. */
+export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
+
+/** Expands the short form of a role. */
+export function longFormOf(role: RoleDefinition): CommandRole | ServerRole {
+	return 'name' in role && ('program' in role || 'createNode' in role) ? { server: role } : (role as CommandRole);
+}

@@ -1,0 +1,20 @@
+import type { NodeId, ServerProgram } from '../../../model/index.ts';
+
+/** The nodes that run one server: those of a `Role`, or one replica of a Compose service. */
+export interface SimulatedRole {
+	readonly nodes: readonly NodeId[];
+	readonly program: ServerProgram;
+	readonly workingFolder: string;
+	/** The nodes that must be ready before its first start. */
+	readonly after: readonly NodeId[];
+	/** The `nodes` of its `Place`. Default: all. */
+	readonly members?: readonly NodeId[];
+	/** Others also wait for a line of its log. It has one command before it has written that line, and one after. */
+	readonly condition?: StartCondition | undefined;
+}
+
+export interface StartCondition {
+	readonly line: string;
+	readonly before: readonly string[];
+	readonly after: readonly string[];
+}
