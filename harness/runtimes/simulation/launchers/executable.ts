@@ -24,6 +24,7 @@ export const executableInSimulation: SimulationLauncher<'executable'> = {
 	deploy: (deployment, options) =>
 		SimulatedCluster.deploy(deployment, options, {
 			errorOf: machineFailed,
+			supports: supportsWithOwnFiles,
 			load: (restarts) => load(runHasStalls(deployment), deployment.program, restarts),
 		}),
 };
