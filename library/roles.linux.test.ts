@@ -3,6 +3,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { asyncClient } from '../harness/model/index.ts';
 import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
 import { run } from '../index.ts';
 import { rolesSystem } from './fixtures/roles.ts';
@@ -36,6 +37,25 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('roles in the simulation',
 		});
 		const [folder] = await readdir(out);
 		expect(readFileSync(join(out, folder!, 'nodes', 'api.log'), 'utf8')).toContain('started');
+	});
+
+	it.each([
+		['valid', true, (ms: number) => (ms < 20_000 ? ['late'] : [])],
+		['invalid', false, () => [{ id: 7n }]],
+		['unknown', 'unknown', () => JSON.parse('')],
+	])('is %s by a final check, which it retries', async (_, valid, violationsAt) => {
+		const system = rolesSystem(
+			node,
+			{},
+			{
+				nodes: { api: { command: ['sleep', '1000'] } },
+				bootstrap: async () => {},
+				createClient: asyncClient(() => ({ invoke: async () => ({ type: 'ok', value: null }) })),
+				finalChecks: { 'nothing is left': async ({ now }) => violationsAt(now()) },
+			},
+		);
+		const { verdict } = await run({ system, seed: 1 });
+		expect([verdict.valid, verdict.checkers['final-checks']?.valid]).toEqual([valid, valid]);
 	});
 
 	it.each([

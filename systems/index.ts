@@ -36,6 +36,7 @@ export { serviceWorkloads } from './servers/shared/service-workloads.ts';
 export { commandServer, partOfCommand } from './services/command-server.ts';
 export { type DescribedService, describedService } from './services/openapi/index.ts';
 export { isolationWorkloads } from './workloads/isolation/index.ts';
+export { type JobsOptions, jobsWorkload } from './workloads/jobs/index.ts';
 export { defineStore, type StoreDefinition, storeWorkload } from './workloads/store/index.ts';
 export {
 	benOr,

@@ -124,6 +124,9 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			'appendfsync-everysec': { notRun: 'README.md runs the same command' },
 		},
 	},
+	'docs/deployments.md': {
+		steps: { shop: { notRun: 'A campaign takes too long here. `examples/deployment` has a test of its own' } },
+	},
 	'docs/places.md': {
 		steps: {
 			'campaign redis': { needs: ['redis-server'], options: oneSeed, prints: 'Places of redis/set: ' },

@@ -60,6 +60,7 @@ export class ClientProcess {
 			nodes: cluster.nodes,
 			home: home ?? homeOf(process, concurrency, contacts),
 			random: cluster.random(`client:${process}`),
+			notes: notesOf(cluster),
 			operationTimeoutMs,
 			http: network.http,
 			connect: (node, port) => network.connect(node, port),
@@ -138,6 +139,14 @@ export class ClientProcess {
 		if (delay === 0) this.#client.receive(message);
 		else cluster.clock.setTimer(delay, () => !this.#closed && this.#client.receive(message));
 	}
+}
+
+const notesByCluster = new WeakMap<Cluster, ClientContext['notes']>();
+
+function notesOf(cluster: Cluster): ClientContext['notes'] {
+	const notes = notesByCluster.get(cluster) ?? new Map();
+	notesByCluster.set(cluster, notes);
+	return notes;
 }
 
 /** Named timers over a clock. */

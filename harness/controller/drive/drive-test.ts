@@ -1,4 +1,5 @@
 import {
+	type CheckerResult,
 	contactsOf,
 	type FaultEvent,
 	familyOf,
@@ -24,6 +25,7 @@ import { Strikes } from '../faults/strikes.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
 import { Driver } from './driver.ts';
+import { runFinalChecks } from './final-checks.ts';
 import { describeMissedPlace } from './missed-place.ts';
 import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
@@ -49,15 +51,18 @@ export interface Driven {
 	readonly messagesBetweenNodes: number | null;
 	/** In nanoseconds. Set only if just a quorum was healed. */
 	readonly quorumHealedAt: number | undefined;
+	/** Absent if the system has no `finalChecks`, or did not recover. */
+	readonly finalChecks?: CheckerResult | undefined;
 }
 
 /** Runs the operations and faults of a test plan until all are done. It runs none if the cluster has not started. */
 export async function driveTest(
-	{ options, system, program, nodes, workload, createClient }: PreparedTest,
+	test: PreparedTest,
 	{ nemeses, generator, triggers, waiting, tour, firstProcess, strikes = new Strikes() }: TestPlan,
 	cluster: Cluster,
 	{ recordEvent, recordFault, signal, onDeployed }: DriveEnvironment,
 ): Promise<Driven> {
+	const { options, system, program, nodes, workload, createClient } = test;
 	const { concurrency, operationTimeoutMs } = options;
 	let othersStruck = false;
 	const load = new Load(cluster.random('load'));
@@ -181,6 +186,7 @@ export async function driveTest(
 		// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),
 		quorumHealedAt: options.heal === 'quorum' ? quorumHealedAt : undefined,
+		finalChecks: tour?.isComplete === false ? undefined : await runFinalChecks(test, cluster, signal),
 	};
 }
 

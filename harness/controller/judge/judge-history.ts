@@ -8,6 +8,7 @@ import {
 } from '../../model/index.ts';
 import { judgeAnswers } from '../answers/judge-answers.ts';
 import type { Driven } from '../drive/drive-test.ts';
+import { finalChecksName } from '../drive/final-checks.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { check } from './check.ts';
 import { type ControlRunEnvironment, confirmByControlRun } from './control-run.ts';
@@ -37,7 +38,9 @@ export async function judgeHistory(
 ): Promise<Record<string, CheckerResult>> {
 	const input = inputOf(driven, test, recorded);
 	const chosen = test.checks.filter(({ name }) => wanted?.includes(name) ?? true);
-	if (wanted !== undefined && chosen.length === 0) return {};
+	const isFinalWanted = wanted?.includes(finalChecksName) ?? true;
+	const final = driven.finalChecks && isFinalWanted ? { [finalChecksName]: driven.finalChecks } : {};
+	if (wanted !== undefined && chosen.length === 0) return final;
 	const answers = judgeAnswers(answersOf(test, recorded));
 	const contradictions = await judgeOwnClient(input, test, registry);
 	const isUsable = Object.keys(contradictions).length === 0;
@@ -46,7 +49,7 @@ export async function judgeHistory(
 	const results = await confirmByControlRun(await checkWith({}), test, recorded, controlRuns, (controlRun) =>
 		checkWith({ controlRun }),
 	);
-	return { ...answers, ...results };
+	return { ...answers, ...results, ...final };
 }
 
 function inputOf(

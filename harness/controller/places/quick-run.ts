@@ -4,7 +4,7 @@ import { driveTest } from '../drive/drive-test.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { planTour } from '../prepare/test-plan.ts';
 import { deploy, type RunEnvironment } from '../run-test.ts';
-import { quickBusyMsMax, quickStartLimit, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
+import { quickBusyMsMax, quickStartLimit, type Suspicion, signOfEnd, suspicionOf } from './suspicion.ts';
 
 /**
  * Runs a test with `steps` and its faults at places, but gives up early on a node that does not come back, and explains
@@ -28,7 +28,7 @@ export function quickRun(
 		};
 		const cluster = await deploy(test, plan, environment, undefined, settings);
 		try {
-			await driveTest(test, plan, cluster, {
+			const driven = await driveTest(test, plan, cluster, {
 				recordEvent: (event) => void recorded.history.append(event),
 				recordFault(event) {
 					if (event.type !== 'refused') recorded.faults.push(event);
@@ -36,7 +36,7 @@ export function quickRun(
 				signal: environment.signal,
 				onDeployed: undefined,
 			});
-			return whyIncomplete(plan.tour, cluster);
+			return signOfEnd(plan.tour, cluster, driven);
 		} finally {
 			await cluster.shutdown();
 		}

@@ -9,7 +9,7 @@ import { Tour } from '../steps/tour.ts';
 import { Work } from '../steps/work.ts';
 import { type HistoryUntil, historyUntil } from './history-until.ts';
 import type { Moment } from './record-tour.ts';
-import { quickBusyMsMax, quickStartLimit, type Sign, type Suspicion, suspicionOf, whyIncomplete } from './suspicion.ts';
+import { quickBusyMsMax, quickStartLimit, type Sign, type Suspicion, signOfEnd, suspicionOf } from './suspicion.ts';
 
 /** A crash of the only node of a recorded tour. */
 export interface RecordedCrash {
@@ -44,7 +44,7 @@ function historyOf(events: readonly GeneratorEvent[]): History {
 	return history;
 }
 
-/** Appends its operations and faults to `recorded`. See `whyIncomplete`. */
+/** Appends its operations and faults to `recorded`. See `signOfEnd`. */
 async function runRecovery(
 	{ moment, state }: RecordedCrash,
 	past: HistoryUntil,
@@ -53,10 +53,9 @@ async function runRecovery(
 ): Promise<Sign | undefined> {
 	const { startNanos } = moment.recording;
 	const test = withoutInspection(moment.recording.test);
-	const { options, workload } = test;
+	const { options } = test;
 	const tour = new Tour(
-		options,
-		workload,
+		test,
 		{
 			work: new Work(moment.work, [...past.events]),
 			completions: past.completions,
@@ -72,7 +71,7 @@ async function runRecovery(
 		resumesAt: { startNanos, time: past.restartedAt },
 	});
 	try {
-		await driveTest(test, plan, cluster, {
+		const driven = await driveTest(test, plan, cluster, {
 			recordEvent: (event) => void recorded.history.append(event),
 			recordFault(event) {
 				if (event.type !== 'refused') recorded.faults.push({ ...event, id: event.id + past.faults.length });
@@ -80,7 +79,7 @@ async function runRecovery(
 			signal: environment.signal,
 			onDeployed: undefined,
 		});
-		return whyIncomplete(tour, cluster);
+		return signOfEnd(tour, cluster, driven);
 	} finally {
 		await cluster.shutdown();
 	}

@@ -1,6 +1,8 @@
 import { type CheckerInput, maskError, type NodeId } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
+import type { Driven } from '../drive/drive-test.ts';
+import { finalChecksName } from '../drive/final-checks.ts';
 import { check } from '../judge/check.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { StartLimit } from '../steps/step.ts';
@@ -45,9 +47,10 @@ export function quickStartLimit(startNanos: number): StartLimit {
 	return { waitMs: Math.max(startMsMin, (startFactor * startNanos) / 1e6), failedStarts: failedStartsMax };
 }
 
-/** Why a tour has ended early; undefined if it is complete. */
-export function whyIncomplete(tour: Tour, cluster: Cluster): Sign | undefined {
-	if (tour.isComplete) return undefined;
+/** Why a tour has ended early, or which final check has failed; undefined if all is well. */
+export function signOfEnd(tour: Tour, cluster: Cluster, { finalChecks }: Driven): Sign | undefined {
+	const [failed] = finalChecks?.anomalies ?? [];
+	if (tour.isComplete) return failed && { checker: finalChecksName, type: failed.type, message: failed.message };
 	const [starting] = cluster.startingNodes().keys();
 	if (cluster.hasStarted !== false && starting === undefined)
 		return { checker: 'recovery', type: 'no-recovery', message: 'The node started, but operations kept failing' };
@@ -65,7 +68,7 @@ function startErrorOf(cluster: Cluster, node: NodeId): string {
 /**
  * Drives a tour, and checks what it has recorded. A failure of the program is a suspicion, not an error.
  *
- * @param drive fills `recorded`, and returns the result of `whyIncomplete`
+ * @param drive fills `recorded`, and returns the result of `signOfEnd`
  */
 export async function suspicionOf(
 	test: PreparedTest,

@@ -28,11 +28,9 @@ export interface TestPlan {
 }
 
 /** The plan of a run with `--steps`. */
-export function planTour(
-	{ options, workload, nemeses, schedule: planned }: PreparedTest,
-	startLimit?: StartLimit,
-): TestPlan & { readonly tour: Tour } {
-	const tour = new Tour(options, workload, undefined, startLimit);
+export function planTour(test: PreparedTest, startLimit?: StartLimit): TestPlan & { readonly tour: Tour } {
+	const { nemeses, schedule: planned } = test;
+	const tour = new Tour(test, undefined, startLimit);
 	const all = [...nemeses, ...(planned?.nemeses ?? []), ...tour.nemeses];
 	return { nemeses: all, generator: tour, tour, triggers: [], strikes: new Strikes(planned?.strikes), waiting: [] };
 }

@@ -34,14 +34,17 @@ export function* prepare(tour: TourContext, crashes: readonly Nemesis[]): TourSc
 	return true;
 }
 
-/** The life of a node without a fault at a place: operations, a kill, and a clean shutdown. */
+/** The life of each role without a fault at a place: operations, a kill, and a clean shutdown. */
 export function* life(tour: TourContext, operations: number): TourScript {
 	yield* operate(tour, operations);
 	yield { generator: sleepMs(idleMs) };
-	yield* restart(tour, 'kill', tour.node);
-	if (!(yield* startAndWrite(tour))) return false;
-	yield* operate(tour, fewOperations);
-	yield* restart(tour, 'stop', tour.node);
+	for (const [index, node] of tour.nodes.entries()) {
+		if (index > 0 && !(yield* startAndWrite(tour))) return false;
+		yield* restart(tour, 'kill', node);
+		if (!(yield* startAndWrite(tour))) return false;
+		yield* operate(tour, fewOperations);
+		yield* restart(tour, 'stop', node);
+	}
 	return yield* lastStart(tour);
 }
 
@@ -59,7 +62,7 @@ export function* afterStrike(tour: TourContext, strike: Strike, strikes: StrikeL
 export function* resume(tour: TourContext): TourScript {
 	const { workload, options, work } = tour;
 	if (!work.hasBegun && workload.preparation === undefined) work.begin(workload.operations(options, []));
-	return yield* recovery(tour, 'kill', tour.node);
+	return yield* recovery(tour, 'kill', tour.nodes[0]!);
 }
 
 /** Checks that a node recovers: start, read, write, crash right after the acknowledgement, start, read. */

@@ -23,8 +23,8 @@ export interface TourContext {
 	readonly startLimit: StartLimit;
 	/** Whether to skip repeated reads and the last writes. A value that appears late then looks lost, so it must not accuse. */
 	readonly isQuick: boolean;
-	/** The node that the tour restarts until a fault strikes. */
-	readonly node: NodeId;
+	/** The nodes that the tour restarts until a fault strikes: one of each role. */
+	readonly nodes: readonly NodeId[];
 }
 
 /** When a tour stops waiting for a node that does not start. */

@@ -1,13 +1,14 @@
 import { nemesis, nothing, once } from '../../generator/index.ts';
-import {
-	type Generator,
-	type GeneratorContext,
-	type GeneratorEvent,
-	type Nemesis,
-	type Next,
-	nodesOf,
-	type TestOptions,
-	type Workload,
+import type {
+	Generator,
+	GeneratorContext,
+	GeneratorEvent,
+	Nemesis,
+	Next,
+	NodeId,
+	Program,
+	TestOptions,
+	Workload,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
@@ -16,6 +17,14 @@ import { afterStrike, life, prepare, resume, type TourScript } from './scripts.t
 import type { Script, StartLimit, Step, TourContext } from './step.ts';
 import { StrikeLog } from './strike-log.ts';
 import { Work } from './work.ts';
+
+/** The parts of a prepared test that a tour uses. */
+export interface TouredTest {
+	readonly options: TestOptions;
+	readonly workload: Workload;
+	readonly program: Program;
+	readonly nodes: readonly NodeId[];
+}
 
 /** Where a tour continues another run, on the disk that a crash has left. It then only checks the recovery. */
 export interface Resumption {
@@ -49,7 +58,7 @@ export class Tour implements Generator {
 	#step: Step = { generator: nothing };
 	#completions: GeneratorEvent[] = [];
 
-	constructor(options: TestOptions, workload: Workload, resumption?: Resumption, ownLimit?: StartLimit) {
+	constructor({ options, workload, program, nodes }: TouredTest, resumption?: Resumption, ownLimit?: StartLimit) {
 		const restarts = new Restarts();
 		this.#resumption = resumption;
 		this.#unheard = resumption?.completions ?? [];
@@ -58,14 +67,15 @@ export class Tour implements Generator {
 		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes];
 		const waitMs = options.recoveryLimitMs ?? startWaitMs;
 		const startLimit = ownLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
-		const node = createRandom(options.seed, 'tour').pick(nodesOf(options));
+		const random = createRandom(options.seed, 'tour');
+		const roles = program.kind === 'roles' ? program.roles.filter(({ isExternal }) => !isExternal) : [{ nodes }];
 		this.#context = {
 			options,
 			workload,
 			work: this.work,
 			restarts,
 			startLimit,
-			node,
+			nodes: roles.map((role) => random.pick(role.nodes)),
 			isQuick: resumption !== undefined,
 		};
 	}

@@ -1,6 +1,7 @@
 import type { Completion, Invocation } from '../history/operation.ts';
 import type { ClientId, Message, MessageBody, NodeId } from '../node/message.ts';
 import type { Random } from '../random.ts';
+import type { JsonValue } from '../support/json.ts';
 import type { Address } from './address.ts';
 import type { ByteConnection, SendRequest } from './connection.ts';
 
@@ -54,6 +55,8 @@ export interface ClientContext {
 	/** The node that this process contacts first. Processes are spread evenly over the nodes. */
 	readonly home: NodeId;
 	readonly random: Random;
+	/** State that all clients of a run share; initially empty. */
+	readonly notes: Map<string, JsonValue>;
 	/** The controller's timeout for one operation, in milliseconds. */
 	readonly operationTimeoutMs: number;
 	/** Sends an HTTP request to a server (`ServerProgram`), in the simulation and in containers alike. */

@@ -63,6 +63,8 @@ export function defineSystem(definition: SystemDefinition): System {
 		defaultWorkload: workloads[0]?.name ?? 'default',
 		nemeses: ['swarm'],
 		mutants: [],
+		// A swarm draws its load from the defaults of the system.
+		...(workloads.length === 1 && workloads[0]?.defaults && { defaults: workloads[0].defaults }),
 		...rest,
 		...ownSizeOf(rest),
 		workloads,

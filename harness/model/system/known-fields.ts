@@ -20,6 +20,7 @@ const system: Fields<SystemDefinition> = {
 	nodes: true,
 	createNode: true,
 	bootstrap: true,
+	finalChecks: true,
 	createClient: true,
 	loadClient: true,
 	workloads: true,

@@ -34,6 +34,11 @@ export interface System extends HasProgram {
 	 * cluster. If it rejects or takes more than 60 s, the run ends with an error and without a verdict.
 	 */
 	bootstrap?(context: ScriptContext): Promise<unknown>;
+	/**
+	 * Checks of the final state, by a sentence that says what must hold. Each returns what violates it, such as the rows
+	 * of a query. It runs after the final operations, and is retried for 60 s until its list is empty.
+	 */
+	readonly finalChecks?: Readonly<Record<string, (context: ScriptContext) => Promise<readonly unknown[]>>>;
 	/** The client of every workload that does not define its own. */
 	readonly createClient: CreateClient;
 	/**

@@ -26,6 +26,7 @@ class Bench {
 			process: 0,
 			nodes: ['n1', 'n2', 'n3'],
 			home: 'n1',
+			notes: new Map(),
 			random: fixedRandom,
 			...noNetwork,
 			operationTimeoutMs: 1000,

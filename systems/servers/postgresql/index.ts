@@ -23,6 +23,9 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 		name: isolation === 'serializable' ? 'postgresql' : `postgresql-${isolation.replace(' ', '-')}`,
 		description: `PostgreSQL 15, one server or a primary with replicas: transactions under ${isolation}`,
 		program: postgresqlServer({ isolation, synchronousCommit: 'on' }),
+		...(isolation === 'serializable' && {
+			dependencyProgram: postgresqlServer({ isolation: 'read committed', synchronousCommit: 'on' }),
+		}),
 		nodeCount: 1,
 		loadClient,
 		createClient: postgresqlClient,

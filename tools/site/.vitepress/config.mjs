@@ -42,6 +42,7 @@ export default defineConfig({
 				'Your service': '/docs/test-your-service',
 				'Systems in TypeScript': '/systems/',
 				'Servers and clusters': '/docs/real-systems',
+				Deployments: '/docs/deployments',
 				Faults: '/docs/faults',
 				Checkers: '/checkers/',
 			}),

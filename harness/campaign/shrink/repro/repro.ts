@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
+import { finalChecksName } from '../../../controller/drive/final-checks.ts';
 import { formatStep } from '../../../controller/explain/build-story.ts';
 import { withHostFiles } from '../../../controller/identity/host-files.ts';
 import { identitySchema } from '../../../controller/identity/identity-schema.ts';
@@ -308,6 +309,7 @@ export function assertRunnable(file: string, repro: Repro, registry: Registry): 
 			'invariants',
 			'programs',
 			'recovery',
+			finalChecksName,
 		];
 		if (judges.includes(checker)) return;
 		throw new UsageError(
