@@ -26,6 +26,7 @@ import { EventStarvedError, RuntimeError } from '../runtimes/runtime-error.ts';
 import { hostProcessor } from '../runtimes/shared/host/processor.ts';
 import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
 import { assertDeterministic, isDeterministic } from '../runtimes/simulation/deterministic-cluster.ts';
+import { type AfterRun, afterRunChecks, checkAfterRun } from './after-run/after-run.ts';
 import { bootstrap } from './drive/bootstrap.ts';
 import { AbortedError, type Driven, driveTest } from './drive/drive-test.ts';
 import { explainRun } from './explain/explain-run.ts';
@@ -160,6 +161,7 @@ async function runOnce(
 	let driven: Driven | ProgramFailure;
 	let invariants: InvariantReport | null;
 	let recoveryOutcome: RecoveryOutcome | undefined;
+	let afterRun: AfterRun = { results: {} };
 	try {
 		driven = await driveTest(test, plan, cluster, {
 			recordEvent: (event) => recorder.recordEvent(event),
@@ -182,6 +184,12 @@ async function runOnce(
 				environment.signal,
 				plan.tour?.isComplete === false,
 			);
+		const operator = 'error' in driven ? undefined : driven.operator;
+		const hasRecovered = (recoveryOutcome?.end ?? 'recovered') === 'recovered' && plan.tour?.isComplete !== false;
+		if (operator !== undefined && hasRecovered && options.heal !== 'quorum' && environment.schedule === undefined) {
+			const { signal } = environment;
+			afterRun = await checkAfterRun({ system, cluster, operator, history: recorder.history, signal }, isWanted);
+		}
 	} finally {
 		await storeAndShutDown(cluster, folder, environment);
 	}
@@ -194,7 +202,7 @@ async function runOnce(
 		'error' in driven
 			? { programs: judgeProgram(driven, test, faults) }
 			: hasStarted
-				? await judgeHistory(driven, test, recorder, environment, control)
+				? { ...(await judgeHistory(driven, test, recorder, environment, control)), ...afterRun.results }
 				: {};
 	const unconfirmed = {
 		...passedByDefault(environment.checkers),
@@ -230,6 +238,8 @@ async function runOnce(
 		...(story.length > 0 && { story }),
 		millis: Math.round(performance.now() - startedAt),
 	};
+	// A failure of the system may be why the action fails, and matters more.
+	if (afterRun.brokenAction !== undefined && verdict.valid === true) throw afterRun.brokenAction;
 	const kept = folder && { directory: folder.path, trace: () => cluster.trace() };
 	const call = environment.callOf && { call: environment.callOf(options) };
 	const { versions } = record;
@@ -259,9 +269,9 @@ async function runOnce(
 	return run;
 }
 
-/** `programs` and `recovery` appear in a verdict only if they fail, unless they were asked for by name, as a repro does. */
+/** These results may be absent from a verdict that passes, unless they were asked for by name, as a repro does. */
 function passedByDefault(checkers: readonly string[] = []): Verdict['checkers'] {
-	const names = checkers.filter((name) => name === 'programs' || name === 'recovery');
+	const names = checkers.filter((name) => ['programs', 'recovery', ...afterRunChecks].includes(name));
 	return Object.fromEntries(names.map((name) => [name, { valid: true, anomalies: [], millis: 0 }]));
 }
 

@@ -73,6 +73,7 @@ export { createRpcClient } from './client/rpc-client.ts';
 export type { ScriptContext } from './client/script.ts';
 export type { Distribution } from './fault/distribution.ts';
 export type {
+	ActionFault,
 	AimedFault,
 	ClockFault,
 	ClusterFault,
@@ -263,6 +264,8 @@ export { didYouMean, findByName, nearestOf, UsageError, unknownOperation } from 
 export { asJson, canonicalJson, isSameJson, type JsonValue, mapStrings } from './support/json.ts';
 export * as shape from './support/shape.ts';
 export { startTimer, timerMsMax } from './support/timer.ts';
+export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, ReplicaState } from './system/actions.ts';
+export { actionNemesesOf, actionOf, nemesesFor, nodesOfAction } from './system/actions.ts';
 export {
 	type ComposePart,
 	type ComposeProject,

@@ -30,6 +30,7 @@ export { type ErrorBody, errorCodes, isError, type Message, type MessageBody, ty
 export type { CreateNode, Inspection, NodeContext, NodeProgram, Storage } from './node/node.ts';
 export type { Random } from './random.ts';
 export type { JsonValue } from './support/json.ts';
+export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, ReplicaState } from './system/actions.ts';
 export type { Place, ServerProgram } from './system/program.ts';
 export type { CommandRole, RoleDefinition, RoleDefinitions, ServerRole } from './system/role-definition.ts';
 export type { Mutant, System, Workload, WorkloadOptions } from './system/system.ts';

@@ -54,6 +54,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	twins: 'These nodes run twice under one name. Some nodes and clients know one twin, the rest the other.',
 	'member-remove': 'The nodes leave the cluster. They join it again when the fault is healed.',
 	'member-replace': 'The nodes leave the cluster, and return as new members with empty disks.',
+	action: 'An operator runs an action of the system on this node.',
 	burst: 'Clients send operations faster.',
 	'client-slow': 'Some clients receive replies late.',
 	'client-crash': 'Some clients crash during an operation, so its outcome is unknown.',
@@ -128,6 +129,8 @@ function describeParameters(fault: Fault): string {
 			return `${fault.conduct} in ${percentOf(fault.share)} of messages to ${[...fault.peers, 'clients'].join(' ')}`;
 		case 'twins':
 			return `twins for ${fault.peers.join(' ')} and some clients`;
+		case 'action':
+			return fault.name;
 		case 'burst':
 			return `${fault.factor}× the rate`;
 		case 'client-slow':

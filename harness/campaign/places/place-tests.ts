@@ -5,6 +5,7 @@ import {
 	type EffectKind,
 	type FaultKind,
 	findNemesis,
+	nemesesFor,
 	nodesOf,
 	type PlacesMode,
 	placeTestOf,
@@ -76,7 +77,7 @@ function effectKindsOf(options: TestOptions, mix: readonly string[] | null, regi
 	const names = mix ?? workload.nemeses ?? system.nemeses;
 	const nemeses = names.includes(swarmName)
 		? registry.nemeses
-		: names.map((name) => findNemesis(registry.nemeses, name, nodesOf(options)));
+		: names.map((name) => findNemesis(nemesesFor(system, registry.nemeses), name, nodesOf(options)));
 	if (!nemeses.some(({ kinds }) => kinds.includes('crash') || kinds.includes('crash-loop'))) return [];
 	const cutsPower = nemeses.some((nemesis) => nemesis.cutsPower || nemesis.withoutPowerFailures !== undefined);
 	return [

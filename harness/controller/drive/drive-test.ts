@@ -19,8 +19,10 @@ import { Failover } from '../faults/failover.ts';
 import { FaultInjector } from '../faults/fault-injector.ts';
 import { MembershipChanges } from '../faults/membership-changes.ts';
 import { NemesisProcess } from '../faults/nemesis-process.ts';
+import { Operator } from '../faults/operator.ts';
 import { Recovery } from '../faults/recovery.ts';
 import { RefusalWatch } from '../faults/refusal-watch.ts';
+import { RunningActions } from '../faults/running-actions.ts';
 import { Strikes } from '../faults/strikes.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
@@ -53,6 +55,8 @@ export interface Driven {
 	readonly quorumHealedAt: number | undefined;
 	/** Absent if the system has no `finalChecks`, or did not recover. */
 	readonly finalChecks?: CheckerResult | undefined;
+	/** It knows which actions have succeeded. Absent if the cluster did not start. */
+	readonly operator?: Operator;
 }
 
 /** Runs the operations and faults of a test plan until all are done. It runs none if the cluster has not started. */
@@ -96,8 +100,10 @@ export async function driveTest(
 		}
 		recordFault(event);
 		tour?.strikes.hearFault(event);
+		tour?.actions.hearFault(event);
 		reconnection?.hear(event);
 	};
+	const operator = new Operator(system, cluster, failed);
 	const nemesisProcess = new NemesisProcess(
 		cluster,
 		targetsOf(program, nodes),
@@ -107,6 +113,7 @@ export async function driveTest(
 		recovery,
 		failover,
 		strikes,
+		new RunningActions(operator, cluster.clock, record),
 		record,
 	);
 	const usage = new UsageMeter(cluster, nemeses.length === 0);
@@ -182,6 +189,7 @@ export async function driveTest(
 			),
 			...withoutEffect(cluster, options),
 		],
+		operator,
 		messagesBetweenNodes: cluster.messagesBetweenNodes(),
 		// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),

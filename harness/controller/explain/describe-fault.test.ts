@@ -129,6 +129,7 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'n1 gets EIO when it reads wal in its recovery',
 		'later syscalls of n1 work again',
 	],
+	[{ kind: 'action', name: 'vacuum', nodes: ['n1'] }, 'an operator starts `vacuum` on n1', '`vacuum` on n1 ends'],
 	[{ kind: 'client-crash', share: 0.25 }, '25% of the clients crash during an operation', 'clients stop crashing'],
 ];
 

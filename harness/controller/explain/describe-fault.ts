@@ -12,10 +12,10 @@ import {
 import { countOf, listOf, percentOf } from '../../model/support/words.ts';
 
 /** Describes the start or end of a fault as an event: `n1 is cut off`, `n2 and n3 restart`. */
-export function describeFault({ type, fault, fileSystems = {} }: FaultEvent, nodes: readonly NodeId[]): string {
+export function describeFault({ type, fault, error, fileSystems = {} }: FaultEvent, nodes: readonly NodeId[]): string {
 	return type === 'inject'
 		? describeInjection(fault, nodes) + describeFileSystems(fileSystems)
-		: describeHealing(fault, nodes);
+		: describeHealing(fault, nodes) + (error === undefined ? '' : ` without success: ${error}`);
 }
 
 /** ` (possible on ext4 and XFS)`, or ` (possible for n1 on ext4; for n2 on XFS)` if the nodes differ. */
@@ -86,6 +86,8 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 			return these(fault, 'leaves the cluster', 'leave the cluster');
 		case 'member-replace':
 			return `${these(fault, 'leaves', 'leave')} the cluster, and will return with an empty disk`;
+		case 'action':
+			return `an operator starts \`${fault.name}\` on ${listOf(fault.nodes)}`;
 		case 'burst':
 			return `clients send operations ${fault.factor} times as fast`;
 		case 'client-slow':
@@ -141,6 +143,8 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 			return these(fault, 'is added to the cluster again', 'are added to the cluster again');
 		case 'member-replace':
 			return these(fault, 'has been replaced', 'have been replaced');
+		case 'action':
+			return `\`${fault.name}\` on ${listOf(fault.nodes)} ends`;
 		case 'burst':
 			return 'clients send operations at the normal rate again';
 		case 'client-slow':

@@ -1,6 +1,7 @@
 import type { Delays, Nemesis, Registry, System } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
+import { possibleActions } from './draw-actions.ts';
 import { findsTarget } from './finds-target.ts';
 import { drawSwarm, familyName, type Swarm, servedNemeses } from './swarm.ts';
 
@@ -30,7 +31,8 @@ const random: Strategy = {
 	explores: false,
 	draw(system, registry, runtime, _seed, nodeCount = system.nodeCount) {
 		const possible = servedNemeses(system, registry, runtime).filter((nemesis) => findsTarget(nemesis, nodeCount));
-		return { nemeses: generalNemeses(possible).map(({ name }) => name), nodeCount };
+		const faults = generalNemeses(possible).map(({ name }) => name);
+		return { nemeses: [...faults, ...possibleActions(system, nodeCount)], nodeCount };
 	},
 };
 

@@ -15,6 +15,7 @@ import {
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
+import { drawActions } from './draw-actions.ts';
 import { findsTarget } from './finds-target.ts';
 
 /** The name of the mix that is drawn for each seed. */
@@ -74,7 +75,8 @@ export function drawSwarm(
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
 	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
-	return { nemeses: full.map(({ name }) => name), nodeCount, ...drawLoad(system, seed) };
+	const nemeses = [...full.map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
+	return { nemeses, nodeCount, ...drawLoad(system, seed) };
 }
 
 /** Adds a kill or a power failure if there is none: a server without peers has few bugs that show without a restart. */

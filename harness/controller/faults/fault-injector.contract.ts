@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { Fault, RepeatedFault } from '../../model/index.ts';
+import type { RepeatedFault } from '../../model/index.ts';
 import { deploymentOf, newRunId } from '../../runtimes/contract/node-programs.ts';
 import { Session } from '../../runtimes/contract/session.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { Load } from '../clients/load.ts';
-import { FaultInjector } from './fault-injector.ts';
+import { FaultInjector, type InjectedFault } from './fault-injector.ts';
 
 /** The effect of repeated faults, such as crash loops, on real nodes. */
 export function describeRepeatedFaults(runtime: Runtime): void {
@@ -28,7 +28,7 @@ export function describeRepeatedFaults(runtime: Runtime): void {
 			expect(errors).toEqual([]);
 		});
 
-		const during = async (fault: Fault, then: () => Promise<void>): Promise<void> => {
+		const during = async (fault: InjectedFault, then: () => Promise<void>): Promise<void> => {
 			await session.cluster.drive((finish) =>
 				injector.inject(fault, (outcome) => finish(outcome === 'not-now' ? new Error(outcome) : outcome)),
 			);

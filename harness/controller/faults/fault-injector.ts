@@ -1,4 +1,5 @@
 import {
+	type ActionFault,
 	type Fault,
 	isClusterFault,
 	type LoadFault,
@@ -10,6 +11,9 @@ import type { Load } from '../clients/load.ts';
 import { FaultCycle } from './fault-cycle.ts';
 import type { InjectDone, MembershipChanges } from './membership-changes.ts';
 
+/** A fault that lasts until it is healed. */
+export type InjectedFault = Exclude<Fault, ActionFault>;
+
 export interface FaultInjectorEnvironment {
 	readonly cluster: Cluster;
 	readonly load: Load;
@@ -19,7 +23,7 @@ export interface FaultInjectorEnvironment {
 	readonly failed: (error: Error) => void;
 }
 
-/** Injects and heals all kinds of faults: cluster faults, composite faults and load faults. */
+/** Injects and heals cluster faults, composite faults and load faults. */
 export class FaultInjector {
 	readonly #cluster: Cluster;
 	readonly #load: Load;
@@ -34,7 +38,7 @@ export class FaultInjector {
 		this.#failed = failed;
 	}
 
-	inject(fault: Fault, done: InjectDone): void {
+	inject(fault: InjectedFault, done: InjectDone): void {
 		if (isClusterFault(fault)) this.#cluster.inject(fault, done);
 		else if (isRepeated(fault)) this.#begin(fault, done);
 		else if (isLoad(fault)) {
@@ -44,7 +48,7 @@ export class FaultInjector {
 		else this.#membership.inject(fault, done);
 	}
 
-	heal(fault: Fault, done: FaultDone): void {
+	heal(fault: InjectedFault, done: FaultDone): void {
 		if (isClusterFault(fault)) this.#cluster.heal(fault, done);
 		else if (isRepeated(fault)) this.#end(fault, done);
 		else if (isLoad(fault)) {

@@ -1,6 +1,5 @@
 import {
 	type ClusterView,
-	type Fault,
 	type FaultEvent,
 	findByName,
 	isAimed,
@@ -13,8 +12,9 @@ import {
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Failover } from './failover.ts';
-import type { FaultInjector } from './fault-injector.ts';
+import type { FaultInjector, InjectedFault } from './fault-injector.ts';
 import type { Recovery } from './recovery.ts';
+import type { RunningActions } from './running-actions.ts';
 import type { Strikes } from './strikes.ts';
 
 /** The outcome of an operation that injects or heals faults. A fault that is `still-needed` is not healed yet. */
@@ -24,13 +24,14 @@ interface ActiveFault {
 	readonly id: number;
 	/** The name of the nemesis. */
 	readonly name: string;
-	readonly fault: Fault;
+	readonly fault: InjectedFault;
 }
 
 /**
  * Executes the operations of the nemesis process: `inject` asks a nemesis for a fault and injects it, `heal` heals
  * the active fault of this nemesis, `heal-all` heals every fault, and `heal-others` heals all faults of other
  * nemeses. It records the faults as they took effect. A fault at a place is only armed by `inject`: see `Strikes`.
+ * An action is only started, and ends by itself: see `RunningActions`.
  */
 export class NemesisProcess {
 	readonly #cluster: Cluster;
@@ -42,6 +43,7 @@ export class NemesisProcess {
 	readonly #recovery: Recovery;
 	readonly #failover: Failover;
 	readonly #strikes: Strikes;
+	readonly #actions: RunningActions;
 	#traitors: readonly NodeId[] | undefined;
 	readonly #record: (event: FaultEvent | RefusedFault) => void;
 	readonly #active = new Map<string, ActiveFault>();
@@ -65,6 +67,7 @@ export class NemesisProcess {
 		recovery: Recovery,
 		failover: Failover,
 		strikes: Strikes,
+		actions: RunningActions,
 		record: (event: FaultEvent | RefusedFault) => void,
 	) {
 		this.#cluster = cluster;
@@ -76,6 +79,7 @@ export class NemesisProcess {
 		this.#recovery = recovery;
 		this.#failover = failover;
 		this.#strikes = strikes;
+		this.#actions = actions;
 		this.#record = record;
 	}
 
@@ -101,7 +105,7 @@ export class NemesisProcess {
 
 	#inject(name: string, key: string, done: (outcome: NemesisOutcome) => void): void {
 		const nemesis = findByName(this.#nemeses, name, 'nemesis of this run');
-		const isFree = !this.#ended && !this.#active.has(key) && !this.#underWay.has(key);
+		const isFree = !this.#ended && !this.#active.has(key) && !this.#underWay.has(key) && !this.#actions.has(key);
 		const mayStrike =
 			isFree && this.#failover.permits(nemesis) && this.#recovery.permits(nemesis, this.#cluster.clock.now());
 		const view = this.#viewFor(nemesis);
@@ -115,23 +119,29 @@ export class NemesisProcess {
 			done('done');
 			return;
 		}
-		this.#underWay.add(key);
 		const leader = leaderOf(view);
 		const order = { nemesis: name, fault, ...(leader !== undefined && { leader }) };
 		const orderedAt = this.#cluster.clock.now();
+		if (fault.kind === 'action') {
+			this.#injected.add(name);
+			this.#actions.start(key, { time: orderedAt, type: 'inject', id: this.#strikes.nextId(), ...order, fault });
+			done('done');
+			return;
+		}
+		this.#underWay.add(key);
 		this.#injector.inject(fault, (error) => {
 			this.#underWay.delete(key);
 			const time = this.#cluster.clock.now();
 			const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
 			const details = { ...(time > orderedAt && { orderedAt }), ...(fileSystems && { fileSystems }) };
-			if (error === undefined) this.#injectedNow(key, { time, ...order, ...details });
+			if (error === undefined) this.#injectedNow(key, { time, ...order, fault, ...details });
 			if (error === 'not-now' && time > orderedAt) this.#record({ time, type: 'refused', ...order, orderedAt });
 			done(error === undefined ? 'done' : error === 'not-now' ? 'nothing-to-do' : error);
 			this.#settled();
 		});
 	}
 
-	#injectedNow(key: string, { time, ...order }: Omit<FaultEvent, 'type' | 'id'>): void {
+	#injectedNow(key: string, { time, ...order }: Omit<FaultEvent, 'type' | 'id'> & Pick<ActiveFault, 'fault'>): void {
 		const { nemesis: name, fault } = order;
 		const id = this.#strikes.nextId();
 		const others = [...this.#active.values()].map((active) => active.fault);
@@ -184,6 +194,7 @@ export class NemesisProcess {
 	 */
 	#healAll(done: (outcome: NemesisOutcome) => void, except?: string): void {
 		this.#ended = true;
+		this.#actions.endAll();
 		this.#strikes.end();
 		const healRest = (): void =>
 			this.#heal(

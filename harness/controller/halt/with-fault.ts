@@ -1,8 +1,10 @@
 import {
 	type Fault,
 	findNemesis,
+	nemesesFor,
 	type Scenario,
 	type ScenarioFault,
+	systemOf,
 	type TestOptions,
 	UsageError,
 } from '../../model/index.ts';
@@ -43,7 +45,7 @@ function scenarioWith(
 	{ registry, runtime }: RunEnvironment,
 ): Scenario {
 	const atMs = halt.time / 1e6;
-	const names = registry.nemeses.map(({ name }) => name);
+	const names = nemesesFor(systemOf(registry, options), registry.nemeses).map(({ name }) => name);
 	const [{ action }] = parseSchedule(statement, halt.cluster.nodes, names) as [Statement];
 	if (action.kind === 'heal') return healed(scenario, atMs, kindsOf(action.what, registry));
 	const { scenario: _, ...others } = options;

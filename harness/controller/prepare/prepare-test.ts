@@ -1,4 +1,5 @@
 import {
+	actionOf,
 	addSecretVariables,
 	type CreateClient,
 	externalNodesOf,
@@ -8,7 +9,9 @@ import {
 	isAimed,
 	type Nemesis,
 	type NodeId,
+	nemesesFor,
 	nodesOf,
+	nodesOfAction,
 	programTraitsOf,
 	type Registry,
 	type System,
@@ -61,6 +64,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	assertRuns(system, program, registry, runtime);
 	const checkers = withRecoveryLimit(workload.checkers, options.recoveryLimitMs);
 	const createClient = workload.createClient ?? system.createClient;
+	const known = nemesesFor(system, registry.nemeses);
 	const test: PreparedTest = {
 		options,
 		system,
@@ -70,13 +74,14 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		workload,
 		createClient: workload.wrapClient?.(createClient) ?? createClient,
 		nemeses: options.nemeses
-			.map((name) => findNemesis(registry.nemeses, name, nodesOf(options)))
+			.map((name) => findNemesis(known, name, nodesOf(options)))
 			.map((nemesis) => servedPart(nemesis, program, runtime)),
-		schedule: scheduleOf(options, registry, (nemesis) => servedPart(nemesis, program, runtime)),
+		schedule: scheduleOf(options, known, (nemesis) => servedPart(nemesis, program, runtime)),
 		checks: prepareChecks(checkers, registry),
 		recoveryLimitMs: recoveryLimitOf(checkers),
 	};
 	assertTime(test, runtime, registry);
+	assertActions(test);
 	if (options.steps !== undefined) assertSteps(test, runtime);
 	assertPlaces(test, runtime);
 	if (test.schedule !== undefined) assertSeen(test.schedule, program, runtime);
@@ -93,13 +98,14 @@ export function partsOf(options: TestOptions, registry: Registry): { system: Sys
 
 function scheduleOf(
 	options: TestOptions,
-	registry: Registry,
+	nemeses: readonly Nemesis[],
 	servedPartOf: (nemesis: Nemesis) => Nemesis,
 ): PlannedSchedule | undefined {
 	const { schedule, scenario, timeMs } = options;
 	if (schedule === undefined || scenario !== undefined) return undefined;
-	const names = registry.nemeses.map(({ name }) => name);
-	return planSchedule(parseSchedule(schedule, nodesOf(options), names), registry.nemeses.map(servedPartOf), timeMs);
+	const names = nemeses.map(({ name }) => name);
+	const actions = nemeses.filter(({ kinds }) => kinds.includes('action')).map(({ name }) => name);
+	return planSchedule(parseSchedule(schedule, nodesOf(options), names, actions), nemeses.map(servedPartOf), timeMs);
 }
 
 /**
@@ -143,6 +149,22 @@ function assertTime(
 	throw new UsageError(
 		`The runtime \`${name}\` cannot run the system \`${system.name}\`: ${createClient.needsRealTime}.${adviseOtherRuntimes(program, name, builtIn)}`,
 	);
+}
+
+function assertActions({ system, program, nodes, options }: PreparedTest): void {
+	for (const { fault } of options.scenario?.faults ?? []) if (fault.kind === 'action') actionOf(system, fault.name);
+	const replicas = system.replicaData;
+	if (replicas !== undefined && nodesOfAction(replicas, nodes).length === 0)
+		throw new UsageError(`Expected \`role\` of \`replicaData\` to name a role, got \`${replicas.role}\``);
+	for (const name of Object.keys(system.actions ?? {})) {
+		if (!programTraitsOf(program).hasAddresses)
+			throw new UsageError(`The action \`${name}\` cannot reach \`${system.name}\`, because its nodes have no port`);
+		const action = actionOf(system, name);
+		if (nodesOfAction(action, nodes).length > 0) continue;
+		throw new UsageError(
+			`Expected \`role\` of the action \`${name}\` to name some of the nodes ${nodes.join(', ')}, got \`${action.role}\``,
+		);
+	}
 }
 
 function assertSteps({ options, program, system, schedule }: PreparedTest, { name, traits }: Runtime): void {

@@ -7,6 +7,7 @@ import {
 	findByName,
 	findNemesis,
 	mayHaveOptionsInName,
+	nemesesFor,
 	ownNodesOf,
 	type Program,
 	programOf,
@@ -57,7 +58,7 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 	const named = nemesesOf(given, system, workload);
 	const nodeCount = nodes?.length ?? nodeCountOf(given, system, workload);
 	const needsPeers = (name: string): boolean => {
-		const { kinds } = findNemesis(registry.nemeses, name, nodes);
+		const { kinds } = findNemesis(nemesesFor(system, registry.nemeses), name, nodes);
 		return kinds.length > 0 && kinds.every((kind) => familyOf(kind) === 'network');
 	};
 	// The default mix is meant for the system's own cluster size.

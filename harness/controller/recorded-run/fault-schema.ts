@@ -66,6 +66,7 @@ const fields = {
 	twins: { nodes, peers: z.array(nodeSchema) },
 	'member-remove': { nodes },
 	'member-replace': { nodes },
+	action: { name: z.string(), nodes: nodes.max(1) },
 	burst: { factor: z.number().positive() },
 	'client-slow': { share: probability, delay: distribution },
 	'client-crash': { share: probability },

@@ -28,9 +28,15 @@ import { positionIn, type Token, tokensOf } from './tokens.ts';
  *
  * @param nodes the nodes with custom names
  * @param nemeses the names of all actions other than `heal` and `cut`; by default any word is one
+ * @param brief those of them that end by themselves, and so need no duration
  */
-export function parseSchedule(text: string, nodes: readonly NodeId[] = [], nemeses?: readonly string[]): FaultSchedule {
-	const parser = new Parser(text, nodes, nemeses);
+export function parseSchedule(
+	text: string,
+	nodes: readonly NodeId[] = [],
+	nemeses?: readonly string[],
+	brief: readonly string[] = [],
+): FaultSchedule {
+	const parser = new Parser(text, nodes, nemeses, brief);
 	const schedule = parser.schedule();
 	if (schedule.length === 0)
 		throw new UsageError('The schedule is empty: expected something like `at 5s crash n1 for 2s`');
@@ -44,13 +50,20 @@ class Parser {
 	readonly #text: string;
 	readonly #nodes: readonly NodeId[];
 	readonly #nemeses: readonly string[] | undefined;
+	readonly #brief: readonly string[];
 	readonly #tokens: readonly Token[];
 	#next = 0;
 
-	constructor(text: string, nodes: readonly NodeId[], nemeses: readonly string[] | undefined) {
+	constructor(
+		text: string,
+		nodes: readonly NodeId[],
+		nemeses: readonly string[] | undefined,
+		brief: readonly string[],
+	) {
 		this.#text = text;
 		this.#nodes = nodes;
 		this.#nemeses = nemeses;
+		this.#brief = brief;
 		this.#tokens = tokensOf(text, nodes);
 	}
 
@@ -229,6 +242,7 @@ class Parser {
 	/** A repeated fault without an end could not be injected again. */
 	#assertLasting(timing: Timing, action: Action, first: Token): void {
 		if (timing.kind === 'at' || action.kind === 'heal') return;
+		if (action.kind === 'nemesis' && this.#brief.includes(action.name)) return;
 		const where = positionIn(this.#text, first.start);
 		if (action.forMs === undefined) {
 			throw new UsageError(

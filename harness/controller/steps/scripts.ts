@@ -1,4 +1,4 @@
-import { clients, nothing, sleepMs, timeLimitMs } from '../../generator/index.ts';
+import { clients, nemesis, nothing, once, sleepMs, timeLimitMs } from '../../generator/index.ts';
 import type { Nemesis, NodeId } from '../../model/index.ts';
 import { idleCrashes } from '../faults/idle-crashes.ts';
 import { awaitStart, until } from './await-start.ts';
@@ -34,7 +34,7 @@ export function* prepare(tour: TourContext, crashes: readonly Nemesis[]): TourSc
 	return true;
 }
 
-/** The life of each role without a fault at a place: operations, a kill, and a clean shutdown. */
+/** The life of each role without a fault at a place: operations, a kill, the actions of an operator, and a clean shutdown. */
 export function* life(tour: TourContext, operations: number): TourScript {
 	yield* operate(tour, operations);
 	yield { generator: sleepMs(idleMs) };
@@ -43,6 +43,7 @@ export function* life(tour: TourContext, operations: number): TourScript {
 		yield* restart(tour, 'kill', node);
 		if (!(yield* startAndWrite(tour))) return false;
 		yield* operate(tour, fewOperations);
+		if (index === 0) yield* act(tour);
 		yield* restart(tour, 'stop', node);
 	}
 	return yield* lastStart(tour);
@@ -70,6 +71,15 @@ function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScr
 	if (!(yield* startAndWrite(tour))) return false;
 	yield* restart(tour, crash, node);
 	return yield* lastStart(tour);
+}
+
+/** Runs each action that is possible. Operations follow, because an action may only start work in the background. */
+function* act(tour: TourContext): Script {
+	for (const { name } of tour.actions.nemeses) {
+		yield { generator: nemesis(once({ f: 'inject', value: name })) };
+		yield { generator: until(() => tour.actions.haveEnded) };
+		yield* operate(tour, fewOperations);
+	}
 }
 
 function* afterError(tour: TourContext, { fault: { at }, isAcknowledged }: Strike, node: NodeId): Script {

@@ -1,6 +1,7 @@
 import type { Generator, GeneratorEvent, NodeId, TestOptions, Workload } from '../../model/index.ts';
 import type { DeterministicCluster } from '../../runtimes/simulation/deterministic-cluster.ts';
 import type { Restarts } from './restarts.ts';
+import type { TourActions } from './tour-actions.ts';
 import type { Work } from './work.ts';
 
 /** One step of a tour. It begins when all operations of the previous step have completed. */
@@ -20,6 +21,7 @@ export interface TourContext {
 	readonly cluster: Pick<DeterministicCluster, 'unreadyNodes' | 'startingNodes' | 'startNanos'>;
 	readonly work: Work;
 	readonly restarts: Restarts;
+	readonly actions: TourActions;
 	readonly startLimit: StartLimit;
 	/** Whether to skip repeated reads and the last writes. A value that appears late then looks lost, so it must not accuse. */
 	readonly isQuick: boolean;

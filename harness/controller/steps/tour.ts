@@ -7,6 +7,7 @@ import type {
 	Next,
 	NodeId,
 	Program,
+	System,
 	TestOptions,
 	Workload,
 } from '../../model/index.ts';
@@ -16,12 +17,14 @@ import { Restarts } from './restarts.ts';
 import { afterStrike, life, prepare, resume, type TourScript } from './scripts.ts';
 import type { Script, StartLimit, Step, TourContext } from './step.ts';
 import { StrikeLog } from './strike-log.ts';
+import { TourActions } from './tour-actions.ts';
 import { Work } from './work.ts';
 
 /** The parts of a prepared test that a tour uses. */
 export interface TouredTest {
 	readonly options: TestOptions;
 	readonly workload: Workload;
+	readonly system: System;
 	readonly program: Program;
 	readonly nodes: readonly NodeId[];
 }
@@ -45,6 +48,8 @@ export class Tour implements Generator {
 	readonly work: Work;
 	/** The caller passes it the faults of the run. */
 	readonly strikes: StrikeLog = new StrikeLog();
+	/** The caller passes it the faults of the run. */
+	readonly actions: TourActions;
 	/** A run may use only some of them. */
 	readonly nemeses: readonly Nemesis[];
 	/** False if the tour has ended early, because the system did not recover. */
@@ -58,13 +63,18 @@ export class Tour implements Generator {
 	#step: Step = { generator: nothing };
 	#completions: GeneratorEvent[] = [];
 
-	constructor({ options, workload, program, nodes }: TouredTest, resumption?: Resumption, ownLimit?: StartLimit) {
+	constructor(
+		{ options, system, workload, program, nodes }: TouredTest,
+		resumption?: Resumption,
+		ownLimit?: StartLimit,
+	) {
 		const restarts = new Restarts();
 		this.#resumption = resumption;
 		this.#unheard = resumption?.completions ?? [];
 		this.work = resumption?.work ?? new Work();
 		this.#idleCrashes = workload.preparation === undefined ? [] : [idleKill, idlePowerFailure];
-		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes];
+		this.actions = new TourActions(system);
+		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes, ...this.actions.nemeses];
 		const waitMs = options.recoveryLimitMs ?? startWaitMs;
 		const startLimit = ownLimit ?? { waitMs, failedStarts: Number.POSITIVE_INFINITY };
 		const random = createRandom(options.seed, 'tour');
@@ -74,6 +84,7 @@ export class Tour implements Generator {
 			workload,
 			work: this.work,
 			restarts,
+			actions: this.actions,
 			startLimit,
 			nodes: roles.map((role) => random.pick(role.nodes)),
 			isQuick: resumption !== undefined,

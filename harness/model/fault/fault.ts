@@ -177,6 +177,13 @@ export type MembershipFault =
 	 */
 	| { readonly kind: 'member-replace'; readonly nodes: readonly NodeId[] };
 
+/** An operator runs one of `System.actions` on the only node of the fault. The fault ends when the action does. */
+export interface ActionFault {
+	readonly kind: 'action';
+	readonly name: string;
+	readonly nodes: readonly NodeId[];
+}
+
 /** Faults of clients. */
 export type LoadFault =
 	/** Clients start operations `factor` times as fast. */
@@ -193,7 +200,7 @@ export type LoadFault =
  * A fault lasts until it is healed. Faults can overlap: each is injected and healed separately, and a node that two
  * faults have stopped restarts when both are healed.
  */
-export type Fault = ClusterFault | RepeatedFault | MembershipFault | LoadFault;
+export type Fault = ClusterFault | RepeatedFault | MembershipFault | ActionFault | LoadFault;
 
 /** The kinds of faults. Nemeses declare the kinds that they inject, and runtimes the kinds that they support. */
 export type FaultKind = Fault['kind'];
@@ -201,7 +208,7 @@ export type FaultKind = Fault['kind'];
 export type ClusterFaultKind = ClusterFault['kind'];
 
 /** The families of faults. */
-export type FaultFamily = 'network' | 'process' | 'clock' | 'disk' | 'traitor' | 'membership' | 'load';
+export type FaultFamily = 'network' | 'process' | 'clock' | 'disk' | 'traitor' | 'membership' | 'operator' | 'load';
 
 /** Every kind of fault with its family. The compiler checks that the list is complete. */
 const families = {
@@ -232,6 +239,7 @@ const families = {
 	twins: 'traitor',
 	'member-remove': 'membership',
 	'member-replace': 'membership',
+	action: 'operator',
 	burst: 'load',
 	'client-slow': 'load',
 	'client-crash': 'load',
@@ -240,7 +248,7 @@ const families = {
 /** Every kind of fault. */
 export const faultKinds: readonly FaultKind[] = Object.keys(families) as FaultKind[];
 
-/** The family of a kind of fault: network, process, clock, disk, traitor, membership or load. */
+/** The family of a kind of fault: network, process, clock, disk, traitor, membership, operator or load. */
 export function familyOf(kind: FaultKind): FaultFamily {
 	return families[kind];
 }
@@ -259,6 +267,7 @@ const partsOfComposite = {
 	'clock-strobe': ['clock-step'],
 	'member-remove': ['crash'],
 	'member-replace': ['disk-wipe'],
+	action: [],
 	burst: [],
 	'client-slow': [],
 	'client-crash': [],
@@ -309,6 +318,8 @@ export interface FaultEvent {
 	readonly fault: Fault;
 	/** For an `inject`: the leader at that moment, if any. */
 	readonly leader?: NodeId;
+	/** For the `heal` of an action that did not succeed: why not. */
+	readonly error?: string;
 	/** For an `inject` that took time: when it began. */
 	readonly orderedAt?: number;
 	/**

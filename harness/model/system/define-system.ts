@@ -1,6 +1,7 @@
 import { createRpcClient } from '../client/rpc-client.ts';
 import type { CreateNode, NodeContext, NodeProgram } from '../node/node.ts';
 import { UsageError } from '../support/errors.ts';
+import { actionsOfRole, assertActions } from './actions.ts';
 import { assertMutantFields, assertProgramFields, assertSystemFields } from './known-fields.ts';
 import { type HasProgram, programOf } from './program.ts';
 import { ownNodesOf } from './program-traits.ts';
@@ -38,6 +39,7 @@ export function defineSystem(definition: SystemDefinition): System {
 	assertSystemFields(definition);
 	if ('nodes' in definition) return defineSystem(withRoles(definition));
 	if ('program' in definition) assertProgramFields(programOf({ name: definition.name, program: definition.program }));
+	assertActions(definition);
 	for (const mutant of definition.mutants ?? []) {
 		assertMutantFields(mutant);
 		assertProgramFields(programOf(mutant));
@@ -77,12 +79,16 @@ function withRoles({ nodes, ...definition }: SystemDefinition & { readonly nodes
 	if (other !== undefined)
 		throw new UsageError(`Expected \`${definition.name}\` to have either \`nodes\` or \`${other}\`, got both`);
 	const program = readRoles(nodes);
+	const inherited = [...knownServersOf(nodes)]
+		.filter(([role]) => program.roles.some(({ name, isExternal }) => name === role && !isExternal))
+		.map(([role, server]) => actionsOfRole(role, server));
 	const withClients = [definition, ...knownServersOf(nodes).values()];
 	return {
 		swarmNodeCounts: [program.roles.flatMap((role) => role.nodes).length],
 		...(program.roles.every(({ server }) => server.inspect === undefined) && { hasLeader: false }),
 		...definition,
 		program,
+		actions: Object.assign({}, ...inherited, definition.actions),
 		loadClient: () => Promise.all(withClients.map((one) => one.loadClient?.())),
 	};
 }

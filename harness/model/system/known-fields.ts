@@ -41,6 +41,8 @@ const system: Fields<SystemDefinition> = {
 	hasChecksums: true,
 	traitorsMax: true,
 	membership: true,
+	actions: true,
+	replicaData: true,
 	swarmNodeCounts: true,
 	firstNode: true,
 	services: true,

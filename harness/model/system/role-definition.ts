@@ -1,3 +1,4 @@
+import type { Actions } from './actions.ts';
 import type { HasProgram, Place, ServerProgram } from './program.ts';
 
 /** A server that Faultline knows how to start, such as `postgresql` from `faultline/systems`. */
@@ -7,6 +8,7 @@ export interface KnownServerSystem extends HasProgram {
 	readonly nodeCountMax?: number;
 	/** The program with the server's ordinary settings, if `program` has others for the tests of the server itself. */
 	readonly dependencyProgram?: ServerProgram;
+	readonly actions?: Actions;
 	loadClient?(): Promise<unknown>;
 }
 

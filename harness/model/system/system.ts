@@ -9,6 +9,7 @@ import type { MessageBody, NodeId } from '../node/message.ts';
 import type { CreateNode, Inspection } from '../node/node.ts';
 import type { TestOptions } from '../run/run.ts';
 import type { JsonValue } from '../support/json.ts';
+import type { Actions, ReplicaData } from './actions.ts';
 import type { SuspectedRun } from './control-run.ts';
 import type { HasProgram, ServerProgram } from './program.ts';
 
@@ -87,6 +88,10 @@ export interface System extends HasProgram {
 	traitorsMax?(nodeCount: number): number;
 	/** Operations that change the cluster's members. Without them, membership nemeses are not supported. */
 	readonly membership?: MembershipOperations;
+	/** What an operator does to the running system. Actions are scheduled, recorded and shrunk like faults: see docs/actions.md. */
+	readonly actions?: Actions;
+	/** After each run, all replicas must come to agree on this data. */
+	readonly replicaData?: ReplicaData;
 	/** The cluster sizes from which a swarm draws; default: three and `nodeCount`. */
 	readonly swarmNodeCounts?: readonly number[];
 	/** The number in the first node's name: 0 for `n0`, `n1`, …; default 1. */

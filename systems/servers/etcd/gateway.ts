@@ -3,7 +3,7 @@ import type { HttpOptions, NodeId, SendRequest } from '../../../harness/model/in
 /** The response fields that are used here. etcd omits fields with default values, and sends 64-bit numbers as strings. */
 export interface Answer {
 	readonly header?: { readonly member_id?: string; readonly revision?: string };
-	readonly kvs?: readonly { readonly value: string }[];
+	readonly kvs?: readonly { readonly key: string; readonly value: string; readonly mod_revision?: string }[];
 	readonly succeeded?: boolean;
 	readonly leader?: string;
 	readonly raftTerm?: string;
@@ -11,6 +11,12 @@ export interface Answer {
 	/** The lease id. */
 	readonly ID?: string;
 }
+
+/** The range that selects all keys. */
+export const everything: { readonly key: string; readonly range_end: string } = {
+	key: btoa('\0'),
+	range_end: btoa('\0'),
+};
 
 /** An error response from etcd. */
 export class EtcdError extends Error {

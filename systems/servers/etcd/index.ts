@@ -1,10 +1,12 @@
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, register } from '../shared/workloads.ts';
+import { etcdActions } from './actions.ts';
 import { etcdClient } from './client.ts';
 import { etcdLockClient } from './lock.ts';
 import { members } from './members.ts';
 import { etcdServer, etcdWith } from './program.ts';
+import { etcdReplicas } from './replicas.ts';
 import { etcdStoreClient } from './store.ts';
 
 /** etcd 3: a register on each key, with linearizable or serializable reads. */
@@ -44,5 +46,7 @@ export const etcd: System = {
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	actions: etcdActions,
+	replicaData: etcdReplicas,
 	swarmNodeCounts: [3, 5],
 };

@@ -9,12 +9,10 @@ import {
 } from '../../../harness/model/index.ts';
 import { perform } from './client.ts';
 import { completionOf } from './errors.ts';
-import { post } from './gateway.ts';
+import { everything, post } from './gateway.ts';
 
 const comparisons = 3;
 const betweenMs = 500;
-/** As both the start and the end of a range, this selects all keys. */
-const everything = btoa('\0');
 
 /**
  * Writes to all members, and at the end compares the data that each of them has: `write value` of a `key`, `states`. Each write
@@ -74,8 +72,7 @@ async function stateOf({ http }: ClientContext, node: NodeId): Promise<readonly 
 	const applied = async () => Number((await post(http, node, 'maintenance/status', {})).raftAppliedIndex);
 	const number = await applied();
 	const { kvs = [] } = await post(http, node, 'kv/range', {
-		key: everything,
-		range_end: everything,
+		...everything,
 		serializable: true,
 	});
 	if ((await applied()) !== number) return [];

@@ -5,6 +5,7 @@ import {
 	type Invocation,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
+import { compact } from './actions.ts';
 import { completionOf } from './errors.ts';
 import { type Answer, post } from './gateway.ts';
 
@@ -31,17 +32,9 @@ async function perform({ home, http }: ClientContext, { f, key, value }: Invocat
 	}
 	if (f === 'put') await ask('kv/put', { key: name, value: btoa(String(value)) });
 	else if (f === 'delete') await ask('kv/deleterange', { key: name });
-	else if (f === 'compact') await compact(ask);
-	else throw unknownOperation(f, ['put', 'delete', 'get', 'compact']);
+	else if (f === 'compact') {
+		await compact({ http, node: home });
+		await ask('maintenance/defragment', {});
+	} else throw unknownOperation(f, ['put', 'delete', 'get', 'compact']);
 	return null;
-}
-
-/** Drops all old revisions, and rewrites the database file. */
-async function compact(ask: Ask): Promise<void> {
-	const { header } = await ask('kv/range', { key: btoa('none') });
-	await ask('kv/compaction', { revision: header?.revision, physical: true }).catch((error: Error) => {
-		// Nothing has changed since the last compaction.
-		if (!error.message.includes('required revision has been compacted')) throw error;
-	});
-	await ask('maintenance/defragment', {});
 }

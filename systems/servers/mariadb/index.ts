@@ -1,6 +1,7 @@
 import type { System, Workload } from '../../../harness/model/index.ts';
 import { isolationWorkloads } from '../../workloads/isolation/index.ts';
 import { register, set } from '../shared/workloads.ts';
+import { mariadbActions } from './actions.ts';
 import { bankClient, mariadbClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
@@ -44,6 +45,7 @@ export const mariadb: System = {
 	defaults,
 	hasLeader: false,
 	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	actions: mariadbActions,
 	swarmNodeCounts: [1],
 };
 

@@ -1,6 +1,7 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { Place, System, Workload } from '../../../harness/model/index.ts';
 import { register, set } from '../shared/workloads.ts';
+import { mongodbActions } from './actions.ts';
 import { mongodbClient } from './client.ts';
 import { Session } from './session.ts';
 
@@ -41,6 +42,7 @@ export const mongodb: System = {
 	// WiredTiger verifies each block that it reads (`checksum` of `WT_SESSION::create`), and its journal.
 	hasChecksums: true,
 	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	actions: mongodbActions,
 	swarmNodeCounts: [1],
 };
 

@@ -1,6 +1,7 @@
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { queue, register, set } from '../shared/workloads.ts';
+import { natsActions } from './actions.ts';
 import { natsBucketClient } from './bucket-client.ts';
 import { natsClient } from './client.ts';
 import { loadClient } from './connection.ts';
@@ -55,5 +56,6 @@ export const nats: System = {
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 },
 	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	actions: natsActions,
 	swarmNodeCounts: [3],
 };

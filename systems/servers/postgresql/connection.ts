@@ -35,3 +35,19 @@ export async function connect({ host, port, login }: Address): Promise<Client> {
 export function disconnect(client: Client): void {
 	(client as { readonly connection: { readonly stream: { destroy(): void } } }).connection.stream.destroy();
 }
+
+/** Runs a task on a new connection, which is closed when the task ends or `signal` aborts. */
+export async function withConnection<Result>(
+	address: Address,
+	signal: AbortSignal,
+	task: (client: Client) => Promise<Result>,
+): Promise<Result> {
+	const client = await connect(address);
+	signal.addEventListener('abort', () => disconnect(client));
+	try {
+		signal.throwIfAborted();
+		return await task(client);
+	} finally {
+		disconnect(client);
+	}
+}

@@ -1,9 +1,11 @@
 import type { System } from '../../../harness/model/index.ts';
 import { isolationWorkloads, newListsWorkload } from '../../workloads/isolation/index.ts';
 import { register } from '../shared/workloads.ts';
+import { postgresqlActions } from './actions.ts';
 import { postgresqlClient, replicaReadingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { type Isolation, postgresqlServer } from './program.ts';
+import { postgresqlReplicas } from './replicas.ts';
 
 export type { Isolation };
 
@@ -47,6 +49,8 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 		defaults: { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 },
 		hasLeader: false,
 		tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+		actions: postgresqlActions,
+		replicaData: postgresqlReplicas,
 		swarmNodeCounts: [1],
 	};
 }

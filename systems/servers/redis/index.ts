@@ -2,9 +2,11 @@ import { fromFunction } from '../../../harness/generator/index.ts';
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { register, set } from '../shared/workloads.ts';
+import { redisActions } from './actions.ts';
 import { redisClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { redisServer } from './program.ts';
+import { redisReplicas } from './replicas.ts';
 
 const trusting = redisClient({ replicas: 0 });
 const waiting = redisClient({ replicas: 1 });
@@ -42,5 +44,7 @@ export const redis: System = {
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	actions: redisActions,
+	replicaData: redisReplicas,
 	swarmNodeCounts: [3],
 };

@@ -3,6 +3,7 @@ import { lock, register } from '../shared/workloads.ts';
 import { zookeeperClient } from './client.ts';
 import { zookeeperLockClient } from './lock.ts';
 import { zookeeperServer } from './program.ts';
+import { zookeeperReplicas } from './replicas.ts';
 
 /** ZooKeeper: one register per znode, written with version checks. */
 export const zookeeper: System = {
@@ -34,5 +35,6 @@ export const zookeeper: System = {
 	// Transaction logs and snapshots have checksums.
 	hasChecksums: true,
 	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	replicaData: zookeeperReplicas,
 	swarmNodeCounts: [3, 5],
 };

@@ -2,7 +2,16 @@ import type { ByteConnection } from '../../../harness/model/index.ts';
 import { Reader, Writer } from './jute.ts';
 
 /** Request opcodes, and the ids of unsolicited responses. */
-const operations = { create: 1, delete: 2, getData: 4, setData: 5, sync: 9, ping: 11, closeSession: -11 } as const;
+const operations = {
+	create: 1,
+	delete: 2,
+	getData: 4,
+	setData: 5,
+	getChildren: 8,
+	sync: 9,
+	ping: 11,
+	closeSession: -11,
+} as const;
 const pingId = -2;
 const everybody = { permissions: 31, scheme: 'world', id: 'anyone' };
 const ephemeral = 1;
@@ -78,6 +87,11 @@ export class Session {
 	async getData(path: string): Promise<NodeData> {
 		const answer = await this.#request('getData', new Writer().text(path).boolean(false));
 		return { data: answer.text(), version: answer.skip(versionOffset).int() };
+	}
+
+	async getChildren(path: string): Promise<string[]> {
+		const answer = await this.#request('getChildren', new Writer().text(path).boolean(false));
+		return Array.from({ length: answer.int() }, () => answer.text());
 	}
 
 	/** @param version the expected version; -1 for any */

@@ -33,9 +33,11 @@ export function serverInProject({
 }: ServerInProject): System {
 	const { title, port: usualPort, inspect, adapter, ...known } = findByName(knownServers, server, 'server');
 	const { isReady = (adapter.program as ServerProgram).isReady } = known;
+	// The actions and the reads of replicas assume the configuration of the built-in server.
+	const { actions: _, replicaData: __, ...clients } = adapter;
 	const { create, ask } = withLogin(login);
 	return {
-		...adapter,
+		...clients,
 		name: service,
 		description: `${title}, the service ${service} of a Compose project`,
 		program: {

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
+import { afterRunChecks } from '../../../controller/after-run/after-run.ts';
 import { finalChecksName } from '../../../controller/drive/final-checks.ts';
 import { formatStep } from '../../../controller/explain/build-story.ts';
 import { withHostFiles } from '../../../controller/identity/host-files.ts';
@@ -309,6 +310,7 @@ export function assertRunnable(file: string, repro: Repro, registry: Registry): 
 			'invariants',
 			'programs',
 			'recovery',
+			...afterRunChecks,
 			finalChecksName,
 		];
 		if (judges.includes(checker)) return;

@@ -1,0 +1,32 @@
+import type { CheckerResult } from '../../model/index.ts';
+import { programFailureOf } from '../judge/judge-programs.ts';
+import { judgeBackups } from './backups.ts';
+import { findBrokenAction } from './broken-actions.ts';
+import type { RecoveredRun } from './recovered-run.ts';
+import { judgeReplicas } from './replicas.ts';
+
+/** The names of their results in a verdict. */
+export const afterRunChecks: readonly string[] = ['replicas', 'backups'];
+
+export interface AfterRun {
+	readonly results: Readonly<Record<string, CheckerResult>>;
+	/** The error for an action that cannot work. */
+	readonly brokenAction?: Error | undefined;
+}
+
+/** Runs the checks that need no model, but a cluster that has recovered. Backups come last, because a restore may replace the data. */
+export async function checkAfterRun(run: RecoveredRun, isWanted: (checker: string) => boolean): Promise<AfterRun> {
+	const results: Record<string, CheckerResult> = {};
+	const check = async (name: string, judge: (run: RecoveredRun) => Promise<CheckerResult | undefined>) => {
+		const result = isWanted(name) ? await judge(run).catch(undecided) : undefined;
+		if (result !== undefined) results[name] = result;
+	};
+	const undecided = (error: unknown): CheckerResult => {
+		if (programFailureOf(error, run.cluster.clock.now()) === undefined) throw error;
+		return { valid: 'unknown', anomalies: [], millis: 0, reason: (error as Error).message };
+	};
+	await check('replicas', judgeReplicas);
+	const brokenAction = await findBrokenAction(run);
+	await check('backups', judgeBackups);
+	return { results, brokenAction };
+}

@@ -1,0 +1,53 @@
+import { type Anomaly, actionOf, type CheckerResult, isSameJson, UsageError } from '../../model/index.ts';
+import { type Success, whyFailed } from '../faults/operator.ts';
+import type { RecoveredRun } from './recovered-run.ts';
+
+/** Only the newest backups of a run are restored. */
+const restoredMax = 10;
+
+/** A restored backup has every write that was acknowledged before it began. Returns undefined if the run took no backup. */
+export async function judgeBackups(run: RecoveredRun): Promise<CheckerResult | undefined> {
+	const backups = run.operator.successes.filter((success) => 'backup' in success).slice(-restoredMax);
+	if (backups.length === 0) return undefined;
+	let reason: string | undefined;
+	for (const backup of backups) {
+		const outcome = await restore(backup, run);
+		if (typeof outcome === 'string') reason ??= outcome;
+		else if (outcome !== undefined) return { valid: false, anomalies: [outcome], millis: 0 };
+	}
+	const result = { anomalies: [], millis: 0, statistics: { restored: backups.length } };
+	return reason === undefined ? { valid: true, ...result } : { valid: 'unknown', ...result, reason };
+}
+
+/** Returns the anomaly of a backup, or the reason why it cannot be judged. */
+async function restore(
+	{ fault: { name, nodes }, beganAt, backup }: Success,
+	{ system, operator, history, signal }: RecoveredRun,
+): Promise<Anomaly | string | undefined> {
+	const action = actionOf(system, name);
+	const { writes = 'add' } = action;
+	const which = `that \`${name}\` began on ${nodes[0]} at ${(beganAt / 1e9).toFixed(3)} s`;
+	const result = await operator.call(
+		(context) => action.restore!(context, backup),
+		{ ...action, node: nodes[0]! },
+		signal,
+	);
+	if (result.type !== 'returned') return `the backup ${which} could not be restored: ${whyFailed(result, action)}`;
+	const values = result.value;
+	if (!Array.isArray(values))
+		throw new UsageError(`Expected \`restore\` of the action \`${name}\` to return a list of values`);
+	const written = [...history.operations()].filter(({ f }) => f === writes);
+	if (written.length === 0) return `no operation is \`${writes}\`: set \`writes\` of the action \`${name}\``;
+	const lost = written.find(
+		({ type, completedAt, input }) =>
+			type === 'ok' && completedAt < beganAt && !values.some((value) => isSameJson(value, input)),
+	);
+	return (
+		lost && {
+			type: 'incomplete-backup',
+			message: `The backup ${which} lacks ${JSON.stringify(lost.input)}, which had been acknowledged before.`,
+			meaning: 'A restored backup lacks a write that was acknowledged before the backup began.',
+			operations: [lost.invoked],
+		}
+	);
+}

@@ -1,0 +1,36 @@
+import { type ActionFault, actionOf } from '../../model/index.ts';
+import { RuntimeError } from '../../runtimes/runtime-error.ts';
+import { whyFailed } from '../faults/operator.ts';
+import type { RecoveredRun } from './recovered-run.ts';
+
+const retriesMs = 15_000;
+const pauseMs = 500;
+
+/** Faults make actions fail. So an action is broken only if it never succeeded, and still fails after the recovery. */
+export async function findBrokenAction(run: RecoveredRun): Promise<RuntimeError | undefined> {
+	for (const [name, fault] of run.operator.tried) {
+		if (run.operator.successes.some((success) => success.fault.name === name)) continue;
+		const error = await retry(fault, run);
+		if (error === undefined) continue;
+		return new RuntimeError(
+			'fault-not-injected',
+			`The action \`${name}\` never succeeded on ${fault.nodes[0]}, not even after all faults were healed: ${error}`,
+		);
+	}
+	return undefined;
+}
+
+/** Returns the last error, or undefined after a success. */
+async function retry(
+	{ name, nodes }: ActionFault,
+	{ system, cluster, operator, signal }: RecoveredRun,
+): Promise<string | undefined> {
+	const action = actionOf(system, name);
+	const deadline = cluster.clock.now() + retriesMs * 1e6;
+	for (;;) {
+		const result = await operator.call((context) => action.run(context), { ...action, node: nodes[0]! }, signal);
+		if (result.type === 'returned') return undefined;
+		if (cluster.clock.now() >= deadline) return whyFailed(result, action);
+		await operator.wait(pauseMs);
+	}
+}

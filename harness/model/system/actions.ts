@@ -1,0 +1,133 @@
+import type { ScriptContext } from '../client/script.ts';
+import type { ClusterView, Nemesis, NodeChoice } from '../fault/nemesis.ts';
+import { chosenNodes, nodesNamed } from '../fault/node-choice.ts';
+import type { NodeId } from '../node/message.ts';
+import { didYouMean, UsageError } from '../support/errors.ts';
+import type { JsonValue } from '../support/json.ts';
+
+/** What the code of an action can use. */
+export interface ActionContext extends ScriptContext {
+	/** The node on which the operator acts. */
+	readonly node: NodeId;
+}
+
+/** Something that an operator does to a running system, such as a compaction or a failover. */
+export interface Action {
+	/** Resolves when the system has done it, or has accepted the order. It may reject while faults are active. */
+	run(context: ActionContext): Promise<unknown>;
+	/** The role whose nodes are its `nodes`, or one node. Default: all nodes. */
+	readonly role?: string;
+	/** Selects those of them from which its `node` is drawn. Default: all. */
+	among?(nodes: readonly NodeId[]): readonly NodeId[];
+	/** The smallest number of these nodes with which it is possible. Default: 1. */
+	readonly nodeCountMin?: number;
+	/** The time after which it counts as failed, in milliseconds. Default: 10,000. */
+	readonly timeoutMs?: number;
+	/**
+	 * Makes the action a backup. After the run, this function gets what `run` has returned, restores it, and returns the
+	 * values that it contains. They must include every value whose write was acknowledged before `run` began.
+	 */
+	restore?(context: ActionContext, backup: unknown): Promise<readonly JsonValue[]>;
+	/** For a backup: the function of the operations that write these values, and that nothing deletes. Default: `add`. */
+	readonly writes?: string;
+}
+
+/** How to ask a node for its own copy of replicated data. */
+export interface ReplicaData {
+	/** The role whose nodes are replicas of each other. Default: all nodes. */
+	readonly role?: string;
+	/** Reads the data of `node`, which must not forward the request. */
+	read(context: ActionContext): Promise<ReplicaState>;
+}
+
+/** The data of one replica. */
+export interface ReplicaState {
+	/** The values by their keys. */
+	readonly data: { readonly [key: string]: JsonValue };
+	/** Its position in the replicated log, if it has one. Replicas at the same position must have the same data. */
+	readonly position?: string | number;
+}
+
+/** An action, or only its `run`. */
+export type ActionDefinition = Action | Action['run'];
+
+/** Actions by their names, which are also the names of their nemeses. */
+export type Actions = Readonly<Record<string, ActionDefinition>>;
+
+interface HasActions {
+	readonly name: string;
+	readonly actions?: Actions;
+}
+
+/** The nemesis that runs any action of the system. */
+const anyActionName = 'action';
+
+/** Throws a `UsageError` if the system has no such action. */
+export function actionOf({ name: system, actions = {} }: HasActions, name: string): Action {
+	const action = Object.hasOwn(actions, name) ? actions[name] : undefined;
+	if (action !== undefined) return typeof action === 'function' ? { run: action } : action;
+	throw new UsageError(
+		`Expected an action of \`${system}\`, got \`${name}\`.${didYouMean(name, Object.keys(actions))}`,
+	);
+}
+
+/** The nodes of a cluster that an action is about. */
+export function nodesOfAction({ role }: Pick<Action, 'role'>, nodes: readonly NodeId[]): readonly NodeId[] {
+	return role === undefined ? nodes : nodesNamed(role, nodes);
+}
+
+/** The actions of the server of a role, for its nodes: `vacuum` of the role `db` becomes `db-vacuum`. */
+export function actionsOfRole(role: string, server: HasActions): Actions {
+	const names = Object.keys(server.actions ?? {});
+	return Object.fromEntries(names.map((name) => [`${role}-${name}`, { ...actionOf(server, name), role }]));
+}
+
+/** Throws a `UsageError` for an action that a schedule could not name, or that has no code. */
+export function assertActions(system: HasActions): void {
+	for (const name of Object.keys(system.actions ?? {})) {
+		if (!/^[a-z][a-z\d-]*$/.test(name))
+			throw new UsageError(`Expected the name of an action to look like \`rewrite-log\`, got \`${name}\``);
+		if (typeof actionOf(system, name)?.run !== 'function')
+			throw new UsageError(`Expected the action \`${name}\` to be a function, or an object with the function \`run\``);
+	}
+}
+
+/** The registered nemeses and those of the system's actions. Throws a `UsageError` if an action has a reserved name. */
+export function nemesesFor(system: HasActions, registered: readonly Nemesis[]): readonly Nemesis[] {
+	const names = Object.keys(system.actions ?? {});
+	if (names.length === 0) return registered;
+	const reserved = [anyActionName, 'swarm', 'none', 'heal', 'cut', ...registered.map(({ name }) => name)];
+	const taken = names.find((name) => reserved.includes(name));
+	if (taken !== undefined)
+		throw new UsageError(`Expected another name for the action \`${taken}\`, because a nemesis has this one`);
+	return [...registered, ...actionNemesesOf(system), nemesisOf(system, anyActionName, names)];
+}
+
+/** One nemesis for each action. */
+export function actionNemesesOf(system: HasActions): readonly Nemesis[] {
+	return Object.keys(system.actions ?? {}).map((name) => nemesisOf(system, name, [name]));
+}
+
+function nemesisOf(system: HasActions, name: string, actions: readonly string[], choice?: NodeChoice): Nemesis {
+	return {
+		name,
+		description: `runs ${actions.join(' or ')}, as an operator would`,
+		kinds: ['action'],
+		choose(view) {
+			for (const action of view.random.shuffle(actions)) {
+				const nodes = candidatesOf(actionOf(system, action), view, choice);
+				if (nodes.length > 0) return { kind: 'action', name: action, nodes: [view.random.pick(nodes)] };
+			}
+			return undefined;
+		},
+		aimedAt: (other) => nemesisOf(system, name, actions, other),
+	};
+}
+
+function candidatesOf(action: Action, view: ClusterView, choice: NodeChoice | undefined): readonly NodeId[] {
+	const nodes = nodesOfAction(action, view.nodes);
+	if (nodes.length < (action.nodeCountMin ?? 1)) return [];
+	const possible = action.among?.(nodes) ?? nodes;
+	if (choice === undefined) return possible;
+	return chosenNodes(choice, { ...view, nodes: possible }).filter((node) => possible.includes(node));
+}

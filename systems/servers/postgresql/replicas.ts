@@ -1,0 +1,15 @@
+import type { ReplicaData } from '../../../harness/model/index.ts';
+import { withConnection } from './connection.ts';
+
+const position =
+	'SELECT (CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END)::text AS lsn';
+
+/** The rows of a server, at its position in the write-ahead log. */
+export const postgresqlReplicas: ReplicaData = {
+	read: ({ address, node, signal }) =>
+		withConnection(address(node), signal, async (client) => {
+			const [{ lsn }] = (await client.query(position)).rows;
+			const { rows } = await client.query('SELECT key, value FROM items');
+			return { position: lsn, data: Object.fromEntries(rows.map(({ key, value }) => [key, value])) };
+		}),
+};
