@@ -10,6 +10,7 @@ import { buildKernel } from './build-kernel.mjs';
 import { buildReportPage } from './build-report-page.mjs';
 import { bundleCheckers } from './bundle-checkers.mjs';
 import { bundlePrograms } from './bundle-programs.mjs';
+import { bundleSharedFolders } from './share-folders.mjs';
 import { slimLibrary } from './slim-library.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
@@ -18,7 +19,8 @@ process.chdir(root);
 await rm('dist', { recursive: true, force: true });
 await Promise.all([buildKernel(), buildReportPage()]);
 await compileLibrary();
-await bundlePrograms('dist/bin', { minify: true, checkersHash: await bundleCheckers('dist') });
+const libraryHash = `${await bundleCheckers('dist')} ${await bundleSharedFolders('dist')}`;
+await bundlePrograms('dist/bin', { minify: true, libraryHash });
 await linkProgram();
 
 /** One JavaScript file for each source file, with declarations: the library that `import 'faultline'` loads. */

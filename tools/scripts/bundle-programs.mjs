@@ -2,6 +2,7 @@ import { chmod, readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { linkToLibrary, sharedFoldersOfLibrary } from './share-folders.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
@@ -28,10 +29,10 @@ const checkersOfLibrary = {
 /**
  * Bundles the command line and its worker threads, because a bundle starts faster than the library.
  * `minify` is for the package: the bundle is half as large, and its stack traces have short names.
- * With `checkersHash`, it uses the library's bundle of the checkers. The hash then changes the names of the chunks, which identify a build.
+ * With `libraryHash`, it uses the library's bundles of the checkers and the shared folders. The hash then changes the names of the chunks, which identify a build.
  * `forCoverage` keeps every statement, and writes source maps.
  */
-export async function bundlePrograms(outdir, { minify = false, forCoverage = false, checkersHash } = {}) {
+export async function bundlePrograms(outdir, { minify = false, forCoverage = false, libraryHash } = {}) {
 	const { peerDependencies } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 	const clientLibraries = Object.keys(peerDependencies);
 	await build({
@@ -51,16 +52,19 @@ export async function bundlePrograms(outdir, { minify = false, forCoverage = fal
 		banner: {
 			js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
 		},
-		...(checkersHash && { footer: { js: `// checkers ${checkersHash}` } }),
+		...(libraryHash && { footer: { js: `// library ${libraryHash}` } }),
 		entryPoints: [
 			{ in: 'bin/faultline.ts', out: 'faultline' },
 			{ in: 'bin/campaign-worker.ts', out: 'campaign-worker' },
 			{ in: 'bin/commit-worker.ts', out: 'commit-worker' },
 			{ in: 'bin/queue-runner.ts', out: 'queue-runner' },
-			...(checkersHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
+			...(libraryHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
 		],
 		splitting: true,
-		plugins: [...(minify ? [reportPageOfLibrary] : []), ...(checkersHash ? [checkersOfLibrary] : [])],
+		plugins: [
+			...(minify ? [reportPageOfLibrary] : []),
+			...(libraryHash ? [checkersOfLibrary, sharedFoldersOfLibrary(root)] : []),
+		],
 		chunkNames: 'chunks/[name]-[hash]',
 		// Packages with native parts, packages that load files next to them, and those that users install are not bundled.
 		external: [
@@ -76,5 +80,6 @@ export async function bundlePrograms(outdir, { minify = false, forCoverage = fal
 			...clientLibraries,
 		],
 	});
+	if (libraryHash) await linkToLibrary(resolve(root, outdir), join(root, 'dist'));
 	await chmod(resolve(root, outdir, 'faultline.js'), 0o755);
 }
