@@ -40,7 +40,7 @@ it('prepares a service, and never replaces a file', async () => {
 	expect(read('faultline.config.ts')).toContain(
 		"systems: [{ command: 'uvicorn main:shop --port 8000', port: 8000, openapi: 'served' }]",
 	);
-	expect(read('.github/workflows/faultline.yml')).toContain('- run: pip install -r requirements.txt\n');
+	expect(read('.github/workflows/faultline.yml')).toContain('activate && pip install -r requirements.txt\n');
 	expect(read('.gitignore')).toBe('node_modules\nruns/\n');
 	writeFileSync('faultline.config.ts', 'mine');
 	expect(await call('init', '--yes')).toBe(0);

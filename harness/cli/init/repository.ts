@@ -31,10 +31,15 @@ const managers: readonly PackageManager[] = [
 export function findRepository(): Repository {
 	const root = upwards('.').find((folder) => existsSync(join(folder, '.git'))) ?? resolve('.');
 	for (const folder of upwards('.', root)) {
-		const manager = managers.find(({ lockFile }) => existsSync(join(folder, lockFile)));
+		const manager = managerIn(folder);
 		if (manager !== undefined) return { root, packages: pathFrom(root, folder), manager };
 	}
 	return { root, packages: pathFrom(root, '.'), manager: npm };
+}
+
+/** The package manager whose lockfile is in a folder. */
+export function managerIn(folder: string): PackageManager | undefined {
+	return managers.find(({ lockFile }) => existsSync(join(folder, lockFile)));
 }
 
 /** A relative path with `/`; `.` for the folder itself. */
@@ -54,7 +59,7 @@ export function dependsOn(name: string, { root }: Repository): boolean {
 export interface Manifest {
 	readonly name?: string;
 	readonly type?: string;
-	readonly scripts?: { readonly test?: string };
+	readonly scripts?: { readonly test?: string; readonly build?: string };
 	readonly dependencies?: object;
 	readonly devDependencies?: object;
 }

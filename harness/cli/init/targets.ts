@@ -6,6 +6,7 @@ import type { Output } from '../print/output.ts';
 import { findCompose } from '../run/project/find-compose.ts';
 import { findStart } from '../run/start/find-start.ts';
 import { describeStart, type FoundStart } from '../run/start/found-start.ts';
+import { dependencySteps } from './dependencies.ts';
 import { manifestIn } from './repository.ts';
 
 /** A service or a Compose project that a campaign can test. */
@@ -56,7 +57,7 @@ async function targetIn(folder: string, output: Output): Promise<Target | undefi
 			output.note(`${start.file} has no OpenAPI description, so it needs a client: npx faultline docs getting started`);
 			return undefined;
 		}
-		return start && targetOfService(folder, start);
+		return start && targetOfService(folder, start, dependencySteps('.', before));
 	} catch (error) {
 		if (!(error instanceof Error)) throw error;
 		output.note(`${folder}: skipped. ${error.message}`);
@@ -70,9 +71,8 @@ function isWorkspaceRoot(): boolean {
 	return existsSync('pnpm-workspace.yaml') || 'workspaces' in manifestIn('.');
 }
 
-function targetOfService(folder: string, start: FoundStart): Target {
+function targetOfService(folder: string, start: FoundStart, setup: readonly string[]): Target {
 	const { folder: main, openapi, port } = start;
-	const setup = setups.filter(([name]) => existsSync(name)).map(([, command]) => command);
 	const program = main === undefined ? undefined : `./${basename(start.command)}`;
 	return {
 		folder,
@@ -81,13 +81,3 @@ function targetOfService(folder: string, start: FoundStart): Target {
 		setup: [...setup, ...(program === undefined ? [] : [`go build -o ${program} ./${main}`])],
 	};
 }
-
-/** Setup commands, by dependency manifest. */
-const setups = [
-	['requirements.txt', 'pip install -r requirements.txt'],
-	['pom.xml', 'mvn --batch-mode --quiet -DskipTests package'],
-	['build.gradle', './gradlew bootJar'],
-	['build.gradle.kts', './gradlew bootJar'],
-	['Gemfile', 'bundle install'],
-	['composer.json', 'composer install'],
-] as const;
