@@ -12,6 +12,8 @@ export interface Expectation {
 /** The clients count as stuck once this thread has been idle for this many milliseconds. */
 const idleMsMax = 3_000;
 const pollMs = 1;
+/** An immediate of Node.js's C++ part runs in the next turn of the event loop, and may schedule another one unnoticed. */
+const quietTurnsMin = 2;
 
 /** Runs the promises, ticks and immediates of clients between two events of the simulation. */
 export class ClientLoop {
@@ -20,6 +22,9 @@ export class ClientLoop {
 	#immediates: (() => void)[] = [];
 	/** The number of client tasks running in other threads, such as those of `crypto.subtle`. */
 	#workCount = 0;
+	#followsEventLoop = false;
+	/** The turns of the real event loop that must still pass before virtual time advances. */
+	#turnsDue = 0;
 	#wake: () => void = () => {};
 	/** Milliseconds since 1970, in virtual time. */
 	readonly wallMs: () => number;
@@ -45,6 +50,13 @@ export class ClientLoop {
 	/** Call this after anything that may have resolved a client's promise. */
 	touch(): void {
 		this.#isTouched = true;
+		if (this.#followsEventLoop) this.#turnsDue = quietTurnsMin + 1;
+	}
+
+	/** From now on, virtual time advances only after the real event loop has run without touching a client. */
+	followEventLoop(): void {
+		this.#followsEventLoop = true;
+		this.touch();
 	}
 
 	/** Virtual time does not advance until the expectation is met. */
@@ -98,7 +110,8 @@ export class ClientLoop {
 		this.#failure = undefined;
 		if (failure !== undefined) throw failure;
 		this.#expectations = this.#expectations.filter((expectation) => !expectation.isMet());
-		this.#isTouched = this.#workCount > 0 || this.#expectations.length > 0;
+		if (this.#turnsDue > 0) this.#turnsDue--;
+		this.#isTouched = this.#turnsDue > 0 || this.#workCount > 0 || this.#expectations.length > 0;
 		return !this.#isTouched;
 	}
 

@@ -1,4 +1,5 @@
 import { connect, type Socket } from 'node:net';
+import tls from 'node:tls';
 import type { Replacements } from './replacements.ts';
 import { currentWorld, type World } from './world.ts';
 
@@ -44,7 +45,8 @@ function createDispatcher(): object {
 
 function open({ hostname, port, protocol }: Target, then: Connected): Socket {
 	const isSecure = protocol === 'https:';
-	const socket = connect({ host: hostname, port: Number(port || (isSecure ? 443 : 80)) });
+	const address = { host: hostname, port: Number(port || (isSecure ? 443 : 80)) };
+	const socket = isSecure ? tls.connect(address) : connect(address);
 	const fail = (error: Error): void => then(error, null);
 	socket.once('error', fail);
 	socket.once('connect', () => {

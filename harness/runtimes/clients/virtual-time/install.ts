@@ -1,6 +1,8 @@
 import { replaceClocks } from './clocks.ts';
 import { replaceFetch } from './fetch.ts';
+import { replaceHttp2 } from './http2.ts';
 import { replaceRandomness } from './randomness.ts';
+import { refuseRealTime } from './refusals.ts';
 import { Replacements } from './replacements.ts';
 import { replaceSockets } from './sockets.ts';
 import { replaceTimers } from './timers.ts';
@@ -22,6 +24,8 @@ export function installVirtualTime(): Disposable {
 		replaceWork(replacements);
 		replaceSockets(replacements);
 		replaceFetch(replacements);
+		replaceHttp2(replacements);
+		refuseRealTime(replacements);
 		replacements.publish();
 	}
 	return {

@@ -1,9 +1,8 @@
 import { Agent } from 'node:http';
-import http2 from 'node:http2';
 import { Socket, type TcpSocketConnectOpts } from 'node:net';
 import { UsageError } from '../../../model/index.ts';
-import { unsupportedDefect } from '../../defect.ts';
 import { setIdleTimeout } from './idle-timers.ts';
+import { endRun, notSimulated } from './refusals.ts';
 import type { Replacements } from './replacements.ts';
 import { connectVirtually } from './virtual-socket.ts';
 import { currentWorld, type World } from './world.ts';
@@ -34,14 +33,6 @@ export function replaceSockets(replacements: Replacements): void {
 			return this;
 		};
 	});
-	// Node.js writes HTTP/2 frames from its C++ event loop, which virtual time does not wait for.
-	replacements.replaceMethod(http2, 'connect', (original) => {
-		return (...args: Parameters<typeof original>) => {
-			const world = currentWorld();
-			if (world === undefined) return original(...args);
-			return endRun(world, notSimulated('HTTP/2 or gRPC (`http2.connect`)', 'HTTP/1.1'));
-		};
-	});
 	// A `node:http` agent pools connections under this name. Each client needs its own pool.
 	replacements.replaceMethod(Agent.prototype, 'getName', (original) => {
 		return function (this: Agent, ...args: []): string {
@@ -65,19 +56,6 @@ function refusalOf(socket: Socket, { path, onread }: ConnectOptions): Error | un
 		);
 	if (onread) return notSimulated('a socket with `onread`', 'its `data` event');
 	return 'encrypted' in socket ? notSimulated('TLS', 'a connection without TLS') : undefined;
-}
-
-function notSimulated(what: string, alternative: string): Error {
-	return unsupportedDefect(
-		`A client uses ${what}, which the simulation does not support`,
-		`Use ${alternative}, or \`--runtime docker\``,
-	);
-}
-
-/** Throwing is not enough: a client library would catch the error, and report a failed operation. */
-function endRun(world: World, error: Error): never {
-	world.loop.fail(error);
-	throw error;
 }
 
 /**
