@@ -5,7 +5,7 @@ import { dirname, join, relative, resolve, sep } from 'node:path';
 import { build } from 'esbuild';
 
 /** The command line imports these folders from the library, so that the package has them once. */
-const sharedFolders = ['systems/reference', 'nemeses', 'harness/histories'];
+const sharedFolders = ['systems/reference', 'systems/maelstrom', 'systems/workloads', 'nemeses', 'harness/histories'];
 
 /** Stands for the library's folder in an import, until it is known which file contains the import. */
 const library = 'faultline-library:';
@@ -74,7 +74,7 @@ async function bundleFolder(dist, folder) {
 
 /** The index of a folder, and its modules that the rest of the library or the command line imports. */
 async function entriesOf(dist, folder) {
-	const entries = new Set([join(folder, 'index.js')]);
+	const entries = new Set([join(folder, 'index.js')].filter((index) => existsSync(index)));
 	const commandLine = (await modulesIn('harness/cli', '.ts')).filter((file) => !/\.test\.|testing|fixtures/.test(file));
 	for (const file of [...(await modulesIn(dist)), ...commandLine]) {
 		if (file.startsWith(folder + sep)) continue;
