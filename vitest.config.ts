@@ -22,7 +22,7 @@ const isolated = [
 	'harness/runtimes/{shared/node-runner/inspection-reporter,clients/virtual-time/*}.test.ts',
 ];
 const isolatedReal = [
-	'**/{go-service,page-worker,go,init,find-start,bisect,setup}.*.test.ts',
+	'**/{go-service,page-worker,go,init,find-start,bisect,setup,tls}.*.test.ts',
 	'harness/runtimes/simulation/linux/**/{endless-programs,folders,path,postgresql,fast-path}.test.ts',
 ];
 
@@ -66,7 +66,7 @@ const config: ViteUserConfig = defineConfig({
 	test: {
 		projects: [
 			project('node', 'node', false, all, [...real, ...isolated]),
-			project('node-isolated', 'node', true, isolated),
+			project('node-isolated', 'node', true, isolated, real),
 			project('real', 'real', false, real, [...isolatedReal, ...quiet]),
 			project('real-isolated', 'real', true, isolatedReal),
 			project('real-quiet', 'quiet', false, quiet),

@@ -22,7 +22,7 @@ export class ClientLoop {
 	#immediates: (() => void)[] = [];
 	/** The number of client tasks running in other threads, such as those of `crypto.subtle`. */
 	#workCount = 0;
-	#followsEventLoop = false;
+	#eventLoopWatch: Disposable | undefined;
 	/** The turns of the real event loop that must still pass before virtual time advances. */
 	#turnsDue = 0;
 	#wake: () => void = () => {};
@@ -41,21 +41,23 @@ export class ClientLoop {
 		this.#equipment ??= make();
 	}
 
-	/** Disposes of the resources from `equip`. */
+	/** Disposes of the resources from `equip` and `followEventLoop`. */
 	end(): void {
 		this.#equipment?.[Symbol.dispose]();
 		this.#equipment = undefined;
+		this.#eventLoopWatch?.[Symbol.dispose]();
+		this.#eventLoopWatch = undefined;
 	}
 
 	/** Call this after anything that may have resolved a client's promise. */
 	touch(): void {
 		this.#isTouched = true;
-		if (this.#followsEventLoop) this.#turnsDue = quietTurnsMin + 1;
+		if (this.#eventLoopWatch !== undefined) this.#turnsDue = quietTurnsMin + 1;
 	}
 
 	/** From now on, virtual time advances only after the real event loop has run without touching a client. */
-	followEventLoop(): void {
-		this.#followsEventLoop = true;
+	followEventLoop(watch: () => Disposable): void {
+		this.#eventLoopWatch ??= watch();
 		this.touch();
 	}
 

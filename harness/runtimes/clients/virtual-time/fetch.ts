@@ -1,4 +1,4 @@
-import { connect, type Socket } from 'node:net';
+import { connect, isIP, type Socket } from 'node:net';
 import tls from 'node:tls';
 import type { Replacements } from './replacements.ts';
 import { currentWorld, type World } from './world.ts';
@@ -46,10 +46,12 @@ function createDispatcher(): object {
 function open({ hostname, port, protocol }: Target, then: Connected): Socket {
 	const isSecure = protocol === 'https:';
 	const address = { host: hostname, port: Number(port || (isSecure ? 443 : 80)) };
-	const socket = isSecure ? tls.connect(address) : connect(address);
+	const socket = isSecure
+		? tls.connect({ ...address, ...(isIP(hostname) === 0 && { servername: hostname }) })
+		: connect(address);
 	const fail = (error: Error): void => then(error, null);
 	socket.once('error', fail);
-	socket.once('connect', () => {
+	socket.once(isSecure ? 'secureConnect' : 'connect', () => {
 		socket.off('error', fail);
 		then(null, socket);
 	});

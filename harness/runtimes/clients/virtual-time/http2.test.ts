@@ -2,7 +2,6 @@ import { execFile } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import http2 from 'node:http2';
-import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import workerThreads from 'node:worker_threads';
 import { expect, it } from 'vitest';
@@ -62,8 +61,6 @@ it.each<[string, (session: Session) => unknown]>([
 	['a child process', () => execFile('true')],
 	['a worker thread', () => new workerThreads.Worker('', { eval: true })],
 	['a UDP datagram', ({ host, port }) => createSocket('udp4').send('x', port, host)],
-	['TLS', ({ host, port }) => https.get({ host, port })],
-	['TLS', ({ host, port }) => fetch(`https://${host}:${port}`)],
 ])('ends the run and names %s, even if the client catches the error', async (name, leave) => {
 	const running = inVirtualTime(server, async (session) => {
 		await (async () => leave(session))().catch(() => {});

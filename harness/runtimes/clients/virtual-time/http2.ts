@@ -1,6 +1,6 @@
-import { createHook } from 'node:async_hooks';
 import http2, { type ClientHttp2Session } from 'node:http2';
 import { UsageError } from '../../../model/index.ts';
+import { followEventLoop } from './event-loop.ts';
 import { endRun, notSimulated } from './refusals.ts';
 import type { Replacements } from './replacements.ts';
 import { currentWorld, type World } from './world.ts';
@@ -10,17 +10,10 @@ import { currentWorld, type World } from './world.ts';
  * time waits for the real event loop.
  */
 export function replaceHttp2(replacements: Replacements): void {
-	const immediates = createHook({
-		init(_id, type) {
-			if (type === 'Immediate') currentWorld()?.loop.touch();
-		},
-	});
-	replacements.onUndo(() => immediates.disable());
 	replacements.replace(http2, 'connect', (original) => (...args: Parameters<typeof original>) => {
 		const world = currentWorld();
 		if (world === undefined) return original(...args);
-		immediates.enable();
-		world.loop.followEventLoop();
+		followEventLoop(world);
 		return confine(original(...args), world);
 	});
 }

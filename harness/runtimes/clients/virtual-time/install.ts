@@ -6,6 +6,7 @@ import { refuseRealTime } from './refusals.ts';
 import { Replacements } from './replacements.ts';
 import { replaceSockets } from './sockets.ts';
 import { replaceTimers } from './timers.ts';
+import { replaceTls } from './tls.ts';
 import { replaceWork } from './work.ts';
 
 let users = 0;
@@ -25,6 +26,7 @@ export function installVirtualTime(): Disposable {
 		replaceSockets(replacements);
 		replaceFetch(replacements);
 		replaceHttp2(replacements);
+		replaceTls(replacements);
 		refuseRealTime(replacements);
 		replacements.publish();
 	}

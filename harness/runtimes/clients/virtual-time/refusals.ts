@@ -1,6 +1,5 @@
 import { ChildProcess } from 'node:child_process';
 import dgram from 'node:dgram';
-import tls from 'node:tls';
 import workerThreads from 'node:worker_threads';
 import { UsageError } from '../../../model/index.ts';
 import { unsupportedDefect } from '../../defect.ts';
@@ -15,7 +14,6 @@ export function refuseRealTime(replacements: Replacements): void {
 	refuse(workerThreads, 'Worker', () => leaves('starts a worker thread'));
 	refuse(workerThreads.Worker.prototype, 'postMessage', () => leaves('sends a message to a worker thread'));
 	refuse(dgram.Socket.prototype, 'send', () => leaves('sends a UDP datagram'));
-	refuse(tls, 'connect', () => notSimulated('TLS', 'a connection without TLS'));
 }
 
 function refusing(original: () => unknown, error: () => Error): () => unknown {

@@ -35,11 +35,6 @@ export class Replacements {
 		});
 	}
 
-	/** Registers another change to revert. */
-	onUndo(revert: () => void): void {
-		this.#undo.push(revert);
-	}
-
 	/** Makes the changes visible to `import { … } from 'node:…'`. */
 	publish(): void {
 		syncBuiltinESMExports();

@@ -55,7 +55,7 @@ function refusalOf(socket: Socket, { path, onread }: ConnectOptions): Error | un
 			`A client connects to the Unix socket \`${path}\`, which is outside the simulation. Use \`--runtime docker\``,
 		);
 	if (onread) return notSimulated('a socket with `onread`', 'its `data` event');
-	return 'encrypted' in socket ? notSimulated('TLS', 'a connection without TLS') : undefined;
+	return 'encrypted' in socket ? notSimulated('`connect` of a `TLSSocket`', '`tls.connect`') : undefined;
 }
 
 /**
