@@ -1,5 +1,6 @@
 import { AssertionLog } from '../../model/assertions/assertion-log.ts';
 import { type FaultEvent, History } from '../../model/index.ts';
+import { judgeReplicas } from '../after-run/replicas.ts';
 import { driveTest } from '../drive/drive-test.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { planTour } from '../prepare/test-plan.ts';
@@ -36,7 +37,12 @@ export function quickRun(
 				signal: environment.signal,
 				onDeployed: undefined,
 			});
-			return signOfEnd(plan.tour, cluster, driven);
+			const sign = signOfEnd(plan.tour, cluster, driven);
+			const { operator } = driven;
+			if (sign !== undefined || operator === undefined) return sign;
+			const run = { system: test.system, cluster, operator, history: recorded.history, signal: environment.signal };
+			const [diverged] = (await judgeReplicas(run))?.anomalies ?? [];
+			return diverged && { checker: 'replicas', type: diverged.type, message: diverged.message };
 		} finally {
 			await cluster.shutdown();
 		}

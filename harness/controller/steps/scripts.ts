@@ -73,9 +73,13 @@ function* recovery(tour: TourContext, crash: RestartKind, node: NodeId): TourScr
 	return yield* lastStart(tour);
 }
 
-/** Runs each action that is possible. Operations follow, because an action may only start work in the background. */
+/**
+ * Runs each action that is possible, right after a write that the program may not have flushed yet. Operations follow, because an
+ * action may only start work in the background.
+ */
 function* act(tour: TourContext): Script {
 	for (const { name } of tour.actions.nemeses) {
+		yield* write(tour);
 		yield { generator: nemesis(once({ f: 'inject', value: name })) };
 		yield { generator: until(() => tour.actions.haveEnded) };
 		yield* operate(tour, fewOperations);

@@ -29,6 +29,8 @@ export function etcdWith(...flags: readonly string[]): ServerProgram {
 				`--initial-advertise-peer-urls=${peerUrl(node)}`,
 				`--initial-cluster=${nodes.map((other) => `${other}=${peerUrl(other)}`).join(',')}`,
 				'--initial-cluster-state=new',
+				// A snapshot after every 100 entries. The default is 100,000.
+				'--snapshot-count=100',
 				...flags,
 			];
 		},

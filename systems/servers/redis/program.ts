@@ -31,14 +31,8 @@ export function redisServer(appendfsync: AppendFsync): ServerProgram {
  */
 const repair = `if grep -qaP '\\x00' "$aof"; then echo y | redis-check-aof --fix appendonlydir/*.manifest; fi`;
 
-/**
- * Redis exits when a sync fails, and its next start reads pages that are only in the page cache. A power failure would turn them into
- * zeros before synced writes, which the repair would then cut off. Writing the file again puts them on the disk.
- */
-const rewrite = 'dd if="$aof" of="$aof" bs=1M conv=notrunc,fsync status=none || exit';
-
 /** The first start has no such file, and so runs no other program. */
-const prepareFiles = `for aof in appendonlydir/*.incr.aof; do [ -s "$aof" ] || continue; ${repair}; ${rewrite}; done`;
+const prepareFiles = `for aof in appendonlydir/*.incr.aof; do [ -s "$aof" ] || continue; ${repair}; done`;
 
 /** Servers and Sentinels rewrite their config files, which survive a restart. */
 function startScript(place: Place, appendfsync: AppendFsync): string {
@@ -70,6 +64,8 @@ function serverSettings(place: Place, appendfsync: AppendFsync): readonly string
 		'save ""',
 		'appendonly yes',
 		`appendfsync ${appendfsync}`,
+		// Redis rewrites its log whenever that has doubled, from this size. The default is 64 MB.
+		'auto-aof-rewrite-min-size 16kb',
 		'repl-diskless-sync-delay 0',
 		...(place.node === place.nodes[0] ? [] : [`replicaof ${primary.host} ${primary.port}`]),
 	];

@@ -3,7 +3,6 @@ import type { Inspection, Place, ServerProgram } from '../../../harness/model/in
 const configuration = '/etc/zoo.cfg';
 const peerPort = 2_888;
 const electionPort = 3_888;
-const firstSnapshot = 'state/version-2/snapshot.0';
 const mainClass = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
 const classArchive = '/data/classes.jsa';
 
@@ -55,9 +54,6 @@ function startScript(place: Place): string {
 		'cd /data',
 		'mkdir -p state',
 		`echo ${id} >state/myid`,
-		// ZooKeeper does not sync its first snapshot, and cannot restart without one. On a server that has been running for a
-		// while, it is on disk.
-		`(until [ -s ${firstSnapshot} ]; do sleep 0.05; done; sync ${firstSnapshot}) &`,
 		findJava,
 		`[ -f ${classArchive} ] && archive=-XX:SharedArchiveFile=${classArchive}`,
 		`exec ${java} $archive ${mainClass} ${configuration}`,
@@ -70,6 +66,8 @@ function settings({ nodes, address }: Place): readonly string[] {
 		'initLimit=20',
 		'syncLimit=4',
 		'dataDir=/data/state',
+		// A snapshot and a new log after every 100 to 200 transactions. The default is 100,000.
+		'snapCount=200',
 		'clientPort=2181',
 		'admin.enableServer=false',
 		'4lw.commands.whitelist=srvr',
