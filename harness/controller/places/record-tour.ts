@@ -39,11 +39,13 @@ export function recordTour(
 	let work: Work;
 	let recording: TourRecording;
 	let visits = 0;
+	let hasEnded = (): boolean => false;
 	return runPrepared(test, {
 		...environment,
 		onPlanned({ tour }) {
 			if (tour === undefined) throw new Error('Expected a test with `steps` and without a scenario');
 			work = tour.work;
+			hasEnded = () => tour.isComplete;
 			recording = { test, events: work.events, answers: new Map(), faults: [], startNanos: 0 };
 		},
 		onDeployed(cluster, recorded) {
@@ -53,6 +55,8 @@ export function recordTour(
 		},
 		placeObserver: {
 			visit(seen) {
+				// No fault can strike during the checks that follow the tour.
+				if (hasEnded()) return;
 				const { events } = work;
 				visits++;
 				if (seen.client !== undefined) {
