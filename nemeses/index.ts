@@ -2,13 +2,13 @@ import type { Nemesis } from '../harness/model/index.ts';
 import { clocks } from './clock.ts';
 import { coups } from './coup.ts';
 import { crashes } from './crash.ts';
+import { deployments } from './deployment.ts';
 import { disks } from './disk.ts';
 import { loads } from './load.ts';
 import { members } from './member.ts';
 import { networks } from './network.ts';
 import { partitions } from './partition.ts';
 import { pauses } from './pause.ts';
-import { stop } from './stop.ts';
 import { traitors } from './traitor.ts';
 
 export { benchmarkFaults } from './benchmark.ts';
@@ -69,7 +69,7 @@ export {
 export const nemeses: readonly Nemesis[] = [
 	...partitions,
 	...crashes,
-	stop,
+	...deployments,
 	...pauses,
 	...coups,
 	...networks,

@@ -38,6 +38,7 @@ export interface NodeNemesis {
 	readonly description: string;
 	readonly kinds: readonly FaultKind[];
 	readonly cutsPower?: true;
+	readonly deployment?: NonNullable<Nemesis['deployment']>;
 	/** Returns undefined if there is no fault for these nodes. */
 	readonly faultOn: (nodes: readonly NodeId[], view: ClusterView) => Fault | undefined;
 	/** The default choice of nodes. Default: random nodes. */
@@ -46,12 +47,13 @@ export interface NodeNemesis {
 
 /** Creates a nemesis that hits nodes: its default choice, or the nodes that the user names. */
 export function nodeNemesis(parts: NodeNemesis): Nemesis {
-	const { name, description, kinds, faultOn, choice, cutsPower } = parts;
+	const { name, description, kinds, faultOn, choice, cutsPower, deployment } = parts;
 	return {
 		name,
 		description,
 		kinds,
 		...(cutsPower && { cutsPower }),
+		...(deployment && { deployment }),
 		...(choice === 'primary' && { aim: 'leader', retryMs: leaderRetryMs }),
 		choose(view): Fault | undefined {
 			const nodes = choice === undefined ? anyNodes(view) : chosenNodes(choice, view);

@@ -52,7 +52,7 @@ function crashesIn(faults: readonly FaultEvent[]): readonly Crash[] {
 	return faults.flatMap(({ type, id, fault, time: from, orderedAt = from }): Crash[] => {
 		if (type !== 'inject') return [];
 		if (fault.kind === 'crash-loop') return [{ kind: 'kill', from, to: healingOf({ id }, faults) }];
-		if (fault.kind === 'stop') return [{ kind: 'kill', from: orderedAt, to: from }];
+		if (fault.kind === 'stop' || fault.kind === 'new-address') return [{ kind: 'kill', from: orderedAt, to: from }];
 		if (fault.kind === 'syscall-error') return [{ kind: 'kill', from, to: Number.POSITIVE_INFINITY, isAimed: true }];
 		if (fault.kind !== 'crash') return [];
 		return [{ kind: fault.unsynced === undefined ? 'kill' : 'power failure', from, to: from, isAimed: isAimed(fault) }];

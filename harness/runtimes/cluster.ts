@@ -1,3 +1,4 @@
+import type { CallText } from '../model/fault/place.ts';
 import type {
 	Address,
 	AimedFault,
@@ -49,6 +50,8 @@ export interface Cluster {
 	 * caught up with the others.
 	 */
 	heal(fault: ClusterFault, done: FaultDone): void;
+	/** The build that a node runs; undefined if its server has no `upgrade`. */
+	buildOf?(node: NodeId): 'old' | 'new' | undefined;
 	/** Registers the only observer. Faults that it injects take effect after the event. */
 	watch(observer: ClusterObserver): void;
 	/** The last known state of a node, or undefined if it is down or reports nothing. */
@@ -90,6 +93,8 @@ export interface ClusterObserver {
 	message(kind: 'sent' | 'arrives', src: string, dest: string, type: string): void;
 	/** Fields of a node's reported state have changed. `changes` has their new values. */
 	state(node: NodeId, changes: Inspection): void;
+	/** A simulated Linux program logs, sends, or changes a file. Absent if nobody waits for that, because it costs time. */
+	readonly call?: ((node: NodeId, call: CallText) => void) | undefined;
 }
 
 /** The image that servers run in. */

@@ -122,6 +122,7 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 	switch (fault.kind) {
 		case 'crash':
 		case 'stop':
+		case 'new-address':
 			return { ...condition, down: true };
 		case 'pause':
 			return { ...condition, paused: true };

@@ -19,11 +19,13 @@ export function unsupported(reason: string): Support {
 
 /** Whether only the simulation of a Linux program has faults of this kind. */
 export function needsSimulatedLinux(kind: FaultKind): boolean {
-	return kind === 'stop' || kind === 'syscall-error';
+	return kind === 'stop' || kind === 'new-address' || kind === 'syscall-error';
 }
 
 /** The support for such faults everywhere else. */
 export const onlyForSimulatedLinux: Support = unsupported('only Linux programs in the simulation have this fault');
+
+export const onlyForSimulatedServers: Support = unsupported('only a server or a role in the simulation has this fault');
 
 /** The reason why Compose services do not run as processes. */
 export const serverNeedsContainer = 'its nodes run in containers';

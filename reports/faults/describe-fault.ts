@@ -32,6 +32,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	crash: 'The nodes are killed and lose unsynced writes. They restart when the fault is healed.',
 	'crash-loop': 'The nodes are killed repeatedly, shortly after each start.',
 	stop: 'The nodes are shut down with SIGTERM. They restart when the fault is healed.',
+	'new-address': 'The nodes are shut down with SIGTERM. They restart with a new IP address when the fault is healed.',
 	pause: 'The nodes are paused. They continue when the fault is healed, as if no time had passed.',
 	'clock-step': 'The wall clock of these nodes is wrong.',
 	'clock-skew': 'The wall clocks of these nodes are wrong, each by a different amount.',
@@ -105,7 +106,10 @@ function describeParameters(fault: Fault): string {
 			return `${percentOf(fault.probability)} of messages, for ${fault.holdMs} ms`;
 		case 'bandwidth':
 			return `${fault.bytesPerSecond} bytes/s`;
+		case 'stop':
+			return fault.build === undefined ? '' : `restart with the ${fault.build} build`;
 		case 'crash':
+			if (fault.samePids) return 'restart with the same process ids';
 			return fault.unsynced === undefined ? '' : `unsynced writes are ${fault.unsynced}`;
 		case 'crash-loop':
 			return `down for ${fault.downMs} ms, up for ${describeDuration(fault.up)}`;

@@ -152,6 +152,7 @@ function needOf({ kind }: Pick<Fault, 'kind'>): Need {
 		case 'crash':
 		case 'crash-loop':
 		case 'stop':
+		case 'new-address':
 		case 'syscall-error':
 		case 'disk-full':
 		case 'disk-write-error':

@@ -1,3 +1,4 @@
+import { type CallText, matchesCall } from '../../model/fault/place.ts';
 import type { Inspection, NodeId } from '../../model/index.ts';
 import type { Cluster, ClusterObserver } from '../../runtimes/cluster.ts';
 import type { NemesisOutcome, NemesisProcess } from '../faults/nemesis-process.ts';
@@ -11,6 +12,7 @@ const nanosPerMs = 1e6;
  * virtual time at the same instant: the node has handled the event, and its messages are still in transit.
  */
 export class TriggerWatch implements ClusterObserver {
+	readonly call: ClusterObserver['call'];
 	readonly #cluster: Cluster;
 	readonly #nemesisProcess: NemesisProcess;
 	readonly #failed: (error: Error) => void;
@@ -24,6 +26,7 @@ export class TriggerWatch implements ClusterObserver {
 		failed: (error: Error) => void,
 	) {
 		this.#waiting = triggers;
+		if (triggers.some((trigger) => whenOf(trigger).event.kind === 'call')) this.call = (node, call) => this.#called(node, call);
 		this.#cluster = cluster;
 		this.#nemesisProcess = nemesisProcess;
 		this.#failed = failed;
@@ -50,6 +53,13 @@ export class TriggerWatch implements ClusterObserver {
 	state(node: NodeId, changes: Inspection): void {
 		for (const trigger of this.#waiting) {
 			if (isAbout(whenOf(trigger).event, node, changes)) this.#fire(trigger, { it: node });
+		}
+	}
+
+	#called(node: NodeId, call: CallText): void {
+		for (const trigger of this.#waiting) {
+			const { event } = whenOf(trigger);
+			if (event.kind === 'call' && event.nodes.includes(node) && matchesCall(event, call)) this.#fire(trigger, { it: node });
 		}
 	}
 

@@ -49,6 +49,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'crash-loop':
 			return `${these(fault, 'crashes', 'crash')} repeatedly, down for ${fault.downMs} ms each time`;
 		case 'stop':
+		case 'new-address':
 			return these(fault, 'is shut down', 'are shut down');
 		case 'syscall-error':
 			return describeStrike(fault);
@@ -110,8 +111,11 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'bandwidth':
 			return `the network ${where(fault.links, nodes)} recovers`;
 		case 'crash':
+			return `${these(fault, 'restarts', 'restart')}${fault.samePids ? ' with the same process ids' : ''}`;
 		case 'stop':
-			return these(fault, 'restarts', 'restart');
+			return `${these(fault, 'restarts', 'restart')}${fault.build ? ` with the ${fault.build} build` : ''}`;
+		case 'new-address':
+			return `${these(fault, 'restarts', 'restart')} with a new IP address`;
 		case 'crash-loop':
 			return these(fault, 'restarts and stays up', 'restart and stay up');
 		case 'pause':

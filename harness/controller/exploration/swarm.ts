@@ -16,6 +16,8 @@ import {
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { drawActions } from './draw-actions.ts';
+import { whyNoRestart } from '../prepare/deployment-faults.ts';
+import { drawDeployment } from './draw-deployment.ts';
 import { findsTarget } from './finds-target.ts';
 
 /** The name of the mix that is drawn for each seed. */
@@ -75,8 +77,17 @@ export function drawSwarm(
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
 	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
-	const nemeses = [...full.map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
+	const added = drawDeployment(system, servedDeployments(system, registry, runtime), seed, nodeCount, full.length === 0);
+	const nemeses = [...[...full, ...added].map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
 	return { nemeses, nodeCount, ...drawLoad(system, seed) };
+}
+
+/** The faults of deployments that the runtime supports and the system tolerates. */
+function servedDeployments(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
+	const program = programOf(system);
+	return registry.nemeses
+		.filter((nemesis) => nemesis.deployment !== undefined && whyNoRestart(nemesis, program, runtime) === undefined)
+		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
 }
 
 /** Adds a kill or a power failure if there is none: a server without peers has few bugs that show without a restart. */
@@ -115,7 +126,7 @@ function drawLoad(system: System, seed: string): Load {
 /** The nemeses that the runtime supports and the system tolerates. */
 export function servedNemeses(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
 	const program = programOf(system);
-	return registry.nemeses.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
+	return registry.nemeses.filter((nemesis) => nemesis.deployment === undefined && canServe(runtime, program, nemesis) && isFor(system, nemesis));
 }
 
 /** The units of the draw. In a storm these are single nemeses that target leaders, and network faults. */
@@ -152,8 +163,6 @@ function isFor(system: System, nemesis: Nemesis): boolean {
 	const { hasLeader = true, tolerates, membership, traitorsMax } = system;
 	const { aim, kinds } = nemesis;
 	if (needsTraitors(nemesis) && traitorsMax === undefined) return false;
-	// A clean stop is milder than a kill. Place sessions test the shutdown.
-	if (kinds.includes('stop')) return false;
 	const traits = programTraitsOf(programOf(system));
 	const isBuiltFor = (kind: FaultKind): boolean =>
 		familyOf(kind) === 'traitor' || (tolerates?.includes(kind) ?? !isBeyondDurability(kind, traits));

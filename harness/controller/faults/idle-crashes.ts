@@ -22,7 +22,7 @@ export const idlePowerFailure: Nemesis = {
 const idleMs = 2000;
 const downMs = 50;
 /** A program may exit on an injected error. */
-const restarting: readonly FaultKind[] = ['crash', 'crash-loop', 'stop', 'syscall-error'];
+const restarting: readonly FaultKind[] = ['crash', 'crash-loop', 'stop', 'new-address', 'syscall-error'];
 
 /**
  * The idle crashes that correspond to a run's nemeses. Data that survives them is expected to survive the other crashes

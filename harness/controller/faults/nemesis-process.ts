@@ -162,6 +162,7 @@ export class NemesisProcess {
 				return traitors();
 			},
 			notes: this.#notesOf(nemesis),
+			buildOf: (node) => this.#cluster.buildOf?.(node),
 			inspect: (node) => this.#cluster.inspect(node),
 		};
 	}

@@ -71,5 +71,5 @@ export class Recovery {
 }
 
 function kills(kind: Fault['kind']): boolean {
-	return kind === 'crash' || kind === 'crash-loop' || kind === 'stop';
+	return kind === 'crash' || kind === 'crash-loop' || kind === 'stop' || kind === 'new-address';
 }

@@ -26,6 +26,8 @@ interface Waiting extends PlannedStrike {
 interface Active extends Omit<PlannedStrike, 'fault'> {
 	readonly id: number;
 	readonly fault: ClusterFault;
+	/** What is armed again after the healing. */
+	readonly next?: PlannedStrike;
 }
 
 /** A first start may hang after an injected error. That is no bug, so the node is restarted after this time. */
@@ -73,7 +75,7 @@ export class Strikes {
 
 	beforeFirstStart(cluster: Cluster): void {
 		this.#cluster = cluster;
-		for (const strike of this.planned) this.arm(strike);
+		for (const strike of this.planned) if (strike.trigger === undefined) this.arm(strike);
 	}
 
 	/** Call it at time 0. It passes on the events of the first start. */
@@ -81,6 +83,7 @@ export class Strikes {
 		this.#cluster = cluster;
 		this.#listener = listener;
 		for (const event of this.#early) listener.record({ ...event, time: event.time - cluster.startNanos });
+		for (const strike of this.planned) if (strike.trigger !== undefined) this.arm(strike);
 		this.checkpoint();
 	}
 
@@ -109,15 +112,21 @@ export class Strikes {
 	end(names?: readonly string[]): boolean {
 		if (this.#waiting.size + this.#active.size === 0) return false;
 		const isNamed = ({ name }: Waiting | Active): boolean => names?.includes(name) ?? true;
-		const waiting = [...this.#waiting].filter(isNamed);
+		const cancelled = this.#cancel(isNamed);
 		const active = [...this.#active].filter(isNamed);
+		for (const one of active) this.#heal(one);
+		return cancelled + active.length > 0;
+	}
+
+	/** Returns the number of cancelled faults. */
+	#cancel(matches: (waiting: Waiting) => boolean): number {
+		const waiting = [...this.#waiting].filter(matches);
 		for (const one of waiting) {
 			this.#waiting.delete(one);
 			this.#missed.set(one.name, { fault: one.fault, reached: new Map(one.armed.reached()) });
 			one.armed.cancel();
 		}
-		for (const one of active) this.#heal(one);
-		return waiting.length + active.length > 0;
+		return waiting.length;
 	}
 
 	/** Kills and restarts nodes that refuse to work after an injected error. */
@@ -133,7 +142,9 @@ export class Strikes {
 		this.#struck.add(name);
 		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
 		const armed = checkpoint && { time: checkpoint.time, occurrence: fault.at.occurrence - checkpoint.calls };
-		this.#injected({ name, fault, forMs }, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
+		if (waiting.trigger === 'once') this.#cancel((other) => other.name === name);
+		const next = waiting.trigger === 'always' && { next: { name, fault, forMs, trigger: waiting.trigger } };
+		this.#injected({ name, fault, forMs, ...next }, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
 		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
 		this.#cluster.clock.setTimer(startAfterErrorMs * 1e6, () => {
 			if (this.#listener === undefined) this.restart(fault.nodes);
@@ -144,7 +155,11 @@ export class Strikes {
 		const active = { ...injected, id: this.nextId() };
 		this.#active.add(active);
 		this.#record('inject', active, details);
-		if (active.forMs !== undefined) this.#cluster.clock.setTimer(active.forMs * 1e6, () => this.#heal(active));
+		if (active.forMs === undefined) return;
+		this.#cluster.clock.setTimer(active.forMs * 1e6, () => {
+			if (active.next !== undefined && this.#active.has(active)) this.arm(active.next);
+			this.#heal(active);
+		});
 	}
 
 	#heal(active: Active): void {

@@ -13,6 +13,7 @@ const restarting: readonly FaultKind[] = [
 	'crash',
 	'crash-loop',
 	'stop',
+	'new-address',
 	'syscall-error',
 	'disk-read-error',
 	'disk-bit-flip',

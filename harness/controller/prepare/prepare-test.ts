@@ -26,6 +26,7 @@ import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { parseSchedule } from '../schedule/parse-schedule.ts';
 import { type PlannedSchedule, planSchedule } from '../schedule/plan-schedule.ts';
 import { withSecrets } from '../secrets/program-secrets.ts';
+import { whyNoRestart, withUpgrade } from './deployment-faults.ts';
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
 import { recoveryLimitOf, withRecoveryLimit } from './recovery-limit.ts';
@@ -60,7 +61,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		options.mutant === null ? undefined : findByName(system.mutants, options.mutant, `mutant of ${system.name}`);
 	const variables = passedVariables(options);
 	addSecretVariables(variables, () => true);
-	const program = withVariables(withSecrets(deployedProgram(system, mutant), options), variables);
+	const program = withVariables(withSecrets(withUpgrade(deployedProgram(system, mutant), options.upgrade), options), variables);
 	assertRuns(system, program, registry, runtime);
 	const checkers = withRecoveryLimit(workload.checkers, options.recoveryLimitMs);
 	const createClient = workload.createClient ?? system.createClient;
@@ -196,9 +197,17 @@ function assertSeen({ triggers }: PlannedSchedule, program: DeployedProgram, run
 	);
 }
 
-function assertPlaces({ schedule, program, options }: PreparedTest, runtime: Runtime): void {
+function assertPlaces({ schedule, program, options, nodes }: PreparedTest, runtime: Runtime): void {
 	const aimed = options.scenario?.faults.some(({ fault }) => isAimed(fault)) ? 'The scenario' : undefined;
-	const [strike] = schedule?.strikes ?? [];
+	const watching = (schedule?.triggers ?? []).flatMap(({ nemesis: name, statement: { timing } }) =>
+		timing.kind === 'when' && timing.event.kind === 'call' ? [{ name, nodes: timing.event.nodes }] : [],
+	);
+	for (const { name, nodes: watched } of watching) {
+		const stranger = watched.find((node) => !nodes.includes(node));
+		if (stranger !== undefined)
+			throw new UsageError(`Expected the nodes of \`${name}\` to be among ${nodes.join(', ')}, got \`${stranger}\``);
+	}
+	const [strike] = [...(schedule?.strikes ?? []), ...watching];
 	const who = strike === undefined ? aimed : `The statement \`${strike.name}\``;
 	if (who === undefined || (runtime.traits.deterministic && programTraitsOf(program).isLinuxProgram)) return;
 	throw new UsageError(
@@ -246,6 +255,8 @@ function assertServed(nemesis: Nemesis, { nodes, system, program, options }: Pre
 				'`npx faultline doctor` shows what each runtime can do.',
 		);
 	}
+	const obstacle = whyNoRestart(nemesis, program, runtime);
+	if (obstacle !== undefined) throw new UsageError(`The nemesis \`${name}\` cannot run: ${obstacle}`);
 	const power = nemesis.cutsPower ? runtime.supportsPowerFailure(program) : undefined;
 	if (power?.supported === false) {
 		throw new UsageError(

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { injectedErrors, placeCalls, placePhases, powerOutcomes } from '../../model/fault/place.ts';
+import { injectedErrors, placeCalls, placePhases, powerOutcomes, type TriggerVerb, triggerCalls } from '../../model/fault/place.ts';
 import type { Fault, FaultKind, Link } from '../../model/index.ts';
 
 /** The schema of `NodeId` in files: `n1`, or the name of a service. Whether the cluster has this node depends on the run. */
@@ -25,6 +25,7 @@ const at = z.strictObject({
 	call: z.enum(placeCalls),
 	target: z.string(),
 	occurrence: z.number().int().positive(),
+	matching: z.strictObject({ verb: z.enum(Object.keys(triggerCalls) as TriggerVerb[]), pattern: z.string() }).exactOptional(),
 });
 
 /** The fields of each kind of fault. The compiler checks that no kind is missing. */
@@ -40,9 +41,11 @@ const fields = {
 		unsynced: z.enum(['lost', 'torn']).exactOptional(),
 		outcome: z.enum(powerOutcomes).exactOptional(),
 		at: at.exactOptional(),
+		samePids: z.literal(true).exactOptional(),
 	},
 	'crash-loop': { nodes, downMs: time, up: distribution },
-	stop: { nodes },
+	stop: { nodes, build: z.enum(['old', 'new']).exactOptional() },
+	'new-address': { nodes },
 	pause: { nodes },
 	'clock-step': { nodes, offsetMs: z.number() },
 	'clock-skew': { nodes, offsetsMs: z.array(z.number()) },

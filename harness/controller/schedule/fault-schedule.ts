@@ -1,4 +1,4 @@
-import type { InjectedError, PlaceTrigger, PowerOutcome } from '../../model/fault/place.ts';
+import type { CallPattern, InjectedError, PlaceTrigger, PowerOutcome } from '../../model/fault/place.ts';
 import type { NodeChoice, NodeId } from '../../model/index.ts';
 
 /** When a statement of a schedule takes effect. Times are milliseconds since the start of the run. */
@@ -17,6 +17,8 @@ export type EventPattern =
 	| { readonly kind: 'becomes'; readonly node: NodeId | undefined; readonly role: string }
 	/** A field of `inspect` changes. */
 	| { readonly kind: 'changes'; readonly node: NodeId | undefined; readonly field: string }
+	/** A Linux program on one of the nodes logs, sends, or changes a file. `written` is the pattern in the schedule. */
+	| ({ readonly kind: 'call'; readonly nodes: readonly NodeId[]; readonly written: string } & CallPattern)
 	/** A message of this type is sent, or arrives. */
 	| {
 			readonly kind: 'sent' | 'arrives';

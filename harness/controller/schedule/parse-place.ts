@@ -1,4 +1,4 @@
-import { type FaultPlace, placeCalls, placePhases } from '../../model/fault/place.ts';
+import { type FaultPlace, placeCalls, placePhases, type TriggerVerb } from '../../model/fault/place.ts';
 import { didYouMean } from '../../model/index.ts';
 
 /** Parses a quoted place such as `"serving write wal/N.log"`. Returns what is wrong if it is not one. */
@@ -11,6 +11,16 @@ export function parsePlace(quoted: string): FaultPlace | string {
 	const call = placeCalls.find((one) => one === callWord);
 	if (call === undefined) return `expected a call, got \`${callWord}\`.${didYouMean(callWord, placeCalls)}`;
 	return { phase, call, target };
+}
+
+/**
+ * Returns the regular expression for the pattern of a trigger. A text may be anywhere in a line or a message, and is the
+ * end of a file's path. Throws a `SyntaxError`.
+ */
+export function parsePattern(verb: TriggerVerb, written: string): string {
+	if (/^\/.+\/$/.test(written)) return new RegExp(written.slice(1, -1)).source;
+	const text = (written.startsWith('"') ? unquote(written) : written).replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+	return verb === 'logs' || verb === 'sends' ? text : `(^|/)${text}$`;
 }
 
 function unquote(quoted: string): string {

@@ -1,4 +1,4 @@
-import { injectedErrors, type PlaceTrigger, powerOutcomes } from '../../model/fault/place.ts';
+import { injectedErrors, type PlaceTrigger, powerOutcomes, type TriggerVerb, triggerCalls } from '../../model/fault/place.ts';
 import { didYouMean, isNodeName, type NodeId, nodeChoiceWords, UsageError } from '../../model/index.ts';
 import type {
 	Action,
@@ -9,7 +9,7 @@ import type {
 	Target,
 	Timing,
 } from './fault-schedule.ts';
-import { parsePlace } from './parse-place.ts';
+import { parsePattern, parsePlace } from './parse-place.ts';
 import { positionIn, type Token, tokensOf } from './tokens.ts';
 
 /**
@@ -21,6 +21,7 @@ import { positionIn, type Token, tokensOf } from './tokens.ts';
  * when a node becomes leader: pause it for 2s
  * when prepare is sent: crash the sender for 1s
  * once when snapshotIndex of n2 changes: cut n2 -> all for 500ms
+ * when worker logs /charged/: crash it
  * when n1 reaches "serving rename state.json" 2 times: power-failure names
  * ```
  *
@@ -46,7 +47,15 @@ export function parseSchedule(
 /** A repeated fault with a shorter period would leave no time for anything else. */
 const periodMsMin = 1;
 
+/** How long the fault of a trigger on a program's call lasts by default, in milliseconds. */
+const triggeredMs = 1000;
+
+const verbs = Object.keys(triggerCalls).map((verb) => `\`${verb}\``).join(', ');
+
+type Roles = ReadonlyMap<string, readonly NodeId[]>;
+
 class Parser {
+	readonly #roles: Roles;
 	readonly #text: string;
 	readonly #nodes: readonly NodeId[];
 	readonly #nemeses: readonly string[] | undefined;
@@ -64,7 +73,7 @@ class Parser {
 		this.#nodes = nodes;
 		this.#nemeses = nemeses;
 		this.#brief = brief;
-		this.#tokens = tokensOf(text, nodes);
+		this.#tokens = tokensOf(text, [...nodes, ...roles.keys()]);
 	}
 
 	schedule(): FaultSchedule {
@@ -80,7 +89,7 @@ class Parser {
 	#statement(): Statement {
 		const first = this.#peek();
 		const timing = this.#timing();
-		const action = this.#action(timing);
+		const action = withDuration(this.#action(timing), timing);
 		this.#assertLasting(timing, action, first);
 		return { timing, action, ...this.#sourceFrom(first) };
 	}
@@ -157,6 +166,7 @@ class Parser {
 
 	#event(): EventPattern {
 		while (this.#takes('a') || this.#takes('an') || this.#takes('any') || this.#takes('the'));
+		if (this.#isAboutCall()) return this.#callEvent();
 		const subject = this.#word("a node, a type of message, or a field of a node's state");
 		if (this.#takes('of')) {
 			const node = this.#node();
@@ -171,11 +181,38 @@ class Parser {
 			const to = this.#takes('at') ? this.#node() : undefined;
 			return { kind: 'arrives', type: subject, from: this.#takes('from') ? this.#node() : undefined, to };
 		}
-		if (this.#tokens[this.#next + 1]?.kind === 'quoted') throw this.#expected('`reaches`');
-		if (!this.#takes('is')) throw this.#expected('`becomes`, `changes`, `of`, `is sent` or `arrives`');
+		if (this.#tokens[this.#next + 1]?.kind === 'quoted') throw this.#expected(`\`reaches\`, or one of ${verbs}`);
+		if (!this.#takes('is')) throw this.#expected('`becomes`, `changes`, `of`, `is sent`, `arrives`, or one of ' + verbs);
 		this.#keyword('sent');
 		const from = this.#takes('by') ? this.#node() : undefined;
 		return { kind: 'sent', type: subject, from, to: this.#takes('to') ? this.#node() : undefined };
+	}
+
+	#isAboutCall(): boolean {
+		const [, verb, pattern] = this.#tokens.slice(this.#next, this.#next + 3);
+		return verb !== undefined && Object.hasOwn(triggerCalls, verb.text) && pattern !== undefined;
+	}
+
+	#callEvent(): EventPattern {
+		const nodes = this.#takes('node') ? this.#nodes : this.#nodesOfName();
+		const verb = this.#word('a verb') as TriggerVerb;
+		const { kind, text: written } = this.#peek();
+		if (kind !== 'pattern' && kind !== 'quoted') throw this.#expected('a word, a "quoted text" or a /regular expression/');
+		try {
+			const pattern = parsePattern(verb, written);
+			this.#next++;
+			return { kind: 'call', nodes, verb, pattern, written };
+		} catch {
+			throw this.#expected('a valid regular expression');
+		}
+	}
+
+	/** A node, or all nodes of a role. */
+	#nodesOfName(what?: string): readonly NodeId[] {
+		const role = this.#roles.get(this.#peek().text);
+		if (role === undefined) return [this.#node(what)];
+		this.#next++;
+		return role;
 	}
 
 	/** `n` and `node` mean any node. */
@@ -224,7 +261,7 @@ class Parser {
 	}
 
 	#target(timing: Timing): Target {
-		if (this.#nodes.includes(this.#peek().text)) return this.#nodeList();
+		if (this.#nodes.includes(this.#peek().text) || this.#roles.has(this.#peek().text)) return this.#nodeList();
 		this.#takes('the');
 		const choice = [...nodeChoiceWords, ...participants(timing)].find((word) => this.#takes(word));
 		if (choice !== undefined) return choice;
@@ -234,8 +271,8 @@ class Parser {
 	}
 
 	#nodeList(what?: string): readonly NodeId[] {
-		const nodes = [this.#node(what)];
-		while (this.#takes(',') || this.#takes('+')) nodes.push(this.#node());
+		const nodes = [...this.#nodesOfName(what)];
+		while (this.#takes(',') || this.#takes('+')) nodes.push(...this.#nodesOfName());
 		return [...new Set(nodes)];
 	}
 
@@ -256,7 +293,13 @@ class Parser {
 		}
 	}
 
-	#node(what = 'a node like n1'): NodeId {
+	/** `a node like n1`, or the custom names. */
+	get #someNode(): string {
+		if (this.#nodes.every((node) => isNodeName(node))) return 'a node like n1';
+		return `one of the nodes ${this.#nodes.map((node) => `\`${node}\``).join(', ')}`;
+	}
+
+	#node(what = this.#someNode): NodeId {
 		const token = this.#peek();
 		if (token.kind !== 'word' || !isNodeName(token.text, this.#nodes)) throw this.#expected(what);
 		this.#next++;
@@ -321,11 +364,16 @@ class Parser {
 	}
 }
 
+function withDuration(action: Action, timing: Timing): Action {
+	if (action.kind === 'heal' || timing.kind !== 'when' || timing.event.kind !== 'call') return action;
+	return { ...action, forMs: action.forMs ?? triggeredMs };
+}
+
 /** The participants of an event that can be targets. */
 function participants(timing: Timing): readonly ('it' | 'sender' | 'receiver')[] {
 	if (timing.kind !== 'when') return [];
 	const { kind } = timing.event;
-	return kind === 'becomes' || kind === 'changes' ? ['it'] : ['sender', 'receiver'];
+	return kind === 'becomes' || kind === 'changes' || kind === 'call' ? ['it'] : ['sender', 'receiver'];
 }
 
 /** A suggestion if the word is similar to one of the expected ones. */

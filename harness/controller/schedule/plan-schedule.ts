@@ -13,7 +13,7 @@ import {
 } from '../../model/index.ts';
 import type { Action, FaultSchedule, Statement, Target } from './fault-schedule.ts';
 import { type Order, scheduleOrders } from './orders.ts';
-import { type PlannedStrike, planStrike } from './plan-strike.ts';
+import { type PlannedStrike, planStrike, triggeredStrikes } from './plan-strike.ts';
 
 const nanosPerMs = 1e6;
 
@@ -63,7 +63,7 @@ interface Part {
 	readonly nemesis?: Nemesis;
 	readonly orders?: readonly Order[];
 	readonly trigger?: FaultTrigger;
-	readonly strike?: PlannedStrike;
+	readonly strike?: PlannedStrike | readonly PlannedStrike[];
 }
 
 function partOf(statement: Statement, schedule: FaultSchedule, registered: readonly Nemesis[], timeMs: number): Part {
@@ -76,6 +76,9 @@ function partOf(statement: Statement, schedule: FaultSchedule, registered: reado
 	const aimed: { participants: Participants } = { participants: {} };
 	const nemesis = nemesisOf(statement, name, registered, () => aimed.participants);
 	if (timing.kind !== 'when') return { nemesis, orders: ordersOf(statement, name, timeMs) };
+	const watched = timing.event.kind === 'call' ? timing.event.nodes : [];
+	const strike = triggeredStrikes(statement, name);
+	if (strike !== undefined) return { nemesis: { ...nemesis, nodes: watched }, strike };
 	const trigger: FaultTrigger = {
 		statement,
 		nemesis: name,
@@ -154,6 +157,8 @@ function nemesisOf(
 		name,
 		description,
 		kinds: aimedAt('all').kinds,
+		...(nemesis.cutsPower && { cutsPower: true }),
+		...(nemesis.deployment && { deployment: nemesis.deployment }),
 		choose(view): Fault | undefined {
 			const node = participants()[target];
 			return node === undefined ? undefined : aimedAt([node]).choose(view);

@@ -1,5 +1,6 @@
+import { triggerCalls } from '../../model/fault/place.ts';
 import type { AimedFault, Nemesis } from '../../model/index.ts';
-import type { PlaceStatement } from './fault-schedule.ts';
+import type { PlaceStatement, Statement } from './fault-schedule.ts';
 
 /** A fault at a place, with the name of its nemesis. */
 export interface PlannedStrike {
@@ -7,6 +8,8 @@ export interface PlannedStrike {
 	readonly fault: AimedFault;
 	/** The time from the strike to the healing, in milliseconds. Without it, the nemesis process heals the fault. */
 	readonly forMs?: number | undefined;
+	/** Set for a trigger, which waits from time 0 on. It strikes `once` on any of its nodes, or again after each healing. */
+	readonly trigger?: 'once' | 'always';
 }
 
 /** The default time from a strike to its healing, in milliseconds. */
@@ -30,6 +33,27 @@ export function planStrike(
 			choose: () => fault,
 		},
 	};
+}
+
+/** The fields of the crashes that can stop a program within its call, by the name of the nemesis. */
+const exactCrashes: Readonly<Record<string, Pick<Extract<AimedFault, { kind: 'crash' }>, 'unsynced' | 'samePids'>>> = {
+	crash: {},
+	'crash-lost': { unsynced: 'lost' },
+	'crash-torn': { unsynced: 'torn' },
+	'crash-same-pids': { samePids: true },
+};
+
+/** The strikes of a trigger that crashes the node which made the call. Undefined for other statements. */
+export function triggeredStrikes({ timing, action }: Statement, name: string): readonly PlannedStrike[] | undefined {
+	if (timing.kind !== 'when' || timing.event.kind !== 'call' || action.kind !== 'nemesis') return undefined;
+	const { nodes, verb, pattern, written } = timing.event;
+	const { target, forMs } = action;
+	const fields = exactCrashes[action.name];
+	const isOwnNode = target === 'it' || (nodes.length === 1 && String(target) === nodes[0]);
+	if (fields === undefined || !isOwnNode) return undefined;
+	const at = { phase: 'serving', call: triggerCalls[verb], target: written, occurrence: 1, matching: { verb, pattern } } as const;
+	const trigger = timing.once ? 'once' : 'always';
+	return nodes.map((node) => ({ name, fault: { kind: 'crash', nodes: [node], ...fields, at }, forMs, trigger }));
 }
 
 function faultOf({ node, at, effect }: PlaceStatement): AimedFault {

@@ -1,7 +1,8 @@
+import { triggerCalls } from '../../model/fault/place.ts';
 import { type NodeId, UsageError } from '../../model/index.ts';
 
 export interface Token {
-	readonly kind: 'word' | 'duration' | 'count' | 'quoted' | 'mark' | 'end';
+	readonly kind: 'word' | 'duration' | 'count' | 'quoted' | 'pattern' | 'mark' | 'end';
 	/** The original text. */
 	readonly text: string;
 	/** The offset in the schedule, and the offset after the last character. */
@@ -10,6 +11,12 @@ export interface Token {
 }
 
 type Patterns = readonly (readonly [Token['kind'] | 'blank', RegExp])[];
+
+/** What follows the verb of a trigger: `/a regular expression/`, or a word that may contain dots and slashes. */
+const triggerPattern = new RegExp(
+	String.raw`(?<=\bwhen[ \t]+(?:(?:a|any|the)[ \t]+)?\S+[ \t]+(?:${Object.keys(triggerCalls).join('|')})[ \t]+)(?:/(?:[^/\\\n]|\\.)+/(?=[ \t]*:)|[^\s:;"]+)`,
+	'y',
+);
 
 const patterns: Patterns = [
 	['blank', /[ \t\r]+|#[^\n]*/y],
@@ -30,7 +37,7 @@ export function tokensOf(schedule: string, nodes: readonly NodeId[] = []): reado
 	const tokens: Token[] = [];
 	let start = 0;
 	while (start < schedule.length) {
-		const [kind, end] = matchAt(schedule, start, named);
+		const [kind, end] = matchAt(schedule, start, [['pattern', triggerPattern], ...named]);
 		if (kind !== 'blank') tokens.push({ kind, text: schedule.slice(start, end), start, end });
 		start = end;
 	}

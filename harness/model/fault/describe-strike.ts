@@ -1,5 +1,5 @@
 import type { AimedFault } from './fault.ts';
-import type { FaultPlace, InjectedError, PlaceCall, PlacePhase, PowerOutcome } from './place.ts';
+import type { InjectedError, PlaceCall, PlacePhase, PlaceTrigger, PowerOutcome } from './place.ts';
 
 const verbs: Readonly<Record<PlaceCall, string>> = {
 	create: 'creates',
@@ -46,7 +46,8 @@ export function describeStrike(fault: AimedFault): string {
 	return `${node} loses power ${moment}, and ${outcome === undefined ? 'a part of its unsynced writes is lost' : outcomes[outcome]}`;
 }
 
-function describeCall({ phase, call, target }: FaultPlace): string {
+function describeCall({ phase, call, target, matching }: PlaceTrigger): string {
+	if (matching !== undefined) return `${matching.verb} ${target}`;
 	const object = call === 'answer' ? `\`${target}\`` : call === 'request' ? `\`${target}\` to another node` : target;
 	return `${verbs[call]} ${object}${phases[phase]}`;
 }

@@ -45,12 +45,24 @@ export type ProcessFault =
 			readonly outcome?: PowerOutcome;
 			/** The crash waits until its only node reaches this place. Without `unsynced` it is a kill. */
 			readonly at?: PlaceTrigger;
+			/** The next start gets the process ids of the previous one, as in a container. By default it gets new ones. */
+			readonly samePids?: true;
 	  }
 	/**
 	 * A clean shutdown: SIGTERM, and SIGKILL if the program has not exited after a grace period. Healing restarts the
 	 * node.
 	 */
-	| { readonly kind: 'stop'; readonly nodes: readonly NodeId[] }
+	| {
+			readonly kind: 'stop';
+			readonly nodes: readonly NodeId[];
+			/** The build that the nodes run from their next start on: `new` is `ServerProgram.upgrade`. Healing keeps it. */
+			readonly build?: 'old' | 'new';
+	  }
+	/**
+	 * A `stop` after which the nodes have another IP address, as a new pod has. Their names resolve to it, and packets of
+	 * other nodes to the old one are lost. Clients keep reaching them, as through a load balancer.
+	 */
+	| { readonly kind: 'new-address'; readonly nodes: readonly NodeId[] }
 	/** SIGSTOP. Healing resumes the node, which then receives all messages that arrived meanwhile. */
 	| { readonly kind: 'pause'; readonly nodes: readonly NodeId[] };
 
@@ -221,6 +233,7 @@ const families = {
 	crash: 'process',
 	'crash-loop': 'process',
 	stop: 'process',
+	'new-address': 'process',
 	pause: 'process',
 	'clock-step': 'clock',
 	'clock-skew': 'clock',

@@ -25,6 +25,11 @@ export interface Nemesis {
 	aimedAt?(choice: NodeChoice): Nemesis;
 	/** Its crashes are power failures, which lose unsynced writes. */
 	readonly cutsPower?: true;
+	/**
+	 * Set for a fault of deployments, which a swarm draws only for Linux programs. `same-pids` needs a simulated server, and
+	 * `upgrade` and `downgrade` also its `upgrade`.
+	 */
+	readonly deployment?: 'stop' | 'clock' | 'new-address' | 'same-pids' | 'upgrade' | 'downgrade';
 	/** Set if only some of its faults are power failures: the same nemesis without them. */
 	readonly withoutPowerFailures?: Nemesis;
 	/** Set if it chooses among other nemeses: returns the same nemesis, restricted to those that match. */
@@ -54,6 +59,8 @@ export interface ClusterView {
 	readonly traitors: readonly NodeId[];
 	/** State that this nemesis keeps between calls in a run; initially empty. */
 	readonly notes: Map<string, JsonValue>;
+	/** The build that a node runs; undefined if it has only one. */
+	buildOf?(node: NodeId): 'old' | 'new' | undefined;
 	/** The last known state of a node; undefined if it is down or reports nothing. */
 	inspect(node: NodeId): Inspection | undefined;
 }

@@ -47,6 +47,37 @@ export interface FaultPlace {
 export interface PlaceTrigger extends FaultPlace {
 	/** Which call at this place is hit. 1 is the node's first one after the fault was ordered. */
 	readonly occurrence: number;
+	/** If present, the calls that match count, in any phase. `target` is then the pattern as its author wrote it. */
+	readonly matching?: CallPattern;
+}
+
+/** The verbs of triggers such as `when n1 renames nodes.conf`, with the call that each stands for. */
+export const triggerCalls = {
+	logs: 'write',
+	sends: 'request',
+	creates: 'create',
+	writes: 'write',
+	syncs: 'sync',
+	renames: 'rename',
+	removes: 'unlink',
+} as const;
+export type TriggerVerb = keyof typeof triggerCalls;
+
+/** Selects calls of a Linux program by their text: a line of the log, the bytes of one send, or the path of a file. */
+export interface CallPattern {
+	readonly verb: TriggerVerb;
+	/** The source of a regular expression. */
+	readonly pattern: string;
+}
+
+/** What a program has done, as a trigger sees it. */
+export interface CallText {
+	readonly verb: TriggerVerb;
+	readonly text: string;
+}
+
+export function matchesCall({ verb, pattern }: CallPattern, call: CallText | undefined): boolean {
+	return call?.verb === verb && new RegExp(pattern).test(call.text);
 }
 
 /** An error that one syscall returns. `short-write` writes a part of the data, and fails the next write with `ENOSPC`. */

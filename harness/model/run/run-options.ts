@@ -160,6 +160,8 @@ export const runOptions = {
 	env: { type: 'names', help: 'Name of an environment variable to pass to the program; can be repeated' },
 	/** A file with lines `NAME=value` whose variables the program gets. Only its path and the names are recorded. */
 	envFile: { type: 'text', help: 'File with environment variables to pass to the program: .env' },
+	/** The executable of the next build, for the nemeses `upgrade` and `downgrade`. It replaces the first word of the server's command. */
+	upgrade: { type: 'text', help: "In sim, the executable of the server's next build, for --nemesis upgrade" },
 	/** The container image, for the runtime `docker`. */
 	image: { type: 'text', help: 'Container image for --runtime docker' },
 	/** The Compose file, for a system whose nodes are services. */

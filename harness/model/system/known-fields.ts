@@ -76,6 +76,7 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		command: true,
 		setup: true,
 		clonesSetup: true,
+		upgrade: true,
 		env: true,
 		files: true,
 		isReady: true,

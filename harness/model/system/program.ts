@@ -91,6 +91,8 @@ export interface ServerProgram {
 	 */
 	readonly alternatives?: Readonly<Record<string, string>>;
 	readonly env?: Readonly<Record<string, string>>;
+	/** The next build, which the nemesis `upgrade` starts over the same data. Only the simulation supports it. */
+	readonly upgrade?: Upgrade;
 	/**
 	 * A command that initializes a node's data directory; undefined for a node that starts empty. The simulation runs it
 	 * once for each node, and caches the files for later runs, so they must not depend on addresses or on other nodes.
@@ -137,6 +139,16 @@ export interface Role {
 	readonly isExternal: boolean;
 	/** Whether the `home` of a client may be one of its nodes. */
 	readonly isContact: boolean;
+}
+
+/** What differs in another build of a server. */
+export interface Upgrade {
+	/** Default: the server's own command. */
+	readonly command?: readonly string[] | ((place: Place) => readonly string[]);
+	/** The file that replaces the first word of the command. */
+	readonly executable?: string;
+	/** Variables to add to those of the server. */
+	readonly env?: Readonly<Record<string, string>>;
 }
 
 /**

@@ -171,6 +171,7 @@ const everyFault: readonly ClusterFault[] = Object.values({
 	reorder: { kind: 'reorder', links: linksOfAny, probability: 0.5, holdMs: 10 },
 	bandwidth: { kind: 'bandwidth', links: linksOfAny, bytesPerSecond: 1_000 },
 	crash: { kind: 'crash', nodes: nodesOfAny },
+	'new-address': { kind: 'new-address', nodes: nodesOfAny },
 	stop: { kind: 'stop', nodes: nodesOfAny },
 	pause: { kind: 'pause', nodes: nodesOfAny },
 	'clock-step': { kind: 'clock-step', nodes: nodesOfAny, offsetMs: 1_000 },

@@ -1,6 +1,6 @@
 import { type ClusterFaultKind, familyOf, type ProgramKind } from '../../../model/index.ts';
 import type { Launcher } from '../../launcher.ts';
-import { type Support, serverIsNoTraitor, supported, unsupported } from '../../support.ts';
+import { onlyForSimulatedServers, type Support, serverIsNoTraitor, supported, unsupported } from '../../support.ts';
 import type { SimulationOptions } from '../engine/options.ts';
 import type { SimulatedCluster } from '../simulated-cluster.ts';
 
@@ -11,6 +11,7 @@ export type SimulationLauncher<Kind extends ProgramKind> = Launcher<Kind, Simula
  * such a program that would only be a kill, and a valid run would claim that read errors were tested.
  */
 export function supportsWithOwnFiles(fault: ClusterFaultKind): Support {
+	if (fault === 'new-address') return onlyForSimulatedServers;
 	if (fault !== 'disk-read-error') return supported;
 	return {
 		supported: false,
@@ -23,4 +24,9 @@ export function supportsWithOwnFiles(fault: ClusterFaultKind): Support {
 /** The faults for a program that also has a protocol of its own. */
 export function supportsWithOwnProtocol(fault: ClusterFaultKind): Support {
 	return familyOf(fault) === 'traitor' ? unsupported(serverIsNoTraitor) : supportsWithOwnFiles(fault);
+}
+
+/** The faults for servers whose names Faultline resolves. */
+export function supportsOnSimulatedServer(fault: ClusterFaultKind): Support {
+	return fault === 'new-address' ? supported : supportsWithOwnProtocol(fault);
 }

@@ -20,13 +20,13 @@ import { prepareSetups } from '../setup/index.ts';
 import { type Setup, SetupError, type Setups } from '../setup/run-setup.ts';
 import { SimulatedCluster } from '../simulated-cluster.ts';
 import { serverFailed } from '../trace/program-errors.ts';
-import { type SimulationLauncher, supportsWithOwnProtocol } from './launcher.ts';
+import { type SimulationLauncher, supportsOnSimulatedServer } from './launcher.ts';
 import { loadServerNodes } from './server-nodes.ts';
 
 /** Each node is a simulated Linux machine that runs a server installed on the host. */
 export const serverInSimulation: SimulationLauncher<Servers['kind']> = {
 	runs: (program) => supportOfRoles(program, runsServer),
-	supports: supportsWithOwnProtocol,
+	supports: supportsOnSimulatedServer,
 	supportsPowerFailure: () => supported,
 	async deploy(deployment, options) {
 		const { program, nodes } = deployment;
@@ -36,7 +36,7 @@ export const serverInSimulation: SimulationLauncher<Servers['kind']> = {
 		const servers = { roles, setups, hostNames: hostNamesOf(program, nodes), hasStalls: runHasStalls(deployment) };
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
-			supports: supportsWithOwnProtocol,
+			supports: supportsOnSimulatedServer,
 			firstRecords: (node) => setups.get(node)?.records,
 			load: (environment) => loadServerNodes(servers, environment),
 		});

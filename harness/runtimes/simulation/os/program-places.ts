@@ -1,3 +1,4 @@
+import type { CallText } from '../../../model/fault/place.ts';
 import type { ClientId, InjectedError, PlaceCall } from '../../../model/index.ts';
 
 /** A call of a program, before its node has given it a phase and counted it. */
@@ -9,6 +10,8 @@ export interface ProgramCall {
 	readonly errors: readonly InjectedError[];
 	/** The client that gets an `answer`. */
 	readonly client?: ClientId;
+	/** Absent if no trigger can wait for such a call. */
+	readonly text?: CallText | undefined;
 }
 
 /** Access to the stopped program during a call. */
@@ -32,6 +35,8 @@ export interface ReachedPlace {
 export interface ProgramPlaces {
 	/** Whether there is an observer or an armed fault. Calls are reported only then. */
 	readonly isWatched: boolean;
+	/** Whether a trigger waits for the text of a call. */
+	readonly needsTexts: boolean;
 	/** Set if the busy time of a recovery is limited. Its methods throw at the limit. */
 	readonly spinWatch: { ran(virtualNanos: number): void; computed(realMs: number): void } | undefined;
 	/** A program starts. Each start but the first begins the phase `recovery`. */

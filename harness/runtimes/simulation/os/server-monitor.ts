@@ -5,7 +5,7 @@ import { requestsOver } from '../../clients/connections/http-request.ts';
 import type { Dialer } from '../../clients/connections/stream.ts';
 import type { ClientLoop } from '../../clients/virtual-time/client-loop.ts';
 import { outside } from '../../clients/virtual-time/world.ts';
-import { addressOf, numberOf } from './network/addresses.ts';
+import { numberOf } from './network/addresses.ts';
 import type { NetworkStack } from './network/network-stack.ts';
 import { SimulatedDialer } from './network/simulated-dialer.ts';
 import { SimulatedWorld } from './network/simulated-world.ts';
@@ -19,6 +19,8 @@ export interface MonitorOptions {
 	readonly network: NetworkStack;
 	/** The `nodes` of the `Place`. Default: all. */
 	readonly members: readonly NodeId[] | undefined;
+	/** The current IP address of a node. */
+	addressOf(node: NodeId): string;
 	/** The client port of a node's server. */
 	portOf(node: NodeId): number;
 	readonly loop: ClientLoop;
@@ -59,7 +61,7 @@ export class ServerMonitor {
 
 	constructor(options: MonitorOptions) {
 		this.#options = options;
-		const { context, network, portOf, loop } = options;
+		const { context, network, addressOf, portOf, loop } = options;
 		const nodes = [context.id, ...context.peers].sort((a, b) => numberOf(a) - numberOf(b));
 		const timers = new NodeTimers(context, 'inspect-limit');
 		this.#world = new SimulatedWorld({

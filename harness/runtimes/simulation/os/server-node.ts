@@ -13,6 +13,7 @@ import { textOfError, UsageError } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { ClientLoop } from '../../clients/virtual-time/client-loop.ts';
 import { RuntimeError } from '../../runtime-error.ts';
+import { absoluteCommand } from '../../shared/host/executable.ts';
 import { hostsFile } from '../../shared/hosts-file.ts';
 import { type Unreachable, whyUnreachable } from '../../shared/open-ports.ts';
 import { filesOf } from '../../shared/server-files.ts';
@@ -20,9 +21,11 @@ import { portlessStartMs, restartDelayMs, Supervisor } from '../../shared/superv
 import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
 import { FirstStarts } from './first-starts.ts';
-import { addressOf } from './network/addresses.ts';
+import { parseAddress } from './network/addresses.ts';
 import { NetworkStack } from './network/network-stack.ts';
+import { type HostEntry, parseHosts } from './network/name-server.ts';
 import { isPacket, type Packet } from './network/packet.ts';
+import type { NextStarts } from './next-starts.ts';
 import { ProcessIds } from './process-ids.ts';
 import type { Execution, LoadedProgram, ProgramEnd } from './program.ts';
 import { delayUntil, describeEnd, endedBySimulation, machineOf, viewOf } from './program-machine.ts';
@@ -34,6 +37,7 @@ import { ServerMonitor } from './server-monitor.ts';
 /** What servers need from the simulation, in addition to a node's context. */
 export interface ServerEnvironment extends RestartEnvironment {
 	readonly clientLoop: ClientLoop;
+	readonly nextStarts: NextStarts;
 	/** Sets a timer that does not belong to a node. Returns a function that cancels it. */
 	later(delayMs: number, then: () => void): () => void;
 	/** Whether clients wait until this node can serve them. */
@@ -110,14 +114,16 @@ class ServerNode implements NodeProgram {
 		this.#context = context;
 		this.#loaded = program;
 		this.#options = options;
+		const addressOf = (node: NodeId): string => options.nextStarts.addressOf(node);
 		const forwardedPort = server.forwardsPort ? server.port : undefined;
 		const network = new NetworkStack(
-			{ name: id, nodes: [id, ...peers], random, forwardedPort, now: monotonic, send, setTimer },
+			{ name: id, address: addressOf(id), nodes: [id, ...peers], random, forwardedPort, now: monotonic, send, setTimer },
 			() => this.#continue(),
 		);
 		this.#network = network;
+		if (options.nextStarts.mayMove) network.udp.movingHosts = () => this.#otherHosts();
 		if (program.hasStalls) this.#stalls = new ConnectionStalls(context, (src, packet) => network.receive(src, packet));
-		this.#monitor = new ServerMonitor({ context, network, members, portOf, loop, later });
+		this.#monitor = new ServerMonitor({ context, network, members, addressOf, portOf, loop, later });
 		this.#supervisor = new Supervisor({ now: monotonic, healthyFor });
 	}
 
@@ -130,6 +136,8 @@ class ServerNode implements NodeProgram {
 	receive({ src, body }: Message): void {
 		if (!isPacket(body))
 			throw new UsageError(`Expected clients to use \`http\` or \`connect\`, got the message \`${body.type}\``);
+		const { nextStarts } = this.#options;
+		if (nextStarts.mayMove && !isClient(src) && nextStarts.hasLeft(this.#context.id, parseAddress(body.to).ip)) return;
 		if (this.#running === undefined || !this.#stalls?.holds(src, body)) this.#network.receive(src, body);
 	}
 
@@ -215,14 +223,15 @@ class ServerNode implements NodeProgram {
 
 	#launch(): void {
 		const { id, log } = this.#context;
-		const { program, epochMs, processIds } = this.#options;
+		const { program, epochMs, processIds, nextStarts } = this.#options;
+		const upgrade = nextStarts.isUpgraded(id) ? program.upgrade : undefined;
 		this.#hasServed = false;
 		const write = (line: string): void => {
 			this.#logTail = [...this.#logTail, line].slice(-logLinesKept);
 			log(line);
 		};
 		const provided = new Map([
-			['/etc/hosts', hostsFile(this.#options.hostNames, addressOf)],
+			['/etc/hosts', this.#hostsFile((node) => node === id || !nextStarts.mayMove)],
 			['/etc/nsswitch.conf', 'hosts: files dns\n'],
 			...fromDefinition('files', () => filesOf(program, this.#monitor.place)),
 		]);
@@ -233,9 +242,9 @@ class ServerNode implements NodeProgram {
 		this.#running = this.#loaded.start({
 			...machineOf(this.#context, epochMs),
 			provided,
-			args: fromDefinition('command', () => program.command?.(this.#monitor.place)) ?? [id],
-			env: { HOSTNAME: id, TZ: 'UTC', ...program.env },
-			processId: processIds.next(id),
+			args: fromDefinition('command', () => commandOf(program, upgrade, this.#monitor.place)) ?? [id],
+			env: { HOSTNAME: id, TZ: 'UTC', ...program.env, ...upgrade?.env },
+			processId: processIds.next(id, nextStarts.takesSamePids(id)),
 			network: this.#network,
 			isStarting: () => this.#port !== 0 && !this.#listens,
 			output: write,
@@ -244,6 +253,16 @@ class ServerNode implements NodeProgram {
 		});
 		this.#running.start();
 		this.#settle();
+	}
+
+	#hostsFile(isListed: (node: NodeId) => boolean): string {
+		const { hostNames, nextStarts } = this.#options;
+		return hostsFile(new Map([...hostNames].filter(([node]) => isListed(node))), (node) => nextStarts.addressOf(node));
+	}
+
+	#otherHosts(): readonly HostEntry[] {
+		const hosts = parseHosts(this.#hostsFile((node) => node !== this.#context.id));
+		return hosts.filter(({ ip }) => ip.startsWith('10.')).map((host) => ({ ...host, ttlSeconds: 1 }));
 	}
 
 	/** Something has arrived, or can be sent. */
@@ -349,6 +368,13 @@ class ServerNode implements NodeProgram {
 			then(isReady === true);
 		});
 	}
+}
+
+function commandOf(program: ServerProgram, upgrade: ServerProgram['upgrade'], place: Place): readonly string[] | undefined {
+	if (upgrade === undefined) return program.command?.(place);
+	const { command = program.command?.(place) ?? [], executable } = upgrade;
+	const words = typeof command === 'function' ? command(place) : command;
+	return absoluteCommand(executable === undefined ? words : [executable, ...words.slice(1)]);
 }
 
 /** Calls a function of the user's definition. Its exception is neither a crash of the server nor a bug in Faultline. */

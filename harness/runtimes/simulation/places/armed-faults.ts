@@ -1,3 +1,4 @@
+import { type CallText, matchesCall } from '../../../model/fault/place.ts';
 import { type AimedFault, describePlace } from '../../../model/index.ts';
 import type { ArmedFault } from '../../cluster.ts';
 
@@ -22,6 +23,10 @@ export class ArmedFaults {
 		return this.#faults.size === 0;
 	}
 
+	get hasPatterns(): boolean {
+		return [...this.#faults].some(({ fault }) => fault.at.matching !== undefined);
+	}
+
 	add(fault: AimedFault, struck: () => void): ArmedFault {
 		const waiting = { fault, struck, place: describePlace(fault.at), reached: new Map<string, number>() };
 		this.#faults.add(waiting);
@@ -29,9 +34,12 @@ export class ArmedFaults {
 	}
 
 	/** Counts a call, and returns the faults that are aimed at it. */
-	count(place: string): readonly WaitingFault[] {
+	count(reached: string, text?: CallText): readonly WaitingFault[] {
 		let due = none;
 		for (const waiting of this.#faults) {
+			const { matching } = waiting.fault.at;
+			if (matching !== undefined && !matchesCall(matching, text)) continue;
+			const place = matching === undefined ? reached : waiting.place;
 			const count = (waiting.reached.get(place) ?? 0) + 1;
 			waiting.reached.set(place, count);
 			if (place === waiting.place && count === waiting.fault.at.occurrence) due = [...due, waiting];

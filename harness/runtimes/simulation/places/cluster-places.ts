@@ -37,7 +37,11 @@ export class ClusterPlaces implements ClientOperations {
 				places.sent(dest, body);
 				context.send(dest, body);
 			};
-			const withPlaces = { ...context, places, send };
+			const log = (line: string): void => {
+				places.logged(line);
+				context.log(line);
+			};
+			const withPlaces = { ...context, places, send, log };
 			return createNode(withPlaces);
 		};
 	}

@@ -6,6 +6,7 @@ import {
 	type MessageBody,
 	type NodeId,
 } from '../../../model/index.ts';
+import type { CallText } from '../../../model/fault/place.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { CrashState, PlaceObserver } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
@@ -38,6 +39,8 @@ export interface PlacesEnvironment {
 	ownersOf(node: NodeId): CrashState['owners'];
 	/** The function of the client's pending operation. */
 	operationOf(client: ClientId): string | undefined;
+	/** The function that hears the text of each call, if a trigger waits for one. */
+	callListener(): ((node: NodeId, call: CallText) => void) | undefined;
 	/** The fault has reached its place. The program is still in its syscall. */
 	strike(waiting: WaitingFault): void;
 	/** Ends the run after the current event. */
@@ -66,7 +69,16 @@ export class NodePlaces implements ProgramPlaces {
 	}
 
 	get isWatched(): boolean {
-		return this.#environment.observer !== undefined || !this.armed.isEmpty;
+		return this.#environment.observer !== undefined || !this.armed.isEmpty || this.needsTexts;
+	}
+
+	get needsTexts(): boolean {
+		return this.#environment.callListener() !== undefined || (!this.armed.isEmpty && this.armed.hasPatterns);
+	}
+
+	/** Call it for each line that the program logs. */
+	logged(text: string): void {
+		if (this.needsTexts) this.#messages.push({ call: 'write', target: '(log)', errors: [], text: { verb: 'logs', text } });
 	}
 
 	started(): void {
@@ -97,7 +109,8 @@ export class NodePlaces implements ProgramPlaces {
 		)
 			this.phases.answered(dest);
 		if (!this.isWatched || isPacket(body) || dest === 'controller') return;
-		this.#messages.push(isClient(dest) ? this.#answer(dest) : this.#request(patternOf(String(body.type ?? 'message'))));
+		const call = isClient(dest) ? this.#answer(dest) : this.#request(patternOf(String(body.type ?? 'message')));
+		this.#messages.push(this.needsTexts ? { ...call, text: { verb: 'sends', text: JSON.stringify(body) } } : call);
 	}
 
 	takeMessages(): readonly ProgramCall[] {
@@ -120,7 +133,8 @@ export class NodePlaces implements ProgramPlaces {
 		const name = describePlace(place);
 		const occurrence = (this.#counts.get(name) ?? 0) + 1;
 		this.#counts.set(name, occurrence);
-		const due = this.armed.count(name);
+		const due = this.armed.count(name, call.text);
+		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		const pass = (site: CallSite): boolean => {
 			this.#show(place, occurrence, call, site);
 			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));

@@ -1,4 +1,5 @@
-import type { InjectedError } from '../../../../model/index.ts';
+import type { TriggerVerb } from '../../../../model/fault/place.ts';
+import type { InjectedError, PlaceCall } from '../../../../model/index.ts';
 import { linux } from '../../../shared/linux-abi/errno.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
 import type { ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
@@ -20,6 +21,8 @@ const recognizers: Recognizers = { ...nameCalls, ...writeCalls, ...readAndSyncCa
  * writes in their order. Later calls get a scan only if somebody asks for the state of the disk.
  */
 const scannedOccurrences = 64;
+
+const verbs: Partial<Record<PlaceCall, TriggerVerb>> = { create: 'creates', write: 'writes', sync: 'syncs', rename: 'renames', unlink: 'removes' };
 
 /** Thrown out of the tracer's loop when a crash strikes, so that no thread runs any further. */
 export class Frozen extends Error {}
@@ -57,7 +60,8 @@ export class PlaceWatch implements SyscallInterceptor {
 	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => Outcome): Outcome {
 		const { call, path, errors, randomLength } = fileCall;
 		const target = this.#places.targetOf(this.#relative(path), randomLength);
-		const reached = this.#places.reach({ call, target, errors });
+		const verb = verbs[call];
+		const reached = this.#places.reach({ call, target, errors, text: verb && { verb, text: path } });
 		if (call !== 'read') this.#scanBefore(reached);
 		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
 		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);

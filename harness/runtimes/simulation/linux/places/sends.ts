@@ -10,6 +10,8 @@ import { vectorArgument } from './vector-argument.ts';
 
 /** Enough for the first word of a message, or its route. */
 const startLength = 160;
+/** The part of a send that a trigger searches. */
+const textLength = 65_536;
 
 const sendingCalls: ReadonlySet<number> = new Set([
 	call.write,
@@ -36,9 +38,11 @@ export function sendsOf(places: ProgramPlaces, thread: Thread): readonly Program
 	const sent = argumentsOf(thread);
 	const remote = destinationOf(thread, open, sent);
 	if (remote === undefined) return [];
-	const start = Buffer.from(gather(thread.tracee, take(sent.parts, startLength))).toString('latin1');
+	const bytes = Buffer.from(gather(thread.tracee, take(sent.parts, places.needsTexts ? textLength : startLength)));
+	const start = bytes.toString('latin1', 0, startLength);
 	const send = places.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start);
-	return send === undefined ? [] : [send];
+	if (send === undefined) return [];
+	return [places.needsTexts ? { ...send, text: { verb: 'sends', text: bytes.toString() } } : send];
 }
 
 function argumentsOf({ call: number, tracee }: Thread): Sent {

@@ -16,6 +16,12 @@ export function addressOf(name: string): string {
 	return `10.${/^c\d+$/.test(name) ? 1 : 2}.${(number >> 8) & 255}.${number & 255}`;
 }
 
+/** The address of a node after this many faults `new-address`: `10.101.0.3` for `n3` after the first. */
+export function movedAddressOf(name: string, moves: number): string {
+	const number = numberOf(name);
+	return moves === 0 ? addressOf(name) : `10.${100 + (moves % 100)}.${(number >> 8) & 255}.${number & 255}`;
+}
+
 /** The number in the name of a node or a client: 3 for `n3`. Other names get a stable 16-bit hash. */
 export function numberOf(name: string): number {
 	const [, digits] = /^[nc](\d+)$/.exec(name) ?? [];
@@ -25,6 +31,8 @@ export function numberOf(name: string): number {
 
 /** The node with this IP address; undefined if there is none. */
 export function nodeAt(ip: string, nodes: readonly NodeId[]): NodeId | undefined {
+	const [, moves] = /^10\.1(\d\d)\./.exec(ip) ?? [];
+	if (moves !== undefined) return nodes.find((node) => movedAddressOf(node, 100 + Number(moves)) === ip);
 	const number = /^10\.0\.\d+\.(\d+)$/.exec(ip)?.[1];
 	return nodes.find((node) => (number === undefined ? addressOf(node) === ip : node === `n${number}`));
 }

@@ -9,12 +9,14 @@ const codes = { success: 0, formatError: 1, noSuchName: 3 } as const;
 /** A response from an authority that also offers recursion. */
 const responseFlags = 0x8480;
 const recursionDesired = 0x0100;
-const ttlSeconds = 600;
+const defaultTtlSeconds = 600;
 
 /** A name with one of its IPv4 addresses. */
 export interface HostEntry {
 	readonly name: string;
 	readonly ip: string;
+	/** How long a resolver may cache it. Default: 10 minutes. */
+	readonly ttlSeconds?: number;
 }
 
 /** Reads the IPv4 entries of a file in the format of hosts(5). */
@@ -52,14 +54,14 @@ function questionOf(query: Buffer): { name: string; type: number; end: number } 
 /** Returns undefined if the name does not exist. A name that exists may have no record of the type. */
 function recordsFor(name: string, type: number, hosts: readonly HostEntry[]): readonly Buffer[] | undefined {
 	const named = hosts.filter((host) => host.name === name);
-	if (named.length > 0) return type === types.A ? named.map(({ ip }) => record(type, ip.split('.').map(Number))) : [];
+	if (named.length > 0) return type === types.A ? named.map((host) => record(type, host.ip.split('.').map(Number), host.ttlSeconds)) : [];
 	const owner = hosts.find(({ ip }) => `${ip.split('.').reverse().join('.')}.in-addr.arpa` === name);
 	if (owner === undefined) return undefined;
 	const labels = owner.name.split('.').flatMap((label) => [label.length, ...Buffer.from(label, 'latin1')]);
 	return type === types.PTR ? [record(type, [...labels, 0])] : [];
 }
 
-function record(type: number, data: readonly number[]): Buffer {
+function record(type: number, data: readonly number[], ttlSeconds = defaultTtlSeconds): Buffer {
 	const [nameOfQuestion, internet] = [0xc000 | headerSize, 1];
 	return Buffer.concat([words(nameOfQuestion, type, internet, 0, ttlSeconds, data.length), Buffer.from(data)]);
 }

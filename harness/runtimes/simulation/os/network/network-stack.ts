@@ -34,6 +34,8 @@ export interface Binding extends PortHolder {
 export interface NetworkInterface {
 	/** `n1`, or `c1` for a client. */
 	readonly name: string;
+	/** Default: `addressOf(name)`, at which clients reach the machine in any case. */
+	readonly address?: string;
 	readonly nodes: readonly NodeId[];
 	readonly random: Random;
 	/** Other machines reach this port even if the program listens only on loopback. */
@@ -73,7 +75,7 @@ export class NetworkStack {
 			this.changes++;
 			changed();
 		};
-		this.address = addressOf(networkInterface.name);
+		this.address = networkInterface.address ?? addressOf(networkInterface.name);
 		this.#nextPort = networkInterface.random.integer(dynamicPorts.first, dynamicPorts.last);
 		this.#connectionEnvironment = {
 			now: () => networkInterface.now(),
@@ -228,7 +230,8 @@ export class NetworkStack {
 
 	#listenerAt(local: SocketAddress, remote: SocketAddress): Listener | undefined {
 		const { port } = local;
-		const listener = this.#listeners.find(local, remote);
+		const isForwarded = local.ip !== this.address && local.ip === addressOf(this.#interface.name);
+		const listener = this.#listeners.find(isForwarded ? { ip: this.address, port } : local, remote);
 		if (listener !== undefined || port !== this.#interface.forwardedPort) return listener;
 		return this.#listeners.find({ ip: '127.0.0.1', port }, remote) ?? this.#listeners.find({ ip: '::1', port }, remote);
 	}

@@ -31,6 +31,8 @@ export interface UdpEnvironment {
 export class Udp {
 	/** The names that the name server knows. */
 	hosts: readonly HostEntry[] = [];
+	/** Further names that the name server knows, whose addresses may change. */
+	movingHosts: () => readonly HostEntry[] = () => [];
 	/** Whether a program has chosen a port, or has sent a datagram that is not a DNS query. */
 	isUsed = false;
 	readonly ports: Ports<DatagramSocket> = new Ports();
@@ -57,7 +59,7 @@ export class Udp {
 		const socket = this.ports.find(to, from);
 		if (packet.kind === 'unreachable') socket?.refused({ from: to, to: from, bytes });
 		else if (isNameServer(to)) {
-			const answer = answerQuery(bytes, this.hosts);
+			const answer = answerQuery(bytes, [...this.hosts, ...this.movingHosts()]);
 			if (answer !== undefined) this.#stack.send(machine, packetOf('datagram', to, from, answer));
 		} else if (socket !== undefined) socket.arrive({ from, to, bytes, ttl: packet.ttl, tos: packet.tos });
 		else this.#stack.send(machine, packetOf('unreachable', to, from, bytes.subarray(0, quotedMax)));

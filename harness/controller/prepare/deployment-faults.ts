@@ -1,0 +1,23 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { type Nemesis, type Program, programTraitsOf, serversOf, UsageError } from '../../model/index.ts';
+import type { Runtime } from '../../runtimes/runtime.ts';
+
+/** Why the nemesis cannot decide the next start of this program; undefined if it can, or does not need to. */
+export function whyNoRestart({ deployment }: Nemesis, program: Program, { traits }: Runtime): string | undefined {
+	if (deployment !== 'same-pids' && deployment !== 'upgrade' && deployment !== 'downgrade') return undefined;
+	if (!traits.deterministic || !programTraitsOf(program).hasAddresses)
+		return 'only the simulation of a server decides the build and the process ids of a start';
+	if (deployment === 'same-pids' || serversOf(program).some(({ upgrade }) => upgrade !== undefined)) return undefined;
+	return 'it needs a second build: `upgrade` in the program, or `--upgrade EXECUTABLE`';
+}
+
+/** Applies `--upgrade`. Throws a `UsageError` if the file does not exist, or the nodes do not all run one server. */
+export function withUpgrade<Given extends Program>(program: Given, executable: string | undefined): Given {
+	if (executable === undefined) return program;
+	const given: Program = program;
+	if (given.kind !== 'server')
+		throw new UsageError('Expected `--upgrade` only for nodes that all run one server. A role has the field `upgrade`');
+	if (!existsSync(executable)) throw new UsageError(`Expected \`--upgrade\` to be a file, got \`${executable}\``);
+	return { ...program, upgrade: { ...given.upgrade, executable: resolve(executable) } };
+}

@@ -1,0 +1,75 @@
+/**
+ * Faults that happen to a deployed program: it is stopped, upgraded, restarted in its container, or started on a machine
+ * with the wrong date. They find buffers that a shutdown does not flush, data that another version cannot read, pid
+ * files, and ids or expiry that depend on the date.
+ */
+import type { Nemesis, NodeChoice, NodeId } from '../harness/model/index.ts';
+import { chosenNodes, nodeNemesis } from './target.ts';
+
+const hourMs = 3_600_000;
+
+/** Shuts one random node down cleanly, as `docker stop` does, and starts it again. */
+export const stop: Nemesis = nodeNemesis({
+	name: 'stop',
+	description: 'shuts one random node down with SIGTERM; only for servers and simulated Linux programs',
+	kinds: ['stop'],
+	deployment: 'stop',
+	choice: 'one',
+	faultOn: (nodes) => ({ kind: 'stop', nodes }),
+});
+
+/** Shuts one random node down, and starts it with another IP address, as Kubernetes does with a pod. */
+export const newAddress: Nemesis = nodeNemesis({
+	name: 'new-address',
+	description: 'restarts one random node with another IP address; only for simulated servers',
+	kinds: ['new-address'],
+	deployment: 'new-address',
+	choice: 'one',
+	faultOn: (nodes) => ({ kind: 'new-address', nodes }),
+});
+
+/** Kills one random node, which restarts with the same process ids, as a container does. */
+export const crashSamePids: Nemesis = nodeNemesis({
+	name: 'crash-same-pids',
+	description: 'kills one random node, which restarts with the same process ids; only for simulated servers',
+	kinds: ['crash'],
+	deployment: 'same-pids',
+	choice: 'one',
+	faultOn: (nodes) => ({ kind: 'crash', nodes, samePids: true }),
+});
+
+/** Sets the clocks of some nodes forward or back, by an hour to 30 days. */
+export const clockLeap: Nemesis = nodeNemesis({
+	name: 'clock-leap',
+	description: 'sets the clocks of some nodes forward or back, by an hour to 30 days',
+	kinds: ['clock-step'],
+	deployment: 'clock',
+	faultOn(nodes, { random }) {
+		const hours = random.pick([random.integer(1, 23), 24 * random.integer(1, 30)]);
+		return { kind: 'clock-step', nodes, offsetMs: random.pick([-1, 1]) * hours * hourMs };
+	},
+});
+
+/** Restarts the nodes one by one with the new build. */
+export const upgrade: Nemesis = rollout('upgrade', 'all');
+
+/** Restarts the nodes one by one with the old build. */
+export const downgrade: Nemesis = rollout('downgrade', 'all');
+
+export const deployments: readonly Nemesis[] = [stop, newAddress, crashSamePids, clockLeap, upgrade, downgrade];
+
+function rollout(name: 'upgrade' | 'downgrade', choice: NodeChoice): Nemesis {
+	const build = name === 'upgrade' ? 'new' : 'old';
+	return {
+		name,
+		description: `restarts one node after the other with the ${build} build; only for simulated servers with \`upgrade\``,
+		kinds: ['stop'],
+		deployment: name,
+		choose(view) {
+			const isDue = (node: NodeId): boolean => (view.buildOf?.(node) ?? build) !== build;
+			const due = chosenNodes(choice, view).filter(isDue);
+			return due.length === 0 ? undefined : { kind: 'stop', nodes: [view.random.pick(due)], build };
+		},
+		aimedAt: (other) => rollout(name, other),
+	};
+}
