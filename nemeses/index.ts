@@ -1,5 +1,6 @@
 import type { Nemesis } from '../harness/model/index.ts';
 import { clocks } from './clock.ts';
+import { connections } from './connection.ts';
 import { coups } from './coup.ts';
 import { crashes } from './crash.ts';
 import { deployments } from './deployment.ts';
@@ -13,6 +14,15 @@ import { traitors } from './traitor.ts';
 
 export { benchmarkFaults } from './benchmark.ts';
 export { anyClock, clockDrift, clockSkew, clockStep, clockStrobe } from './clock.ts';
+export {
+	anyConnection,
+	connectionHalfOpen,
+	connectionHttpError,
+	connectionLateAnswer,
+	connectionLostAnswer,
+	connectionReset,
+	connectionSplit,
+} from './connection.ts';
 export { coupCrash, coupPartition, coupPause } from './coup.ts';
 export {
 	anyCrash,
@@ -73,6 +83,7 @@ export const nemeses: readonly Nemesis[] = [
 	...pauses,
 	...coups,
 	...networks,
+	...connections,
 	...clocks,
 	...disks,
 	...traitors,

@@ -71,6 +71,22 @@ export {
 export { hintPatterns, splitHints } from './client/hint-lines.ts';
 export { createRpcClient } from './client/rpc-client.ts';
 export type { ScriptContext } from './client/script.ts';
+export type {
+	ConnectionAction,
+	ConnectionEffect,
+	ConnectionFaultKind,
+	HttpErrorStatus,
+} from './fault/connection-fault.ts';
+export {
+	connectionActions,
+	connectionEffects,
+	connectionFaultKinds,
+	describeAction,
+	effectOfAction,
+	httpErrorStatuses,
+	isConnectionEffect,
+	isConnectionKind,
+} from './fault/connection-fault.ts';
 export type { Distribution } from './fault/distribution.ts';
 export type {
 	ActionFault,
@@ -79,6 +95,7 @@ export type {
 	ClusterFault,
 	ClusterFaultKind,
 	Conduct,
+	ConnectionFault,
 	DiskFault,
 	Fault,
 	FaultEvent,
@@ -94,7 +111,15 @@ export type {
 	RepeatedFault,
 	TraitorFault,
 } from './fault/fault.ts';
-export { familyOf, faultKinds, faultsBeyondDurability, isAimed, isClusterFault, needsOf } from './fault/fault.ts';
+export {
+	familyOf,
+	faultKinds,
+	faultsBeyondDurability,
+	isAimed,
+	isClusterFault,
+	isConnectionFault,
+	needsOf,
+} from './fault/fault.ts';
 export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
 export {
 	chosenNodes,

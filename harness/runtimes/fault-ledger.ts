@@ -154,6 +154,12 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 		case 'disk-truncate':
 		case 'disk-wipe':
 		case 'syscall-error':
+		case 'connection-reset':
+		case 'connection-lost-answer':
+		case 'connection-half-open':
+		case 'connection-late-answer':
+		case 'connection-split':
+		case 'connection-http-error':
 			return condition;
 	}
 }

@@ -1,11 +1,12 @@
-import { programTraitsOf, type RuntimeName, type TestOptions, traitsOf } from '../model/index.ts';
+import { isConnectionKind, programTraitsOf, type RuntimeName, type TestOptions, traitsOf } from '../model/index.ts';
 import type { DockerRuntimeOptions } from './docker/launchers/options.ts';
 import { type ClustersByRuntime, launcherOf, type OptionsByRuntime } from './launchers.ts';
 import type { ProcessRuntimeOptions } from './process/launchers/options.ts';
 import type { Runtime } from './runtime.ts';
+import { supportsConnectionFault } from './simulation/connections/supports.ts';
 import { defaultSimulationOptions, type SimulationOptions } from './simulation/engine/options.ts';
 import type { SimulatedCluster } from './simulation/simulated-cluster.ts';
-import { needsSimulatedLinux, onlyForSimulatedLinux } from './support.ts';
+import { needsSimulatedLinux, onlyForSimulatedLinux, onlyForSimulatedTcp } from './support.ts';
 
 /** Creates the runtime of a test. */
 export function createRuntime({
@@ -54,10 +55,13 @@ function runtimeOf<Name extends RuntimeName>(
 		name,
 		traits: traitsOf(name),
 		runs: (program) => launcherOf(program, name).runs(program, options),
-		supports: (fault, program) =>
-			needsSimulatedLinux(fault) && !(name === 'sim' && programTraitsOf(program).isLinuxProgram)
+		supports(fault, program) {
+			if (isConnectionKind(fault))
+				return name === 'sim' ? supportsConnectionFault(fault, program) : onlyForSimulatedTcp;
+			return needsSimulatedLinux(fault) && !(name === 'sim' && programTraitsOf(program).isLinuxProgram)
 				? onlyForSimulatedLinux
-				: launcherOf(program, name).supports(fault, program),
+				: launcherOf(program, name).supports(fault, program);
+		},
 		supportsPowerFailure: (program) => launcherOf(program, name).supportsPowerFailure(program),
 		deploy: (deployment) => launcherOf(deployment.program, name).deploy(deployment, options),
 	};

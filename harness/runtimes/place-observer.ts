@@ -1,4 +1,12 @@
-import type { ClientId, FaultPlace, FileSystemName, InjectedError, NodeId, PowerOutcome } from '../model/index.ts';
+import type {
+	ClientId,
+	ConnectionEffect,
+	FaultPlace,
+	FileSystemName,
+	InjectedError,
+	NodeId,
+	PowerOutcome,
+} from '../model/index.ts';
 import type { JsonValue } from '../model/support/json.ts';
 
 /** Sees each place that a simulated Linux program reaches. Observing changes nothing that the program can notice. */
@@ -19,6 +27,11 @@ export interface PlaceVisit {
 	readonly client?: ClientId;
 	/** The errors that Linux can return for this call. An overwrite, for example, cannot fail with `ENOSPC`. */
 	readonly errors: readonly InjectedError[];
+	/**
+	 * For a request on a connection that the node has opened: the faults of connections that would change something. Call it
+	 * after the run, because some need an answer.
+	 */
+	readonly connectionEffects?: () => readonly ConnectionEffect[];
 	/** The innermost frames of the calling thread. They are the same in all runs of one build. */
 	stack(): readonly string[];
 	/** The outcomes of a power failure at this moment that may differ from a kill and from each other. It is cheap. */

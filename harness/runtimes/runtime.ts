@@ -1,6 +1,7 @@
 import {
 	type ClusterFaultKind,
 	type FaultKind,
+	isConnectionKind,
 	needsOf,
 	type Program,
 	type RuntimeName,
@@ -27,17 +28,22 @@ export interface Runtime<Running extends Cluster = Cluster> {
 /**
  * Whether a runtime supports faults of this kind for a program. It must support all faults that they consist of.
  *
- * @param program default: a program that is written against `NodeContext`, or an executable if the fault needs one
+ * @param program default: a program that is written against `NodeContext`, or an executable or a server if the fault needs one
  */
 export function supportOf(
 	runtime: Pick<Runtime, 'supports'>,
 	kind: FaultKind,
-	program: Program = needsSimulatedLinux(kind) ? anyExecutable : anyContextProgram,
+	program: Program = anyProgramFor(kind),
 ): Support {
 	const lacking = needsOf(kind)
 		.map((need) => runtime.supports(need, program))
 		.find((support) => !support.supported);
 	return lacking ?? supported;
+}
+
+function anyProgramFor(kind: FaultKind): Program {
+	if (isConnectionKind(kind)) return { kind: 'server', command: () => ['true'], port: 80 };
+	return needsSimulatedLinux(kind) ? anyExecutable : anyContextProgram;
 }
 
 const anyExecutable: Program = { kind: 'executable', command: ['true'] };

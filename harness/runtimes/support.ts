@@ -27,6 +27,11 @@ export const onlyForSimulatedLinux: Support = unsupported('only Linux programs i
 
 export const onlyForSimulatedServers: Support = unsupported('only a server or a role in the simulation has this fault');
 
+/** The support for the faults of connections outside the simulation of servers. */
+export const onlyForSimulatedTcp: Support = unsupported(
+	'only the simulated TCP connections of servers and Compose services have this fault',
+);
+
 /** The reason why Compose services do not run as processes. */
 export const serverNeedsContainer = 'its nodes run in containers';
 

@@ -16,6 +16,7 @@ export function describePlaceCoverage(coverage: PlaceCoverage): readonly string[
 	const more = undecided.length - namedMax;
 	return [
 		`Places of ${test}: ${describeCoverage(coverage)}. ${whatIsLeft(coverage)}`.trim(),
+		...describeRequests(coverage),
 		...failures.flatMap(describeFailure),
 		...undecided
 			.slice(0, namedMax)
@@ -27,6 +28,15 @@ export function describePlaceCoverage(coverage: PlaceCoverage): readonly string[
 /** `lost-write after kill at serving rename state.json` */
 export function titleOfFailure({ type, fault }: PlaceFailure): string {
 	return `${type} after ${fault === undefined ? 'an ordinary restart' : describeFaultAtPlace(fault)}`;
+}
+
+function describeRequests({ places }: PlaceCoverage): readonly string[] {
+	const requests = places.filter(({ sender }) => sender !== undefined);
+	if (requests.length === 0) return [];
+	const [all, tried] = [requests.flatMap(({ effects }) => effects), requests.flatMap((place) => place.tried)];
+	return [
+		`  Faults of connections: ${tried.length} of ${all.length} tried, at ${countOf(requests.length, 'distinct request')}.`,
+	];
 }
 
 function whatIsLeft({ isComplete, isInShard, mode }: PlaceCoverage): string {

@@ -4,9 +4,11 @@ import { describePlace } from '../../harness/model/fault/place.ts';
 import {
 	type AimedFault,
 	type Distribution,
+	effectOfAction,
 	type Fault,
 	type FaultKind,
 	isAimed,
+	isConnectionFault,
 	type NodeId,
 	nodesOf,
 } from '../../harness/model/index.ts';
@@ -29,6 +31,12 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	delay: 'Messages on these links take longer and overtake each other.',
 	reorder: 'Some messages on these links are held back, and later ones overtake them.',
 	bandwidth: 'These links have low bandwidth: messages are queued or dropped.',
+	'connection-reset': 'Some connections of these nodes are reset before a request arrives.',
+	'connection-lost-answer': 'Some requests arrive, but their connection is reset before the answer does.',
+	'connection-half-open': 'Some requests arrive, but their connection is dropped without notice to the sender.',
+	'connection-late-answer': 'Some answers are held back until the fault is healed.',
+	'connection-split': 'Some requests and their answers arrive in several reads.',
+	'connection-http-error': 'Some HTTP requests to external nodes are answered with an error status.',
 	crash: 'The nodes are killed and lose unsynced writes. They restart when the fault is healed.',
 	'crash-loop': 'The nodes are killed repeatedly, shortly after each start.',
 	stop: 'The nodes are shut down with SIGTERM. They restart when the fault is healed.',
@@ -91,11 +99,13 @@ function describeTargets(fault: Fault, nodes: readonly NodeId[]): string {
 
 function describeEffect(fault: AimedFault): string {
 	if (fault.kind === 'syscall-error') return fault.error;
+	if (fault.kind !== 'crash') return effectOfAction(fault);
 	return fault.unsynced === undefined ? 'kill' : `power failure (${fault.outcome ?? fault.unsynced})`;
 }
 
 function describeParameters(fault: Fault): string {
 	if (isAimed(fault)) return `${describeEffect(fault)} at ${describePlace(fault.at)}`;
+	if (isConnectionFault(fault)) return `${effectOfAction(fault)} for ${percentOf(fault.probability)} of requests`;
 	switch (fault.kind) {
 		case 'loss':
 		case 'duplicate':

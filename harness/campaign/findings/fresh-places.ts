@@ -4,6 +4,7 @@ import {
 	describeCoverage,
 	type EffectKind,
 	type Fault,
+	isConnectionFault,
 	type PlaceCoverage,
 	type PlaceReport,
 	placeCoverageOf,
@@ -29,9 +30,8 @@ export async function tryFreshPlaces(
 	{ executor, jobs, signal, firstSeed, budgetMs, onProgress }: FreshPlacesEnvironment,
 ): Promise<{ readonly runs: readonly CampaignRun[]; readonly coverage: PlaceCoverage | undefined }> {
 	const { schedule: _, ...recorded } = finding.finding.test.options;
-	const kinds = [
-		...new Set(['kill' as const, ...finding.options.scenario.faults.flatMap(({ fault }) => kindsOf(fault))]),
-	];
+	const kills = recorded.restarts === 'off' ? [] : (['kill'] as const);
+	const kinds = [...new Set([...kills, ...finding.options.scenario.faults.flatMap(({ fault }) => kindsOf(fault))])];
 	const test = { options: { ...recorded, seed: String(firstSeed) }, project: null, kinds, mode: 'all' } as const;
 	const onPlaces = (reports: readonly PlaceReport[]): void =>
 		onProgress(`new seeds: ${placeCoverageOf(reports).map(describeCoverage).join()}`);
@@ -44,6 +44,7 @@ export async function tryFreshPlaces(
 }
 
 function kindsOf(fault: Fault): readonly EffectKind[] {
+	if (isConnectionFault(fault)) return [fault.kind];
 	if (fault.kind === 'syscall-error') return fault.at.call === 'sync' ? ['error', 'power-failure'] : ['error'];
 	return fault.kind === 'crash' && fault.unsynced !== undefined ? ['power-failure'] : [];
 }

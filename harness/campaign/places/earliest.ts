@@ -1,4 +1,4 @@
-import { type EffectKind, kindOfEffect, type PlaceEffect } from '../../model/index.ts';
+import { type EffectKind, isConnectionEffect, kindOfEffect, type PlaceEffect } from '../../model/index.ts';
 import type { RecordedCall } from './recording.ts';
 
 /** A fault at a recorded call. */
@@ -20,6 +20,7 @@ export interface CauseSearch {
  * shows it, and the call that opens the window is nearest to the cause.
  */
 export async function earliestCause(failed: Cause, search: CauseSearch): Promise<Cause> {
+	if (isConnectionEffect(failed.effect)) return failed;
 	const mildest = (await firstFailing(milderThan(failed, search), search)) ?? failed;
 	const start = kindOfEffect(mildest.effect) === 'error' ? mildest : await startOfWindow(mildest, search);
 	return (await firstFailing(earlierAlike(start, search), search)) ?? start;

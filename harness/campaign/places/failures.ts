@@ -55,7 +55,7 @@ export class Failures {
 	/** Groups a trial under a known failure that explains its anomalies. Returns false if there is none. */
 	group({ call, effect }: Cause, suspicion: Invalid): boolean {
 		const milder: readonly PlaceEffect[] = effect === 'kill' ? ['kill'] : ['kill', 'lost', effect];
-		const windows = kindOfEffect(effect) === 'error' ? [] : milder.flatMap((one) => this.#windows.get(one) ?? []);
+		const windows = isCrash(effect) ? milder.flatMap((one) => this.#windows.get(one) ?? []) : [];
 		const types = this.#newTypes(suspicion);
 		const explains = ({ fault, results }: OpenFailure): boolean =>
 			types.every((type) => results.some((result) => shows(result, type))) &&
@@ -81,8 +81,7 @@ export class Failures {
 		const own = [faultAt(trial.call, trial.effect)];
 		if (failure === undefined) return this.#judgeAlone(own, suspicion);
 		failure.others.push(describeFaultAtPlace(own[0]!));
-		if (kindOfEffect(earliest.effect) !== 'error')
-			this.#windows.set(earliest.effect, { failure, from: earliest.call.index });
+		if (isCrash(earliest.effect)) this.#windows.set(earliest.effect, { failure, from: earliest.call.index });
 		return suspicion;
 	}
 
@@ -121,6 +120,10 @@ export class Failures {
 		this.#all.push(failure);
 		return failure;
 	}
+}
+
+function isCrash(effect: PlaceEffect): boolean {
+	return effect === 'kill' || kindOfEffect(effect) === 'power-failure';
 }
 
 type PhaseAndResult = readonly [PlacePhase, Invalid];

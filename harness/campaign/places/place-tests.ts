@@ -2,6 +2,7 @@ import { swarmName } from '../../controller/exploration/swarm.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import {
+	connectionFaultKinds,
 	type EffectKind,
 	type FaultKind,
 	findNemesis,
@@ -29,14 +30,15 @@ export interface PlaceTest {
 /** The operations before the first restart of a recording: enough to fill a few pages and to compact. */
 const stepsDefault = 60;
 
-/** The simulated Linux programs of a campaign that must survive crashes. */
+/** The simulated Linux programs of a campaign that must survive crashes or faults of connections. */
 export function placeTestsOf(matrices: readonly CampaignMatrix[], registry: Registry): readonly PlaceTest[] {
 	const tests = new Map<string, PlaceTest>();
 	for (const row of combinationsOf(matrices)) {
 		const test = placeTestOfRow(row, registry);
 		if (test === undefined) continue;
 		const kinds = [...new Set([...(tests.get(placeTestOf(test))?.kinds ?? []), ...test.kinds])];
-		tests.set(placeTestOf(test), { ...test, kinds });
+		const { restarts: _, ...restarting } = test.options;
+		tests.set(placeTestOf(test), { ...test, kinds, options: kinds.includes('kill') ? restarting : test.options });
 	}
 	return [...tests.values()];
 }
@@ -61,28 +63,34 @@ function placeTestOfRow(row: Combination, registry: Registry): PlaceTest | undef
 	const resolved = resolveOptions(plain, registry, () => seed);
 	const kinds = effectKindsOf(resolved, row.nemeses, registry);
 	if (kinds.length === 0) return undefined;
-	const options = resolveOptions({ ...plain, ...own }, registry, () => seed);
+	const restarts = !kinds.includes('kill') && { restarts: 'off' as const };
+	const options = resolveOptions({ ...plain, ...own, ...restarts }, registry, () => seed);
 	return { options, project: matrix.project, kinds, mode: matrix.places };
 }
 
 /**
- * The faults that a test must survive: those that its system tolerates, if its nemeses crash nodes at all.
+ * The faults that a test must survive: those that its system tolerates, if its nemeses crash nodes at all. Without crashes,
+ * these are the faults of connections that its nemeses have.
  *
  * @param mix `null` for the system's own
  */
 function effectKindsOf(options: TestOptions, mix: readonly string[] | null, registry: Registry): readonly EffectKind[] {
 	const { system, workload } = partsOf(options, registry);
 	const tolerates = (kind: FaultKind): boolean => system.tolerates?.includes(kind) ?? true;
-	if (!programTraitsOf(programOf(system)).isLinuxProgram || !tolerates('crash')) return [];
+	if (!programTraitsOf(programOf(system)).isLinuxProgram) return [];
 	const names = mix ?? workload.nemeses ?? system.nemeses;
 	const nemeses = names.includes(swarmName)
 		? registry.nemeses
 		: names.map((name) => findNemesis(nemesesFor(system, registry.nemeses), name, nodesOf(options)));
-	if (!nemeses.some(({ kinds }) => kinds.includes('crash') || kinds.includes('crash-loop'))) return [];
+	const has = (kind: FaultKind): boolean => nemeses.some(({ kinds }) => kinds.includes(kind));
+	const hasPeers = programTraitsOf(programOf(system)).hasAddresses && options.nodeCount > 1;
+	const ofConnections = hasPeers ? connectionFaultKinds.filter(tolerates) : [];
+	if (!tolerates('crash') || !(has('crash') || has('crash-loop'))) return ofConnections.filter(has);
 	const cutsPower = nemeses.some((nemesis) => nemesis.cutsPower || nemesis.withoutPowerFailures !== undefined);
 	return [
 		'kill',
 		...(cutsPower ? (['power-failure'] as const) : []),
 		...(tolerates('syscall-error') ? (['error'] as const) : []),
+		...ofConnections,
 	];
 }

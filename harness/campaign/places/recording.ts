@@ -40,6 +40,8 @@ export interface CallDetails {
 	readonly stack: readonly string[];
 	readonly outcomes: readonly PowerOutcome[];
 	readonly errors: readonly InjectedError[];
+	/** See `PlaceVisit`. Absent before the run began, and outside the phase `serving`. */
+	readonly connectionEffects?: PlaceVisit['connectionEffects'];
 }
 
 /** Details cost time and memory. After this number of calls at a place, ever fewer calls get them. */
@@ -80,7 +82,9 @@ export function recordCall(visit: PlaceVisit, index: number): RecordedCall {
 	const { node, place, occurrence, errors } = visit;
 	const call = { index, node, at: { ...place, occurrence } };
 	if (!isSampled(occurrence)) return call;
-	return { ...call, details: { stack: visit.stack(), outcomes: visit.outcomes(), errors } };
+	const connectionEffects = place.phase === 'serving' && visit.time >= 0 ? visit.connectionEffects : undefined;
+	const details = { stack: visit.stack(), outcomes: visit.outcomes(), errors };
+	return { ...call, details: { ...details, ...(connectionEffects && { connectionEffects }) } };
 }
 
 /** Each doubling of the calls adds at most `detailedCallsMax`. Odd strides also meet calls that alternate between two stacks. */

@@ -1,6 +1,7 @@
 import type { RunEnvironment } from '../../controller/run-test.ts';
 import {
 	type CoveredPlace,
+	isConnectionEffect,
 	mergePlaces,
 	type PlaceFault,
 	type PlaceReport,
@@ -157,8 +158,9 @@ class SliceRun {
 		return false;
 	}
 
-	#cover({ call: { at, details }, effect }: Trial, isTried: boolean): void {
+	#cover({ call: { node, at, details }, effect }: Trial, isTried: boolean): void {
 		const { occurrence: _, ...place } = at;
-		this.#places.push({ ...place, stack: details.stack, effects: [effect], tried: isTried ? [effect] : [] });
+		const sender = isConnectionEffect(effect) && { sender: node };
+		this.#places.push({ ...place, ...sender, stack: details.stack, effects: [effect], tried: isTried ? [effect] : [] });
 	}
 }

@@ -2,7 +2,7 @@ import { type Moment, recordTour } from '../../controller/places/record-tour.ts'
 import { recoverFrom } from '../../controller/places/recover-from.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { isInjectedError, type PowerOutcome } from '../../model/index.ts';
+import { isConnectionEffect, isInjectedError, type PowerOutcome } from '../../model/index.ts';
 import type { CrashState, PlaceVisit } from '../../runtimes/place-observer.ts';
 import { type RecordedCall, type Recording, recordCall } from './recording.ts';
 import { resultOfError, resultOfSuspicion, type TrialResult } from './trial-result.ts';
@@ -51,7 +51,7 @@ async function collectCrashes(
 		const index = count++;
 		for (const trial of trials) {
 			const { call, effect } = trial;
-			if (call.index !== index || isInjectedError(effect)) continue;
+			if (call.index !== index || isInjectedError(effect) || isConnectionEffect(effect)) continue;
 			const state = visit.stateAfter(effect);
 			const key = `${state.hash} ${isJudgedByKind && effect === 'kill'}`;
 			crashes.set(key, { moment, effect, state, trials: [...(crashes.get(key)?.trials ?? []), trial] });

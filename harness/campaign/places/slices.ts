@@ -1,4 +1,4 @@
-import { kindOfEffect, type PlaceSlice } from '../../model/index.ts';
+import { isConnectionEffect, kindOfEffect, type PlaceSlice } from '../../model/index.ts';
 import type { Recording } from './recording.ts';
 import { type DetailedCall, inTrialOrder, type Opportunity, opportunitiesOf, type Rank, type Trial } from './trials.ts';
 
@@ -19,6 +19,8 @@ interface Pass {
 	readonly choose: (calls: readonly DetailedCall[]) => readonly DetailedCall[];
 	/** Leaves out the effects that an earlier pass has tried at the same place. */
 	readonly onlyNew?: true;
+	/** It has the faults of connections, and no others. */
+	readonly ofConnections?: true;
 }
 
 /** By the last call at a place, the program has promised the most. */
@@ -32,13 +34,18 @@ const earlier: Pass['choose'] = (calls) => {
 
 /** Many bugs need a certain history as well as a place, so the likely trials are repeated in other recordings. */
 const passes: readonly Pass[] = [
+	{ recording: 0, ranks: [0, 1], choose: first, ofConnections: true },
 	{ recording: 0, ranks: [0, 1], choose: last },
+	{ recording: 0, ranks: [2], choose: first, ofConnections: true },
 	{ recording: 0, ranks: [2], choose: last },
 	{ recording: 1, ranks: [0, 1], choose: last },
 	{ recording: 0, ranks: [3], choose: last },
 	{ recording: 1, ranks: [2, 3], choose: last, onlyNew: true },
 	{ recording: 2, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
 	{ recording: 3, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
+	{ recording: 1, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
+	{ recording: 2, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
+	{ recording: 3, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
 	{ recording: 0, ranks: [0, 1], choose: earlier },
 	{ recording: 2, ranks: [0, 1, 2], choose: first },
 ];
@@ -62,7 +69,8 @@ export async function trialsOfSlice(
 	for (const pass of passes) {
 		const recording = await recordingOf(pass.recording);
 		const all = recording.result.kind === 'undecided' ? [] : opportunitiesOf(recording, kinds);
-		const chosen = all.filter(({ key, rank }) => pass.ranks.includes(rank) && !(pass.onlyNew && planned.has(key)));
+		const own = all.filter(({ effect }) => isConnectionEffect(effect) === (pass.ofConnections ?? false));
+		const chosen = own.filter(({ key, rank }) => pass.ranks.includes(rank) && !(pass.onlyNew && planned.has(key)));
 		for (const { key } of chosen) planned.add(key);
 		const slices = cut(trialsOf(chosen, pass), recording.options.nodeCount);
 		// A recording that fails or has no verdict needs a slice to say so.

@@ -1,5 +1,6 @@
 import {
 	type EffectKind,
+	isConnectionEffect,
 	kindOfEffect,
 	type PlaceCall,
 	type PlaceEffect,
@@ -42,8 +43,9 @@ export function opportunitiesOf(
 	const found = new Map<string, Opportunity & { readonly calls: DetailedCall[] }>();
 	for (const call of calls.filter(isDetailed)) {
 		for (const effect of effectsAt(call).filter((one) => isAmong(kinds, call.at.call, one))) {
-			const key = `${placeKeyOf(call.at, call.details.stack)}\n${effect}`;
-			const opportunity = found.get(key) ?? { key, effect, rank: rankOf(call.at.call, effect), calls: [] };
+			const sender = isConnectionEffect(effect) ? `\n${call.node}` : '';
+			const key = `${placeKeyOf(call.at, call.details.stack)}\n${effect}${sender}`;
+			const opportunity = found.get(key) ?? { key, effect, rank: rankOf(call, effect), calls: [] };
 			opportunity.calls.push(call);
 			found.set(key, opportunity);
 		}
@@ -67,7 +69,8 @@ function isDetailed(call: RecordedCall): call is DetailedCall {
 }
 
 function effectsAt({ at, details }: DetailedCall): readonly PlaceEffect[] {
-	return ['kill', ...(readOnlyCalls.includes(at.call) ? [] : details.outcomes), ...details.errors];
+	const outcomes = readOnlyCalls.includes(at.call) ? [] : details.outcomes;
+	return ['kill', ...outcomes, ...details.errors, ...(details.connectionEffects?.() ?? [])];
 }
 
 /** A run with a failed sync ends with a power failure. */
@@ -76,7 +79,12 @@ function isAmong(kinds: readonly EffectKind[], call: PlaceCall, effect: PlaceEff
 	return kinds.includes(kind) && (kind !== 'error' || call !== 'sync' || kinds.includes('power-failure'));
 }
 
-function rankOf(call: PlaceCall, effect: PlaceEffect): Rank {
+function rankOf({ at: { call }, details }: DetailedCall, effect: PlaceEffect): Rank {
+	if (isConnectionEffect(effect)) {
+		// Only requests to external nodes get HTTP errors. Nobody can undo their effects.
+		if (details.connectionEffects?.().includes('http-503')) return 0;
+		return effect === 'lost-answer' ? 1 : 2;
+	}
 	if (readOnlyCalls.includes(call)) return 3;
 	if (effect === 'kill') return 0;
 	if (kindOfEffect(effect) !== 'error') return rareOutcomes.includes(effect) ? 2 : 1;

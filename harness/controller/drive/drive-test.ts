@@ -2,9 +2,11 @@ import {
 	type CheckerResult,
 	contactsOf,
 	type FaultEvent,
+	type FaultKind,
 	familyOf,
 	type HistoryEvent,
 	isAimed,
+	isConnectionKind,
 	type Nemesis,
 	type RefusedFault,
 	type TestOptions,
@@ -69,6 +71,7 @@ export async function driveTest(
 	const { options, system, program, nodes, workload, createClient } = test;
 	const { concurrency, operationTimeoutMs } = options;
 	let othersStruck = false;
+	const injected = new Set<FaultKind>();
 	const load = new Load(cluster.random('load'));
 	let fail: (error: Error) => void = () => {};
 	const failed = (error: Error): void => fail(error);
@@ -95,6 +98,7 @@ export async function driveTest(
 	const record = (event: FaultEvent | RefusedFault): void => {
 		if (event.type !== 'refused') {
 			othersStruck = true;
+			injected.add(event.fault.kind);
 			recovery.changed(event.fault, event.time);
 			refusals?.hearFault(event);
 		}
@@ -188,6 +192,7 @@ export async function driveTest(
 				options,
 			),
 			...withoutEffect(cluster, options),
+			...withoutRequest(cluster, nemeses, injected, options),
 		],
 		operator,
 		messagesBetweenNodes: cluster.messagesBetweenNodes(),
@@ -280,11 +285,32 @@ function withoutStrike(
 
 /** Damage that never found data has tested nothing. That is an error, unless the seed drew the fault. */
 function withoutEffect(cluster: Cluster, { idleNemeses }: TestOptions): readonly string[] {
-	const kinds = isDeterministic(cluster) ? cluster.faultsWithoutEffect() : [];
+	const kinds = isDeterministic(cluster) ? cluster.faultsWithoutEffect().filter((kind) => !isConnectionKind(kind)) : [];
 	if (kinds.length === 0 || idleNemeses === 'allowed') return kinds;
 	throw new RuntimeError(
 		'fault-not-injected',
 		`The fault \`${kinds[0]}\` found nothing to damage: the program had written no data to its disk. Files in /tmp, /run and /dev/shm are not on the disk. Inject it later, or omit it`,
+	);
+}
+
+/** A nemesis whose faults of connections never hit a request has tested nothing. A scenario only names them. */
+function withoutRequest(
+	cluster: Cluster,
+	nemeses: readonly Nemesis[],
+	injected: ReadonlySet<FaultKind>,
+	{ idleNemeses, scenario }: TestOptions,
+): readonly string[] {
+	const missed: readonly FaultKind[] = isDeterministic(cluster)
+		? cluster.faultsWithoutEffect().filter(isConnectionKind)
+		: [];
+	const idle = nemeses.find(({ kinds }) => {
+		const own = kinds.filter((kind) => injected.has(kind));
+		return own.length > 0 && own.every((kind) => missed.includes(kind));
+	});
+	if (idle === undefined || idleNemeses === 'allowed' || scenario !== undefined) return missed;
+	throw new RuntimeError(
+		'fault-not-injected',
+		`The fault \`${idle.name}\` hit no connection: no suitable request was sent and answered while it was active. Make it last longer, or omit it`,
 	);
 }
 

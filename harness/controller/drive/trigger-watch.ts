@@ -26,7 +26,8 @@ export class TriggerWatch implements ClusterObserver {
 		failed: (error: Error) => void,
 	) {
 		this.#waiting = triggers;
-		if (triggers.some((trigger) => whenOf(trigger).event.kind === 'call')) this.call = (node, call) => this.#called(node, call);
+		if (triggers.some((trigger) => whenOf(trigger).event.kind === 'call'))
+			this.call = (node, call) => this.#called(node, call);
 		this.#cluster = cluster;
 		this.#nemesisProcess = nemesisProcess;
 		this.#failed = failed;
@@ -59,7 +60,8 @@ export class TriggerWatch implements ClusterObserver {
 	#called(node: NodeId, call: CallText): void {
 		for (const trigger of this.#waiting) {
 			const { event } = whenOf(trigger);
-			if (event.kind === 'call' && event.nodes.includes(node) && matchesCall(event, call)) this.#fire(trigger, { it: node });
+			if (event.kind === 'call' && event.nodes.includes(node) && matchesCall(event, call))
+				this.#fire(trigger, { it: node });
 		}
 	}
 

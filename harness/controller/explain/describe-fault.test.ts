@@ -130,6 +130,36 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'later syscalls of n1 work again',
 	],
 	[{ kind: 'action', name: 'vacuum', nodes: ['n1'] }, 'an operator starts `vacuum` on n1', '`vacuum` on n1 ends'],
+	[
+		{ kind: 'connection-reset', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the connection is reset before the request arrives',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-lost-answer', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the request arrives, but the connection is reset before the answer does',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-half-open', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the request arrives, but no answer does, and the connection is left half-open',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-late-answer', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the answer is held back',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-split', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the data arrives in several reads',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-http-error', nodes, probability: 0.1, status: 429 },
+		'for the next request from or to n1, and 10% of the later ones, the request is refused with status 429',
+		'later requests from and to n1 pass again',
+	],
 	[{ kind: 'client-crash', share: 0.25 }, '25% of the clients crash during an operation', 'clients stop crashing'],
 ];
 

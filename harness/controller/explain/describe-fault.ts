@@ -3,6 +3,7 @@ import { describeStrike } from '../../model/fault/describe-strike.ts';
 import {
 	type Conduct,
 	type Distribution,
+	describeAction,
 	type Fault,
 	type FaultEvent,
 	isAimed,
@@ -44,6 +45,14 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 			return `${percentOf(fault.probability)} of the messages are held back for ${fault.holdMs} ms ${where(fault.links, nodes)}`;
 		case 'bandwidth':
 			return `only ${fault.bytesPerSecond} bytes per second pass ${where(fault.links, nodes)}`;
+		case 'connection-reset':
+		case 'connection-lost-answer':
+		case 'connection-half-open':
+		case 'connection-late-answer':
+		case 'connection-split':
+		case 'connection-http-error':
+			if (isAimed(fault)) return describeStrike(fault);
+			return `for the next request from or to ${listOf(fault.nodes)}, and ${percentOf(fault.probability)} of the later ones, ${describeAction(fault)}`;
 		case 'crash':
 			return isAimed(fault) ? describeStrike(fault) : `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}`;
 		case 'crash-loop':
@@ -110,6 +119,13 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'reorder':
 		case 'bandwidth':
 			return `the network ${where(fault.links, nodes)} recovers`;
+		case 'connection-reset':
+		case 'connection-lost-answer':
+		case 'connection-half-open':
+		case 'connection-late-answer':
+		case 'connection-split':
+		case 'connection-http-error':
+			return `later requests from and to ${listOf(fault.nodes)} pass again`;
 		case 'crash':
 			return `${these(fault, 'restarts', 'restart')}${fault.samePids ? ' with the same process ids' : ''}`;
 		case 'stop':

@@ -2,7 +2,15 @@ import { type FaultEvent, familyOf, type NodeId, type StoryStep } from '../../mo
 import { describeFault } from './describe-fault.ts';
 
 /** Faults that only slow down the network or affect single messages do not separate operations. */
-const harmless: ReadonlySet<string> = new Set(['loss', 'duplicate', 'delay', 'reorder', 'bandwidth', 'disk-slow']);
+const harmless: ReadonlySet<string> = new Set([
+	'loss',
+	'duplicate',
+	'delay',
+	'reorder',
+	'bandwidth',
+	'connection-split',
+	'disk-slow',
+]);
 
 /**
  * The faults that separate two operations: what stopped, isolated or damaged these nodes in this time, or had begun

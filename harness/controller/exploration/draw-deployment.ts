@@ -1,4 +1,12 @@
-import { type Nemesis, type Place, programOf, programTraitsOf, type ServerProgram, type System, serversOf } from '../../model/index.ts';
+import {
+	type Nemesis,
+	type Place,
+	programOf,
+	programTraitsOf,
+	type ServerProgram,
+	type System,
+	serversOf,
+} from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 
 /**
@@ -8,7 +16,13 @@ import { createRandom } from '../../model/support/seeded-random.ts';
  * @param served the nemeses that the runtime supports and the system tolerates
  * @param isAlone whether the run has no other faults, and so needs at least one of these
  */
-export function drawDeployment(system: System, served: readonly Nemesis[], seed: string, nodeCount: number, isAlone: boolean): readonly Nemesis[] {
+export function drawDeployment(
+	system: System,
+	served: readonly Nemesis[],
+	seed: string,
+	nodeCount: number,
+	isAlone: boolean,
+): readonly Nemesis[] {
 	if (!programTraitsOf(programOf(system)).isLinuxProgram) return [];
 	const possible = served.filter(({ deployment }) =>
 		deployment === 'new-address' ? nodeCount > 1 && mayMove(system) : deployment !== 'downgrade',

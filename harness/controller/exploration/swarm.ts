@@ -15,8 +15,8 @@ import {
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
-import { drawActions } from './draw-actions.ts';
 import { whyNoRestart } from '../prepare/deployment-faults.ts';
+import { drawActions } from './draw-actions.ts';
 import { drawDeployment } from './draw-deployment.ts';
 import { findsTarget } from './finds-target.ts';
 
@@ -61,7 +61,8 @@ export function drawSwarm(
 	wantedNodeCount?: number,
 ): Swarm {
 	const random = createRandom(seed, 'swarm');
-	const served = servedNemeses(system, registry, runtime);
+	const all = servedNemeses(system, registry, runtime);
+	const served = all.filter((nemesis) => !hitsConnections(nemesis));
 	const drawn = drawMix(served, system, random);
 	const sizes = system.swarmNodeCounts ?? [Math.min(3, system.nodeCount), system.nodeCount];
 	const nodeCount = wantedNodeCount ?? random.pick(sizes);
@@ -77,7 +78,10 @@ export function drawSwarm(
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
 	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
-	const added = drawDeployment(system, servedDeployments(system, registry, runtime), seed, nodeCount, full.length === 0);
+	const added = [
+		...drawDeployment(system, servedDeployments(system, registry, runtime), seed, nodeCount, full.length === 0),
+		...drawConnectionFaults(all.filter(hitsConnections), full.length === 0, seed),
+	];
 	const nemeses = [...[...full, ...added].map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
 	return { nemeses, nodeCount, ...drawLoad(system, seed) };
 }
@@ -88,6 +92,17 @@ function servedDeployments(system: System, registry: Registry, runtime: Runtime)
 	return registry.nemeses
 		.filter((nemesis) => nemesis.deployment !== undefined && whyNoRestart(nemesis, program, runtime) === undefined)
 		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
+}
+
+/** Half of the seeds get two or three faults of connections. So does each seed that has no other fault. */
+function drawConnectionFaults(nemeses: readonly Nemesis[], isAlone: boolean, seed: string): readonly Nemesis[] {
+	const random = createRandom(seed, 'swarm:connections');
+	const single = nemeses.filter(({ kinds }) => kinds.length === 1);
+	return random.chance(1 / 2) || isAlone ? random.shuffle(single).slice(0, random.integer(2, 3)) : [];
+}
+
+function hitsConnections({ kinds }: Nemesis): boolean {
+	return kinds.some((kind) => familyOf(kind) === 'connection');
 }
 
 /** Adds a kill or a power failure if there is none: a server without peers has few bugs that show without a restart. */
@@ -126,7 +141,9 @@ function drawLoad(system: System, seed: string): Load {
 /** The nemeses that the runtime supports and the system tolerates. */
 export function servedNemeses(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
 	const program = programOf(system);
-	return registry.nemeses.filter((nemesis) => nemesis.deployment === undefined && canServe(runtime, program, nemesis) && isFor(system, nemesis));
+	return registry.nemeses.filter(
+		(nemesis) => nemesis.deployment === undefined && canServe(runtime, program, nemesis) && isFor(system, nemesis),
+	);
 }
 
 /** The units of the draw. In a storm these are single nemeses that target leaders, and network faults. */

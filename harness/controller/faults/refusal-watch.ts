@@ -15,7 +15,8 @@ export function nodesAfterError(faults: readonly FaultEvent[]): readonly NodeId[
 function track(nodes: Set<NodeId>, { type, fault }: FaultEvent): void {
 	if (type !== 'inject') return;
 	if (fault.kind === 'syscall-error') for (const node of fault.nodes) nodes.add(node);
-	if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'new-address') for (const node of fault.nodes) nodes.delete(node);
+	if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'new-address')
+		for (const node of fault.nodes) nodes.delete(node);
 }
 
 /** A program may refuse to work from an injected error until its next start. This restarts it then, as an operator would. */

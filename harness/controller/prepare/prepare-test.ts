@@ -61,7 +61,10 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		options.mutant === null ? undefined : findByName(system.mutants, options.mutant, `mutant of ${system.name}`);
 	const variables = passedVariables(options);
 	addSecretVariables(variables, () => true);
-	const program = withVariables(withSecrets(withUpgrade(deployedProgram(system, mutant), options.upgrade), options), variables);
+	const program = withVariables(
+		withSecrets(withUpgrade(deployedProgram(system, mutant), options.upgrade), options),
+		variables,
+	);
 	assertRuns(system, program, registry, runtime);
 	const checkers = withRecoveryLimit(workload.checkers, options.recoveryLimitMs);
 	const createClient = workload.createClient ?? system.createClient;

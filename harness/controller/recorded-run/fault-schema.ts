@@ -1,6 +1,13 @@
 import * as z from 'zod';
-import { injectedErrors, placeCalls, placePhases, powerOutcomes, type TriggerVerb, triggerCalls } from '../../model/fault/place.ts';
-import type { Fault, FaultKind, Link } from '../../model/index.ts';
+import {
+	injectedErrors,
+	placeCalls,
+	placePhases,
+	powerOutcomes,
+	type TriggerVerb,
+	triggerCalls,
+} from '../../model/fault/place.ts';
+import { type Fault, type FaultKind, httpErrorStatuses, type Link } from '../../model/index.ts';
 
 /** The schema of `NodeId` in files: `n1`, or the name of a service. Whether the cluster has this node depends on the run. */
 export const nodeSchema: z.ZodType<string> = z.string().regex(/^\w[\w.-]*$/, 'expected the name of a node');
@@ -25,8 +32,12 @@ const at = z.strictObject({
 	call: z.enum(placeCalls),
 	target: z.string(),
 	occurrence: z.number().int().positive(),
-	matching: z.strictObject({ verb: z.enum(Object.keys(triggerCalls) as TriggerVerb[]), pattern: z.string() }).exactOptional(),
+	matching: z
+		.strictObject({ verb: z.enum(Object.keys(triggerCalls) as TriggerVerb[]), pattern: z.string() })
+		.exactOptional(),
 });
+
+const onRequests = { nodes, probability, at: at.exactOptional() };
 
 /** The fields of each kind of fault. The compiler checks that no kind is missing. */
 const fields = {
@@ -36,6 +47,12 @@ const fields = {
 	delay: { links, delay: distribution },
 	reorder: { links, probability, holdMs: time },
 	bandwidth: { links, bytesPerSecond: z.number().positive() },
+	'connection-reset': onRequests,
+	'connection-lost-answer': onRequests,
+	'connection-half-open': onRequests,
+	'connection-late-answer': onRequests,
+	'connection-split': onRequests,
+	'connection-http-error': { ...onRequests, status: z.literal(httpErrorStatuses) },
 	crash: {
 		nodes,
 		unsynced: z.enum(['lost', 'torn']).exactOptional(),

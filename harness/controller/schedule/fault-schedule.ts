@@ -1,5 +1,5 @@
 import type { CallPattern, InjectedError, PlaceTrigger, PowerOutcome } from '../../model/fault/place.ts';
-import type { NodeChoice, NodeId } from '../../model/index.ts';
+import type { ConnectionEffect, NodeChoice, NodeId } from '../../model/index.ts';
 
 /** When a statement of a schedule takes effect. Times are milliseconds since the start of the run. */
 export type Timing =
@@ -66,8 +66,9 @@ export interface PlaceStatement extends Pick<Statement, 'text' | 'position'> {
 		| { readonly kind: 'kill' }
 		/** Without an outcome, the seed draws one. */
 		| { readonly kind: 'power-failure'; readonly outcome: PowerOutcome | undefined }
-		| { readonly kind: 'fail'; readonly error: InjectedError };
-	/** How long a crashed node stays down. */
+		| { readonly kind: 'fail'; readonly error: InjectedError }
+		| { readonly kind: 'connection'; readonly name: ConnectionEffect };
+	/** How long a crashed node stays down, or how long a late answer is held back. */
 	readonly forMs: number | undefined;
 }
 

@@ -1,5 +1,20 @@
-import { injectedErrors, type PlaceTrigger, powerOutcomes, type TriggerVerb, triggerCalls } from '../../model/fault/place.ts';
-import { didYouMean, isNodeName, type NodeId, nodeChoiceWords, UsageError } from '../../model/index.ts';
+import { nodesNamed, roleNamesOf } from '../../model/fault/node-choice.ts';
+import {
+	injectedErrors,
+	type PlaceTrigger,
+	powerOutcomes,
+	type TriggerVerb,
+	triggerCalls,
+} from '../../model/fault/place.ts';
+import {
+	connectionEffects,
+	didYouMean,
+	isConnectionEffect,
+	isNodeName,
+	type NodeId,
+	nodeChoiceWords,
+	UsageError,
+} from '../../model/index.ts';
 import type {
 	Action,
 	EventPattern,
@@ -50,12 +65,11 @@ const periodMsMin = 1;
 /** How long the fault of a trigger on a program's call lasts by default, in milliseconds. */
 const triggeredMs = 1000;
 
-const verbs = Object.keys(triggerCalls).map((verb) => `\`${verb}\``).join(', ');
-
-type Roles = ReadonlyMap<string, readonly NodeId[]>;
+const verbs = Object.keys(triggerCalls)
+	.map((verb) => `\`${verb}\``)
+	.join(', ');
 
 class Parser {
-	readonly #roles: Roles;
 	readonly #text: string;
 	readonly #nodes: readonly NodeId[];
 	readonly #nemeses: readonly string[] | undefined;
@@ -73,7 +87,7 @@ class Parser {
 		this.#nodes = nodes;
 		this.#nemeses = nemeses;
 		this.#brief = brief;
-		this.#tokens = tokensOf(text, [...nodes, ...roles.keys()]);
+		this.#tokens = tokensOf(text, [...nodes, ...roleNamesOf(nodes)]);
 	}
 
 	schedule(): FaultSchedule {
@@ -142,7 +156,8 @@ class Parser {
 		const isMessage = call === 'answer' || call === 'request';
 		if (isMessage && this.#isNext('fail'))
 			throw this.#expected('`kill` or `power-failure`, because only calls on files can fail');
-		const kind = this.#oneOf(['kill', 'power-failure', 'fail']);
+		const kind = this.#oneOf(['kill', 'power-failure', 'fail', ...(call === 'request' ? connectionEffects : [])]);
+		if (isConnectionEffect(kind)) return { kind: 'connection', name: kind };
 		if (kind === 'kill') return { kind };
 		if (kind === 'fail') return { kind, error: this.#oneOf(injectedErrors) };
 		return { kind, outcome: this.#endsHere() || this.#isNext('for') ? undefined : this.#oneOf(powerOutcomes) };
@@ -182,7 +197,8 @@ class Parser {
 			return { kind: 'arrives', type: subject, from: this.#takes('from') ? this.#node() : undefined, to };
 		}
 		if (this.#tokens[this.#next + 1]?.kind === 'quoted') throw this.#expected(`\`reaches\`, or one of ${verbs}`);
-		if (!this.#takes('is')) throw this.#expected('`becomes`, `changes`, `of`, `is sent`, `arrives`, or one of ' + verbs);
+		if (!this.#takes('is'))
+			throw this.#expected(`\`becomes\`, \`changes\`, \`of\`, \`is sent\`, \`arrives\`, or one of ${verbs}`);
 		this.#keyword('sent');
 		const from = this.#takes('by') ? this.#node() : undefined;
 		return { kind: 'sent', type: subject, from, to: this.#takes('to') ? this.#node() : undefined };
@@ -197,7 +213,8 @@ class Parser {
 		const nodes = this.#takes('node') ? this.#nodes : this.#nodesOfName();
 		const verb = this.#word('a verb') as TriggerVerb;
 		const { kind, text: written } = this.#peek();
-		if (kind !== 'pattern' && kind !== 'quoted') throw this.#expected('a word, a "quoted text" or a /regular expression/');
+		if (kind !== 'pattern' && kind !== 'quoted')
+			throw this.#expected('a word, a "quoted text" or a /regular expression/');
 		try {
 			const pattern = parsePattern(verb, written);
 			this.#next++;
@@ -209,10 +226,10 @@ class Parser {
 
 	/** A node, or all nodes of a role. */
 	#nodesOfName(what?: string): readonly NodeId[] {
-		const role = this.#roles.get(this.#peek().text);
-		if (role === undefined) return [this.#node(what)];
+		const named = nodesNamed(this.#peek().text, this.#nodes);
+		if (named.length === 0) return [this.#node(what)];
 		this.#next++;
-		return role;
+		return named;
 	}
 
 	/** `n` and `node` mean any node. */
@@ -261,7 +278,7 @@ class Parser {
 	}
 
 	#target(timing: Timing): Target {
-		if (this.#nodes.includes(this.#peek().text) || this.#roles.has(this.#peek().text)) return this.#nodeList();
+		if ([...this.#nodes, ...roleNamesOf(this.#nodes)].includes(this.#peek().text)) return this.#nodeList();
 		this.#takes('the');
 		const choice = [...nodeChoiceWords, ...participants(timing)].find((word) => this.#takes(word));
 		if (choice !== undefined) return choice;

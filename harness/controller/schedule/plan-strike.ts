@@ -1,5 +1,5 @@
 import { triggerCalls } from '../../model/fault/place.ts';
-import type { AimedFault, Nemesis } from '../../model/index.ts';
+import { type AimedFault, connectionActions, type Nemesis } from '../../model/index.ts';
 import type { PlaceStatement, Statement } from './fault-schedule.ts';
 
 /** A fault at a place, with the name of its nemesis. */
@@ -14,6 +14,8 @@ export interface PlannedStrike {
 
 /** The default time from a strike to its healing, in milliseconds. */
 const defaultForMs = 100;
+/** A late answer outlasts the common timeouts of up to 10 s. */
+const lateAnswerMs = 12_000;
 
 /** The fault of a statement that waits for a place, and a nemesis that describes it. */
 export function planStrike(
@@ -23,7 +25,11 @@ export function planStrike(
 	const fault = faultOf(statement);
 	const cutsPower = fault.kind === 'crash' && fault.unsynced !== undefined;
 	return {
-		strike: { name, fault, forMs: statement.forMs ?? defaultForMs },
+		strike: {
+			name,
+			fault,
+			forMs: statement.forMs ?? (fault.kind === 'connection-late-answer' ? lateAnswerMs : defaultForMs),
+		},
 		nemesis: {
 			name,
 			description: `the schedule, ${statement.position}`,
@@ -51,7 +57,13 @@ export function triggeredStrikes({ timing, action }: Statement, name: string): r
 	const fields = exactCrashes[action.name];
 	const isOwnNode = target === 'it' || (nodes.length === 1 && String(target) === nodes[0]);
 	if (fields === undefined || !isOwnNode) return undefined;
-	const at = { phase: 'serving', call: triggerCalls[verb], target: written, occurrence: 1, matching: { verb, pattern } } as const;
+	const at = {
+		phase: 'serving',
+		call: triggerCalls[verb],
+		target: written,
+		occurrence: 1,
+		matching: { verb, pattern },
+	} as const;
 	const trigger = timing.once ? 'once' : 'always';
 	return nodes.map((node) => ({ name, fault: { kind: 'crash', nodes: [node], ...fields, at }, forMs, trigger }));
 }
@@ -59,6 +71,7 @@ export function triggeredStrikes({ timing, action }: Statement, name: string): r
 function faultOf({ node, at, effect }: PlaceStatement): AimedFault {
 	const nodes = [node];
 	if (effect.kind === 'fail') return { kind: 'syscall-error', nodes, error: effect.error, at };
+	if (effect.kind === 'connection') return { ...connectionActions[effect.name], nodes, probability: 0, at };
 	if (effect.kind === 'kill') return { kind: 'crash', nodes, at };
 	const { outcome } = effect;
 	return { kind: 'crash', nodes, unsynced: outcome === 'lost' ? 'lost' : 'torn', ...(outcome && { outcome }), at };

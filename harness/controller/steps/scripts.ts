@@ -1,5 +1,5 @@
 import { clients, nemesis, nothing, once, sleepMs, timeLimitMs } from '../../generator/index.ts';
-import type { Nemesis, NodeId } from '../../model/index.ts';
+import { isConnectionFault, type Nemesis, type NodeId } from '../../model/index.ts';
 import { idleCrashes } from '../faults/idle-crashes.ts';
 import { awaitStart, until } from './await-start.ts';
 import { operate, read, write } from './client-steps.ts';
@@ -38,6 +38,7 @@ export function* prepare(tour: TourContext, crashes: readonly Nemesis[]): TourSc
 export function* life(tour: TourContext, operations: number): TourScript {
 	yield* operate(tour, operations);
 	yield { generator: sleepMs(idleMs) };
+	if (tour.options.restarts === 'off') return yield* read(tour, true);
 	for (const [index, node] of tour.nodes.entries()) {
 		if (index > 0 && !(yield* startAndWrite(tour))) return false;
 		yield* restart(tour, 'kill', node);
@@ -51,6 +52,7 @@ export function* life(tour: TourContext, operations: number): TourScript {
 
 /** What follows the newest strike. */
 export function* afterStrike(tour: TourContext, strike: Strike, strikes: StrikeLog): TourScript {
+	if (isConnectionFault(strike.fault)) return yield* afterConnectionFault(tour, strikes);
 	const node = strike.fault.nodes[0]!;
 	if (strike.fault.kind === 'syscall-error') yield* afterError(tour, strike, node);
 	yield { generator: until(() => strikes.areHealed) };
@@ -84,6 +86,16 @@ function* act(tour: TourContext): Script {
 		yield { generator: until(() => tour.actions.haveEnded) };
 		yield* operate(tour, fewOperations);
 	}
+}
+
+/** No node is restarted, because that would hide a request that hangs. The program gets the recovery time for its retries. */
+function* afterConnectionFault(tour: TourContext, strikes: StrikeLog): TourScript {
+	yield* operate(tour, fewOperations);
+	yield { generator: until(() => strikes.areHealed) };
+	if (!(yield* awaitStart(tour)) || !(yield* write(tour))) return false;
+	yield* operate(tour, 2 * fewOperations);
+	yield { generator: sleepMs(tour.options.recoveryMs) };
+	return yield* read(tour, true);
 }
 
 function* afterError(tour: TourContext, { fault: { at }, isAcknowledged }: Strike, node: NodeId): Script {

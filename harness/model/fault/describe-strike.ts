@@ -1,3 +1,4 @@
+import { describeAction } from './connection-fault.ts';
 import type { AimedFault } from './fault.ts';
 import type { InjectedError, PlaceCall, PlacePhase, PlaceTrigger, PowerOutcome } from './place.ts';
 
@@ -40,6 +41,7 @@ export function describeStrike(fault: AimedFault): string {
 	const [node] = fault.nodes;
 	const { at } = fault;
 	if (fault.kind === 'syscall-error') return `${node} gets ${describeError(fault.error)} when it ${describeCall(at)}`;
+	if (fault.kind !== 'crash') return `${node} ${describeCall(at)}, and ${describeAction(fault)}`;
 	const moment = `${at.call === 'sync' ? 'while' : 'right after'} it ${describeCall(at)}`;
 	if (fault.unsynced === undefined) return `${node} is killed ${moment}`;
 	const outcome = fault.outcome ?? (fault.unsynced === 'lost' ? 'lost' : undefined);

@@ -1,4 +1,5 @@
 import type { NodeId } from '../node/message.ts';
+import { type ConnectionAction, type ConnectionScope, isConnectionKind } from './connection-fault.ts';
 import type { Distribution } from './distribution.ts';
 import type { InjectedError, PlaceTrigger, PowerOutcome } from './place.ts';
 
@@ -30,6 +31,14 @@ export type LinkFault =
 	 * message that would wait for more than a second is lost, as in the full queue of a router.
 	 */
 	| { readonly kind: 'bandwidth'; readonly links: readonly Link[]; readonly bytesPerSecond: number };
+
+/** Faults of TCP connections. With `at`, the fault hits only the request that its only node sends at this place. */
+export type ConnectionFault = ConnectionAction & ConnectionScope & { readonly at?: PlaceTrigger };
+
+/** Whether the fault hits requests on TCP connections. */
+export function isConnectionFault(fault: Fault): fault is ConnectionFault {
+	return isConnectionKind(fault.kind);
+}
 
 /** Process faults. */
 export type ProcessFault =
@@ -148,10 +157,10 @@ export type TraitorFault =
 export type Conduct = 'silent' | 'lie' | 'contradict' | 'replay' | 'delay';
 
 /** Faults that a runtime injects itself. The faults below are composed of these, or do not affect the cluster. */
-export type ClusterFault = LinkFault | ProcessFault | ClockFault | DiskFault | TraitorFault;
+export type ClusterFault = LinkFault | ConnectionFault | ProcessFault | ClockFault | DiskFault | TraitorFault;
 
 /** A fault that waits until its node reaches a place. */
-export type AimedFault = Extract<ClusterFault, { readonly kind: 'crash' | 'syscall-error' }> & {
+export type AimedFault = (Extract<ClusterFault, { readonly kind: 'crash' | 'syscall-error' }> | ConnectionFault) & {
 	readonly at: PlaceTrigger;
 };
 
@@ -220,7 +229,16 @@ export type FaultKind = Fault['kind'];
 export type ClusterFaultKind = ClusterFault['kind'];
 
 /** The families of faults. */
-export type FaultFamily = 'network' | 'process' | 'clock' | 'disk' | 'traitor' | 'membership' | 'operator' | 'load';
+export type FaultFamily =
+	| 'network'
+	| 'connection'
+	| 'process'
+	| 'clock'
+	| 'disk'
+	| 'traitor'
+	| 'membership'
+	| 'operator'
+	| 'load';
 
 /** Every kind of fault with its family. The compiler checks that the list is complete. */
 const families = {
@@ -230,6 +248,12 @@ const families = {
 	delay: 'network',
 	reorder: 'network',
 	bandwidth: 'network',
+	'connection-reset': 'connection',
+	'connection-lost-answer': 'connection',
+	'connection-half-open': 'connection',
+	'connection-late-answer': 'connection',
+	'connection-split': 'connection',
+	'connection-http-error': 'connection',
 	crash: 'process',
 	'crash-loop': 'process',
 	stop: 'process',
@@ -261,7 +285,7 @@ const families = {
 /** Every kind of fault. */
 export const faultKinds: readonly FaultKind[] = Object.keys(families) as FaultKind[];
 
-/** The family of a kind of fault: network, process, clock, disk, traitor, membership, operator or load. */
+/** The family of a kind of fault: network, connection, process, clock, disk, traitor, membership, operator or load. */
 export function familyOf(kind: FaultKind): FaultFamily {
 	return families[kind];
 }

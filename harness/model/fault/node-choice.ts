@@ -32,7 +32,16 @@ export function parseNodeChoice(text: string, where: string, nodes: readonly Nod
 /** The nodes that a word names: one node, or all replicas of a role (`api` for `api-1` and `api-2`). Empty if none. */
 export function nodesNamed(word: string, nodes: readonly NodeId[] = []): readonly NodeId[] {
 	if (isNodeName(word, nodes)) return [word];
-	return nodes.filter((node) => node.replace(/-\d+$/, '') === word);
+	return nodes.filter((node) => roleNameOf(node) === word);
+}
+
+/** The names of the roles that have several replicas among these nodes. */
+export function roleNamesOf(nodes: readonly NodeId[]): readonly string[] {
+	return [...new Set(nodes.map(roleNameOf))].filter((name) => !nodes.includes(name));
+}
+
+function roleNameOf(node: NodeId): string {
+	return node.replace(/-\d+$/, '');
 }
 
 /** Whether a word names a node: `n1`, or one of `nodes`. */

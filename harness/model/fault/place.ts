@@ -1,3 +1,5 @@
+import { type ConnectionEffect, isConnectionEffect } from './connection-fault.ts';
+
 /**
  * The part of a node's life in which a call happens:
  * - `first-start`: from the first start of the node until it serves.
@@ -108,8 +110,8 @@ export const powerOutcomes = [
 	'appends',
 ] as const;
 
-/** What happens at a place: the process is killed, the power fails, or the call fails. */
-export type PlaceEffect = 'kill' | PowerOutcome | InjectedError;
+/** What happens at a place: the process is killed, the power fails, the call fails, or the connection of a request does. */
+export type PlaceEffect = 'kill' | PowerOutcome | InjectedError | ConnectionEffect;
 
 /** A fault at a place of one node. */
 export interface PlaceFault {
@@ -125,7 +127,10 @@ export function describePlace({ phase, call, target }: FaultPlace): string {
 
 /** The statement of a schedule that injects the fault: `when n1 reaches "serving write journal" 3 times: power-failure lost`. */
 export function statementOf({ node, at, effect }: PlaceFault): string {
-	const action = effect === 'kill' ? 'kill' : `${isInjectedError(effect) ? 'fail' : 'power-failure'} ${effect}`;
+	const action =
+		effect === 'kill' || isConnectionEffect(effect)
+			? effect
+			: `${isInjectedError(effect) ? 'fail' : 'power-failure'} ${effect}`;
 	const count = at.occurrence === 1 ? '' : ` ${at.occurrence} times`;
 	return `when ${node} reaches ${JSON.stringify(describePlace(at))}${count}: ${action}`;
 }

@@ -1,3 +1,4 @@
+import { type ConnectionFaultKind, connectionActions, isConnectionEffect } from '../fault/connection-fault.ts';
 import { describePlace, type FaultPlace, isInjectedError, type PlaceEffect, type PlaceFault } from '../fault/place.ts';
 import { countOf } from '../support/words.ts';
 import type { TestOptions } from './run.ts';
@@ -7,10 +8,11 @@ import { describeSystem } from './system-choice.ts';
 export const placesMix = 'places';
 
 /** The kinds of faults that a system must survive at its places. */
-export type EffectKind = 'kill' | 'power-failure' | 'error';
+export type EffectKind = 'kill' | 'power-failure' | 'error' | ConnectionFaultKind;
 
 export function kindOfEffect(effect: PlaceEffect): EffectKind {
 	if (effect === 'kill') return 'kill';
+	if (isConnectionEffect(effect)) return connectionActions[effect].kind;
 	return isInjectedError(effect) ? 'error' : 'power-failure';
 }
 
@@ -49,6 +51,8 @@ export interface PlaceReport extends PlaceSlice {
 /** A place, and what was injected there. */
 export interface CoveredPlace extends FaultPlace {
 	readonly stack: readonly string[];
+	/** Set for the faults of connections, which are tried for the requests of each node. */
+	readonly sender?: string;
 	/** The effects that can happen here. */
 	readonly effects: readonly PlaceEffect[];
 	/** Those that have a verdict. */
@@ -113,6 +117,7 @@ export function placeTestOf({ options, project }: Pick<PlaceReport, 'options' | 
 export function groupOf({ fault, type }: Pick<PlaceFailure, 'fault' | 'type'>): string {
 	if (fault === undefined) return type;
 	const { phase, call, target } = fault.at;
+	if (isConnectionEffect(fault.effect)) return ['connection', type, target].join(' ');
 	const kind = isInjectedError(fault.effect) ? 'error' : 'crash';
 	return [kind, phase === 'first-start' ? phase : 'later', call, call === 'answer' ? '' : target].join(' ');
 }
@@ -157,7 +162,7 @@ function mergeReports(test: string, reports: readonly PlaceReport[]): PlaceCover
 export function mergePlaces(places: readonly CoveredPlace[]): readonly CoveredPlace[] {
 	const merged = new Map<string, CoveredPlace>();
 	for (const place of places) {
-		const key = placeKeyOf(place, place.stack);
+		const key = `${placeKeyOf(place, place.stack)}\n${place.sender ?? ''}`;
 		const { effects, tried } = merged.get(key) ?? place;
 		merged.set(key, { ...place, effects: union(effects, place.effects), tried: union(tried, place.tried) });
 	}

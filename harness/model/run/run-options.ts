@@ -81,6 +81,12 @@ export const runOptions = {
 		type: 'count',
 		help: 'In sim, instead of --time: run this many operations, then kill, stop and restart a node',
 	},
+	/** Whether a run with `steps` kills and stops a node. Use `off` for a program that keeps its data only in memory. */
+	restarts: {
+		type: 'choice',
+		choices: ['on', 'off'],
+		help: 'With --steps: whether a node is killed and stopped: on or off [default: on]',
+	},
 	/** How long clients continue after all faults are healed, before the final operations. */
 	recovery: {
 		type: 'duration',

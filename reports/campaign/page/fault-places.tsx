@@ -85,12 +85,12 @@ function Failure({ failure, run }: { failure: PlaceFailure; run: CampaignRun | u
 	);
 }
 
-function Row({ phase, call, target, stack, effects, tried }: CoveredPlace) {
+function Row({ phase, call, target, sender, stack, effects, tried }: CoveredPlace) {
 	const left = effects.filter((effect) => !tried.includes(effect));
 	return (
 		<tr>
 			<td data-label="Phase">{phase}</td>
-			<td data-label="Call">{call}</td>
+			<td data-label="Call">{sender === undefined ? call : `${call} of ${sender}`}</td>
 			<th scope="row">{target}</th>
 			<td data-label="Stack">
 				<small>{stack.join(' < ')}</small>

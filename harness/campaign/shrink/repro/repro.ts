@@ -100,6 +100,7 @@ type ReproOptions = Pick<
 /** Options that the scenario replaces, that concern only the verdict, or that a repro has only outside the simulation. */
 const notKept: readonly RunOptionName[] = [
 	'idleNemeses',
+	'restarts',
 	'schedule',
 	'nodes',
 	'time',

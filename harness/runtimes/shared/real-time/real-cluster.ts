@@ -4,6 +4,7 @@ import {
 	type ClusterFault,
 	type ClusterFaultKind,
 	type Inspection,
+	isConnectionKind,
 	type Message,
 	type NodeId,
 	programTraitsOf,
@@ -19,7 +20,7 @@ import type { Change } from '../../conditions.ts';
 import type { Deployment } from '../../deployment.ts';
 import { FaultLedger } from '../../fault-ledger.ts';
 import { RuntimeError } from '../../runtime-error.ts';
-import { needsSimulatedLinux, onlyForSimulatedLinux, type Support } from '../../support.ts';
+import { needsSimulatedLinux, onlyForSimulatedLinux, onlyForSimulatedTcp, type Support } from '../../support.ts';
 import { describeMalformed, isInspectionBody } from '../inspection-message.ts';
 import { controllerId } from '../node-runner/runner.ts';
 import { startingAmong } from '../supervisor.ts';
@@ -146,7 +147,8 @@ export class RealCluster implements Cluster {
 	}
 
 	inject(fault: ClusterFault, done: FaultDone): void {
-		const support = needsSimulatedLinux(fault.kind) ? onlyForSimulatedLinux : this.#options.supports(fault.kind);
+		const ofRuntime = isConnectionKind(fault.kind) ? onlyForSimulatedTcp : this.#options.supports(fault.kind);
+		const support = needsSimulatedLinux(fault.kind) ? onlyForSimulatedLinux : ofRuntime;
 		if (!support.supported) {
 			const message = `The ${this.#options.runtime} runtime cannot inject ${fault.kind}: ${support.reason}`;
 			setImmediate(done, new RuntimeError('unsupported-fault', message));

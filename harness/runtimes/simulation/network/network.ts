@@ -4,7 +4,7 @@ import { healthyLink, type LinkCondition } from '../../conditions.ts';
 import { drawNanos } from '../../shared/distribution.ts';
 import { byteLength, LinkQueue } from '../../shared/link-queue.ts';
 import type { Draws } from '../engine/draws.ts';
-import type { Task } from '../engine/event-queue.ts';
+import { Call, type Task } from '../engine/event-queue.ts';
 import type { SimulationOptions } from '../engine/options.ts';
 import { copyOf } from '../trace/data-recorder.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -22,6 +22,8 @@ export interface NetworkEnvironment {
 	readonly trace: Trace;
 	/** The observer of messages, if any. */
 	observer(): ClusterObserver | undefined;
+	/** Decides whether a message that has crossed its link is delivered. Default: all are. */
+	readonly passes?: ((src: string, dest: string, body: MessageBody) => boolean) | undefined;
 	now(): number;
 	schedule(time: number, task: Task): void;
 }
@@ -90,6 +92,15 @@ export class SimulatedNetwork {
 		this.#transmit(link, number, sent);
 	}
 
+	/** Delivers a message in the name of `src`, after a delay in nanoseconds. No fault affects it. */
+	insert(src: string, dest: string, body: MessageBody, delay: number): void {
+		const { trace, now, schedule } = this.#environment;
+		const number = this.#messageNumber++;
+		const link = this.#link(src, dest);
+		const sent = trace.recordSending(now(), link.sent, body);
+		schedule(now() + delay, new Call(() => this.#deliver(link, number, sent, true)));
+	}
+
 	#transmit(link: LinkState, number: number, body: MessageBody): void {
 		const delay = link.delay();
 		const { condition } = link;
@@ -116,11 +127,16 @@ export class SimulatedNetwork {
 	}
 
 	arrive(link: LinkState, number: number, body: MessageBody): void {
+		// A cut also drops the messages in flight.
+		const passes = !link.condition.cut && (this.#environment.passes?.(link.src, link.dest, body) ?? true);
+		this.#deliver(link, number, body, passes);
+	}
+
+	#deliver(link: LinkState, number: number, body: MessageBody, passes: boolean): void {
 		const { trace } = this.#environment;
 		const { src, dest } = link;
 		const receiver = this.#receivers.get(dest);
-		// A cut also drops the messages in flight.
-		const lost = link.condition.cut || receiver === undefined;
+		const lost = !passes || receiver === undefined;
 		const now = this.#environment.now();
 		trace.recordMessage(now, lost ? link.dropped : link.delivered, number, body.type);
 		if (lost) return;

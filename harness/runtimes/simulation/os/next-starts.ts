@@ -15,7 +15,8 @@ export class NextStarts {
 
 	/** Call it for each fault that is injected. */
 	hear(fault: ClusterFault): void {
-		if (fault.kind === 'new-address') for (const node of fault.nodes) this.#moves.set(node, (this.#moves.get(node) ?? 0) + 1);
+		if (fault.kind === 'new-address')
+			for (const node of fault.nodes) this.#moves.set(node, (this.#moves.get(node) ?? 0) + 1);
 		if (fault.kind === 'crash' && fault.samePids) for (const node of fault.nodes) this.#samePids.add(node);
 		if (fault.kind !== 'stop' || fault.build === undefined) return;
 		for (const node of fault.nodes) {

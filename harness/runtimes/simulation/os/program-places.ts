@@ -1,5 +1,5 @@
 import type { CallText } from '../../../model/fault/place.ts';
-import type { ClientId, InjectedError, PlaceCall } from '../../../model/index.ts';
+import type { ClientId, ConnectionEffect, ConnectionFault, InjectedError, PlaceCall } from '../../../model/index.ts';
 
 /** A call of a program, before its node has given it a phase and counted it. */
 export interface ProgramCall {
@@ -12,6 +12,27 @@ export interface ProgramCall {
 	readonly client?: ClientId;
 	/** Absent if no trigger can wait for such a call. */
 	readonly text?: CallText | undefined;
+	/** Set for a `request` on a TCP connection that the node has opened. */
+	readonly outgoing?: OutgoingRequest;
+}
+
+/** Where a write is in its TCP connection. */
+export interface SentBytes {
+	/** `10.0.0.1:40000` */
+	readonly from: string;
+	readonly to: string;
+	/** The sequence number of its first byte. */
+	readonly seq: number;
+}
+
+/** A write to a connection that the writer has opened. */
+export interface OutgoingRequest {
+	/** The faults that can be aimed at it. */
+	readonly possible: readonly ConnectionEffect[];
+	/** Those of them that would have changed something, by what has happened so far. */
+	effective(): readonly ConnectionEffect[];
+	/** Makes the fault hit this request. Call it before the request arrives. */
+	aim(fault: ConnectionFault): void;
 }
 
 /** Access to the stopped program during a call. */
@@ -56,11 +77,13 @@ export interface ProgramPlaces {
 	 * Describes bytes that the program has sent over the network. Returns undefined if they stay on the machine.
 	 *
 	 * @param start the first bytes, as Latin-1
+	 * @param bytes absent for a datagram
 	 */
 	sendOf(
 		ip: string,
 		ports: { readonly local: number; readonly remote: number },
 		start: string,
+		bytes?: SentBytes,
 	): ProgramCall | undefined;
 	/** The messages that the node has sent for lines on stdout since the last call of this method. */
 	takeMessages(): readonly ProgramCall[];

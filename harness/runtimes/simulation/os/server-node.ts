@@ -22,8 +22,8 @@ import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
 import { FirstStarts } from './first-starts.ts';
 import { parseAddress } from './network/addresses.ts';
-import { NetworkStack } from './network/network-stack.ts';
 import { type HostEntry, parseHosts } from './network/name-server.ts';
+import { NetworkStack } from './network/network-stack.ts';
 import { isPacket, type Packet } from './network/packet.ts';
 import type { NextStarts } from './next-starts.ts';
 import { ProcessIds } from './process-ids.ts';
@@ -117,7 +117,16 @@ class ServerNode implements NodeProgram {
 		const addressOf = (node: NodeId): string => options.nextStarts.addressOf(node);
 		const forwardedPort = server.forwardsPort ? server.port : undefined;
 		const network = new NetworkStack(
-			{ name: id, address: addressOf(id), nodes: [id, ...peers], random, forwardedPort, now: monotonic, send, setTimer },
+			{
+				name: id,
+				address: addressOf(id),
+				nodes: [id, ...peers],
+				random,
+				forwardedPort,
+				now: monotonic,
+				send,
+				setTimer,
+			},
 			() => this.#continue(),
 		);
 		this.#network = network;
@@ -370,7 +379,11 @@ class ServerNode implements NodeProgram {
 	}
 }
 
-function commandOf(program: ServerProgram, upgrade: ServerProgram['upgrade'], place: Place): readonly string[] | undefined {
+function commandOf(
+	program: ServerProgram,
+	upgrade: ServerProgram['upgrade'],
+	place: Place,
+): readonly string[] | undefined {
 	if (upgrade === undefined) return program.command?.(place);
 	const { command = program.command?.(place) ?? [], executable } = upgrade;
 	const words = typeof command === 'function' ? command(place) : command;

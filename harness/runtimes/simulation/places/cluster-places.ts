@@ -48,10 +48,12 @@ export class ClusterPlaces implements ClientOperations {
 
 	began(client: ClientId, f: string): void {
 		this.#pending.set(client, f);
+		this.#environment.connections?.began(client, f);
 	}
 
 	ended(client: ClientId, isOk: boolean): void {
 		this.#pending.delete(client);
+		this.#environment.connections?.ended(client, isOk);
 		const now = this.#environment.now();
 		for (const { phases } of this.#nodes.values()) phases.operationEnded(client, isOk, now);
 	}

@@ -1,19 +1,22 @@
+import type { CallText } from '../../../model/fault/place.ts';
 import {
 	type ClientId,
 	describePlace,
+	effectOfAction,
 	type FaultPlace,
 	type InjectedError,
+	isConnectionFault,
 	type MessageBody,
 	type NodeId,
 } from '../../../model/index.ts';
-import type { CallText } from '../../../model/fault/place.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { CrashState, PlaceObserver } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
+import type { ConnectionFaults } from '../connections/connection-faults.ts';
 import type { SimulatedDisk } from '../nodes/disk.ts';
 import { clientAt, nodeAt } from '../os/network/addresses.ts';
 import { isPacket } from '../os/network/packet.ts';
-import type { CallSite, ProgramCall, ProgramPlaces, ReachedPlace } from '../os/program-places.ts';
+import type { CallSite, ProgramCall, ProgramPlaces, ReachedPlace, SentBytes } from '../os/program-places.ts';
 import { ArmedFaults, type WaitingFault } from './armed-faults.ts';
 import { FileTargets, patternOf } from './file-targets.ts';
 import { Phases } from './phases.ts';
@@ -27,6 +30,8 @@ const requestTargetsMax = 64;
 export interface PlacesEnvironment {
 	readonly nodes: readonly NodeId[];
 	readonly observer: PlaceObserver | undefined;
+	/** Undefined if the nodes have no TCP connections. */
+	readonly connections: ConnectionFaults | undefined;
 	/** Whether the nodes start with a disk that a crash has left. */
 	readonly hasCrashed: boolean;
 	/** See `SimulationSettings`. */
@@ -78,7 +83,8 @@ export class NodePlaces implements ProgramPlaces {
 
 	/** Call it for each line that the program logs. */
 	logged(text: string): void {
-		if (this.needsTexts) this.#messages.push({ call: 'write', target: '(log)', errors: [], text: { verb: 'logs', text } });
+		if (this.needsTexts)
+			this.#messages.push({ call: 'write', target: '(log)', errors: [], text: { verb: 'logs', text } });
 	}
 
 	started(): void {
@@ -121,11 +127,14 @@ export class NodePlaces implements ProgramPlaces {
 		ip: string,
 		ports: { readonly local: number; readonly remote: number },
 		start: string,
+		bytes?: SentBytes,
 	): ProgramCall | undefined {
 		const client = clientAt(ip);
 		if (client !== undefined) return this.#answer(client);
 		const node = nodeAt(ip, this.#environment.nodes);
-		return node === undefined || node === this.#id ? undefined : this.#request(requestTarget(start, ports));
+		if (node === undefined || node === this.#id) return undefined;
+		const outgoing = bytes && this.#environment.connections?.requestOf(bytes, start);
+		return { ...this.#request(requestTarget(start, ports)), ...(outgoing && { outgoing }) };
 	}
 
 	reach(call: ProgramCall): ReachedPlace {
@@ -135,6 +144,7 @@ export class NodePlaces implements ProgramPlaces {
 		this.#counts.set(name, occurrence);
 		const due = this.armed.count(name, call.text);
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
+		for (const waiting of due) this.#aimAtRequest(waiting, call);
 		const pass = (site: CallSite): boolean => {
 			this.#show(place, occurrence, call, site);
 			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));
@@ -146,6 +156,22 @@ export class NodePlaces implements ProgramPlaces {
 
 	withFailingSync<Result>(begin: () => Result): Result {
 		return this.#environment.diskOf(this.#id).withFailingSync(begin);
+	}
+
+	#aimAtRequest(waiting: WaitingFault, { outgoing }: ProgramCall): void {
+		const { fault } = waiting;
+		if (!isConnectionFault(fault)) return;
+		this.armed.take(waiting);
+		const effect = effectOfAction(fault);
+		if (outgoing?.possible.includes(effect)) {
+			outgoing.aim(fault);
+			this.#environment.strike(waiting);
+			return;
+		}
+		const reason =
+			outgoing === undefined ? 'on a TCP connection that this node has opened' : 'in HTTP/1 to an external node';
+		const message = `\`${effect}\` cannot hit call ${fault.at.occurrence} at "${describePlace(fault.at)}" on ${this.#id}: it is not a request ${reason}`;
+		this.#environment.abort(new RuntimeError('fault-not-injected', message));
 	}
 
 	#errorAmong(due: readonly WaitingFault[], { errors }: ProgramCall): InjectedError | undefined {
@@ -163,7 +189,7 @@ export class NodePlaces implements ProgramPlaces {
 		return undefined;
 	}
 
-	#show(place: FaultPlace, occurrence: number, { errors, client }: ProgramCall, site: CallSite): void {
+	#show(place: FaultPlace, occurrence: number, { errors, client, outgoing }: ProgramCall, site: CallSite): void {
 		const { observer, diskOf, ownersOf, runTime } = this.#environment;
 		if (observer === undefined) return;
 		const disk = (): SimulatedDisk => {
@@ -177,6 +203,7 @@ export class NodePlaces implements ProgramPlaces {
 			occurrence,
 			time: runTime(),
 			...(client !== undefined && { client }),
+			...(outgoing && { connectionEffects: outgoing.effective }),
 			errors,
 			stack: () => site.stack(),
 			outcomes: () => disk().outcomes(),

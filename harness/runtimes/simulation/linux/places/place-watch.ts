@@ -22,7 +22,13 @@ const recognizers: Recognizers = { ...nameCalls, ...writeCalls, ...readAndSyncCa
  */
 const scannedOccurrences = 64;
 
-const verbs: Partial<Record<PlaceCall, TriggerVerb>> = { create: 'creates', write: 'writes', sync: 'syncs', rename: 'renames', unlink: 'removes' };
+const verbs: Partial<Record<PlaceCall, TriggerVerb>> = {
+	create: 'creates',
+	write: 'writes',
+	sync: 'syncs',
+	rename: 'renames',
+	unlink: 'removes',
+};
 
 /** Thrown out of the tracer's loop when a crash strikes, so that no thread runs any further. */
 export class Frozen extends Error {}
@@ -53,7 +59,8 @@ export class PlaceWatch implements SyscallInterceptor {
 		if (fileCall !== undefined) return this.#handleFileCall(thread, fileCall, proceed);
 		const outcome = proceed();
 		if (typeof outcome === 'number' && outcome > 0)
-			for (const send of sendsOf(this.#places, thread)) this.#pass(thread, this.#scanBefore(this.#places.reach(send)));
+			for (const send of sendsOf(this.#places, thread, outcome))
+				this.#pass(thread, this.#scanBefore(this.#places.reach(send)));
 		return outcome;
 	}
 

@@ -1,6 +1,7 @@
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
-import type { SocketAddress } from '../../os/network/addresses.ts';
-import type { ProgramCall, ProgramPlaces } from '../../os/program-places.ts';
+import { formatAddress, type SocketAddress } from '../../os/network/addresses.ts';
+import { Connection } from '../../os/network/connection.ts';
+import type { ProgramCall, ProgramPlaces, SentBytes } from '../../os/program-places.ts';
 import type { SocketOpen } from '../descriptors/open-files.ts';
 import { asTarget, readAddress } from '../descriptors/socket-addresses.ts';
 import type { Thread } from '../process/process.ts';
@@ -30,19 +31,26 @@ interface Sent {
 	readonly nameSize: number;
 }
 
-/** The answers and requests of a syscall that has just succeeded. */
-export function sendsOf(places: ProgramPlaces, thread: Thread): readonly ProgramCall[] {
+/** The answers and requests of a syscall that has just succeeded with this result. */
+export function sendsOf(places: ProgramPlaces, thread: Thread, result: number): readonly ProgramCall[] {
 	const open = sendingCalls.has(thread.call) ? thread.process.open.get(thread.tracee.int(0)) : undefined;
 	if (open?.kind === 'output') return places.takeMessages();
 	if (open?.kind !== 'socket' || open.socket === undefined) return [];
 	const sent = argumentsOf(thread);
 	const remote = destinationOf(thread, open, sent);
 	if (remote === undefined) return [];
-	const bytes = Buffer.from(gather(thread.tracee, take(sent.parts, places.needsTexts ? textLength : startLength)));
-	const start = bytes.toString('latin1', 0, startLength);
-	const send = places.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start);
+	const data = Buffer.from(gather(thread.tracee, take(sent.parts, places.needsTexts ? textLength : startLength)));
+	const start = data.toString('latin1', 0, startLength);
+	// `sendmmsg` returns a number of messages.
+	const bytes =
+		open.socket instanceof Connection && thread.call !== call.sendmmsg ? lastBytesOf(open.socket, result) : undefined;
+	const send = places.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start, bytes);
 	if (send === undefined) return [];
-	return [places.needsTexts ? { ...send, text: { verb: 'sends', text: bytes.toString() } } : send];
+	return [places.needsTexts ? { ...send, text: { verb: 'sends', text: data.toString() } } : send];
+}
+
+function lastBytesOf({ local, remote, outgoing }: Connection, count: number): SentBytes {
+	return { from: formatAddress(local), to: formatAddress(remote), seq: outgoing.end - count };
 }
 
 function argumentsOf({ call: number, tracee }: Thread): Sent {

@@ -54,7 +54,8 @@ function questionOf(query: Buffer): { name: string; type: number; end: number } 
 /** Returns undefined if the name does not exist. A name that exists may have no record of the type. */
 function recordsFor(name: string, type: number, hosts: readonly HostEntry[]): readonly Buffer[] | undefined {
 	const named = hosts.filter((host) => host.name === name);
-	if (named.length > 0) return type === types.A ? named.map((host) => record(type, host.ip.split('.').map(Number), host.ttlSeconds)) : [];
+	if (named.length > 0)
+		return type === types.A ? named.map((host) => record(type, host.ip.split('.').map(Number), host.ttlSeconds)) : [];
 	const owner = hosts.find(({ ip }) => `${ip.split('.').reverse().join('.')}.in-addr.arpa` === name);
 	if (owner === undefined) return undefined;
 	const labels = owner.name.split('.').flatMap((label) => [label.length, ...Buffer.from(label, 'latin1')]);
