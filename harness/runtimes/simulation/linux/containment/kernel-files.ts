@@ -1,4 +1,4 @@
-import { type Dirent, readdirSync } from 'node:fs';
+import { lstatSync, readdirSync } from 'node:fs';
 import { MNT_DETACH, MS_BIND, MS_NOEXEC, MS_NOSUID, MS_RDONLY, MS_REMOUNT } from '../../../shared/linux-abi/mount.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { SyscallInjector } from '../kernel/syscall-injector.ts';
@@ -26,10 +26,11 @@ export const maskedInProc: readonly string[] = [
  * is mounted.
  */
 export function protectKernelFiles(injector: SyscallInjector, root: string): void {
-	const entries = readdirSync('/proc', { withFileTypes: true }).filter(
-		(entry) => !entry.isSymbolicLink() && !/^\d+$/.test(entry.name),
+	// `withFileTypes` would throw if any process of the host exits during the listing.
+	const names = readdirSync('/proc').filter(
+		(name) => !/^\d+$/.test(name) && !lstatSync(`/proc/${name}`).isSymbolicLink(),
 	);
-	const isMasked = ({ name }: Dirent): boolean => maskedInProc.includes(name);
+	const isMasked = (name: string): boolean => maskedInProc.includes(name);
 	const bind = (source: string, path: string): number =>
 		injector.run(`mount ${path}`, call.mount, source, root + path, 0, MS_BIND, 0);
 
@@ -37,7 +38,7 @@ export function protectKernelFiles(injector: SyscallInjector, root: string): voi
 	const sys = `${root}/sys`;
 	bind(`${root}/proc`, '/sys');
 	makeReadOnly(injector, sys);
-	for (const { name } of entries.filter((entry) => !isMasked(entry))) bind(`${sys}/${name}`, `/proc/${name}`);
+	for (const name of names.filter((one) => !isMasked(one))) bind(`${sys}/${name}`, `/proc/${name}`);
 	injector.run('unmount /sys', call.umount2, sys, MNT_DETACH);
 
 	const emptyFolder = `${sys}/firmware`;
@@ -45,8 +46,8 @@ export function protectKernelFiles(injector: SyscallInjector, root: string): voi
 	injector.attempt(call.mkdir, emptyFolder, 0o755);
 	bind(sys, '/sys');
 	makeReadOnly(injector, sys);
-	for (const entry of entries.filter(isMasked))
-		bind(entry.isDirectory() ? emptyFolder : `${root}/dev/null`, `/proc/${entry.name}`);
+	for (const name of names.filter(isMasked))
+		bind(lstatSync(`/proc/${name}`).isDirectory() ? emptyFolder : `${root}/dev/null`, `/proc/${name}`);
 }
 
 /** @param path a bind mount */
