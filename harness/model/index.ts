@@ -290,7 +290,7 @@ export { asJson, canonicalJson, isSameJson, type JsonValue, mapStrings } from '.
 export * as shape from './support/shape.ts';
 export { startTimer, timerMsMax } from './support/timer.ts';
 export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, ReplicaState } from './system/actions.ts';
-export { actionNemesesOf, actionOf, nemesesFor, nodesOfAction } from './system/actions.ts';
+export { actionNemesesOf, actionOf, isPossibleWith, nemesesFor, nodesOfAction } from './system/actions.ts';
 export {
 	type ComposePart,
 	type ComposeProject,

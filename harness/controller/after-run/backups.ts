@@ -1,17 +1,22 @@
-import { type Anomaly, actionOf, type CheckerResult, isSameJson, UsageError } from '../../model/index.ts';
+import { type Anomaly, actionOf, type CheckerResult, UsageError } from '../../model/index.ts';
 import { type Success, whyFailed } from '../faults/operator.ts';
+import { findMissingWrite, writesOf } from './missing-write.ts';
 import type { RecoveredRun } from './recovered-run.ts';
 
 /** Only the newest backups of a run are restored. */
 const restoredMax = 10;
 
-/** A restored backup has every write that was acknowledged before it began. Returns undefined if the run took no backup. */
+/**
+ * A restored backup has every write that was acknowledged before it began. Returns undefined if the run took no backup, or
+ * if a backup has keys and the workload has no writes that `writesOf` knows.
+ */
 export async function judgeBackups(run: RecoveredRun): Promise<CheckerResult | undefined> {
 	const backups = run.operator.successes.filter((success) => 'backup' in success).slice(-restoredMax);
 	if (backups.length === 0) return undefined;
 	let reason: string | undefined;
 	for (const backup of backups) {
 		const outcome = await restore(backup, run);
+		if (outcome === null) return undefined;
 		if (typeof outcome === 'string') reason ??= outcome;
 		else if (outcome !== undefined) return { valid: false, anomalies: [outcome], millis: 0 };
 	}
@@ -19,11 +24,11 @@ export async function judgeBackups(run: RecoveredRun): Promise<CheckerResult | u
 	return reason === undefined ? { valid: true, ...result } : { valid: 'unknown', ...result, reason };
 }
 
-/** Returns the anomaly of a backup, or the reason why it cannot be judged. */
+/** Returns the anomaly of a backup, the reason why it cannot be judged, or null if the check does not apply. */
 async function restore(
 	{ fault: { name, nodes }, beganAt, backup }: Success,
 	{ system, operator, history, signal }: RecoveredRun,
-): Promise<Anomaly | string | undefined> {
+): Promise<Anomaly | string | null | undefined> {
 	const action = actionOf(system, name);
 	const { writes = 'add' } = action;
 	const which = `that \`${name}\` began on ${nodes[0]} at ${(beganAt / 1e9).toFixed(3)} s`;
@@ -33,21 +38,23 @@ async function restore(
 		signal,
 	);
 	if (result.type !== 'returned') return `the backup ${which} could not be restored: ${whyFailed(result, action)}`;
-	const values = result.value;
-	if (!Array.isArray(values))
-		throw new UsageError(`Expected \`restore\` of the action \`${name}\` to return a list of values`);
-	const written = [...history.operations()].filter(({ f }) => f === writes);
-	if (written.length === 0) return `no operation is \`${writes}\`: set \`writes\` of the action \`${name}\``;
-	const lost = written.find(
-		({ type, completedAt, input }) =>
-			type === 'ok' && completedAt < beganAt && !values.some((value) => isSameJson(value, input)),
-	);
+	const restored = result.value;
+	if (typeof restored !== 'object' || restored === null)
+		throw new UsageError(`Expected \`restore\` of the action \`${name}\` to return a list of values, or values by key`);
+	const hasKeys = !Array.isArray(restored);
+	const written = [...history.operations()]
+		.filter(({ f }) => hasKeys || f === writes)
+		.flatMap((operation) => writesOf(operation, writes));
+	if (written.length === 0)
+		return hasKeys ? null : `no operation is \`${writes}\`: set \`writes\` of the action \`${name}\``;
+	const lost = findMissingWrite(written, restored, beganAt);
+	const where = lost?.key === undefined ? '' : ` in \`${lost.key}\``;
 	return (
 		lost && {
 			type: 'incomplete-backup',
-			message: `The backup ${which} lacks ${JSON.stringify(lost.input)}, which had been acknowledged before.`,
+			message: `The backup ${which} lacks ${JSON.stringify(lost.value)}${where}, which had been acknowledged before.`,
 			meaning: 'A restored backup lacks a write that was acknowledged before the backup began.',
-			operations: [lost.invoked],
+			operations: [lost.operation.invoked],
 		}
 	);
 }

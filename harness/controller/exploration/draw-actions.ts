@@ -1,4 +1,4 @@
-import { actionOf, nodesOfAction, ownNodesOf, programOf, type System } from '../../model/index.ts';
+import { actionOf, isPossibleWith, nodesOfAction, ownNodesOf, programOf, type System } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 
 /** The names of the actions that are possible in a cluster of this size. */
@@ -6,7 +6,7 @@ export function possibleActions(system: System, nodeCount: number): readonly str
 	const nodes = ownNodesOf(programOf(system));
 	return Object.keys(system.actions ?? {}).filter((name) => {
 		const action = actionOf(system, name);
-		return (nodes === undefined ? nodeCount : nodesOfAction(action, nodes).length) >= (action.nodeCountMin ?? 1);
+		return isPossibleWith(action, nodes === undefined ? nodeCount : nodesOfAction(action, nodes).length);
 	});
 }
 

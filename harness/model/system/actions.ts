@@ -21,14 +21,17 @@ export interface Action {
 	among?(nodes: readonly NodeId[]): readonly NodeId[];
 	/** The smallest number of these nodes with which it is possible. Default: 1. */
 	readonly nodeCountMin?: number;
+	/** The largest number of these nodes with which it is possible. Default: any. */
+	readonly nodeCountMax?: number;
 	/** The time after which it counts as failed, in milliseconds. Default: 10,000. */
 	readonly timeoutMs?: number;
 	/**
 	 * Makes the action a backup. After the run, this function gets what `run` has returned, restores it, and returns the
-	 * values that it contains. They must include every value whose write was acknowledged before `run` began.
+	 * values that it contains, as a list or by their keys. They must include every write that was acknowledged before
+	 * `run` began, unless a later write has replaced it.
 	 */
-	restore?(context: ActionContext, backup: unknown): Promise<readonly JsonValue[]>;
-	/** For a backup: the function of the operations that write these values, and that nothing deletes. Default: `add`. */
+	restore?(context: ActionContext, backup: unknown): Promise<readonly JsonValue[] | ReplicaState['data']>;
+	/** For a backup: the function of the operations that add values which nothing deletes. Default: `add`. */
 	readonly writes?: string;
 }
 
@@ -76,9 +79,17 @@ export function nodesOfAction({ role }: Pick<Action, 'role'>, nodes: readonly No
 	return role === undefined ? nodes : nodesNamed(role, nodes);
 }
 
-/** The actions of the server of a role, for its nodes: `vacuum` of the role `db` becomes `db-vacuum`. */
+/** Whether an action is possible with this number of its nodes. */
+export function isPossibleWith({ nodeCountMin = 1, nodeCountMax = Infinity }: Action, nodeCount: number): boolean {
+	return nodeCount >= nodeCountMin && nodeCount <= nodeCountMax;
+}
+
+/**
+ * The actions of the server of a role, for its nodes: `vacuum` of the role `db` becomes `db-vacuum`. Backups are left out,
+ * because the history of a deployment does not say what its servers must contain.
+ */
 export function actionsOfRole(role: string, server: HasActions): Actions {
-	const names = Object.keys(server.actions ?? {});
+	const names = Object.keys(server.actions ?? {}).filter((name) => actionOf(server, name).restore === undefined);
 	return Object.fromEntries(names.map((name) => [`${role}-${name}`, { ...actionOf(server, name), role }]));
 }
 
@@ -126,7 +137,7 @@ function nemesisOf(system: HasActions, name: string, actions: readonly string[],
 
 function candidatesOf(action: Action, view: ClusterView, choice: NodeChoice | undefined): readonly NodeId[] {
 	const nodes = nodesOfAction(action, view.nodes);
-	if (nodes.length < (action.nodeCountMin ?? 1)) return [];
+	if (!isPossibleWith(action, nodes.length)) return [];
 	const possible = action.among?.(nodes) ?? nodes;
 	if (choice === undefined) return possible;
 	return chosenNodes(choice, { ...view, nodes: possible }).filter((node) => possible.includes(node));
