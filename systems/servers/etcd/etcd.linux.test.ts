@@ -4,19 +4,30 @@ import { run } from '../../../library/run.ts';
 import { etcd } from './index.ts';
 
 describeInSimulation(etcd, () => {
-	async function judge(nemesis: string, mutant?: string) {
-		const options = { runtime: 'sim', seed: '1', time: '8s', recovery: '2s', nemesis: [nemesis] } as const;
-		const { verdict } = await run({ system: etcd, ...options, ...(mutant && { mutant }) });
-		return { valid: verdict.valid, hash: verdict.traceHash };
-	}
+	const options = { system: etcd, runtime: 'sim', seed: '1', recovery: '2s' } as const;
 
-	it('keeps acknowledged writes through power failures, and does the same again with the same seed', async () => {
-		const first = await judge('crash-torn');
-		expect(first.valid).toBe(true);
-		expect(await judge('crash-torn')).toEqual(first);
+	it('keeps acknowledged writes through power failures, also in a backup, and does the same again with the same seed', async () => {
+		const schedule = 'at 1s crash-torn all for 200ms; at 3s crash-torn n1 for 200ms; at 4500ms backup';
+		const judge = async () => (await run({ ...options, schedule, time: '5s' })).verdict;
+		const first = await judge();
+		expect(first).toMatchObject({ valid: true, checkers: { backups: { valid: true } } });
+		expect((await judge()).traceHash).toBe(first.traceHash);
 	}, 300_000);
 
 	it('loses them without `fsync`', async () => {
-		expect(await judge('crash-torn', 'unsafe-no-fsync')).toMatchObject({ valid: false });
+		const { verdict } = await run({ ...options, nemesis: 'crash-torn', time: '8s', mutant: 'unsafe-no-fsync' });
+		expect(verdict.valid).toBe(false);
 	}, 300_000);
+
+	// An action that never succeeds would end the run with an error.
+	it('adds and removes a member', async () => {
+		const { verdict } = await run({
+			...options,
+			nodes: 1,
+			schedule: 'every 300ms change-members',
+			time: '1s',
+			recovery: '500ms',
+		});
+		expect(verdict.valid).toBe(true);
+	});
 });

@@ -8,6 +8,7 @@ export interface Answer {
 	readonly leader?: string;
 	readonly raftTerm?: string;
 	readonly raftAppliedIndex?: string;
+	readonly members?: readonly { readonly ID: string; readonly isLearner?: boolean }[];
 	/** The lease id. */
 	readonly ID?: string;
 }

@@ -1,5 +1,6 @@
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
+import { faultsOfCluster } from '../shared/tolerated.ts';
 import { lock, register } from '../shared/workloads.ts';
 import { etcdActions } from './actions.ts';
 import { etcdClient } from './client.ts';
@@ -45,7 +46,8 @@ export const etcd: System = {
 		},
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
-	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	// Its timeouts use the monotonic clock.
+	tolerates: [...faultsOfCluster, 'clock-step'],
 	actions: etcdActions,
 	replicaData: etcdReplicas,
 	swarmNodeCounts: [3, 5],

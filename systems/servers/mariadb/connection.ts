@@ -1,5 +1,5 @@
 import type { Connection } from 'mysql2/promise';
-import type { Address } from '../../../harness/model/index.ts';
+import type { ActionContext, Address } from '../../../harness/model/index.ts';
 import { clientLibrary } from '../shared/client-library.ts';
 
 const connectTimeoutMs = 1_000;
@@ -33,4 +33,16 @@ export async function connectTo({ host, port, login }: Address, database?: strin
 /** Closes the connection immediately, even during a query. */
 export function disconnect(connection: Connection): void {
 	connection.destroy();
+}
+
+/** Runs the task of an action on a new connection to its node, which is closed when the action ends. */
+export async function withConnection<Result>(
+	{ address, node, signal }: ActionContext,
+	task: (connection: Connection) => Promise<Result>,
+): Promise<Result> {
+	const connection = await connectTo(address(node));
+	if (signal.aborted) disconnect(connection);
+	signal.throwIfAborted();
+	signal.addEventListener('abort', () => disconnect(connection));
+	return task(connection);
 }

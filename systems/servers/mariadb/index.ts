@@ -1,12 +1,15 @@
 import type { System, Workload } from '../../../harness/model/index.ts';
 import { isolationWorkloads } from '../../workloads/isolation/index.ts';
+import { faultsOfServer } from '../shared/tolerated.ts';
 import { register, set } from '../shared/workloads.ts';
-import { mariadbActions } from './actions.ts';
+import { galeraActions, mariadbActions } from './actions.ts';
 import { bankClient, mariadbClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
 
 const safe: MariadbSettings = { isolation: 'SERIALIZABLE', flushLog: 'at-commit', syncWait: true };
+/** Applications are written for the default isolation level and lock timeout. */
+const usual: MariadbSettings = { ...safe, isolation: 'REPEATABLE-READ', lockTimeoutSeconds: 50 };
 const defaults = { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 } as const;
 
 /** `level` is the isolation level that the transactions guarantee, by its name in the checker `transactions`. */
@@ -22,6 +25,7 @@ export const mariadb: System = {
 	name: 'mariadb',
 	description: 'MariaDB 10.11, one server: transactions under serializable',
 	program: mariadbServer(safe),
+	dependencyProgram: mariadbServer(usual),
 	nodeCount: 1,
 	loadClient,
 	createClient: mariadbClient,
@@ -44,7 +48,7 @@ export const mariadb: System = {
 	],
 	defaults,
 	hasLeader: false,
-	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: faultsOfServer,
 	actions: mariadbActions,
 	swarmNodeCounts: [1],
 };
@@ -57,6 +61,7 @@ export const galera: System = {
 	name: 'galera',
 	description: 'MariaDB 10.11 with Galera: a cluster in which each server accepts writes',
 	program: galeraServer(safe),
+	dependencyProgram: galeraServer(usual),
 	nodeCount: 3,
 	loadClient,
 	createClient: mariadbClient,
@@ -86,7 +91,8 @@ export const galera: System = {
 	],
 	defaults,
 	hasLeader: false,
-	// A server that is killed during a state transfer needs manual repair.
-	tolerates: ['cut', 'loss', 'pause', 'burst', 'client-slow', 'client-crash'],
+	// A server that is killed or disconnected during a state transfer needs manual repair.
+	tolerates: ['cut', 'loss', 'pause', 'burst', 'client-slow', 'client-crash', 'connection-split'],
+	actions: galeraActions,
 	swarmNodeCounts: [3],
 };

@@ -11,6 +11,8 @@ export interface MariadbSettings {
 	readonly flushLog: 'at-commit' | 'each-second';
 	/** Whether a node of a Galera cluster applies what others have committed before it answers (`wsrep_sync_wait`). */
 	readonly syncWait: boolean;
+	/** How long a statement waits for a row lock (`innodb_lock_wait_timeout`). Default: 1. */
+	readonly lockTimeoutSeconds?: number;
 }
 
 const dataFolder = '/var/lib/mysql';
@@ -49,12 +51,13 @@ const flushModes = { 'at-commit': 1, 'each-second': 0 } as const;
 /** Reads, updates and inserts. */
 const everything = 7;
 
-function optionsOf({ node, nodes, address }: Place, { isolation, flushLog, syncWait }: MariadbSettings) {
+function optionsOf({ node, nodes, address }: Place, settings: MariadbSettings) {
+	const { isolation, flushLog, syncWait, lockTimeoutSeconds = 1 } = settings;
 	const options = {
 		transaction_isolation: isolation,
 		innodb_flush_log_at_trx_commit: flushModes[flushLog],
 		// The transaction of a client that gave up holds its locks until this timeout.
-		innodb_lock_wait_timeout: 1,
+		innodb_lock_wait_timeout: lockTimeoutSeconds,
 	};
 	if (nodes.length === 1) return options;
 	return {

@@ -67,7 +67,8 @@ async function store(
 	return (await expectLine(connection, /^(STORED|NOT_STORED|EXISTS|NOT_FOUND)$/)) === 'STORED';
 }
 
-async function expectLine(connection: ByteConnection, expected: RegExp): Promise<string> {
+/** Rejects if the next line does not match. */
+export async function expectLine(connection: ByteConnection, expected: RegExp): Promise<string> {
 	const line = await connection.readLine();
 	if (line === undefined || !expected.test(line)) throw new Error(line ?? 'disconnected');
 	return line;

@@ -1,5 +1,7 @@
 import type { System } from '../../../harness/model/index.ts';
+import { faultsOfConnections } from '../shared/tolerated.ts';
 import { register, set } from '../shared/workloads.ts';
+import { memcachedActions } from './actions.ts';
 import { memcachedClient } from './client.ts';
 
 /** memcached: one server, without persistence. */
@@ -23,6 +25,7 @@ export const memcached: System = {
 	mutants: [],
 	defaults: { timeMs: 10_000, recoveryMs: 2_000, operationTimeoutMs: 2_000 },
 	hasLeader: false,
-	tolerates: ['pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: ['pause', 'burst', 'client-slow', 'client-crash', 'clock-step', ...faultsOfConnections],
+	actions: memcachedActions,
 	swarmNodeCounts: [1],
 };

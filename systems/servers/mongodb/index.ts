@@ -1,5 +1,6 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { Place, System, Workload } from '../../../harness/model/index.ts';
+import { faultsOfServer } from '../shared/tolerated.ts';
 import { register, set } from '../shared/workloads.ts';
 import { mongodbActions } from './actions.ts';
 import { mongodbClient } from './client.ts';
@@ -41,7 +42,7 @@ export const mongodb: System = {
 	hasLeader: false,
 	// WiredTiger verifies each block that it reads (`checksum` of `WT_SESSION::create`), and its journal.
 	hasChecksums: true,
-	tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: faultsOfServer,
 	actions: mongodbActions,
 	swarmNodeCounts: [1],
 };

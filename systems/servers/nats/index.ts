@@ -1,5 +1,6 @@
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
+import { faultsOfCluster } from '../shared/tolerated.ts';
 import { queue, register, set } from '../shared/workloads.ts';
 import { natsActions } from './actions.ts';
 import { natsBucketClient } from './bucket-client.ts';
@@ -55,7 +56,7 @@ export const nats: System = {
 		},
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 },
-	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: faultsOfCluster,
 	actions: natsActions,
 	swarmNodeCounts: [3],
 };

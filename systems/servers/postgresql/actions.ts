@@ -1,13 +1,15 @@
 import type { Client } from 'pg';
 import type { Action, Actions } from '../../../harness/model/index.ts';
+import { dump, restore } from './backup.ts';
 import { withConnection } from './connection.ts';
 
-/** From https://www.postgresql.org/docs/15/maintenance.html and wal-configuration.html. */
+/** From https://www.postgresql.org/docs/15/maintenance.html, backup-dump.html and wal-configuration.html. */
 export const postgresqlActions: Actions = {
 	checkpoint: onPrimary((client) => client.query('CHECKPOINT')),
 	vacuum: onPrimary((client) => onEachTable(client, 'VACUUM (FREEZE, ANALYZE)')),
 	'vacuum-full': onPrimary((client) => onEachTable(client, 'VACUUM FULL')),
 	reindex: onPrimary((client) => onEachTable(client, 'REINDEX TABLE')),
+	backup: { ...onPrimary(dump), restore },
 };
 
 /** The first node is the primary. Replicas refuse maintenance, and replay that of the primary. */

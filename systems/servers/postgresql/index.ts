@@ -1,5 +1,6 @@
 import type { System } from '../../../harness/model/index.ts';
 import { isolationWorkloads, newListsWorkload } from '../../workloads/isolation/index.ts';
+import { faultsOfServer } from '../shared/tolerated.ts';
 import { register } from '../shared/workloads.ts';
 import { postgresqlActions } from './actions.ts';
 import { postgresqlClient, replicaReadingClient } from './client.ts';
@@ -48,7 +49,7 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 		mutants: isolation === 'serializable' ? mutants : [],
 		defaults: { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 },
 		hasLeader: false,
-		tolerates: ['crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+		tolerates: faultsOfServer,
 		actions: postgresqlActions,
 		replicaData: postgresqlReplicas,
 		swarmNodeCounts: [1],

@@ -13,9 +13,9 @@ describeInSimulation(postgresql, () => {
 		recovery: '1s',
 	} as const;
 
-	it('has serializable transactions', async () => {
-		const { verdict } = await run(options);
-		expect(verdict).toMatchObject({ valid: true, runtime: 'sim' });
+	it('has serializable transactions, and a complete backup', async () => {
+		const { verdict } = await run({ ...options, schedule: 'at 1500ms backup', time: '2s' });
+		expect(verdict).toMatchObject({ valid: true, runtime: 'sim', checkers: { backups: { valid: true } } });
 	});
 
 	it('says that a commit was answered before it was on the disk, if a power failure takes it', async () => {

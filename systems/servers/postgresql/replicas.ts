@@ -1,4 +1,5 @@
-import type { ReplicaData } from '../../../harness/model/index.ts';
+import type { Client } from 'pg';
+import type { ReplicaData, ReplicaState } from '../../../harness/model/index.ts';
 import { withConnection } from './connection.ts';
 
 const position =
@@ -9,7 +10,12 @@ export const postgresqlReplicas: ReplicaData = {
 	read: ({ address, node, signal }) =>
 		withConnection(address(node), signal, async (client) => {
 			const [{ lsn }] = (await client.query(position)).rows;
-			const { rows } = await client.query('SELECT key, value FROM items');
-			return { position: lsn, data: Object.fromEntries(rows.map(({ key, value }) => [key, value])) };
+			return { position: lsn, data: await readItems(client) };
 		}),
 };
+
+/** The values of all items, by key. */
+export async function readItems(client: Client): Promise<ReplicaState['data']> {
+	const { rows } = await client.query('SELECT key, value FROM items');
+	return Object.fromEntries(rows.map(({ key, value }) => [key, value]));
+}

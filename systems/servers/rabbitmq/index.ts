@@ -1,5 +1,7 @@
 import type { System } from '../../../harness/model/index.ts';
+import { faultsOfCluster } from '../shared/tolerated.ts';
 import { queue } from '../shared/workloads.ts';
+import { rabbitmqActions } from './actions.ts';
 import { rabbitmqClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { rabbitmqServer } from './program.ts';
@@ -31,7 +33,8 @@ export const rabbitmq: System = {
 	nemeses: ['partition', 'crash', 'pause'],
 	mutants: [],
 	defaults: { timeMs: 30_000, recoveryMs: 45_000, operationTimeoutMs: 5_000 },
-	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: faultsOfCluster,
+	actions: rabbitmqActions,
 	hasLeader: false,
 	swarmNodeCounts: [3],
 };

@@ -1,6 +1,9 @@
 import type { Place, ServerProgram } from '../../../harness/model/index.ts';
 import { connect } from './connection.ts';
 
+/** The secret that the brokers and their tools share. */
+export const cookie = 'faultline';
+
 /** The locations in the official image and in Debian's package. */
 const folders = '/opt/rabbitmq/sbin:/usr/lib/rabbitmq/bin';
 const files = {
@@ -87,7 +90,7 @@ function startScript(place: Place): string {
 		`export RABBITMQ_CONFIG_FILE=${files.configuration} RABBITMQ_ENABLED_PLUGINS_FILE=${files.plugins}`,
 		`export RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS="${erlangOptions.join(' ')}"`,
 		'umask 077',
-		'printf faultline >.erlang.cookie',
+		`printf ${cookie} >.erlang.cookie`,
 		...(place.node === place.nodes[0] ? [] : [waitForFirstNode(place)]),
 		'exec rabbitmq-server',
 	].join('\n');

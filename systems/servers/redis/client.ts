@@ -28,6 +28,8 @@ export function redisClient(options: RedisClientOptions): CreateClient {
 const setKey = 'elements';
 const compareAndSet =
 	"if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end redis.call('SET', KEYS[1], ARGV[2]) return 1";
+/** A script with this header counts as a write. So a primary that has handed over its role serves no stale value. */
+const getAtPrimary = "#!lua\nreturn redis.call('GET', KEYS[1])";
 /** `WAIT` times out before the operation does, so that its reply says how many replicas have the write. */
 const waitShare = 0.5;
 
@@ -105,13 +107,13 @@ class RedisClient implements AsyncClient {
 			case 'read':
 				return {
 					type: 'ok',
-					value: key === undefined ? await elements(redis) : numberOf(await redis.get(String(key))),
+					value: key === undefined ? await elements(redis) : numberOf(await this.#get(redis, String(key))),
 				};
 			case 'add':
 				await redis.sadd(setKey, String(value));
 				return this.#written(redis, value);
 			case 'get':
-				return { type: 'ok', value: await redis.get(String(key)) };
+				return { type: 'ok', value: await this.#get(redis, String(key)) };
 			case 'write':
 			case 'put':
 				await redis.set(String(key), String(value));
@@ -130,6 +132,11 @@ class RedisClient implements AsyncClient {
 			default:
 				throw unknownOperation(f, ['read', 'write', 'cas', 'add', 'put', 'delete', 'get', 'compact']);
 		}
+	}
+
+	async #get(redis: Redis, key: string): Promise<string | null> {
+		if (this.#context.nodes.length === 1) return redis.get(key);
+		return (await redis.eval(getAtPrimary, 1, key)) as string | null;
 	}
 
 	async #written(redis: Redis, value: JsonValue): Promise<Completion> {

@@ -1,6 +1,7 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { System } from '../../../harness/model/index.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
+import { faultsOfCluster } from '../shared/tolerated.ts';
 import { register, set } from '../shared/workloads.ts';
 import { redisActions } from './actions.ts';
 import { redisClient } from './client.ts';
@@ -43,7 +44,7 @@ export const redis: System = {
 		},
 	],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
-	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	tolerates: faultsOfCluster,
 	actions: redisActions,
 	replicaData: redisReplicas,
 	swarmNodeCounts: [3],

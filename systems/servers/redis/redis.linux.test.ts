@@ -8,8 +8,19 @@ describeInSimulation(redis, () => {
 	const schedule = 'at 3600ms crash-lost for 500ms';
 
 	it('keeps every acknowledged element through a power failure when it syncs always', async () => {
-		const { verdict } = await run({ ...options, schedule });
-		expect(verdict).toMatchObject({ valid: true, runtime: 'sim' });
+		const { verdict } = await run({ ...options, schedule: `at 3s backup; ${schedule}` });
+		expect(verdict).toMatchObject({ valid: true, runtime: 'sim', checkers: { backups: { valid: true } } });
+	});
+
+	it('has an incomplete backup after a power failure has lost elements', async () => {
+		const schedule = 'at 600ms crash-lost for 100ms; at 1500ms backup';
+		const { verdict } = await run({ ...options, schedule, time: '2s', mutant: 'appendfsync-everysec' });
+		expect(verdict.checkers['backups']?.anomalies).toMatchObject([{ type: 'incomplete-backup' }]);
+	});
+
+	it('stays linearizable through a failover by an operator', async () => {
+		const { verdict } = await run({ ...options, nodes: 3, workload: 'register', schedule: 'at 500ms failover' });
+		expect(verdict.valid).toBe(true);
 	});
 
 	it('loses some when it syncs once a second, and the same ones again with the same seed', async () => {

@@ -21,10 +21,7 @@ export class Sentinels {
 		let failure: unknown;
 		for (const { host } of this.#nodes) {
 			try {
-				const sentinel = await this.#connection(host, signal);
-				const answer = await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', groupName);
-				const [primary, port] = answer as [string, string];
-				return { host: primary, port: Number(port) };
+				return await askForPrimary(await this.#connection(host, signal));
 			} catch (error) {
 				this.close();
 				signal.throwIfAborted();
@@ -49,4 +46,10 @@ export class Sentinels {
 		signal.throwIfAborted();
 		return sentinel;
 	}
+}
+
+/** The primary according to one Sentinel. */
+export async function askForPrimary(sentinel: Redis): Promise<Address> {
+	const [host, port] = (await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', groupName)) as [string, string];
+	return { host, port: Number(port) };
 }

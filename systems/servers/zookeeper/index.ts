@@ -1,5 +1,7 @@
 import type { System } from '../../../harness/model/index.ts';
+import { faultsOfCluster } from '../shared/tolerated.ts';
 import { lock, register } from '../shared/workloads.ts';
+import { zookeeperActions } from './actions.ts';
 import { zookeeperClient } from './client.ts';
 import { zookeeperLockClient } from './lock.ts';
 import { zookeeperServer } from './program.ts';
@@ -34,7 +36,9 @@ export const zookeeper: System = {
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	// Transaction logs and snapshots have checksums.
 	hasChecksums: true,
-	tolerates: ['cut', 'loss', 'crash', 'stop', 'syscall-error', 'pause', 'burst', 'client-slow', 'client-crash'],
+	// Its timeouts use the monotonic clock.
+	tolerates: [...faultsOfCluster, 'clock-step'],
+	actions: zookeeperActions,
 	replicaData: zookeeperReplicas,
 	swarmNodeCounts: [3, 5],
 };

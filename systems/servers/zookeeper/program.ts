@@ -1,4 +1,8 @@
+import { createHash } from 'node:crypto';
 import type { Inspection, Place, ServerProgram } from '../../../harness/model/index.ts';
+
+/** The user and the password with which an operator changes the members. */
+export const superuser = 'super:faultline';
 
 const configuration = '/etc/zoo.cfg';
 const peerPort = 2_888;
@@ -48,15 +52,19 @@ export const zookeeperServer: ServerProgram = {
 	inspect,
 };
 
+/** A server rewrites its configuration when the members change, so it needs a copy on its disk. */
+const installConfiguration = `[ -d conf ] || { mkdir -p new && cat ${configuration} >new/zoo.cfg && sync new/zoo.cfg new && mv new conf && sync .; } || exit`;
+
 function startScript(place: Place): string {
 	const id = place.nodes.indexOf(place.node) + 1;
 	return [
 		'cd /data',
 		'mkdir -p state',
 		`echo ${id} >state/myid`,
+		installConfiguration,
 		findJava,
 		`[ -f ${classArchive} ] && archive=-XX:SharedArchiveFile=${classArchive}`,
-		`exec ${java} $archive ${mainClass} ${configuration}`,
+		`exec ${java} $archive ${mainClass} /data/conf/zoo.cfg`,
 	].join('\n');
 }
 
@@ -70,6 +78,8 @@ function settings({ nodes, address }: Place): readonly string[] {
 		'snapCount=200',
 		'clientPort=2181',
 		'admin.enableServer=false',
+		'reconfigEnabled=true',
+		`DigestAuthenticationProvider.superDigest=super:${createHash('sha1').update(superuser).digest('base64')}`,
 		'4lw.commands.whitelist=srvr',
 		...nodes.map((node, index) => `server.${index + 1}=${address(node).host}:${peerPort}:${electionPort}`),
 	];

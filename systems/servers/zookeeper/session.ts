@@ -1,4 +1,5 @@
 import type { ByteConnection } from '../../../harness/model/index.ts';
+import { ByteReader } from '../shared/byte-reader.ts';
 import { Reader, Writer } from './jute.ts';
 
 /** Request opcodes, and the ids of unsolicited responses. */
@@ -10,9 +11,12 @@ const operations = {
 	getChildren: 8,
 	sync: 9,
 	ping: 11,
+	reconfig: 16,
+	auth: 100,
 	closeSession: -11,
 } as const;
 const pingId = -2;
+const authId = -4;
 const everybody = { permissions: 31, scheme: 'world', id: 'anyone' };
 const ephemeral = 1;
 /** The offset of the data version in a `Stat`. */
@@ -53,7 +57,7 @@ export interface NodeData {
  */
 export class Session {
 	readonly #connection: ByteConnection;
-	#received: Uint8Array = new Uint8Array();
+	readonly #reader: ByteReader;
 	#lastId = 0;
 
 	/** Resolves when the server has accepted the session. It expires after `timeoutMs` without a request. */
@@ -69,6 +73,7 @@ export class Session {
 
 	private constructor(connection: ByteConnection) {
 		this.#connection = connection;
+		this.#reader = new ByteReader(connection);
 	}
 
 	/** Creates a znode. An ephemeral one disappears with the session. */
@@ -111,6 +116,25 @@ export class Session {
 		await this.#request('sync', new Writer().text(path));
 	}
 
+	/** Authenticates with `user:password`. The server closes the connection if it refuses. */
+	authenticate(credentials: string): void {
+		this.#send(new Writer().int(authId).int(operations.auth).int(0).text('digest').text(credentials));
+	}
+
+	/** Adds a server (`server.4=host:2888:3888`) to the ensemble, or removes the one with an id. */
+	async reconfig({
+		joining = '',
+		leaving = '',
+	}: {
+		readonly joining?: string;
+		readonly leaving?: string;
+	}): Promise<void> {
+		const absent = -1;
+		const request = new Writer();
+		for (const list of [joining, leaving, '']) list === '' ? request.int(absent) : request.text(list);
+		await this.#request('reconfig', request.long(BigInt(absent)));
+	}
+
 	/** Keeps the session alive. */
 	ping(): void {
 		this.#send(new Writer().int(pingId).int(operations.ping));
@@ -140,18 +164,7 @@ export class Session {
 	}
 
 	async #receive(): Promise<Reader> {
-		const length = new Reader(await this.#take(4)).int();
-		return new Reader(await this.#take(length));
-	}
-
-	async #take(count: number): Promise<Uint8Array> {
-		while (this.#received.length < count) {
-			const more = await this.#connection.read();
-			if (more === undefined) throw new Error('the server closed the connection');
-			this.#received = Buffer.concat([this.#received, more]);
-		}
-		const taken = this.#received.subarray(0, count);
-		this.#received = this.#received.subarray(count);
-		return taken;
+		const length = new Reader(await this.#reader.take(4)).int();
+		return new Reader(await this.#reader.take(length));
 	}
 }
