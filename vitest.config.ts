@@ -22,7 +22,7 @@ const isolated = [
 	'harness/runtimes/{shared/node-runner/inspection-reporter,clients/virtual-time/*}.test.ts',
 ];
 const isolatedReal = [
-	'**/{go-service,page-worker,go,init,find-start,bisect,setup,tls}.*.test.ts',
+	'**/{go-service,shop,page-worker,go,init,find-start,bisect,setup,tls}.*.test.ts',
 	'harness/runtimes/simulation/linux/**/{endless-programs,folders,path,postgresql,fast-path}.test.ts',
 ];
 

@@ -125,7 +125,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/deployments.md': {
-		steps: { shop: { notRun: 'A campaign takes too long here. `examples/deployment` has a test of its own' } },
+		steps: { shop: { notRun: 'A campaign takes too long here. `examples/shop.linux.test.ts` runs the shop' } },
 	},
 	'docs/places.md': {
 		steps: {

@@ -93,7 +93,7 @@ export interface ClusterObserver {
 	message(kind: 'sent' | 'arrives', src: string, dest: string, type: string): void;
 	/** Fields of a node's reported state have changed. `changes` has their new values. */
 	state(node: NodeId, changes: Inspection): void;
-	/** A simulated Linux program logs, sends, or changes a file. Absent if nobody waits for that, because it costs time. */
+	/** A server logs, or a simulated Linux program logs, sends, or changes a file. Absent if nobody waits for that, because it costs time. */
 	readonly call?: ((node: NodeId, call: CallText) => void) | undefined;
 }
 

@@ -54,7 +54,14 @@ export type Unsynced = 'lost' | 'torn';
 
 /** A change that a runtime must apply to match the active faults. */
 export type Change =
-	| { readonly kind: 'kill'; readonly node: NodeId; readonly unsynced?: Unsynced; readonly outcome?: PowerOutcome }
+	| {
+			readonly kind: 'kill';
+			readonly node: NodeId;
+			readonly unsynced?: Unsynced;
+			readonly outcome?: PowerOutcome;
+			/** The program first gets SIGTERM and a grace period. */
+			readonly isClean?: true;
+	  }
 	| { readonly kind: 'start' | 'pause' | 'resume'; readonly node: NodeId }
 	| { readonly kind: 'link'; readonly link: Link; readonly condition: LinkCondition }
 	| { readonly kind: 'clock'; readonly node: NodeId; readonly condition: ClockCondition }

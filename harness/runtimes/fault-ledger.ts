@@ -206,6 +206,7 @@ function endsNodes({ kind }: NodeFault): boolean {
 }
 
 function kill(node: NodeId, fault: NodeFault): Change {
+	if (fault.kind === 'stop') return { kind: 'kill', node, isClean: true };
 	const unsynced = fault.kind === 'crash' ? fault.unsynced : fault.kind === 'disk-lost-sync' ? 'lost' : undefined;
 	if (unsynced === undefined) return { kind: 'kill', node };
 	const outcome = fault.kind === 'crash' ? fault.outcome : undefined;

@@ -58,7 +58,7 @@ function runtimeOf<Name extends RuntimeName>(
 		supports(fault, program) {
 			if (isConnectionKind(fault))
 				return name === 'sim' ? supportsConnectionFault(fault, program) : onlyForSimulatedTcp;
-			return needsSimulatedLinux(fault) && !(name === 'sim' && programTraitsOf(program).isLinuxProgram)
+			return needsSimulatedLinux(fault, program) && !(name === 'sim' && programTraitsOf(program).isLinuxProgram)
 				? onlyForSimulatedLinux
 				: launcherOf(program, name).supports(fault, program);
 		},

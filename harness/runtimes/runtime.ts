@@ -42,7 +42,8 @@ export function supportOf(
 }
 
 function anyProgramFor(kind: FaultKind): Program {
-	if (isConnectionKind(kind)) return { kind: 'server', command: () => ['true'], port: 80 };
+	if (isConnectionKind(kind) || kind === 'stop' || kind === 'new-address')
+		return { kind: 'server', command: () => ['true'], port: 80 };
 	return needsSimulatedLinux(kind) ? anyExecutable : anyContextProgram;
 }
 

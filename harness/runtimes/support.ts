@@ -1,4 +1,4 @@
-import type { FaultKind } from '../model/index.ts';
+import type { FaultKind, Program } from '../model/index.ts';
 
 /** Whether a runtime can run a program or inject a fault, with the reason if it cannot. */
 export type Support =
@@ -17,10 +17,14 @@ export function unsupported(reason: string): Support {
 	return { supported: false, reason };
 }
 
-/** Whether only the simulation of a Linux program has faults of this kind. */
-export function needsSimulatedLinux(kind: FaultKind): boolean {
-	return kind === 'stop' || kind === 'new-address' || kind === 'syscall-error';
+/** Whether only the simulation of a Linux program has faults of this kind. Every runtime can stop a server. */
+export function needsSimulatedLinux(kind: FaultKind, program?: Pick<Program, 'kind'>): boolean {
+	if (kind === 'stop') return program?.kind !== 'server' && program?.kind !== 'roles';
+	return kind === 'new-address' || kind === 'syscall-error';
 }
+
+/** The time that a program has between SIGTERM and SIGKILL, as in `docker stop`. */
+export const stopGraceMs = 10_000;
 
 /** The support for such faults everywhere else. */
 export const onlyForSimulatedLinux: Support = unsupported('only Linux programs in the simulation have this fault');

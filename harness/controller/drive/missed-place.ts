@@ -12,6 +12,8 @@ export function describeMissedPlace({
 	},
 	reached,
 }: MissedStrike): string {
+	if (at.matching !== undefined)
+		return `it never happened that ${node} ${at.matching.verb} ${at.target}. Check the pattern, or make the run longer`;
 	const place = describePlace(at);
 	const count = reached.get(place);
 	if (count !== undefined) {

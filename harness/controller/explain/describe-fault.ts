@@ -54,7 +54,9 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 			if (isAimed(fault)) return describeStrike(fault);
 			return `for the next request from or to ${listOf(fault.nodes)}, and ${percentOf(fault.probability)} of the later ones, ${describeAction(fault)}`;
 		case 'crash':
-			return isAimed(fault) ? describeStrike(fault) : `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}`;
+			return isAimed(fault)
+				? describeStrike(fault)
+				: `${these(fault, 'crashes', 'crash')}${describeUnsynced(fault)}${fault.samePids ? ', and will get the same process ids again' : ''}`;
 		case 'crash-loop':
 			return `${these(fault, 'crashes', 'crash')} repeatedly, down for ${fault.downMs} ms each time`;
 		case 'stop':

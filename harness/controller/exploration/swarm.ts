@@ -17,6 +17,7 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { whyNoRestart } from '../prepare/deployment-faults.ts';
 import { drawActions } from './draw-actions.ts';
+import { drawConnectionFaults, hitsConnections } from './draw-connections.ts';
 import { drawDeployment } from './draw-deployment.ts';
 import { findsTarget } from './finds-target.ts';
 
@@ -92,17 +93,6 @@ function servedDeployments(system: System, registry: Registry, runtime: Runtime)
 	return registry.nemeses
 		.filter((nemesis) => nemesis.deployment !== undefined && whyNoRestart(nemesis, program, runtime) === undefined)
 		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
-}
-
-/** Half of the seeds get two or three faults of connections. So does each seed that has no other fault. */
-function drawConnectionFaults(nemeses: readonly Nemesis[], isAlone: boolean, seed: string): readonly Nemesis[] {
-	const random = createRandom(seed, 'swarm:connections');
-	const single = nemeses.filter(({ kinds }) => kinds.length === 1);
-	return random.chance(1 / 2) || isAlone ? random.shuffle(single).slice(0, random.integer(2, 3)) : [];
-}
-
-function hitsConnections({ kinds }: Nemesis): boolean {
-	return kinds.some((kind) => familyOf(kind) === 'connection');
 }
 
 /** Adds a kill or a power failure if there is none: a server without peers has few bugs that show without a restart. */

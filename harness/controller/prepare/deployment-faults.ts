@@ -4,12 +4,21 @@ import { type Nemesis, type Program, programTraitsOf, serversOf, UsageError } fr
 import type { Runtime } from '../../runtimes/runtime.ts';
 
 /** Why the nemesis cannot decide the next start of this program; undefined if it can, or does not need to. */
-export function whyNoRestart({ deployment }: Nemesis, program: Program, { traits }: Runtime): string | undefined {
+export function whyNoRestart(
+	{ deployment, nodes }: Nemesis,
+	program: Program,
+	{ traits }: Runtime,
+): string | undefined {
 	if (deployment !== 'same-pids' && deployment !== 'upgrade' && deployment !== 'downgrade') return undefined;
 	if (!traits.deterministic || !programTraitsOf(program).hasAddresses)
 		return 'only the simulation of a server decides the build and the process ids of a start';
-	if (deployment === 'same-pids' || serversOf(program).some(({ upgrade }) => upgrade !== undefined)) return undefined;
-	return 'it needs a second build: `upgrade` in the program, or `--upgrade EXECUTABLE`';
+	if (deployment === 'same-pids') return undefined;
+	const servers =
+		program.kind === 'roles' && nodes !== undefined
+			? program.roles.filter((role) => role.nodes.some((node) => nodes.includes(node))).map(({ server }) => server)
+			: serversOf(program);
+	if (servers.some(({ upgrade }) => upgrade !== undefined)) return undefined;
+	return 'it needs a second build: `upgrade` in the program or the role, or `--upgrade EXECUTABLE`';
 }
 
 /** Applies `--upgrade`. Throws a `UsageError` if the file does not exist, or the nodes do not all run one server. */

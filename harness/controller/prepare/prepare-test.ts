@@ -26,6 +26,7 @@ import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { parseSchedule } from '../schedule/parse-schedule.ts';
 import { type PlannedSchedule, planSchedule } from '../schedule/plan-schedule.ts';
 import { withSecrets } from '../secrets/program-secrets.ts';
+import { assertTriggers } from './assert-triggers.ts';
 import { whyNoRestart, withUpgrade } from './deployment-faults.ts';
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
@@ -80,7 +81,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		nemeses: options.nemeses
 			.map((name) => findNemesis(known, name, nodesOf(options)))
 			.map((nemesis) => servedPart(nemesis, program, runtime)),
-		schedule: scheduleOf(options, known, (nemesis) => servedPart(nemesis, program, runtime)),
+		schedule: scheduleOf(options, known, program, runtime),
 		checks: prepareChecks(checkers, registry),
 		recoveryLimitMs: recoveryLimitOf(checkers),
 	};
@@ -88,7 +89,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	assertActions(test);
 	if (options.steps !== undefined) assertSteps(test, runtime);
 	assertPlaces(test, runtime);
-	if (test.schedule !== undefined) assertSeen(test.schedule, program, runtime);
+	if (test.schedule !== undefined) assertTriggers(test.schedule, test.nodes, program, runtime);
 	for (const nemesis of [...test.nemeses, ...(test.schedule?.nemeses ?? [])]) assertServed(nemesis, test, runtime);
 	return test;
 }
@@ -103,13 +104,20 @@ export function partsOf(options: TestOptions, registry: Registry): { system: Sys
 function scheduleOf(
 	options: TestOptions,
 	nemeses: readonly Nemesis[],
-	servedPartOf: (nemesis: Nemesis) => Nemesis,
+	program: DeployedProgram,
+	runtime: Runtime,
 ): PlannedSchedule | undefined {
 	const { schedule, scenario, timeMs } = options;
 	if (schedule === undefined || scenario !== undefined) return undefined;
 	const names = nemeses.map(({ name }) => name);
 	const actions = nemeses.filter(({ kinds }) => kinds.includes('action')).map(({ name }) => name);
-	return planSchedule(parseSchedule(schedule, nodesOf(options), names, actions), nemeses.map(servedPartOf), timeMs);
+	const served = nemeses.map((nemesis) => servedPart(nemesis, program, runtime));
+	return planSchedule(
+		parseSchedule(schedule, nodesOf(options), names, actions),
+		served,
+		timeMs,
+		runtime.traits.deterministic,
+	);
 }
 
 /**
@@ -187,30 +195,9 @@ function assertSteps({ options, program, system, schedule }: PreparedTest, { nam
 	);
 }
 
-function assertSeen({ triggers }: PlannedSchedule, program: DeployedProgram, runtime: Runtime): void {
-	const unseen = triggers.find(({ statement: { timing } }) => {
-		const event = timing.kind === 'when' ? timing.event.kind : undefined;
-		return event === 'sent' || event === 'arrives';
-	});
-	const { hasAddresses } = programTraitsOf(program);
-	const isServerElsewhere = hasAddresses && !runtime.traits.deterministic;
-	if (unseen === undefined || (runtime.traits.seesMessages && !isServerElsewhere)) return;
-	throw new UsageError(
-		`The schedule waits for a message (\`${unseen.statement.text}\`, ${unseen.statement.position}), but the runtime \`${runtime.name}\` does not see messages between ${hasAddresses ? 'servers' : 'nodes'}. It sees the states of nodes, as in \`when a node becomes leader: …\`. ${hasAddresses ? 'The simulation sees' : 'The runtimes sim and process see'} messages`,
-	);
-}
-
-function assertPlaces({ schedule, program, options, nodes }: PreparedTest, runtime: Runtime): void {
+function assertPlaces({ schedule, program, options }: PreparedTest, runtime: Runtime): void {
 	const aimed = options.scenario?.faults.some(({ fault }) => isAimed(fault)) ? 'The scenario' : undefined;
-	const watching = (schedule?.triggers ?? []).flatMap(({ nemesis: name, statement: { timing } }) =>
-		timing.kind === 'when' && timing.event.kind === 'call' ? [{ name, nodes: timing.event.nodes }] : [],
-	);
-	for (const { name, nodes: watched } of watching) {
-		const stranger = watched.find((node) => !nodes.includes(node));
-		if (stranger !== undefined)
-			throw new UsageError(`Expected the nodes of \`${name}\` to be among ${nodes.join(', ')}, got \`${stranger}\``);
-	}
-	const [strike] = [...(schedule?.strikes ?? []), ...watching];
+	const [strike] = schedule?.strikes ?? [];
 	const who = strike === undefined ? aimed : `The statement \`${strike.name}\``;
 	if (who === undefined || (runtime.traits.deterministic && programTraitsOf(program).isLinuxProgram)) return;
 	throw new UsageError(

@@ -42,13 +42,22 @@ export interface PlannedSchedule {
 	readonly strikes: readonly PlannedStrike[];
 }
 
-/** Throws a `UsageError` if a statement names something that does not exist. */
-export function planSchedule(schedule: FaultSchedule, registered: readonly Nemesis[], timeMs: number): PlannedSchedule {
+/**
+ * Throws a `UsageError` if a statement names something that does not exist.
+ *
+ * @param seesSyscalls whether the runtime can crash a program within the call that a trigger waits for
+ */
+export function planSchedule(
+	schedule: FaultSchedule,
+	registered: readonly Nemesis[],
+	timeMs: number,
+	seesSyscalls = true,
+): PlannedSchedule {
 	const parts = schedule.map(
 		(statement): Part =>
 			'at' in statement
 				? planStrike(statement, nameOf(statement, schedule))
-				: partOf(statement, schedule, registered, timeMs),
+				: partOf(statement, schedule, registered, timeMs, seesSyscalls),
 	);
 	const orders = parts.flatMap((part) => part.orders ?? []);
 	return {
@@ -66,7 +75,13 @@ interface Part {
 	readonly strike?: PlannedStrike | readonly PlannedStrike[];
 }
 
-function partOf(statement: Statement, schedule: FaultSchedule, registered: readonly Nemesis[], timeMs: number): Part {
+function partOf(
+	statement: Statement,
+	schedule: FaultSchedule,
+	registered: readonly Nemesis[],
+	timeMs: number,
+	seesSyscalls: boolean,
+): Part {
 	const { timing, action } = statement;
 	if (timing.kind === 'at' && timing.ms >= timeMs) {
 		throw wrong(statement, `expected a time before the faults end at ${timeMs} ms (--time), got ${timing.ms} ms`);
@@ -77,7 +92,7 @@ function partOf(statement: Statement, schedule: FaultSchedule, registered: reado
 	const nemesis = nemesisOf(statement, name, registered, () => aimed.participants);
 	if (timing.kind !== 'when') return { nemesis, orders: ordersOf(statement, name, timeMs) };
 	const watched = timing.event.kind === 'call' ? timing.event.nodes : [];
-	const strike = triggeredStrikes(statement, name);
+	const strike = seesSyscalls ? triggeredStrikes(statement, name) : undefined;
 	if (strike !== undefined) return { nemesis: { ...nemesis, nodes: watched }, strike };
 	const trigger: FaultTrigger = {
 		statement,

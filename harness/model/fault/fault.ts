@@ -54,7 +54,7 @@ export type ProcessFault =
 			readonly outcome?: PowerOutcome;
 			/** The crash waits until its only node reaches this place. Without `unsynced` it is a kill. */
 			readonly at?: PlaceTrigger;
-			/** The next start gets the process ids of the previous one, as in a container. By default it gets new ones. */
+			/** From now on, each start gets the process ids of the previous one, as in a container. By default it gets new ones. */
 			readonly samePids?: true;
 	  }
 	/**

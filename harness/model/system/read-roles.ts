@@ -12,6 +12,9 @@ import {
 
 type Definitions = ReadonlyMap<string, CommandRole | ServerRole>;
 
+/** The report's page imports this module too, and has no types of Node.js. */
+declare const process: { cwd(): string };
+
 const replicasMax = 64;
 
 /** Reads the `nodes` of a definition. Throws a `UsageError` that names the role and the field. */

@@ -17,9 +17,9 @@ export async function cpuMsOf(container: Container): Promise<number> {
 }
 
 /** Sends SIGKILL. */
-export async function killContainer(container: Container): Promise<void> {
+export async function killContainer(container: Container, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
 	try {
-		await container.kill({ signal: 'SIGKILL' });
+		await container.kill({ signal });
 	} catch (error) {
 		// It has exited, or was removed.
 		if (!hasStatus(error, 404, 409)) throw error;

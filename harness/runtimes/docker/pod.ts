@@ -106,6 +106,10 @@ export class Pod {
 		return killContainer(this.#node);
 	}
 
+	terminateNode(): Promise<void> {
+		return killContainer(this.#node, 'SIGTERM');
+	}
+
 	pauseNode(): Promise<void> {
 		return pauseContainer(this.#node);
 	}

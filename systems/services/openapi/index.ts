@@ -1,5 +1,6 @@
 import {
 	type ClientContext,
+	connectionFaultKinds,
 	type NodeId,
 	type Place,
 	type ProgramDefinition,
@@ -70,6 +71,7 @@ export function describedService({
 			'crash',
 			'crash-loop',
 			'stop',
+			...connectionFaultKinds,
 			'syscall-error',
 			'pause',
 			'cut',

@@ -110,6 +110,10 @@ export class ServerBackend implements NodeBackend {
 		await this.#volume(node).failPower();
 	}
 
+	stop(node: NodeId): Promise<void> {
+		return this.#pod(node).node.stop();
+	}
+
 	pause(node: NodeId): Promise<void> {
 		return this.#pod(node).node.pause();
 	}
@@ -173,6 +177,7 @@ export class ServerBackend implements NodeBackend {
 				await volume?.started(pid);
 				await this.#clocks.begun(id, pod, pid);
 			},
+			logged: (line) => events.logged(id, line),
 			healthyFor: events.healthyFor,
 			exited: () => volume?.stopped(),
 			gaveUp: (how) => {

@@ -98,6 +98,10 @@ export class LocalServers implements NodeBackend {
 		await this.#server(node).node.kill();
 	}
 
+	stop(node: NodeId): Promise<void> {
+		return this.#server(node).node.stop();
+	}
+
 	pause(node: NodeId): Promise<void> {
 		return this.#server(node).node.pause();
 	}
@@ -158,6 +162,7 @@ export class LocalServers implements NodeBackend {
 			pod: own,
 			log,
 			begun: async () => {},
+			logged: (line) => events.logged(id, line),
 			healthyFor: events.healthyFor,
 			exited() {},
 			gaveUp: (how) => {

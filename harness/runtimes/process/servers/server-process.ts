@@ -135,6 +135,13 @@ export class ServerProcess {
 		await this.#death;
 	}
 
+	/** The main process is the oldest child of the shell that is pid 1. */
+	async terminateNode(): Promise<void> {
+		const shell = this.#leader && childOf(this.#leader);
+		const main = shell && childOf(shell);
+		if (main) signal(main, 'SIGTERM');
+	}
+
 	async pauseNode(): Promise<void> {
 		// A process may fork before it stops.
 		for (let running = this.#running(); running.length > 0; running = this.#running()) {

@@ -30,6 +30,8 @@ export interface NodeBackend {
 	 *   remains on its disk. Without it, both are possible
 	 */
 	kill(node: NodeId, unsynced?: Unsynced): Promise<void>;
+	/** Sends SIGTERM. Resolves when the server has exited, or the grace period is over. `kill` follows in both cases. */
+	stop?(node: NodeId): Promise<void>;
 	pause(node: NodeId): Promise<void>;
 	resume(node: NodeId): Promise<void>;
 	/** Sets the condition of links into one node. Resolves when it has taken effect. */
@@ -66,6 +68,8 @@ export interface LinkChange {
 export interface BackendEvents {
 	/** A node sent a message to a client or to the controller. */
 	message(message: Message): void;
+	/** A server wrote a line to its log. */
+	logged(node: NodeId, line: string): void;
 	/** An event for the trace that only the backend sees. */
 	record(row: TraceRow): void;
 	/**

@@ -7,6 +7,7 @@ import {
 	isConnectionKind,
 	type Message,
 	type NodeId,
+	type Program,
 	programTraitsOf,
 	type Random,
 	type RuntimeName,
@@ -51,6 +52,7 @@ export class RealCluster implements Cluster {
 	/** The time of a run begins when its cluster is first driven, and excludes the deployment. */
 	#hasBegun = false;
 	readonly #seed: string;
+	readonly #program: Program;
 	readonly #options: RealClusterOptions;
 	readonly #seesMessages: boolean;
 	readonly #pollsStates: boolean;
@@ -87,12 +89,14 @@ export class RealCluster implements Cluster {
 	private constructor(deployment: ClusterDeployment, options: RealClusterOptions) {
 		this.nodes = deployment.nodes;
 		this.#seed = deployment.seed;
+		this.#program = deployment.program;
 		this.#options = options;
 		this.#pollsStates = [deployment.program, ...serversOf(deployment.program)].some((one) => 'inspect' in one);
 		// Servers talk to each other over a real network, not through the controller.
 		this.#seesMessages = traitsOf(options.runtime).seesMessages && !programTraitsOf(deployment.program).hasAddresses;
 		this.#backend = options.createBackend({
 			message: (message) => this.#receive(message),
+			logged: (node, text) => this.#observer?.call?.(node, { verb: 'logs', text }),
 			record: (row) => this.#record(row),
 			endedByDisk: (node, isHealthy) => this.#nodes.endedByDisk(node, isHealthy),
 			healthyFor: () => this.#ledger.healthyFor / 1e6,
@@ -148,7 +152,7 @@ export class RealCluster implements Cluster {
 
 	inject(fault: ClusterFault, done: FaultDone): void {
 		const ofRuntime = isConnectionKind(fault.kind) ? onlyForSimulatedTcp : this.#options.supports(fault.kind);
-		const support = needsSimulatedLinux(fault.kind) ? onlyForSimulatedLinux : ofRuntime;
+		const support = needsSimulatedLinux(fault.kind, this.#program) ? onlyForSimulatedLinux : ofRuntime;
 		if (!support.supported) {
 			const message = `The ${this.#options.runtime} runtime cannot inject ${fault.kind}: ${support.reason}`;
 			setImmediate(done, new RuntimeError('unsupported-fault', message));

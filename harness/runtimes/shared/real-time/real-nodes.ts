@@ -85,6 +85,7 @@ export class RealNodes {
 		const { node } = change;
 		switch (change.kind) {
 			case 'kill':
+				if (change.isClean) await backend.stop?.(node);
 				return this.#kill(node, change.unsynced);
 			case 'start':
 				return this.#start(node);

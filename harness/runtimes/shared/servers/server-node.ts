@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../model/index.ts';
+import { stopGraceMs } from '../../support.ts';
 import { watchForStarvation } from '../real-time/cpu-starvation.ts';
 import type { NodeLog } from '../real-time/node-log.ts';
 import { portlessStartMs, restartDelayMs, Supervisor } from '../supervisor.ts';
@@ -11,6 +12,8 @@ export interface ServerPlace {
 	/** The server's pid on the host; undefined if it is dead. */
 	nodePid(): Promise<number | undefined>;
 	killNode(): Promise<void>;
+	/** Sends SIGTERM to the server's main process. */
+	terminateNode(): Promise<void>;
 	pauseNode(): Promise<void>;
 	resumeNode(): Promise<void>;
 }
@@ -19,6 +22,8 @@ export interface ServerNodeOptions {
 	readonly id: NodeId;
 	readonly pod: ServerPlace;
 	readonly log: NodeLog;
+	/** Called for each line of the server's output. */
+	logged(line: string): void;
 	/** Called after each start, with the host pid. Applies the active faults to the new process. */
 	begun(pid: number): Promise<void>;
 	/** How long no fault has been active, in milliseconds; `Infinity` if there never was one. */
@@ -52,7 +57,10 @@ export class ServerNode {
 		const life = ++this.#life;
 		log.note('start');
 		this.#supervisor.started();
-		const { death: exitCode } = await pod.startNode((line) => log.write(line));
+		const { death: exitCode } = await pod.startNode((line) => {
+			log.write(line);
+			this.#options.logged(line);
+		});
 		const death = exitCode.then((code) => `exited with code ${code}`);
 		this.#death = death;
 		this.#runsSince = performance.now();
@@ -62,6 +70,17 @@ export class ServerNode {
 			death.finally(watchForStarvation(pid)).catch(() => {});
 			await this.#options.begun(pid);
 		}
+	}
+
+	/** Sends SIGTERM. Resolves when the server has exited, or the grace period is over. */
+	async stop(): Promise<void> {
+		const { log, pod } = this.#options;
+		this.#life++;
+		await this.#restart;
+		log.note('SIGTERM');
+		await pod.terminateNode();
+		const how = await Promise.race([this.#death, sleep(stopGraceMs, undefined, { ref: false })]);
+		log.note(how ?? `still running after ${stopGraceMs / 1000} s`);
 	}
 
 	/** Sends SIGKILL. Resolves when the server is dead. */

@@ -38,8 +38,8 @@ export class NextStarts {
 		return this.#upgraded.has(node);
 	}
 
-	/** Whether this start gets the process ids of the previous one. Call it once for each start. */
-	takesSamePids(node: NodeId): boolean {
-		return this.#samePids.delete(node);
+	/** Whether each start gets the process ids of the previous one. */
+	hasSamePids(node: NodeId): boolean {
+		return this.#samePids.has(node);
 	}
 }

@@ -17,9 +17,9 @@ export class ProcessIds {
 		this.#first = hasRunBefore ? 500 : 0;
 	}
 
-	/** The id of the next process of a node: 2001, 2002, … for `n2`. With `isSame`, it is that of the previous start. */
-	next(node: NodeId, isSame = false): number {
-		const starts = Math.max(this.#first, (this.#starts.get(node) ?? this.#first) - (isSame ? 1 : 0));
+	/** The id of the next process of a node: 2001, 2002, … for `n2`. */
+	next(node: NodeId): number {
+		const starts = this.#starts.get(node) ?? this.#first;
 		this.#starts.set(node, starts + 1);
 		const number = /^n\d+$/.test(node) ? numberOf(node) : numberOf(node) % 64;
 		return number * (startsMax + 1) + 1 + (starts % startsMax);

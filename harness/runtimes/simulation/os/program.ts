@@ -18,6 +18,8 @@ export interface ProgramEnvironment extends NodeClocks, HasPlaces {
 	readonly args: readonly string[];
 	readonly env: Readonly<Record<string, string>>;
 	readonly processId: number;
+	/** Whether a Linux program gets the same process ids as at the machine's previous start of a program. */
+	readonly hasSamePids?: boolean;
 	/**
 	 * Reads the machine's disk. Call it once, because it is slow for a large disk.
 	 *

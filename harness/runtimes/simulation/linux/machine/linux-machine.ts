@@ -26,6 +26,8 @@ export interface Command {
 	readonly args: readonly string[];
 	readonly env: Readonly<Record<string, string>>;
 	readonly folder: string;
+	/** Whether its processes get the ids that those of the previous command had, as in a container. */
+	readonly hasSamePids?: boolean | undefined;
 }
 
 export interface MachineFiles {
@@ -61,6 +63,8 @@ export class LinuxMachine {
 	readonly folder: string = makeMachineFolder();
 	#init: InitProcess | undefined;
 	#boots = 0;
+	/** The last pid that was assigned before the previous command started. */
+	#pidBeforeStart: number | undefined;
 	/** Whether a program runs on it. */
 	isUsed = false;
 	/** The content of `/proc/sys/kernel/random/boot_id`, once a program has read it. */
@@ -111,7 +115,7 @@ export class LinuxMachine {
 	}
 
 	/** Returns the number of the program's first process, which is stopped at its first instruction; or why it cannot start. */
-	start({ args, env, folder }: Command): number | string {
+	start({ args, env, folder, hasSamePids }: Command): number | string {
 		const searchPath = this.#image === undefined ? simulatedPath : standardFolders;
 		const variables = { PATH: searchPath.join(':'), HOME: '/root', ...env };
 		this.#init ??= this.#boot(folder, variables.PATH);
@@ -120,6 +124,8 @@ export class LinuxMachine {
 		const path = name.includes('/') ? name : this.#find(name, `${variables.PATH}${others}`);
 		if (path === undefined)
 			return `\`${name}\` is not ${this.#image === undefined ? 'installed on the host' : 'in its image'}`;
+		if (hasSamePids && this.#pidBeforeStart !== undefined) this.#init.lastPid = this.#pidBeforeStart;
+		this.#pidBeforeStart = this.#init.lastPid;
 		const result = this.#init.execute({
 			path,
 			args,

@@ -108,7 +108,8 @@ export class LinuxProgram implements Execution {
 	#startFirst(): number | string {
 		const { host, machine } = this.#state;
 		try {
-			return guarded(() => machine.start({ args: host.args, env: host.env, folder: this.#workingFolder }));
+			const { args, env, hasSamePids } = host;
+			return guarded(() => machine.start({ args, env, hasSamePids, folder: this.#workingFolder }));
 		} catch (error) {
 			return (error as Error).message;
 		}
