@@ -37,7 +37,7 @@ describeInSimulation(shop, () => {
 
 	it.each([
 		['lost-job', afterInsert, 'final-checks'],
-		['double-charge', afterCharge, 'jobs'],
+		['double-charge', afterCharge, 'exactly-once'],
 	])('shows the bug %s', async (bug, schedule, checker) => {
 		expect((await verdictOf(bug, schedule)).checkers[checker]?.valid).toBe(false);
 	});

@@ -1,5 +1,6 @@
 import { replaceClocks } from './clocks.ts';
 import { replaceFetch } from './fetch.ts';
+import { replaceFiles } from './files.ts';
 import { replaceHttp2 } from './http2.ts';
 import { replaceRandomness } from './randomness.ts';
 import { refuseRealTime } from './refusals.ts';
@@ -23,6 +24,7 @@ export function installVirtualTime(): Disposable {
 		replaceClocks(replacements);
 		replaceRandomness(replacements);
 		replaceWork(replacements);
+		replaceFiles(replacements);
 		replaceSockets(replacements);
 		replaceFetch(replacements);
 		replaceHttp2(replacements);
