@@ -1,11 +1,9 @@
 import { defineSystem } from 'faultline';
-import { fromFunction } from 'faultline/generator';
 import { asyncClient } from 'faultline/model';
+import { isolationWorkloads } from 'faultline/systems';
 import { MongoClient } from 'mongodb';
 
-const command = 'mongod --replSet r --dbpath /data --bind_ip_all --wiredTigerCacheSizeGB 0.25 --oplogSize 64'.split(
-	' ',
-);
+const command = 'mongod --replSet r --dbpath /data --bind_ip_all --wiredTigerCacheSizeGB 0.25'.split(' ');
 const options = { replicaSet: 'r', retryWrites: false, retryReads: false, heartbeatFrequencyMS: 1000 };
 const settings = { electionTimeoutMillis: 1500, heartbeatIntervalMillis: 500 };
 
@@ -21,14 +19,14 @@ export default defineSystem({
 	},
 	createClient: asyncClient(({ nodes, address }) => {
 		const client = new MongoClient(`mongodb://${nodes.map((node) => address(node).host)}`, options);
-		const lists = client.db().collection<{ _id: number; items: number[] }>('lists');
+		const lists = client.db().collection<{ _id: string; items: number[] }>('lists');
 		return {
 			async invoke({ value }) {
 				await using session = client.startSession();
 				session.startTransaction({ readConcern: 'snapshot', writeConcern: { w: 'majority' } });
 				const steps = [];
 				try {
-					for (const [f, _id, item] of value as [string, number, number][]) {
+					for (const [f, _id, item] of value as [string, string, number][]) {
 						if (f === 'append') await lists.updateOne({ _id }, { $push: { items: item } }, { session, upsert: true });
 						steps.push([f, _id, item ?? (await lists.findOne({ _id }, { session }))?.items ?? []]);
 					}
@@ -41,13 +39,6 @@ export default defineSystem({
 			close: () => client.close(),
 		};
 	}),
-	operations: () => fromFunction((_, i) => ({ f: 'txn', value: [stepOf(i, 0), stepOf(i, 1)] })),
-	check: [{ checker: 'list-append', options: { level: 'snapshot-isolation' } }],
+	workloads: isolationWorkloads('snapshot-isolation').filter(({ name }) => name === 'list-append'),
 	defaults: { timeMs: 10_000, recoveryMs: 5000, rate: 15, concurrency: 4 },
 });
-
-/** The eight keys move on, so that the lists stay short. */
-function stepOf(i: number, step: number) {
-	const key = Math.floor(i / 50) + ((i * 7 + step * 3 + (i >> 3)) % 8);
-	return (i >> step) % 2 ? ['append', key, 2 * i + step] : ['r', key, null];
-}

@@ -1,30 +1,24 @@
-import { Client, Connection } from '@temporalio/client';
+import { Readable } from 'node:stream';
+import { Client, Connection, type WorkflowClient } from '@temporalio/client';
 import { defineSystem } from 'faultline';
-import { fromFunction, limit, repeat } from 'faultline/generator';
-import { asyncClient } from 'faultline/model';
+import { jobsWorkload } from 'faultline/systems';
 
 const command = 'temporal server start-dev --headless --ip 0.0.0.0 --db-filename /data/temporal.db'.split(' ');
-// Each client has its own connection, and no interceptor retries a call.
-const options = { channelArgs: { 'grpc.use_local_subchannel_pool': 1 }, interceptors: [] };
 
-export default defineSystem({
-	name: 'temporal',
-	nodes: { temporal: { command, port: 7233, dataFolder: '/data', env: { HOME: '/data' } } },
-	createClient: asyncClient(({ home, address }) => {
-		const connection = Connection.lazy({ address: `${address(home).host}:7233`, ...options });
-		const { workflow } = new Client({ connection, identity: 'client' });
-		return {
-			async invoke({ f, value }) {
-				const started: number[] = [];
-				if (f === 'add') await workflow.start('idle', { workflowId: `${value}`, taskQueue: 'q' });
-				else for await (const { workflowId } of workflow.list()) started.push(Number(workflowId));
-				return { type: 'ok', value: f === 'add' ? value : started };
-			},
-			close: () => connection.close(),
-		};
-	}),
-	operations: () => fromFunction((_, i) => ({ f: 'add', value: i })),
-	finalOperations: () => limit(1, repeat({ f: 'read', value: null })),
-	check: [{ checker: 'set-full' }],
-	defaults: { timeMs: 6000, recoveryMs: 3000, rate: 10, concurrency: 3 },
+/** Each call has its own connection, and no interceptor retries it. */
+function withClient<Result>({ host }: { host: string }, use: (client: WorkflowClient) => Promise<Result>) {
+	const channelArgs = { 'grpc.use_local_subchannel_pool': 1 };
+	const connection = Connection.lazy({ address: `${host}:7233`, channelArgs, interceptors: [] });
+	return use(new Client({ connection, identity: 'client' }).workflow).finally(() => connection.close());
+}
+
+const start = (id: number) => (client: WorkflowClient) => client.start('idle', { workflowId: `${id}`, taskQueue: 'q' });
+const list = (client: WorkflowClient) => Readable.from(client.list()).map(idOf).toArray();
+const idOf = ({ workflowId }: { workflowId: string }) => Number(workflowId);
+
+const starts = jobsWorkload({
+	submit: ({ address, home }, id) => withClient(address(home), start(id)).then(Boolean),
+	effects: { start: ({ address }) => withClient(address('temporal'), list) },
 });
+const nodes = { temporal: { command, port: 7233, dataFolder: '/data', env: { HOME: '/data' } } };
+export default defineSystem({ name: 'temporal', nodes, workloads: [starts] });

@@ -1,6 +1,6 @@
 import { defineSystem } from 'faultline';
-import { fromFunction, limit, repeat } from 'faultline/generator';
 import { asyncClient } from 'faultline/model';
+import { serviceWorkloads } from 'faultline/systems';
 import { Cluster, Redis } from 'ioredis';
 
 const command = `valkey-server --dir /data --appendonly yes --appendfsync always --protected-mode no
@@ -48,8 +48,6 @@ export default defineSystem({
 			close: () => cluster.disconnect(),
 		};
 	}),
-	operations: () => fromFunction((_, i) => (i % 10 === 9 ? { f: 'read', value: null } : { f: 'add', value: i })),
-	finalOperations: () => limit(3, repeat({ f: 'read', value: null })),
-	check: [{ checker: 'set-full' }],
+	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	defaults: { timeMs: 12_000, recoveryMs: 6000, rate: 30, operationTimeoutMs: 2000 },
 });

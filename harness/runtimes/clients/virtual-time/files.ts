@@ -42,7 +42,7 @@ function withCallback(original: AnyFunction): AnyFunction {
 			});
 			const result = outside(() => target.call(self, ...args.slice(0, -1), (...values: unknown[]) => finish(values)));
 			// A tick makes an exception of the callback uncaught, as it is without virtual time.
-			inOrder(world, answer).then((values) => process.nextTick(then, ...values));
+			void inOrder(world, answer).then((values) => process.nextTick(then, ...values));
 			return result;
 		},
 	});
