@@ -38,17 +38,11 @@ export const crashSamePids: Nemesis = nodeNemesis({
 	faultOn: (nodes) => ({ kind: 'crash', nodes, samePids: true }),
 });
 
-/** Sets the clocks of some nodes forward or back, by an hour to 30 days. */
-export const clockLeap: Nemesis = nodeNemesis({
-	name: 'clock-leap',
-	description: 'sets the clocks of some nodes forward or back, by an hour to 30 days',
-	kinds: ['clock-step'],
-	deployment: 'clock',
-	faultOn(nodes, { random }) {
-		const hours = random.pick([random.integer(1, 23), 24 * random.integer(1, 30)]);
-		return { kind: 'clock-step', nodes, offsetMs: random.pick([-1, 1]) * hours * hourMs };
-	},
-});
+/** Sets the clocks of some nodes back, by an hour to 30 days. The healing is a step forward of the same size. */
+export const clockRewind: Nemesis = leap('clock-rewind', 'back');
+
+/** Sets the clocks of some nodes forward, by an hour to 30 days. The healing is a step back of the same size. */
+export const clockLeap: Nemesis = leap('clock-leap', 'forward');
 
 /** Restarts the nodes one by one with the new build. */
 export const upgrade: Nemesis = rollout('upgrade', 'all');
@@ -56,7 +50,28 @@ export const upgrade: Nemesis = rollout('upgrade', 'all');
 /** Restarts the nodes one by one with the old build. */
 export const downgrade: Nemesis = rollout('downgrade', 'all');
 
-export const deployments: readonly Nemesis[] = [stop, newAddress, crashSamePids, clockLeap, upgrade, downgrade];
+export const deployments: readonly Nemesis[] = [
+	stop,
+	newAddress,
+	crashSamePids,
+	clockRewind,
+	clockLeap,
+	upgrade,
+	downgrade,
+];
+
+function leap(name: 'clock-rewind' | 'clock-leap', direction: 'back' | 'forward'): Nemesis {
+	return nodeNemesis({
+		name,
+		description: `sets the clocks of some nodes ${direction}, by an hour to 30 days`,
+		kinds: ['clock-step'],
+		deployment: name,
+		faultOn(nodes, { random }) {
+			const hours = random.pick([random.integer(1, 23), 24 * random.integer(1, 30)]);
+			return { kind: 'clock-step', nodes, offsetMs: (direction === 'back' ? -hours : hours) * hourMs };
+		},
+	});
+}
 
 function rollout(name: 'upgrade' | 'downgrade', choice: NodeChoice): Nemesis {
 	const build = name === 'upgrade' ? 'new' : 'old';

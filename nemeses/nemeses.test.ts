@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { viewOf } from '../harness/controller/fixtures/cluster-view.ts';
-import { type Fault, type Link, type NodeId, nodeNames } from '../harness/model/index.ts';
+import { type Fault, type Link, type Nemesis, type NodeId, nodeNames } from '../harness/model/index.ts';
 import { coups } from './coup.ts';
 import {
 	crashAll,
@@ -65,7 +65,7 @@ describe('every nemesis', () => {
 					if (fault === undefined) return;
 					expect(nemesis.kinds).toContain(fault.kind);
 					assertRealTargets(fault, nodeNames(count));
-					assertSaneParameters(fault);
+					assertSaneParameters(fault, nemesis);
 				}),
 			);
 		},
@@ -104,7 +104,7 @@ function assertRealTargets(fault: Fault, nodes: readonly NodeId[]): void {
 	}
 }
 
-function assertSaneParameters(fault: Fault): void {
+function assertSaneParameters(fault: Fault, { deployment }: Nemesis): void {
 	if (fault.kind === 'loss' || fault.kind === 'duplicate') {
 		expect(fault.probability).toBeGreaterThan(0);
 		expect(fault.probability).toBeLessThanOrEqual(0.5);
@@ -112,7 +112,7 @@ function assertSaneParameters(fault: Fault): void {
 		if (fault.delay.kind === 'uniform') expect(fault.delay.minMs).toBeLessThanOrEqual(fault.delay.maxMs);
 	} else if (fault.kind === 'clock-step') {
 		expect(Math.abs(fault.offsetMs)).toBeGreaterThanOrEqual(1);
-		expect(Math.abs(fault.offsetMs)).toBeLessThanOrEqual(2 ** 18);
+		expect(Math.abs(fault.offsetMs)).toBeLessThanOrEqual(deployment === undefined ? 2 ** 18 : 30 * 86_400_000);
 	} else if (fault.kind === 'clock-drift') {
 		expect(fault.rate).not.toBe(1);
 		expect(fault.rate).toBeGreaterThanOrEqual(0.8);

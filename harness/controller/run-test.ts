@@ -34,6 +34,7 @@ import { inspectInReplay, type ReplayInspection } from './explain/inspect-in-rep
 import { withHostFiles } from './identity/host-files.ts';
 import { hasHashes, identifyProgram } from './identity/program-identity.ts';
 import type { ControlRunEnvironment } from './judge/control-run.ts';
+import { excuseClocks } from './judge/excuse-clocks.ts';
 import { excuseDamage } from './judge/excuse-damage.ts';
 import { judgeHistory } from './judge/judge-history.ts';
 import { judgeInvariants } from './judge/judge-invariants.ts';
@@ -226,7 +227,8 @@ async function runOnce(
 				? undefined
 				: (node, time) => inspectInReplay((how) => repeatRun(test, environment, limits, how), node, time),
 	});
-	const excused = 'error' in driven ? explained : excuseDamage(explained, Object.keys(results), test, recorder);
+	const undamaged = 'error' in driven ? explained : excuseDamage(explained, Object.keys(results), test, recorder);
+	const excused = excuseClocks(undamaged, test, faults);
 	const verdict: Verdict = {
 		valid: worst(Object.values(excused).map((result) => result.valid)),
 		...describe(options),

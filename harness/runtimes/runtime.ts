@@ -6,6 +6,7 @@ import {
 	type Program,
 	type RuntimeName,
 	type RuntimeTraits,
+	type ServerProgram,
 } from '../model/index.ts';
 import type { Cluster } from './cluster.ts';
 import type { Deployment } from './deployment.ts';
@@ -42,10 +43,17 @@ export function supportOf(
 }
 
 function anyProgramFor(kind: FaultKind): Program {
-	if (isConnectionKind(kind) || kind === 'stop' || kind === 'new-address')
-		return { kind: 'server', command: () => ['true'], port: 80 };
+	if (kind === 'connection-http-error') {
+		return {
+			kind: 'roles',
+			roles: [{ nodes: ['stub'], server: anyServer, after: [], isExternal: true, isContact: false }],
+		};
+	}
+	if (isConnectionKind(kind) || kind === 'stop' || kind === 'new-address') return anyServer;
 	return needsSimulatedLinux(kind) ? anyExecutable : anyContextProgram;
 }
+
+const anyServer: ServerProgram = { kind: 'server', command: () => ['true'], port: 80 };
 
 const anyExecutable: Program = { kind: 'executable', command: ['true'] };
 

@@ -11,7 +11,7 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 
 /**
  * Draws the faults of deployments for a Linux program: each in one seed of four, and an upgrade in every second. It draws
- * no downgrade, which few systems promise. The draws are independent of each other and of the rest of the swarm.
+ * no downgrade, which few systems promise, and no `clock-leap`, which delays the timers of a correct program by days. The draws are independent of each other and of the rest of the swarm.
  *
  * @param served the nemeses that the runtime supports and the system tolerates
  * @param isAlone whether the run has no other faults, and so needs at least one of these
@@ -25,7 +25,9 @@ export function drawDeployment(
 ): readonly Nemesis[] {
 	if (!programTraitsOf(programOf(system)).isLinuxProgram) return [];
 	const possible = served.filter(({ deployment }) =>
-		deployment === 'new-address' ? nodeCount > 1 && mayMove(system) : deployment !== 'downgrade',
+		deployment === 'new-address'
+			? nodeCount > 1 && mayMove(system)
+			: deployment !== 'downgrade' && deployment !== 'clock-leap',
 	);
 	const drawn = possible.filter(({ name, deployment }) =>
 		createRandom(seed, `swarm:${name}`).chance(deployment === 'upgrade' ? 1 / 2 : 1 / 4),

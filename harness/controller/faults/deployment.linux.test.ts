@@ -18,7 +18,7 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 			['pid-file', 'at 1300ms crash-same-pids store for 100ms', 'failed-start'],
 			['resolves-once', 'at 1600ms new-address store for 100ms', 'no-recovery'],
 			['new-format', 'at 2s upgrade for 100ms', 'lost'],
-			['wall-clock', 'every 700ms clock-leap store for 300ms', 'lost'],
+			['wall-clock', 'every 700ms clock-rewind store for 300ms', 'lost'],
 		] as const;
 
 		it.each(bugs)('show the bug %s with `%s`', async (bug, schedule, type) => {
@@ -45,8 +45,8 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 	});
 
 	describe('triggers', () => {
-		const logOf = ({ directory }: { readonly directory: string }): string =>
-			readFileSync(join(directory, 'nodes/store.log'), 'utf8');
+		const logOf = ({ directory }: { readonly directory?: string }): string =>
+			readFileSync(join(directory!, 'nodes/store.log'), 'utf8');
 
 		it('crash a node at each matching line, before it answers', async () => {
 			const result = await runWith('when store logs /saved [35]$/: crash it for 100ms');

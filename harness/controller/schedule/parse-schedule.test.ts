@@ -135,7 +135,7 @@ describe('parseSchedule', () => {
 		['when n1 reaches "serving fsync log": kill', 'expected a call, got `fsync`. Did you mean `sync`?'],
 		['when n1 reaches "serving sync log: kill', 'column 17: expected a closing `"`'],
 		['when n1 reaches serving: kill', 'expected a place in double quotes'],
-		['when n1 reach "serving sync log": kill', 'expected `reaches`, got `reach`'],
+		['when n1 reach "serving sync log": kill', 'got `reach`. Did you mean `reaches`?'],
 		['when a node reaches "serving sync log": kill', 'expected a node like n1, got `a`'],
 		['when n1 reaches "serving sync log" #2: kill', 'or a count like `3 times`, got the end'],
 		['when n1 reaches "serving sync log" 0 times: kill', 'expected a count of at least 1'],
