@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { mongodb } from '../../../systems/servers/mongodb/index.ts';
 import { registry } from '../../controller/fixtures/primary-system.ts';
 import { defineConfig, type FaultlineConfig } from '../../options/define-config.ts';
 import { checkPlan, planFrom } from './campaign-plan.ts';
@@ -40,6 +41,14 @@ describe('planFrom', () => {
 			out: 'runs',
 		});
 		expect(() => checkPlan(resolved, loadedFrom(config))).not.toThrow();
+	});
+
+	test('a built-in server gets a swarm, unless its workload has its own nemeses', () => {
+		const loaded = { config: {}, registry: { ...registry, servers: [mongodb] }, file: null };
+		expect(planFrom({ system: 'mongodb', workload: 'set,register', runtime: 'sim' }, loaded).matrices).toMatchObject([
+			{ workloads: ['set'], nemeses: [['swarm']] },
+			{ workloads: ['register'], nemeses: [null] },
+		]);
 	});
 
 	test('the command line selects from the lists of the config', () => {

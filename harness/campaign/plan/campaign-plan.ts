@@ -11,6 +11,7 @@ import {
 	type Registry,
 	type RuntimeName,
 	runtimeNames,
+	type System,
 	type SystemChoice,
 	systemOf,
 	UsageError,
@@ -150,15 +151,33 @@ function matricesOf(
  * Without `--nemesis`, each seed draws its own mix from all faults that the system tolerates. Executables, and
  * systems of the config that define `nemeses`, keep their own mix.
  */
-function withDefaultMixes(matrix: CampaignMatrix, { config, registry }: LoadedConfig): readonly CampaignMatrix[] {
+function withDefaultMixes(
+	matrix: CampaignMatrix,
+	{ config, registry, parts }: LoadedConfig,
+): readonly CampaignMatrix[] {
 	const own = new Set([config, ...(config.projects ?? [])].flatMap(ownSystems).map(({ name }) => name));
-	const isBuiltIn = (name: string): boolean =>
-		!matrix.common.server && !own.has(name) && registry.systems.some((system) => system.name === name);
+	const builtIn = (known: readonly System[]): readonly System[] =>
+		matrix.systems.flatMap((name) =>
+			matrix.common.server || own.has(name) ? [] : known.filter((system) => system.name === name),
+		);
+	const systems = builtIn(registry.systems).map(({ name }) => name);
+	// In a Compose project, the servers of the registry include the project's own services.
+	const servers = builtIn(parts === undefined ? (registry.servers ?? []) : []);
+	const named = [...systems, ...servers.map(({ name }) => name)];
 	const groups = [
-		{ ...matrix, systems: matrix.systems.filter((name) => !isBuiltIn(name)) },
-		{ ...matrix, systems: matrix.systems.filter(isBuiltIn), nemeses: [[swarmName]] },
+		{ ...matrix, systems: matrix.systems.filter((name) => !named.includes(name)) },
+		{ ...matrix, systems, nemeses: [[swarmName]] },
+		...servers.flatMap((server) => mixesOfServer(matrix, server)),
 	];
 	return groups.filter(({ systems }) => systems.length > 0);
+}
+
+/** A workload of a built-in server keeps its own `nemeses`, because the server may not promise it under other faults. */
+function mixesOfServer(matrix: CampaignMatrix, server: System): readonly CampaignMatrix[] {
+	return matrix.workloads.map((workload) => {
+		const { nemeses } = server.workloads.find(({ name }) => name === (workload ?? server.defaultWorkload)) ?? {};
+		return { ...matrix, systems: [server.name], workloads: [workload], nemeses: [nemeses ? null : [swarmName]] };
+	});
 }
 
 /** Groups systems by their runtimes: the named ones, or each system's default. */
