@@ -1,39 +1,60 @@
 import {
+	type FaultKind,
+	familyOf,
+	findNemesis,
 	type Nemesis,
 	type Place,
 	programOf,
 	programTraitsOf,
+	type Random,
 	type ServerProgram,
 	type System,
 	serversOf,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 
+/** Few systems promise a downgrade, and `clock-leap` delays the timers of a correct program by days. */
+const neverDrawn: readonly Nemesis['deployment'][] = ['downgrade', 'clock-leap'];
+
 /**
- * Draws the faults of deployments for a Linux program: each in one seed of four, and an upgrade in every second. It draws
- * no downgrade, which few systems promise, and no `clock-leap`, which delays the timers of a correct program by days. The draws are independent of each other and of the rest of the swarm.
+ * Adds the faults of deployments to the mix of a Linux program: each in one seed of four, and an upgrade in every second. An
+ * empty mix gets at least one. The draws do not depend on the rest of the swarm.
  *
  * @param served the nemeses that the runtime supports and the system tolerates
- * @param isAlone whether the run has no other faults, and so needs at least one of these
  */
-export function drawDeployment(
-	system: System,
+export function withDeploymentFaults(
+	mix: readonly Nemesis[],
 	served: readonly Nemesis[],
+	system: System,
 	seed: string,
 	nodeCount: number,
-	isAlone: boolean,
 ): readonly Nemesis[] {
-	if (!programTraitsOf(programOf(system)).isLinuxProgram) return [];
+	if (!programTraitsOf(programOf(system)).isLinuxProgram) return mix;
 	const possible = served.filter(({ deployment }) =>
-		deployment === 'new-address'
-			? nodeCount > 1 && mayMove(system)
-			: deployment !== 'downgrade' && deployment !== 'clock-leap',
+		deployment === 'new-address' ? nodeCount > 1 && mayMove(system) : !neverDrawn.includes(deployment),
 	);
+	const random = createRandom(seed, 'swarm:deployment');
 	const drawn = possible.filter(({ name, deployment }) =>
 		createRandom(seed, `swarm:${name}`).chance(deployment === 'upgrade' ? 1 / 2 : 1 / 4),
 	);
-	if (drawn.length > 0 || !isAlone || possible.length === 0) return drawn;
-	return [createRandom(seed, 'swarm:deployment').pick(possible)];
+	if (mix.length + drawn.length === 0 && possible.length > 0) drawn.push(random.pick(possible));
+	const move = drawn.find(({ deployment }) => deployment === 'new-address');
+	if (move === undefined) return [...mix, ...drawn];
+	// A restart would make a node forget the address that it has cached.
+	return [...[...mix, ...drawn].filter(({ kinds }) => !kinds.some(mayRestart)), aimedAtBackend(move, system, random)];
+}
+
+function mayRestart(kind: FaultKind): boolean {
+	return kind !== 'pause' && kind !== 'disk-slow' && ['process', 'disk'].includes(familyOf(kind));
+}
+
+/** Moves only one node that others connect to, if the roles tell which those are. */
+function aimedAtBackend(move: Nemesis, system: System, random: Random): Nemesis {
+	const program = programOf(system);
+	const roles = program.kind === 'roles' ? program.roles : [];
+	const backends = roles.filter(({ server, isContact, isExternal }) => server.port !== 0 && !isContact && !isExternal);
+	const nodes = backends.flatMap((role) => role.nodes);
+	return nodes.length === 0 ? move : findNemesis([move], `${move.name}:${random.pick(nodes)}`, nodes);
 }
 
 /** Whether the system promises to survive a new address, or its nodes know each other only by name. */

@@ -18,7 +18,7 @@ import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { whyNoRestart } from '../prepare/deployment-faults.ts';
 import { drawActions } from './draw-actions.ts';
 import { drawConnectionFaults, hitsConnections } from './draw-connections.ts';
-import { drawDeployment } from './draw-deployment.ts';
+import { withDeploymentFaults } from './draw-deployment.ts';
 import { findsTarget } from './finds-target.ts';
 
 /** The name of the mix that is drawn for each seed. */
@@ -79,11 +79,9 @@ export function drawSwarm(
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
 	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
-	const added = [
-		...drawDeployment(system, servedDeployments(system, registry, runtime), seed, nodeCount, full.length === 0),
-		...drawConnectionFaults(all.filter(hitsConnections), full.length === 0, seed),
-	];
-	const nemeses = [...[...full, ...added].map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
+	const deployed = withDeploymentFaults(full, servedDeployments(system, registry, runtime), system, seed, nodeCount);
+	const faults = [...deployed, ...drawConnectionFaults(all.filter(hitsConnections), full.length === 0, seed)];
+	const nemeses = [...faults.map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
 	return { nemeses, nodeCount, ...drawLoad(system, seed) };
 }
 
