@@ -3,7 +3,7 @@ import { evaluate } from './erlang.ts';
 
 /** From https://www.rabbitmq.com/docs/3.13/upgrade#maintenance-mode. */
 export const rabbitmqActions: Actions = {
-	maintenance: { run: drainAndRevive, nodeCountMin: 3, timeoutMs: 30_000 },
+	maintenance: { run: drainAndRevive, timeoutMs: 30_000 },
 };
 
 /**
