@@ -94,7 +94,9 @@ export class ClientProcess {
 			operations?.ended(`c${this.#process}`, completion.type === 'ok');
 			complete(completion);
 		};
+		let hasAnswered = false;
 		const answer = (completion: Completion): void => {
+			hasAnswered = true;
 			const delay = this.#answerDelay();
 			if (delay === 0) finish(completion);
 			else cluster.clock.setTimer(delay, () => finish(completion));
@@ -106,7 +108,7 @@ export class ClientProcess {
 		this.#enter(() => this.#client.invoke(invocation, (completion) => outside(() => answer(completion))));
 		if (create.needsRealTime === undefined || !isDeterministic(cluster)) return;
 		cluster.clientLoop.expect({
-			isMet: () => !open || this.#closed || this.#network.isWaiting,
+			isMet: () => !open || hasAnswered || this.#closed || this.#network.isWaiting,
 			otherwise: waitsForRealTime,
 		});
 	}
