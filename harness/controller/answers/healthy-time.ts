@@ -6,6 +6,8 @@ export interface Disturbances {
 	readonly faults: readonly FaultEvent[] | undefined;
 	/** The time until which messages were delayed, in nanoseconds. */
 	readonly delayedUntil?: number;
+	/** Set for a short run, whose clients retry after each restart until the system serves again. */
+	readonly isRetried?: boolean;
 }
 
 /**

@@ -15,6 +15,7 @@ interface Given {
 	readonly mayAlwaysFail?: readonly string[];
 	readonly successMin?: number;
 	readonly isScenario?: boolean;
+	readonly isRetried?: boolean;
 	/** Whether another tool has recorded the history. */
 	readonly isForeign?: boolean;
 }
@@ -23,6 +24,7 @@ function reasonOf({
 	operations,
 	healedAt,
 	isScenario = false,
+	isRetried = false,
 	isForeign = false,
 	successMin,
 	mayAlwaysFail,
@@ -42,8 +44,15 @@ function reasonOf({
 		healedAt === undefined ? [] : [{ time: healedAt, type: 'heal', id: 0, nemesis: 'crash', fault }];
 	const workload = mayAlwaysFail ? { mayAlwaysFail } : {};
 	const contacted = { nodes: ['n1'], concurrency: 1 };
-	return judgeAnswers({ history, faults: isForeign ? undefined : faults, contacted, isScenario, workload, successMin })
-		.answers?.reason;
+	return judgeAnswers({
+		history,
+		faults: isForeign ? undefined : faults,
+		contacted,
+		isScenario,
+		isRetried,
+		workload,
+		successMin,
+	}).answers?.reason;
 }
 
 describe('judgeAnswers', () => {
@@ -241,3 +250,14 @@ function alternately(succeeded: number, times: number): Given['operations'] {
 		Math.floor(((index + 1) * succeeded) / times) > Math.floor((index * succeeded) / times);
 	return Array.from({ length: times }, (_, index) => ['write', isSuccess(index) ? ok : broken] as const);
 }
+
+it('a short run counts failures before its first fault, but not the retries after a restart', () => {
+	const operations = [
+		['read', ok],
+		['read', broken, 25],
+		['read', ok, 3],
+	] as const;
+	expect(reasonOf({ operations, healedAt: 1 })).toContain('only 4 of 29');
+	expect(reasonOf({ operations, healedAt: 1, isRetried: true })).toBeUndefined();
+	expect(reasonOf({ operations, healedAt: 26, isRetried: true })).toContain('only 1 of 26');
+});

@@ -26,7 +26,16 @@ export interface Shortfall {
  */
 export function findShortfall(kind: Attempts, time: Disturbances, successMin: number): Shortfall | undefined {
 	if (kind.invoked.length < attemptsMin || successMin === 0) return undefined;
-	return findEnd(kind, time) ?? findLowShare(kind, isDisturbed(time), successMin);
+	return (
+		findEnd(kind, time) ?? findLowShare(time.isRetried ? beforeFaults(kind, time) : kind, isDisturbed(time), successMin)
+	);
+}
+
+/** The number of retries after a fault says how long the recovery took, not how much was tested. */
+function beforeFaults({ f, invoked, outcomes }: Attempts, { history, faults }: Disturbances): Attempts {
+	const firstAt = faults?.[0]?.time ?? Number.POSITIVE_INFINITY;
+	const before = invoked.filter((index) => history.columns.times[index]! < firstAt);
+	return { f, invoked: before, outcomes: outcomes.slice(0, before.length) };
 }
 
 function findEnd({ f, invoked, outcomes }: Attempts, time: Disturbances): Shortfall | undefined {
@@ -43,6 +52,7 @@ function isAnswer(outcome: Outcome): boolean {
 
 function findLowShare({ f, invoked, outcomes }: Attempts, isUnderFaults: boolean, min: number): Shortfall | undefined {
 	const { length } = invoked;
+	if (length < attemptsMin) return undefined;
 	const works = outcomes.map((outcome) => outcome !== 'error');
 	const period = isUnderFaults ? Math.max(attemptsMin, Math.ceil(length * provingShare)) : length;
 	if (bestShare(works, period) >= min) return undefined;

@@ -79,6 +79,7 @@ function answersOf(
 		contacted: { nodes: contactsOf(program, nodes), concurrency },
 		delayedUntil: delays === undefined || delays.kind === 'constant' ? 0 : nanosUntil(delays.untilMs),
 		isScenario: scenario !== undefined,
+		isRetried: options.steps !== undefined,
 	};
 }
 
