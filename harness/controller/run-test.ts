@@ -1,6 +1,7 @@
 import { AssertionLog } from '../model/assertions/assertion-log.ts';
 import {
 	type ClusterFaultKind,
+	contactsOf,
 	type FaultEvent,
 	type Generator,
 	History,
@@ -219,6 +220,7 @@ async function runOnce(
 	const { nodes } = cluster;
 	const { checkers: explained, story } = await explainRun({
 		...{ system, nodes, history, faults, checkers },
+		backends: nodes.filter((node) => !contactsOf(test.program, nodes).includes(node)),
 		trace: () => cluster.trace(),
 		isScenario: options.scenario !== undefined,
 		// Each poll replays the run. In a system without a leader, a node's exact role at that moment explains nothing.

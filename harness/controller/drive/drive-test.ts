@@ -259,9 +259,10 @@ function withoutTarget(
 	const what = registeredNames.has(missed.name)
 		? `The nemesis \`${missed.name}\``
 		: `The statement \`${missed.name}\` of the schedule`;
-	const advice =
-		missed.deployment === 'downgrade' ? 'It needs a node that was upgraded before' : 'Increase --time, or omit it';
-	throw new RuntimeError('fault-not-injected', `${what} found no target within ${timeMs} ms. ${advice}`);
+	throw new RuntimeError(
+		'fault-not-injected',
+		`${what} found no target within ${timeMs} ms. Increase --time, or omit it`,
+	);
 }
 
 /**

@@ -103,8 +103,16 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'clients receive replies without delay again',
 	],
 	[{ kind: 'stop', nodes: ['n1'] }, 'n1 is shut down', 'n1 restarts'],
-	[{ kind: 'stop', nodes: ['n1'], build: 'new' }, 'n1 is shut down', 'n1 restarts with the new build'],
-	[{ kind: 'new-address', nodes: ['n1'] }, 'n1 is shut down', 'n1 restarts with a new IP address'],
+	[
+		{ kind: 'stop', nodes: ['n1'], build: 'new' },
+		'n1 is shut down, to get the new build',
+		'n1 restarts with the new build',
+	],
+	[
+		{ kind: 'new-address', nodes: ['n1'] },
+		'n1 is shut down, to get a new IP address',
+		'n1 restarts with a new IP address',
+	],
 	[
 		{ kind: 'crash', nodes: ['n1'], at: { phase: 'serving', call: 'truncate', target: 'state.json', occurrence: 2 } },
 		'n1 is killed right after it truncates state.json',

@@ -60,14 +60,15 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'crash-loop':
 			return `${these(fault, 'crashes', 'crash')} repeatedly, down for ${fault.downMs} ms each time`;
 		case 'stop':
+			return `${these(fault, 'is shut down', 'are shut down')}${fault.build ? `, to get the ${fault.build} build` : ''}`;
 		case 'new-address':
-			return these(fault, 'is shut down', 'are shut down');
+			return `${these(fault, 'is shut down', 'are shut down')}, to get a new IP address`;
 		case 'syscall-error':
 			return describeStrike(fault);
 		case 'pause':
 			return these(fault, 'is paused', 'are paused');
 		case 'clock-step':
-			return `the clock of ${listOf(fault.nodes)} jumps by ${fault.offsetMs} ms`;
+			return `the clock of ${listOf(fault.nodes)} jumps by ${describeOffset(fault.offsetMs)}`;
 		case 'clock-skew':
 			return `clocks jump: ${fault.nodes.map((node, i) => `that of ${node} by ${fault.offsetsMs[i]} ms`).join(', ')}`;
 		case 'clock-drift':
@@ -228,4 +229,12 @@ function longer(delay: Distribution): string {
 
 function later(delay: Distribution): string {
 	return delay.kind === 'constant' ? `${delay.ms} ms late` : 'late';
+}
+
+/** `-250 ms`, `3 hours`, `12 days` */
+function describeOffset(ms: number): string {
+	const hours = ms / 3_600_000;
+	if (hours === 0 || !Number.isInteger(hours)) return `${ms} ms`;
+	const size = Math.abs(hours);
+	return `${ms < 0 ? '-' : ''}${size % 24 === 0 ? countOf(size / 24, 'day') : countOf(size, 'hour')}`;
 }

@@ -20,11 +20,12 @@ export function nameSeparatingFaults(checkers: Verdict['checkers'], source: Stor
 	return Object.fromEntries(Object.entries(checkers).map(named));
 }
 
-function withFaults(anomaly: Anomaly, { faults, nodes, history }: StorySource): Anomaly {
+function withFaults(anomaly: Anomaly, source: StorySource): Anomaly {
+	const { nodes, history } = source;
 	const pair = anomaly.story === undefined ? pairOf(anomaly) : undefined;
 	if (pair === undefined) return anomaly;
 	const operations = pair.map((invoked) => history.operation(invoked));
-	const kinds = lastOfEachKind(faultsBetween(operations, anomaly, faults));
+	const kinds = lastOfEachKind(faultsBetween(operations, anomaly, source));
 	if (kinds.length === 0) return anomaly;
 	const steps = kinds.map(({ last, earlier }) => ({ ...faultStep(last, nodes), earlier }));
 	if (anomaly.cycle !== undefined) {
@@ -49,12 +50,12 @@ function pairOf({ missed, operations }: Anomaly): readonly number[] | undefined 
 function faultsBetween(
 	pair: readonly Operation[],
 	{ answeredBy = {} }: Anomaly,
-	faults: readonly FaultEvent[],
+	source: StorySource,
 ): readonly FaultEvent[] {
 	const involved = pair.flatMap(({ invoked }) => answeredBy[invoked]?.node ?? []);
 	const since = Math.min(...pair.map(({ invokedAt }) => invokedAt));
 	const ends = pair.map(({ invokedAt, completedAt }) => (Number.isFinite(completedAt) ? completedAt : invokedAt));
-	return separatingFaults(faults, new Set(involved), [since, Math.max(...ends)]);
+	return separatingFaults(source, involved, [since, Math.max(...ends)]);
 }
 
 /** Faults of the same kind on the same nodes. */

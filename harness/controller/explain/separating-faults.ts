@@ -1,5 +1,6 @@
 import { type FaultEvent, familyOf, type NodeId, type StoryStep } from '../../model/index.ts';
 import { describeFault } from './describe-fault.ts';
+import type { StorySource } from './story-source.ts';
 
 /** Faults that only slow down the network or affect single messages do not separate operations. */
 const harmless: ReadonlySet<string> = new Set([
@@ -16,13 +17,14 @@ const harmless: ReadonlySet<string> = new Set([
  * The faults that separate two operations: what stopped, isolated or damaged these nodes in this time, or had begun
  * before and was still active.
  *
- * @param involved the nodes that answered; empty if they are unknown, and then all nodes matter
+ * @param answering the nodes that answered; empty if they are unknown, and then all nodes matter
  */
 export function separatingFaults(
-	faults: readonly FaultEvent[],
-	involved: ReadonlySet<NodeId>,
+	{ faults, backends = [] }: Pick<StorySource, 'faults' | 'backends'>,
+	answering: readonly NodeId[],
 	[since, until]: readonly [from: number, to: number],
 ): readonly FaultEvent[] {
+	const involved = new Set(answering.length === 0 ? [] : [...answering, ...backends]);
 	const healedAt = new Map(faults.flatMap(({ id, type, time }) => (type === 'heal' ? [[id, time] as const] : [])));
 	return faults.filter((event) => {
 		const { id, type, time } = event;

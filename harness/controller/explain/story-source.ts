@@ -4,6 +4,8 @@ import type { FaultEvent, History, NodeId, System, Verdict } from '../../model/i
 export interface StorySource {
 	readonly system: Pick<System, 'describeChange'>;
 	readonly nodes: readonly NodeId[];
+	/** The nodes that no client contacts. Any answer may depend on them. */
+	readonly backends?: readonly NodeId[];
 	readonly history: History;
 	readonly faults: readonly FaultEvent[];
 	readonly checkers: Verdict['checkers'];

@@ -39,6 +39,12 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 			expect((await runWith(`${upgrade}; at 2s downgrade for 100ms`, 'one-way')).verdict.valid).toBe(false);
 		});
 
+		it('are in the story, although no client talks to the node that they hit', async () => {
+			const { verdict } = await runWith('at 2s upgrade for 100ms', 'new-format');
+			const steps = verdict.checkers['set-full']?.anomalies[0]?.story?.map(({ text }) => text);
+			expect(steps).toContain('store is shut down, to get the new build');
+		});
+
 		it('give new process ids after an ordinary kill', async () => {
 			expect((await runWith('at 1s crash store for 100ms', 'pid-file')).verdict.valid).toBe(true);
 		});

@@ -21,6 +21,13 @@ export function whyNoRestart(
 	return 'it needs a second build: `upgrade` in the program or the role, or `--upgrade EXECUTABLE`';
 }
 
+/** Throws a `UsageError` if nodes are to be downgraded, but never upgraded. */
+export function assertUpgradeFirst(nemeses: readonly Nemesis[]): void {
+	const downgrade = nemeses.find(({ deployment }) => deployment === 'downgrade');
+	if (downgrade === undefined || nemeses.some(({ deployment }) => deployment === 'upgrade')) return;
+	throw new UsageError(`\`${downgrade.name}\` needs a node that was upgraded before: \`--nemesis upgrade,downgrade\``);
+}
+
 /** Applies `--upgrade`. Throws a `UsageError` if the file does not exist, or the nodes do not all run one server. */
 export function withUpgrade<Given extends Program>(program: Given, executable: string | undefined): Given {
 	if (executable === undefined) return program;

@@ -27,7 +27,7 @@ import { parseSchedule } from '../schedule/parse-schedule.ts';
 import { type PlannedSchedule, planSchedule } from '../schedule/plan-schedule.ts';
 import { withSecrets } from '../secrets/program-secrets.ts';
 import { assertTriggers } from './assert-triggers.ts';
-import { whyNoRestart, withUpgrade } from './deployment-faults.ts';
+import { assertUpgradeFirst, whyNoRestart, withUpgrade } from './deployment-faults.ts';
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
 import { recoveryLimitOf, withRecoveryLimit } from './recovery-limit.ts';
@@ -90,7 +90,9 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	if (options.steps !== undefined) assertSteps(test, runtime);
 	assertPlaces(test, runtime);
 	if (test.schedule !== undefined) assertTriggers(test.schedule, test.nodes, program, runtime);
-	for (const nemesis of [...test.nemeses, ...(test.schedule?.nemeses ?? [])]) assertServed(nemesis, test, runtime);
+	const nemeses = [...test.nemeses, ...(test.schedule?.nemeses ?? [])];
+	for (const nemesis of nemeses) assertServed(nemesis, test, runtime);
+	if (options.scenario === undefined) assertUpgradeFirst(nemeses);
 	return test;
 }
 

@@ -14,7 +14,7 @@ import { describePowerFailure, relevantFaults } from './relevant-faults.ts';
 import { UnsyncedWrites } from './unsynced-writes.ts';
 
 /** The run of an anomaly. */
-export type MissedSource = Pick<StorySource, 'system' | 'nodes' | 'history' | 'faults'>;
+export type MissedSource = Pick<StorySource, 'system' | 'nodes' | 'backends' | 'history' | 'faults'>;
 
 /**
  * The maximum number of steps between the change and the operation that missed it, unless more than that are decisive.
@@ -133,7 +133,8 @@ export class MissedChange {
 		const reader = this.#reader;
 		// Faults do not explain why a node did not use what it had.
 		if (isTraced && reader !== undefined && holders.includes(reader)) return [];
-		return relevantFaults({ faults: this.#source.faults, author, reader }, [since, until], isTraced);
+		const { faults, backends = [] } = this.#source;
+		return relevantFaults({ faults, backends, author, reader }, [since, until], isTraced);
 	}
 
 	/**

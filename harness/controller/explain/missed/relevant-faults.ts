@@ -5,6 +5,8 @@ import { listOf } from '../../../model/support/words.ts';
 export interface Involved {
 	readonly faults: readonly FaultEvent[];
 	readonly nodes: readonly NodeId[];
+	/** See `StorySource`. */
+	readonly backends?: readonly NodeId[];
 	/** The node that acknowledged the change; undefined if no message shows it. */
 	readonly author: NodeId | undefined;
 	/** The node that missed it; undefined if no message shows it. */
@@ -18,13 +20,14 @@ export interface Involved {
  *   between author and reader; otherwise all faults of these two nodes, or of all nodes if one is unknown.
  */
 export function relevantFaults(
-	{ faults, author, reader }: Omit<Involved, 'nodes'>,
+	{ faults, backends = [], author, reader }: Omit<Involved, 'nodes'>,
 	[since, until]: readonly [from: number, to: number],
 	isTraced: boolean,
 ): readonly FaultEvent[] {
 	const healedAt = new Map(faults.flatMap(({ id, type, time }) => (type === 'heal' ? [[id, time] as const] : [])));
 	const isAnyone = author === undefined || reader === undefined;
-	const isInvolved = (node: NodeId): boolean => isAnyone || node === author || (!isTraced && node === reader);
+	const isInvolved = (node: NodeId): boolean =>
+		isAnyone || node === author || backends.includes(node) || (!isTraced && node === reader);
 	const isCut = ({ from, to }: Link): boolean =>
 		isTraced && !isAnyone
 			? [author, reader].includes(from) && [author, reader].includes(to)
