@@ -384,3 +384,25 @@ it('counts only operations that have succeeded as tested', async () => {
 	const { remark } = await check((h) => h.create(1).change(1, { color: 'blue' }, unavailable).read(1));
 	expect(remark).toContain('Tested 2 of 6 operations');
 });
+
+describe('a zero that the service replaces by a default', () => {
+	const name = { name: 'item 1' };
+
+	it('is no lost update, if the response shows the default', async () => {
+		const steps: Steps = (h) =>
+			h
+				.create(1)
+				.change(1, { name: '' }, item(1, { name: 'unnamed' }))
+				.read(1, { name: 'unnamed' });
+		expect(await typesOf(steps)).toEqual([]);
+	});
+
+	it('is still checked', async () => {
+		const steps: Steps = (h) =>
+			h
+				.create(1)
+				.change(1, { name: '' }, item(1, { name: 'unnamed' }))
+				.read(1, name);
+		expect(await typesOf(steps)).toEqual(['lost-update']);
+	});
+});

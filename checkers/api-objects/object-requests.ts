@@ -50,13 +50,38 @@ export function objectRequestsOf(
 	{ resource, effects }: ResourceRules,
 ): readonly ObjectRequest[] {
 	const created = new Set<string>();
-	return [...operations].flatMap((operation) => {
+	const requests = [...operations].flatMap((operation) => {
 		const { key: path } = operation;
 		const outcome = outcomeOf(operation, resource);
 		if (typeof path !== 'string' || outcome === undefined) return [];
 		const own = creationByPut(operation, path, resource, created) ?? actionOf(operation, path, resource);
 		const actions = [own, ...effects.map((effect) => effectOf(operation, path, effect))];
 		return actions.flatMap((action) => (action === undefined ? [] : { ...action, operation, outcome }));
+	});
+	return withStoredDefaults(requests);
+}
+
+/**
+ * Many services take 0 or an empty string for "not set", and store a default instead. If no response ever has such a value in a
+ * field, a request that sends it has written what its response shows.
+ */
+function withStoredDefaults(requests: readonly ObjectRequest[]): readonly ObjectRequest[] {
+	const isZero = (value: JsonValue | undefined): boolean => value === 0 || value === '';
+	const responseOf = ({ operation }: ObjectRequest): Fields => {
+		const object = objectIn(operation.output);
+		return isFields(object) ? object : {};
+	};
+	const zeroFieldsIn = (fields: Fields): string[] => Object.keys(fields).filter((name) => isZero(fields[name]));
+	const stored = new Set(requests.flatMap((request) => zeroFieldsIn(responseOf(request))));
+	return requests.map((request) => {
+		if ((request.kind !== 'create' && request.kind !== 'change') || request.outcome !== 'done') return request;
+		const response = responseOf(request);
+		const replaced = zeroFieldsIn(request.fields).filter((name) => !stored.has(name) && response[name] !== undefined);
+		if (replaced.length === 0) return request;
+		return {
+			...request,
+			fields: { ...request.fields, ...Object.fromEntries(replaced.map((name) => [name, response[name]!])) },
+		};
 	});
 }
 
