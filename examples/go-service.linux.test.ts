@@ -43,7 +43,7 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 	});
 
 	it.each([
-		{ mutant: 'old-cache', seed: '3' },
+		{ mutant: 'old-cache', seed: '5' },
 		{ mutant: 'no-fence', seed: '1' },
 	])('answers wrongly with the bug $mutant', async ({ mutant, seed }) => {
 		expect(await judge({ seed, mutant })).toMatchObject({ valid: false });

@@ -56,10 +56,15 @@ export function brokenImports(installed: string): readonly string[] {
 		...manifest.optionalDependencies,
 		...manifest.peerDependencies,
 	};
+	/** An example may be a project with its own dependencies. */
+	const declaredFor = (file: string): object => {
+		const own = join(installed, dirname(file), 'package.json');
+		return { ...declared, ...(existsSync(own) && JSON.parse(readFileSync(own, 'utf8')).dependencies) };
+	};
 	const isThere = (file: string, name: string): boolean =>
 		name.startsWith('.')
 			? existsSync(join(installed, dirname(file), name))
-			: isBuiltin(name) || (/^(@[^/]+\/)?[^/]+/.exec(name)?.[0] as string) in declared;
+			: isBuiltin(name) || (/^(@[^/]+\/)?[^/]+/.exec(name)?.[0] as string) in declaredFor(file);
 	const modules = readdirSync(installed, { recursive: true, encoding: 'utf8' }).filter((file) =>
 		/^(dist\/.*\.js|examples\/.*\.ts)$/.test(file),
 	);

@@ -1,6 +1,6 @@
 // Builds the package `@faultline/checkers` in `checkers/dist`. `npm pack` and `npm publish` run it.
 import { execFileSync } from 'node:child_process';
-import { readdir, rm } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -44,4 +44,6 @@ async function writeDeclarations() {
 	for (const name of await readdir(types, { recursive: true })) {
 		if (name.endsWith('.d.ts') && !needed.has(resolve(types, name))) await rm(join(types, name));
 	}
+	// The compiler indents with four spaces.
+	for (const file of needed) await writeFile(file, (await readFile(file, 'utf8')).replaceAll('    ', '\t'));
 }
