@@ -204,6 +204,17 @@ export {
 	resultOf,
 	shortfallsOf,
 } from './run/campaign-outcome.ts';
+export type {
+	Confirmation,
+	Conversation,
+	Diagnosis,
+	DiagnosisStep,
+	Exchange,
+	FileLoss,
+	LikelyCause,
+	SourceFrame,
+	TracedCall,
+} from './run/diagnosis.ts';
 export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export type {

@@ -5,6 +5,7 @@ import type { Places } from '../node/assertions.ts';
 import { type NodeId, nodeNames } from '../node/message.ts';
 import type { Delays, Scenario, SeedBranch } from '../scenario.ts';
 import { commandLine } from '../support/command-line.ts';
+import type { Diagnosis } from './diagnosis.ts';
 import type { ProcessorIdentity, ProgramIdentity } from './program-identity.ts';
 import {
 	durationWord,
@@ -80,6 +81,8 @@ export interface RunRecord {
 	readonly repro?: string;
 	/** The smallest run that fails in the same way, if known. */
 	readonly shrunk?: ShrunkRun;
+	/** Why the run failed, if it was repeated to find out. */
+	readonly diagnosis?: Diagnosis;
 	/** What the report needs to rerun the simulation in the browser. Set only while the report is written. */
 	readonly runnable?: Runnable;
 	/**

@@ -1,0 +1,113 @@
+import type { PlaceCall } from '../fault/place.ts';
+import type { NodeId } from '../node/message.ts';
+import type { StoryStep } from '../scenario.ts';
+
+/** Why a run failed, as far as repetitions of the run can show it. It is the content of `diagnosis.json`. */
+export interface Diagnosis {
+	/** The first wrong answer: `Lost element: 41 was acknowledged at 1.204 s, and is missing after …`. */
+	readonly headline: string;
+	/** The operations, faults and calls that lead to it, in order of time. */
+	readonly steps: readonly DiagnosisStep[];
+	/** What crashes took from files. */
+	readonly files: readonly FileLoss[];
+	/** The transactions or requests that raced, to be shown side by side. Empty unless the anomaly is a race. */
+	readonly overlapping: readonly Conversation[];
+	/** A known mistake that the calls match. */
+	readonly likelyCause?: LikelyCause;
+	/** What the diagnosis lacks and why, one sentence each: `server has no debug information, so lines are missing.` */
+	readonly gaps: readonly string[];
+	/** Absent if nobody has tried the finding outside the simulation. */
+	readonly confirmation?: Confirmation;
+}
+
+/** A step, with the stack of the thread that made it, if it is a call or a stall of a Linux program. */
+export type DiagnosisStep = StoryStep & { readonly frames?: readonly SourceFrame[] };
+
+/** One frame of a stack. A field is absent if the program's files do not have it. */
+export interface SourceFrame {
+	readonly function?: string;
+	/** The source file, as the program or its debug information names it. */
+	readonly file?: string;
+	readonly line?: number;
+	/** The executable or library, and the offset in it: `redis-server+0x1a2b3`. */
+	readonly address?: string;
+	/** The lines around `line`. Set only if the user allows sources in reports. */
+	readonly source?: { readonly firstLine: number; readonly lines: readonly string[] };
+}
+
+/** A syscall of a Linux program on its files or sockets, recorded in a repetition of a run. */
+export interface TracedCall {
+	/** Nanoseconds since the start of the run; negative before it. */
+	readonly time: number;
+	readonly node: NodeId;
+	readonly call: PlaceCall;
+	/** The name of the syscall: `fdatasync`. */
+	readonly syscall: string;
+	/** The thread that made the call. */
+	readonly thread: number;
+	/** The file, relative to the working folder if it is inside. For a rename or a link, the new name. */
+	readonly path?: string;
+	/** The old name of a rename or a link. */
+	readonly from?: string;
+	/** The number of bytes that were written, read or sent. */
+	readonly bytes?: number;
+	/** The error that the call returned: `EIO`. */
+	readonly error?: string;
+	/** The innermost frame comes first. Absent for calls whose stack was not taken. */
+	readonly frames?: readonly SourceFrame[];
+}
+
+/** A file or folder entry that a crash has changed. */
+export interface FileLoss {
+	/** The time of the crash, in nanoseconds since the start of the run. */
+	readonly time: number;
+	readonly node: NodeId;
+	readonly path: string;
+	/** The size in bytes as the program saw it before the crash; null if the file did not exist. */
+	readonly sizeBefore: number | null;
+	readonly sizeAfter: number | null;
+	/** The start of the difference, as lines of a unified diff: of the text, or of a hex dump. */
+	readonly difference: readonly string[];
+	/** The file systems that can leave this state. */
+	readonly fileSystems: readonly string[];
+}
+
+/** A known mistake that the calls of a run match. It is not proven to be the cause. */
+export interface LikelyCause {
+	/** `state.tmp was renamed without an fsync.` */
+	readonly text: string;
+	/** The stack of the call that the sentence is about. */
+	readonly frames?: readonly SourceFrame[];
+}
+
+/** Consecutive requests on one connection: a transaction, or a single request. */
+export interface Conversation {
+	readonly from: string;
+	readonly to: string;
+	/** The client's end of the connection: `10.0.0.2:41832`. */
+	readonly connection: string;
+	readonly protocol: 'http' | 'postgresql' | 'mysql' | 'redis';
+	readonly exchanges: readonly Exchange[];
+}
+
+/** A request and its response, in words. Times are nanoseconds since the start of the run. */
+export interface Exchange {
+	readonly time: number;
+	/** `UPDATE items SET stock = 4 WHERE id = 1` */
+	readonly request: string;
+	/** The request without its identifiers and values: `POST /orders/{id}`. */
+	readonly route: string;
+	/** Absent if no response was sent. */
+	readonly response?: { readonly time: number; readonly text: string; readonly isError: boolean };
+	/** The stack of the thread that sent the request. */
+	readonly frames?: readonly SourceFrame[];
+}
+
+/** The result of trying a finding on the host's kernel. */
+export interface Confirmation {
+	readonly result: 'confirmed' | 'not-confirmed' | 'not-tried';
+	/** What happened, or why it was not tried: `the program loses 41 when it starts on these files.` */
+	readonly text: string;
+	/** The folder with a script and a bug report that need no Faultline. */
+	readonly folder?: string;
+}
