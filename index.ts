@@ -31,6 +31,7 @@ export { RuntimeError } from './harness/runtimes/runtime-error.ts';
 export type { CrashCoverage, CrashFinding, CrashReport } from './harness/runtimes/simulation/exec/check/report.ts';
 export { assertValid, InvalidError } from './library/assert-valid.ts';
 export { type CampaignOptions, type CampaignReport, campaign } from './library/campaign.ts';
+export { type DiagnoseOptions, diagnose } from './library/diagnose.ts';
 export { type ExecOptions, type ExecResult, exec } from './library/exec.ts';
 export { type Replayed, type ReplayOptions, replay } from './library/replay.ts';
 export { run, type TestDefinition } from './library/run.ts';

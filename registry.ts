@@ -20,6 +20,7 @@ import {
 	reviewLines,
 	terminal,
 } from './reports/index.ts';
+import { diagnosisLines } from './reports/terminal/diagnosis.ts';
 import {
 	commandServer,
 	defineStore,
@@ -51,6 +52,7 @@ export const registry: Registry = {
 	reports: {
 		html,
 		terminal,
+		diagnosis: diagnosisLines,
 		outcome,
 		toReview: reviewLines,
 		campaign: campaignReporters,

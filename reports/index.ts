@@ -15,7 +15,8 @@ export { html } from './html/html.ts';
 export { nightsPage } from './nights/page.tsx';
 export { outcome } from './outcome.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';
-export { type TerminalOptions, terminal } from './terminal/terminal.ts';
+export { terminal } from './terminal/terminal.ts';
+export type { TerminalOptions } from './terminal/terminal-options.ts';
 export { blob, campaignHtml, github, json, junit, list };
 
 /** The reporters of a campaign by name; the first is the default. */

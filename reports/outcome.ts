@@ -1,11 +1,15 @@
+import { titledAnomaly } from '../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	commandLine,
 	commandOf,
+	type Diagnosis,
+	type DiagnosisStep,
 	describeUnsimulated,
 	type Operation,
 	type Outcome,
 	outcomeWith,
+	ownDiagnosisOf,
 	type RunRecord,
 	reviewItemsOf,
 	type ScheduledFault,
@@ -14,8 +18,9 @@ import { describeFault, nodesOfRun } from './faults/describe-fault.ts';
 import { faultSpans } from './faults/fault-spans.ts';
 import { formatSeconds } from './text/format.ts';
 import { legible } from './text/format-value.ts';
+import { stackLabel } from './text/stack-label.ts';
 import { AnomalyOperations } from './verdict/anomaly-operations.ts';
-import { titledAnomaly } from './verdict/anomaly-title.ts';
+import { confirmationText } from './verdict/conclusions.ts';
 import { explainVerdict, verdictWord } from './verdict/explain.ts';
 import { reviewLines } from './verdict/to-review.ts';
 import { smallestAnomaly, witnessOf } from './verdict/witness.ts';
@@ -27,6 +32,7 @@ const [reasonMax, lineMax] = [1_000, 240];
 /** A run for coding agents and scripts: verdict, cause, the operations that prove it, and the next command. */
 export function outcome(run: RunRecord): Outcome {
 	const { verdict, options, source } = run;
+	const diagnosis = ownDiagnosisOf(run);
 	const common = {
 		verdict: verdictWord(verdict.valid),
 		system: options.system,
@@ -42,13 +48,25 @@ export function outcome(run: RunRecord): Outcome {
 	return outcomeWith({
 		...common,
 		anomaly: anomaly.kind ?? anomaly.type,
-		reason: legible(`${title}: ${text.replaceAll('\n', ' ')}`, reasonMax),
+		reason: diagnosis ? diagnosedReason(diagnosis) : legible(`${title}: ${text.replaceAll('\n', ' ')}`, reasonMax),
 		operations: operationLines(anomaly, operations),
-		story: (verdict.story ?? anomaly.story ?? []).map((step) =>
-			legible(`${formatSeconds(step.time)}  ${step.text}`, lineMax),
-		),
+		story: (diagnosis?.steps ?? verdict.story ?? anomaly.story ?? []).map(stepLine),
+		diagnosis: diagnosis ?? null,
 		schedule: faultsBefore(endOf(anomaly, operations), run),
 	});
+}
+
+function diagnosedReason({ headline, likelyCause, confirmation }: Diagnosis): string {
+	const sentences = [
+		...headline.split('\n'),
+		...(likelyCause ? [`Likely cause: ${likelyCause.text}  ${stackLabel(likelyCause.frames, 4)}`] : []),
+		...(confirmation ? [confirmationText(confirmation)] : []),
+	];
+	return sentences.map((sentence) => legible(sentence.trimEnd(), reasonMax)).join('\n');
+}
+
+function stepLine({ time, text, frames }: DiagnosisStep): string {
+	return `${legible(`${formatSeconds(time)}  ${text}`, lineMax)}  ${legible(stackLabel(frames), lineMax)}`.trimEnd();
 }
 
 function reasonWithoutAnomaly(run: RunRecord): string {

@@ -5,6 +5,8 @@ import { versions } from '../controller/store/versions.ts';
 import { type CampaignRun, describeSystem, groupOf, type Registry, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { measureProcess, measureTime } from '../runtimes/shared/host/cpu-time.ts';
+import { diagnose } from './diagnose/diagnose.ts';
+import { writeDiagnosis } from './diagnose/store-diagnosis.ts';
 import { runKey } from './plan/plan.ts';
 import { reportWithRepro } from './shrink/repro/report-with-repro.ts';
 import { formatRepro } from './shrink/repro/repro.ts';
@@ -32,7 +34,7 @@ export interface ShrinkFailuresOptions {
 	onLeftOut?(runs: readonly CampaignRun[]): void;
 }
 
-/** Shrinks the first failure of each kind, and writes its `repro.json` and report into the folder of the run. */
+/** Shrinks and diagnoses the first failure of each kind, and writes its repro, diagnosis and report into the folder of the run. */
 export async function shrinkFailures(
 	failures: readonly CampaignRun[],
 	options: ShrinkFailuresOptions,
@@ -97,7 +99,12 @@ async function shrinkOne(
 	const { repro } = shrunk;
 	const file = join(directory, 'repro.json');
 	writeFileOf('the repro', file, formatRepro(repro));
-	const page = await reportWithRepro(recorded, { repro, file }, registry);
+	const diagnosis = signal.aborted
+		? undefined
+		: await diagnose(shrunk.run, environment, { kind: shrunk.kind, directory });
+	const diagnosed = diagnosis && { diagnosis };
+	writeDiagnosis(diagnosis, directory);
+	const page = await reportWithRepro({ ...recorded, ...diagnosed }, { repro, file }, registry);
 	writeFileOf('the report', join(directory, 'report.html'), page);
-	return { run, shrunk, file };
+	return { run, shrunk: { ...shrunk, run: { ...shrunk.run, ...diagnosed } }, file };
 }

@@ -1,3 +1,4 @@
+export { titledAnomaly } from './checker/anomaly-title.ts';
 export { type CheckerDefinition, defineChecker, timed } from './checker/define-checker.ts';
 export type { CycleEdge, FinalPath, Missed, Moment, Witness } from './checker/evidence.ts';
 export { type EventWatch, historyInvariant } from './checker/history-invariant.ts';
@@ -250,7 +251,7 @@ export type {
 	ShrunkRun,
 	TestOptions,
 } from './run/run.ts';
-export { commandOf, defaultTestOptions, nodesOf, optionWords, replayCommand } from './run/run.ts';
+export { commandOf, defaultTestOptions, nodesOf, optionWords, ownDiagnosisOf, replayCommand } from './run/run.ts';
 export {
 	durationWord,
 	fieldOf,

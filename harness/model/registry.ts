@@ -4,6 +4,7 @@ import type { Nemesis } from './fault/nemesis.ts';
 import type { OperationReader } from './history/operation-reader.ts';
 import type { Benchmark, BenchmarkFault } from './run/benchmark.ts';
 import type { CampaignReporterChoice, CampaignSummary } from './run/campaign.ts';
+import type { Diagnosis } from './run/diagnosis.ts';
 import type { Nights } from './run/nights.ts';
 import type { Outcome } from './run/outcome.ts';
 import type { RunRecord } from './run/run.ts';
@@ -54,6 +55,8 @@ export interface Registry {
 		 * run.
 		 */
 		terminal(run: RunRecord, options: { readonly color: boolean }): string;
+		/** Formats the diagnosis of a run as lines for the terminal. */
+		diagnosis(diagnosis: Diagnosis, options: { readonly color: boolean }): readonly string[];
 		/** Returns the result for coding agents and scripts. */
 		outcome(run: RunRecord): Outcome;
 		/** Formats an anomaly that does not fail the run as lines of text, with the hints that allow or forbid it. */

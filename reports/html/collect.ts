@@ -1,4 +1,5 @@
 import { basename } from 'node:path';
+import { titledAnomaly } from '../../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	type CheckerResult,
@@ -21,7 +22,6 @@ import { formatDuration, formatSeconds } from '../text/format.ts';
 import { escapeControl, formatValue, legible } from '../text/format-value.ts';
 import { explainAnomaly } from '../verdict/anomalies.ts';
 import { AnomalyOperations } from '../verdict/anomaly-operations.ts';
-import { titledAnomaly } from '../verdict/anomaly-title.ts';
 import { byImportance } from '../verdict/by-importance.ts';
 import { cycleOf } from '../verdict/cycle.ts';
 import { explainVerdict, verdictWord } from '../verdict/explain.ts';

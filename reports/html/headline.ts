@@ -1,8 +1,8 @@
+import { splitSentence, titledAnomaly } from '../../harness/model/checker/anomaly-title.ts';
 import type { Anomaly, RunRecord } from '../../harness/model/index.ts';
 import { type FaultSpan, faultSpans } from '../faults/fault-spans.ts';
 import { formatSeconds } from '../text/format.ts';
 import { legible } from '../text/format-value.ts';
-import { splitSentence, titledAnomaly } from '../verdict/anomaly-title.ts';
 import { byImportance } from '../verdict/by-importance.ts';
 import type { ReportData } from './report-data.ts';
 

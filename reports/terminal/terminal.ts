@@ -1,10 +1,12 @@
 import { Chalk, type ChalkInstance } from 'chalk';
+import { titledAnomaly } from '../../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	type CheckerResult,
 	commandOf,
 	describeUnsimulated,
 	type Operation,
+	ownDiagnosisOf,
 	type RunRecord,
 	reviewItemsOf,
 	type TestOptions,
@@ -13,20 +15,15 @@ import { countOf } from '../../harness/model/support/words.ts';
 import { formatDuration, formatSeconds } from '../text/format.ts';
 import { escapeControl, formatValue, legible } from '../text/format-value.ts';
 import { operationLabel } from '../text/operation-label.ts';
+import { wrap } from '../text/wrap.ts';
 import { explainAnomaly } from '../verdict/anomalies.ts';
 import { AnomalyOperations } from '../verdict/anomaly-operations.ts';
-import { titledAnomaly } from '../verdict/anomaly-title.ts';
 import { explainVerdict, verdictWord } from '../verdict/explain.ts';
 import { reviewLines } from '../verdict/to-review.ts';
 import { type DrawnWitness, type Found, smallestAnomaly, witnessOf } from '../verdict/witness.ts';
 import { asciiHistory } from './ascii-history.ts';
-
-/** The properties of the terminal. */
-export interface TerminalOptions {
-	readonly color: boolean;
-	/** The width in columns. Default: 100. */
-	readonly width?: number;
-}
+import { diagnosisLines, stepLines } from './diagnosis.ts';
+import type { TerminalOptions } from './terminal-options.ts';
 
 /** The maximum number of operations of a witness. The report has all. */
 const operationsMax = 60;
@@ -40,15 +37,17 @@ const otherKindsMax = 6;
  */
 export function terminal(run: RunRecord, { color, width = 100 }: TerminalOptions): string {
 	const chalk = new Chalk({ level: color ? 1 : 0 });
+	const diagnosis = ownDiagnosisOf(run);
 	return [
 		headline(run, chalk),
 		...wrap(explainVerdict(run), width),
 		'',
+		...(diagnosis === undefined ? [] : [...diagnosisLines(diagnosis, { color, width }), '']),
 		...checkerLines(run, chalk),
 		...remarkLines(run, width),
 		...unsimulatedLines(run, chalk, width),
 		...toReviewLines(run, chalk, width),
-		...witnessLines(run, chalk, width),
+		...(diagnosis === undefined ? witnessLines(run, chalk, width) : []),
 		'',
 		...footer(run, chalk),
 	].join('\n');
@@ -123,7 +122,7 @@ function witnessLines(run: RunRecord, chalk: ChalkInstance, width: number): stri
 		...headed(found)
 			.split('\n')
 			.flatMap((line) => wrap(brief(line), width)),
-		...storyLines(anomaly, width),
+		...storyLines(anomaly, chalk, width),
 		...(witness.operations.length === 0 ? [] : ['', ...pictureLines(witness, anomaly, chalk, width)]),
 		...(explanation === undefined ? [] : ['', ...wrap(`What it means: ${explanation}`, width)]),
 		...otherLines(others, checker, chalk, width),
@@ -137,15 +136,9 @@ function headed({ checker, anomaly }: Found): string {
 }
 
 /** The steps from a change to the operation that missed it, each after its time. */
-function storyLines({ story }: Anomaly, width: number): string[] {
+function storyLines({ story }: Anomaly, chalk: ChalkInstance, width: number): string[] {
 	if (story === undefined) return [];
-	const steps = story.flatMap(({ time, text }) => {
-		const moment = `  ${formatSeconds(time).padStart(10)}  `;
-		return wrap(brief(text), width - moment.length).map(
-			(line, i) => `${i === 0 ? moment : ' '.repeat(moment.length)}${line}`,
-		);
-	});
-	return ['', 'What happened:', ...steps];
+	return ['', 'What happened:', ...story.flatMap((step) => stepLines(step, chalk, width))];
 }
 
 /** Other findings: a line for each other checker that found an anomaly, and the total number of anomalies. */
@@ -222,15 +215,4 @@ function footer(run: RunRecord, chalk: ChalkInstance): string[] {
 /** Texts of nodes and clients may be very long. The report shows more of them. */
 function brief(text: string): string {
 	return legible(text, textMax);
-}
-
-/** Wraps a text between words. A word that is longer than a line is not split. */
-function wrap(text: string, width: number): string[] {
-	const lines: string[] = [];
-	for (const word of text.split(' ')) {
-		const last = lines.at(-1);
-		if (last !== undefined && last.length + 1 + word.length <= width) lines[lines.length - 1] = `${last} ${word}`;
-		else lines.push(word);
-	}
-	return lines;
 }

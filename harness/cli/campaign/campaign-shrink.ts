@@ -4,6 +4,7 @@ import { firstOfEachKind, type ShrunkFailure, shrinkFailures } from '../../campa
 import { type CampaignRun, commandLine, type Registry } from '../../model/index.ts';
 import { untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
+import { storyLines } from '../print/print-verdict.ts';
 
 export interface ShrinkEnvironment {
 	/** The total time budget for all failures; 0 disables shrinking. */
@@ -25,7 +26,7 @@ export async function shrinkAndPrint(
 			budgetMs,
 			registry,
 			signal,
-			onShrunk: (failure) => print(failure, output),
+			onShrunk: (failure) => print(failure, environment),
 			onError: ({ system, seed }, { message }) =>
 				output.note(`${system}, seed ${seed} could not be shrunk: ${message}`),
 			onLeftOut: (left) => printLeftOut(left, output),
@@ -34,12 +35,13 @@ export async function shrinkAndPrint(
 	return result;
 }
 
-function print({ run, shrunk, file }: ShrunkFailure, output: Output): void {
+function print({ run, shrunk, file }: ShrunkFailure, environment: ShrinkEnvironment): void {
+	const { output } = environment;
 	if (output.short) return;
 	const { repro, share } = shrunk;
 	output.line();
 	output.line(`${run.system}, seed ${run.seed}: ${repro.found.type}, ${formatExtent(shrunk)}`);
-	for (const step of repro.story) output.line(`  ${step}`);
+	for (const line of storyLines(repro.story, shrunk.run.diagnosis, environment)) output.line(line);
 	if (share !== undefined) output.line(`sure    ${formatReproductionRate(share)}`);
 	output.line(`replay  ${commandLine('replay', file)}`);
 }

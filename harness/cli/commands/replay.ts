@@ -11,6 +11,7 @@ import { loadRun, loadTest } from '../../controller/store/load-run.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
 	outcomeWith,
+	ownDiagnosisOf,
 	type Registry,
 	type RunRecord,
 	resultOf,
@@ -28,10 +29,11 @@ import { type Command, configOption, defineCommand, flag, jsonOption, text } fro
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
 import { interruptible } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
-import { printRun } from '../print/print-verdict.ts';
+import { printRun, storyLines } from '../print/print-verdict.ts';
 import { replayAt } from '../replay/halt/replay-at.ts';
 import { replayRepeatedly, timesDefault } from '../replay/replay-repeatedly.ts';
 import { compareBuild } from '../replay/same-build.ts';
+import { diagnoseRun } from '../run/diagnose-run.ts';
 
 const lookHint = 'With `--at anomaly`, the replay pauses there and shows the state, files and processes of each node.';
 
@@ -104,8 +106,14 @@ export const replay: Command = defineCommand({
 			: undefined;
 		const { valid, traceHash } = replayed.verdict;
 		const reason = `The replay differs from the original run. ${difference}`;
+		const diagnosis = identical
+			? (ownDiagnosisOf(recorded) ?? (await diagnoseRun(replayed, { registry, output })))
+			: undefined;
 		const outcome = identical
-			? printRun({ ...replayed, ...(output.short && { directory: chosen }) }, { registry, output })
+			? printRun(
+					{ ...replayed, ...(diagnosis && { diagnosis }), ...(output.short && { directory: chosen }) },
+					{ registry, output },
+				)
 			: outcomeWith({ verdict: 'error', reason, system: options.system, seed: options.seed });
 		const recordedTraceHash = recorded.verdict.traceHash;
 		if (args.json)
@@ -159,7 +167,8 @@ async function replayOfRepro(file: string, registry: Registry, json: boolean, ou
 	const { valid, traceHash, story = [] } = run.verdict;
 	const reason = identical ? undefined : await whyDifferent(repro, registry);
 	const { id = null, state = null } = repro.finding ?? {};
-	const outcomes = [{ ...registry.reports.outcome(run), finding: id, state }];
+	const diagnosis = reproduced ? await diagnoseRun(run, { registry, output }, { kind: repro.found }) : undefined;
+	const outcomes = [{ ...registry.reports.outcome({ ...run, ...(diagnosis && { diagnosis }) }), finding: id, state }];
 	if (json)
 		output.json({ reproduced, identical, valid, traceHash, recordedTraceHash: repro.traceHash, story, outcomes });
 	const { type, checker } = repro.found;
@@ -168,7 +177,7 @@ async function replayOfRepro(file: string, registry: Registry, json: boolean, ou
 		if (reason) output.line(`${reason} This may be the reason.`);
 		return exitCodeOf(valid);
 	}
-	for (const step of story) output.line(`  ${formatStep(step)}`);
+	for (const line of storyLines(story.map(formatStep), diagnosis, { registry, output })) output.line(line);
 	output.line();
 	if (stretch !== undefined) {
 		output.line(

@@ -1,5 +1,6 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { writeDiagnosis } from '../../campaign/diagnose/store-diagnosis.ts';
 import { reportWithRepro } from '../../campaign/shrink/repro/report-with-repro.ts';
 import { formatRepro } from '../../campaign/shrink/repro/repro.ts';
 import { defaultBudget, type ShrinkProgress, type Shrunk, shrink as shrinkRun } from '../../campaign/shrink/shrink.ts';
@@ -19,8 +20,10 @@ import { type Command, configOption, defineCommand, jsonOption, text } from '../
 import { exitCodes } from '../exit-codes.ts';
 import { untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
+import { storyLines } from '../print/print-verdict.ts';
 import { withProgress } from '../print/progress.ts';
 import { shortText } from '../print/short-text.ts';
+import { diagnoseRun } from '../run/diagnose-run.ts';
 
 export const shrink: Command = defineCommand({
 	usage: 'shrink [run]',
@@ -59,14 +62,18 @@ export const shrink: Command = defineCommand({
 		const file = args.output ?? join(folder, 'repro.json');
 		const isNew = !existsSync(file);
 		writeFileOf('the repro', file, formatRepro(shrunk.repro), () => makeFolder(dirname(file)));
+		const about = { kind: shrunk.kind, directory: folder };
+		const diagnosis = interrupted ? undefined : await diagnoseRun(shrunk.run, { registry, output }, about);
+		const diagnosed = diagnosis && { diagnosis };
 		if (args.output === undefined) {
-			const page = await reportWithRepro(run, { repro: shrunk.repro, file }, registry);
+			writeDiagnosis(diagnosis, folder);
+			const page = await reportWithRepro({ ...run, ...diagnosed }, { repro: shrunk.repro, file }, registry);
 			writeFileOf('the report', join(folder, 'report.html'), page);
 		}
-		const outcome = registry.reports.outcome({ ...shrunk.run, repro: file });
+		const outcome = registry.reports.outcome({ ...shrunk.run, ...diagnosed, repro: file });
 		if (args.json) output.json({ ...summaryOf(shrunk, file), outcomes: [outcome] });
 		if (output.short) output.line(shortText(outcome));
-		else printShrunk(shrunk, file, output);
+		else printShrunk(shrunk, storyLines(shrunk.repro.story, diagnosis, { registry, output }), file, output);
 		if (shrunk.correctFails) {
 			output.note(
 				`${run.options.system} fails in the same run without its mutant: check the workload and the checker first.`,
@@ -84,6 +91,7 @@ function withConfigOf({ config }: { readonly config?: string | undefined }, run:
 
 function printShrunk(
 	{ repro, before, after, candidates, ended, extent, share }: Shrunk,
+	story: readonly string[],
 	file: string,
 	output: Output,
 ): void {
@@ -91,7 +99,7 @@ function printShrunk(
 	const { checker, type } = repro.found;
 	output.line(`${chalk.bold(type)} found by ${checker}, ${extent === 'not' ? notShrunk(ended) : howSmall[ended]}:`);
 	output.line();
-	for (const step of repro.story) output.line(`  ${step}`);
+	for (const line of story) output.line(line);
 	output.line();
 	output.line(`before  ${sizeInWords(before)}`);
 	output.line(`after   ${sizeInWords(after)}; ${candidates} candidates tried`);

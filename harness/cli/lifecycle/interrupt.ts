@@ -47,17 +47,17 @@ export async function interruptible<T>(
 export async function untilInterrupted<T>(
 	note: (text: string) => void,
 	task: (signal: AbortSignal) => Promise<T>,
+	result = 'the smallest run',
 ): Promise<{ readonly result: T; readonly interrupted: boolean }> {
 	const controller = new AbortController();
 	const onSignal = (): void => {
-		note('Interrupted: keeping the smallest run so far.');
+		note(`Interrupted: keeping ${result} so far.`);
 		controller.abort(new AbortedError('Interrupted'));
 	};
 	process.once('SIGINT', onSignal);
 	process.once('SIGTERM', onSignal);
 	try {
-		const result = await task(controller.signal);
-		return { result, interrupted: controller.signal.aborted };
+		return { result: await task(controller.signal), interrupted: controller.signal.aborted };
 	} finally {
 		process.off('SIGINT', onSignal);
 		process.off('SIGTERM', onSignal);

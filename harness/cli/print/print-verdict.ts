@@ -1,4 +1,4 @@
-import type { Outcome, Registry, RunRecord } from '../../model/index.ts';
+import type { Diagnosis, Outcome, Registry, RunRecord } from '../../model/index.ts';
 import type { Output } from './output.ts';
 import { shortText } from './short-text.ts';
 
@@ -16,4 +16,14 @@ export function printRun(
 	const outcome = own.verdict === 'valid' ? { ...own, next: moreSeeds ?? null } : own;
 	output.line(output.short ? shortText(outcome) : registry.reports.terminal(run, { color: output.color }));
 	return outcome;
+}
+
+/** The diagnosis of a shrunk run if it has one, and otherwise the lines of its story. */
+export function storyLines(
+	story: readonly string[],
+	diagnosis: Diagnosis | undefined,
+	{ registry, output }: { readonly registry: Registry; readonly output: Output },
+): readonly string[] {
+	if (diagnosis === undefined) return story.map((step) => `  ${step}`);
+	return registry.reports.diagnosis(diagnosis, { color: output.color });
 }

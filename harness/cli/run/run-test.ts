@@ -1,3 +1,4 @@
+import { storeDiagnosis } from '../../campaign/diagnose/store-diagnosis.ts';
 import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
 import { type PreparedTest, prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
@@ -10,6 +11,7 @@ import { interruptible } from '../lifecycle/interrupt.ts';
 import { describeVariables } from '../print/describe-variables.ts';
 import type { Output } from '../print/output.ts';
 import { startProgress } from '../print/progress.ts';
+import { diagnoseRun } from './diagnose-run.ts';
 
 export interface RunTestOptions {
 	/** The folder for runs. */
@@ -20,7 +22,7 @@ export interface RunTestOptions {
 	announce?(test: PreparedTest): void;
 }
 
-/** Runs one test, and shows its progress. */
+/** Runs one test, diagnoses its failure, and shows the progress. */
 export async function runTest(
 	given: PartialTestOptions,
 	{ out, registry, output, announce = announcer(output) }: RunTestOptions,
@@ -29,10 +31,11 @@ export async function runTest(
 	const { options } = resolveDrawn(given, { registry, runtimeOf, drawSeed });
 	const runtime = createRuntime(options);
 	const test = prepareTest(options, registry, runtime);
-	return interruptible(output.note, (signal, onRemoved) => {
+	const run = await interruptible(output.note, (signal, onRemoved) => {
 		announce(test);
 		return withProgress(test, output, { registry, runtime, versions, out, signal, onRemoved });
 	});
+	return storeDiagnosis(run, await diagnoseRun(run, { registry, output }), registry);
 }
 
 function announcer(output: Output): (test: PreparedTest) => void {

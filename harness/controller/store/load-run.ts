@@ -4,6 +4,7 @@ import { gunzipSync } from 'node:zlib';
 import * as z from 'zod';
 import { readHistory } from '../../histories/read-history.ts';
 import {
+	type Diagnosis,
 	type FaultEvent,
 	fieldOf,
 	History,
@@ -89,6 +90,7 @@ export function loadRun(directory: string): RunRecord {
 		verdict: readVerdict(parseJson(join(directory, 'verdict.json')) as Verdict),
 		history: loadHistory(join(directory, historyName)),
 		...loadFaults(directory),
+		...loadDiagnosis(directory),
 		...(existsSync(join(directory, traceName)) && { trace: () => loadTrace(directory) }),
 		directory,
 	};
@@ -101,6 +103,7 @@ function loadHistory(file: string): History {
 
 export const historyName = 'history.jsonl';
 export const faultsName = 'faults.jsonl';
+export const diagnosisName = 'diagnosis.json';
 const traceName = 'trace.jsonl.gz';
 
 /** The faults of a run. Throws a `UsageError` if their file is missing. */
@@ -111,6 +114,11 @@ export function loadFaults(directory: string): Pick<RunRecord, 'faults' | 'refus
 		faults: events.filter((event) => event.type !== 'refused'),
 		...(refusedFaults.length > 0 && { refusedFaults }),
 	};
+}
+
+function loadDiagnosis(directory: string): Pick<RunRecord, 'diagnosis'> {
+	const file = join(directory, diagnosisName);
+	return existsSync(file) ? { diagnosis: parseJson(file) as Diagnosis } : {};
 }
 
 /** The lines of a run's trace. */

@@ -4,8 +4,13 @@ import type { StoryStep } from '../scenario.ts';
 
 /** Why a run failed, as far as repetitions of the run can show it. It is the content of `diagnosis.json`. */
 export interface Diagnosis {
-	/** The first wrong answer: `Lost element: 41 was acknowledged at 1.204 s, and is missing after …`. */
+	/**
+	 * The first wrong answer: `Lost element: 41 was acknowledged at 1.204 s, and is missing after …`. Further lines are
+	 * evidence, such as the last output of a program that crashed.
+	 */
 	readonly headline: string;
+	/** The hash of the run that the times refer to. After shrinking, that is the smallest run. */
+	readonly traceHash: string | null;
 	/** The operations, faults and calls that lead to it, in order of time. */
 	readonly steps: readonly DiagnosisStep[];
 	/** What crashes took from files. */
@@ -29,6 +34,8 @@ export interface SourceFrame {
 	/** The source file, as the program or its debug information names it. */
 	readonly file?: string;
 	readonly line?: number;
+	/** Set for a frame of the language's runtime, of a standard library or of a dependency. */
+	readonly isLibrary?: true;
 	/** The executable or library, and the offset in it: `redis-server+0x1a2b3`. */
 	readonly address?: string;
 	/** The lines around `line`. Set only if the user allows sources in reports. */

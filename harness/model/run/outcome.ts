@@ -1,4 +1,5 @@
 import type { CampaignResult } from './campaign.ts';
+import type { Diagnosis } from './diagnosis.ts';
 
 /**
  * The result of a command for coding agents and scripts: an element of `outcomes` in the output of `--json`. Every field is always
@@ -22,6 +23,8 @@ export interface Outcome {
 	readonly story: readonly string[];
 	/** The faults that began before the anomaly, in order. */
 	readonly schedule: readonly ScheduledFault[];
+	/** The content of `diagnosis.json`; null if the run was not diagnosed. */
+	readonly diagnosis: Diagnosis | null;
 	/** The command that replays the run. */
 	readonly replay: string | null;
 	/** The command to run next; null if nothing is left to do. */
@@ -41,6 +44,7 @@ export interface ScheduledFault {
 export function outcomeWith(given: Pick<Outcome, 'verdict' | 'reason'> & Partial<Outcome>): Outcome {
 	const { verdict, reason } = given;
 	const names = { system: null, anomaly: null, finding: null, state: null, seed: null };
-	const empty = { verdict, reason, ...names, operations: [], story: [], schedule: [], replay: null, next: null };
+	const evidence = { operations: [], story: [], schedule: [], diagnosis: null };
+	const empty = { verdict, reason, ...names, ...evidence, replay: null, next: null };
 	return { ...empty, ...given };
 }

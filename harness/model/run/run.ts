@@ -140,6 +140,11 @@ export const defaultTestOptions = Object.fromEntries([
 	),
 ]) as RunOptionFields & Pick<TestOptions, 'runtime'>;
 
+/** The diagnosis of a run, unless it describes the smaller run that shrinking has found. */
+export function ownDiagnosisOf({ diagnosis, verdict }: RunRecord): Diagnosis | undefined {
+	return diagnosis?.traceHash === verdict.traceHash ? diagnosis : undefined;
+}
+
 /** The command, or the library call, that reproduces this verdict. */
 export function commandOf(run: RunRecord): string {
 	const { source, call, repro, directory, options } = run;

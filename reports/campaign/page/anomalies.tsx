@@ -2,11 +2,11 @@
 /** @jsxImportSource preact */
 
 import type { JSX } from 'preact';
+import { titledAnomaly } from '../../../harness/model/checker/anomaly-title.ts';
 import type { CampaignRun } from '../../../harness/model/index.ts';
 import { Section } from '../../page/layout.tsx';
 import { Text, Words } from '../../page/text.tsx';
 import { formatCount } from '../../text/format.ts';
-import { titledAnomaly } from '../../verdict/anomaly-title.ts';
 import { subjectOf } from './matrix.tsx';
 import { ReportLink, RunDetails } from './run-details.tsx';
 

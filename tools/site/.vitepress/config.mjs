@@ -49,6 +49,7 @@ export default defineConfig({
 			group('Find and fix', {
 				Campaigns: '/docs/campaigns',
 				Failures: '/docs/failures',
+				'The cause of a failure': '/docs/diagnosis',
 				CI: '/docs/ci',
 				Benchmarks: '/docs/benchmarks',
 			}),

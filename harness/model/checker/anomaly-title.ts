@@ -1,4 +1,4 @@
-import type { Anomaly } from '../../harness/model/index.ts';
+import type { Anomaly } from './verdict.ts';
 
 /** The name of an anomaly and its description, which does not repeat the name. */
 export interface TitledAnomaly {

@@ -1,0 +1,50 @@
+import { type Diagnosis, maskData } from '../../model/index.ts';
+import { TrialsEnded } from '../shrink/trials/trials.ts';
+
+/** A diagnosis in progress. A part that fails leaves a gap, so that it never hides the verdict or the other parts. */
+export class Draft {
+	#diagnosis: Diagnosis;
+	readonly #signal: AbortSignal;
+
+	/** @param signal aborts when the budget ends or the user interrupts the command */
+	constructor(begin: Pick<Diagnosis, 'headline' | 'traceHash'>, signal: AbortSignal) {
+		this.#diagnosis = { ...begin, steps: [], files: [], overlapping: [], gaps: [] };
+		this.#signal = signal;
+	}
+
+	/** The diagnosis so far, with its secrets masked. */
+	get diagnosis(): Diagnosis {
+		return { ...maskData(this.#diagnosis), traceHash: this.#diagnosis.traceHash };
+	}
+
+	/** Adds the steps and gaps of a part to the earlier ones. Its other fields replace the earlier ones. */
+	add({ steps = [], gaps = [], ...fields }: Partial<Diagnosis> = {}): void {
+		const earlier = this.#diagnosis;
+		this.#diagnosis = {
+			...earlier,
+			...fields,
+			steps: [...earlier.steps, ...steps].sort((a, b) => a.time - b.time),
+			gaps: [...new Set([...earlier.gaps, ...gaps])],
+		};
+	}
+
+	/**
+	 * Runs a task. If it throws or no time is left, records a gap and returns undefined.
+	 *
+	 * @param what completes the sentence "Faultline could not …": `record the syscalls`
+	 */
+	async attempt<T>(what: string, task: () => T | Promise<T>): Promise<T | undefined> {
+		try {
+			this.#signal.throwIfAborted();
+			return await task();
+		} catch (error) {
+			this.add({ gaps: [`Faultline could not ${what}: ${this.#reasonOf(error)}.`] });
+			return undefined;
+		}
+	}
+
+	#reasonOf(error: unknown): string {
+		if (this.#signal.aborted) return this.#signal.reason instanceof TrialsEnded ? 'time ran out' : 'it was interrupted';
+		return (error instanceof Error ? error.message : String(error)).split('\n')[0]!.replace(/\.$/, '');
+	}
+}

@@ -1,0 +1,89 @@
+import { Chalk, type ChalkInstance } from 'chalk';
+import type { Conversation, Diagnosis, DiagnosisStep, Exchange, FileLoss } from '../../harness/model/index.ts';
+import { countOf } from '../../harness/model/support/words.ts';
+import { formatSeconds } from '../text/format.ts';
+import { escapeControl, legible, shorten } from '../text/format-value.ts';
+import { stackLabel } from '../text/stack-label.ts';
+import { wrap } from '../text/wrap.ts';
+import { confirmationText } from '../verdict/conclusions.ts';
+import type { TerminalOptions } from './terminal-options.ts';
+
+/** The maximum length of a text, in characters. */
+const textMax = 1_000;
+/** The report shows all files, differences and requests. */
+const [filesMax, differenceLinesMax, exchangesMax] = [2, 6, 12];
+/** Stacks start in this column, unless the text before them is longer. */
+const stackColumn = 58;
+
+/** Formats a diagnosis: the first wrong answer, the steps that lead to it, the cause, and the evidence. */
+export function diagnosisLines(diagnosis: Diagnosis, { color, width = 100 }: TerminalOptions): readonly string[] {
+	const chalk = new Chalk({ level: color ? 1 : 0 });
+	const { headline, steps, files, overlapping, gaps } = diagnosis;
+	const [first = '', ...rest] = headline.split('\n');
+	const sections = [
+		paragraph(first, width).map((line) => chalk.bold(line)),
+		steps.flatMap((step) => stepLines(step, chalk, width)),
+		rest.map((line) => legible(line, textMax)),
+		conclusionLines(diagnosis, chalk, width),
+		...overlapping.map((conversation) => conversationLines(conversation, chalk, width)),
+		...files.slice(0, filesMax).map((file) => fileLines(file, chalk, width)),
+		gaps.flatMap((gap) => paragraph(gap, width)).map((line) => chalk.dim(line)),
+	];
+	return sections.filter((lines) => lines.length > 0).flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
+}
+
+/** Formats a step after its time. Its stack follows on the same line if there is room. */
+export function stepLines(
+	{ time, text, frames }: Pick<DiagnosisStep, 'time' | 'text' | 'frames'>,
+	chalk: ChalkInstance,
+	width: number,
+): string[] {
+	const moment = `  ${formatSeconds(time).padStart(10)}  `;
+	const indent = ' '.repeat(moment.length);
+	const lines = paragraph(text, width - moment.length).map((line, i) => `${i === 0 ? moment : indent}${line}`);
+	const stack = escapeControl(stackLabel(frames));
+	if (stack === '') return lines;
+	const last = `${lines.at(-1)}  `.padEnd(stackColumn);
+	if (last.length + stack.length > width + 20) return [...lines, `${indent}  ${chalk.cyan(stack)}`];
+	return lines.with(-1, `${last}${chalk.cyan(stack)}`);
+}
+
+function conclusionLines({ likelyCause, confirmation }: Diagnosis, chalk: ChalkInstance, width: number): string[] {
+	const stack = escapeControl(stackLabel(likelyCause?.frames, 4));
+	return [
+		...(likelyCause ? paragraph(`Likely cause: ${likelyCause.text}`, width).map((line) => chalk.bold(line)) : []),
+		...(stack === '' ? [] : [`  at ${chalk.cyan(stack)}`]),
+		...(confirmation ? paragraph(confirmationText(confirmation), width) : []),
+		...(confirmation?.folder ? [`  script and bug report: ${escapeControl(confirmation.folder)}`] : []),
+	];
+}
+
+function conversationLines({ from, to, exchanges }: Conversation, chalk: ChalkInstance, width: number): string[] {
+	const hidden = exchanges.length - exchangesMax;
+	return [
+		escapeControl(`${from} to ${to}:`),
+		...exchanges
+			.slice(0, exchangesMax)
+			.flatMap((exchange) => stepLines({ ...exchange, text: exchangeText(exchange) }, chalk, width)),
+		...(hidden > 0 ? [chalk.dim(`  … and ${countOf(hidden, 'more request')}: see the report`)] : []),
+	];
+}
+
+function exchangeText({ request, response }: Exchange): string {
+	return `${shorten(request, 240)} → ${response === undefined ? 'no answer' : shorten(response.text, 80)}`;
+}
+
+function fileLines({ node, path, time, difference }: FileLoss, chalk: ChalkInstance, width: number): string[] {
+	if (difference.length === 0) return [];
+	const paint = (line: string): string =>
+		line.startsWith('-') ? chalk.red(line) : line.startsWith('+') ? chalk.green(line) : chalk.dim(line);
+	return [
+		escapeControl(`${path} of ${node}, before (-) and after (+) the crash at ${formatSeconds(time)}:`),
+		...difference.slice(0, differenceLinesMax).map((line) => `  ${paint(shorten(escapeControl(line), width - 2))}`),
+		...(difference.length > differenceLinesMax ? [chalk.dim('  … see the report')] : []),
+	];
+}
+
+function paragraph(text: string, width: number): string[] {
+	return wrap(legible(text, textMax), width);
+}
