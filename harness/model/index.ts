@@ -215,6 +215,7 @@ export type {
 	LikelyCause,
 	SourceFrame,
 	TracedCall,
+	TracedStall,
 } from './run/diagnosis.ts';
 export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
@@ -266,6 +267,7 @@ export {
 } from './run/run-options.ts';
 export type { RuntimeName, RuntimeTraits } from './run/runtime-traits.ts';
 export { runtimeNames, traitsOf } from './run/runtime-traits.ts';
+export { describeStack, framesToShow } from './run/stack.ts';
 export {
 	describeSystem,
 	mayHaveOptionsInName,

@@ -6,14 +6,27 @@ import type {
 	InjectedError,
 	NodeId,
 	PowerOutcome,
+	TracedCall,
+	TracedStall,
 } from '../model/index.ts';
 import type { JsonValue } from '../model/support/json.ts';
+import type { CapturedStack } from './captured-stack.ts';
 
 /** Sees each place that a simulated Linux program reaches. Observing changes nothing that the program can notice. */
 export interface PlaceObserver {
 	/** Called at the moment at which a crash would strike. The functions of the visit work only during this call. */
 	visit(visit: PlaceVisit): void;
+	/** Called when a thread begins to stall. `capture` works only during this call. */
+	stalled?(stall: Omit<TracedStall, 'frames'>, capture: () => CapturedStack): void;
 }
+
+/** What a syscall was called with. */
+export type SyscallArguments = Pick<
+	TracedCall,
+	'syscall' | 'thread' | 'path' | 'from' | 'length' | 'offset' | 'sizeBefore' | 'syncs' | 'sent'
+>;
+
+export type SyscallResult = Pick<TracedCall, 'bytes' | 'error' | 'endTime'>;
 
 /** One call at a place. */
 export interface PlaceVisit {
@@ -32,6 +45,11 @@ export interface PlaceVisit {
 	 * after the run, because some need an answer.
 	 */
 	readonly connectionEffects?: () => readonly ConnectionEffect[];
+	arguments(): SyscallArguments;
+	/** Call it after the run, because a sync returns later. It is empty for a call that the host's kernel serves, such as most reads. */
+	result(): SyscallResult;
+	/** The whole stack of the calling thread, for people to read. It costs more than `stack`. */
+	capture(): CapturedStack;
 	/** The innermost frames of the calling thread. They are the same in all runs of one build. */
 	stack(): readonly string[];
 	/** The outcomes of a power failure at this moment that may differ from a kill and from each other. It is cheap. */

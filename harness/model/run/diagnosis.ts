@@ -1,5 +1,5 @@
 import type { PlaceCall } from '../fault/place.ts';
-import type { NodeId } from '../node/message.ts';
+import type { ClientId, NodeId } from '../node/message.ts';
 import type { StoryStep } from '../scenario.ts';
 
 /** Why a run failed, as far as repetitions of the run can show it. It is the content of `diagnosis.json`. */
@@ -34,8 +34,8 @@ export interface SourceFrame {
 	/** The source file, as the program or its debug information names it. */
 	readonly file?: string;
 	readonly line?: number;
-	/** Set for a frame of the language's runtime, of a standard library or of a dependency. */
-	readonly isLibrary?: true;
+	/** Absent for the program's own code. `runtime` is the language's standard library, and `dependency` any other library. */
+	readonly origin?: 'runtime' | 'dependency';
 	/** The executable or library, and the offset in it: `redis-server+0x1a2b3`. */
 	readonly address?: string;
 	/** The lines around `line`. Set only if the user allows sources in reports. */
@@ -58,9 +58,34 @@ export interface TracedCall {
 	readonly from?: string;
 	/** The number of bytes that were written, read or sent. */
 	readonly bytes?: number;
+	/** The number of bytes that a write asked for, or the size that a `truncate` sets. */
+	readonly length?: number;
+	/** The position of a write in its file. */
+	readonly offset?: number;
+	/** The size of the file before a `write` or a `create`. Absent if the call creates a new file. */
+	readonly sizeBefore?: number;
+	/** Whether the call waits until the data is durable: a sync, or a write with `O_SYNC` or `O_DSYNC`. */
+	readonly syncs?: boolean;
+	/** When the call returned. For a call that syncs, it is absent only if a crash or the end of the run came first. */
+	readonly endTime?: number;
+	/** The client that gets an `answer`. */
+	readonly client?: ClientId;
+	/** For a send on a TCP connection: its two ends, such as `10.0.0.1:40000`, and the sequence number of the first byte. */
+	readonly sent?: { readonly from: string; readonly to: string; readonly seq: number };
 	/** The error that the call returned: `EIO`. */
 	readonly error?: string;
 	/** The innermost frame comes first. Absent for calls whose stack was not taken. */
+	readonly frames?: readonly SourceFrame[];
+}
+
+/** A time in which the simulation kept a thread of a Linux program from running, as a busy host would. */
+export interface TracedStall {
+	/** Nanoseconds since the start of the run. */
+	readonly time: number;
+	readonly node: NodeId;
+	readonly thread: number;
+	readonly nanos: number;
+	/** Where the thread stood. The innermost frame comes first. */
 	readonly frames?: readonly SourceFrame[];
 }
 

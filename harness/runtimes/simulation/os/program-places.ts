@@ -1,5 +1,7 @@
 import type { CallText } from '../../../model/fault/place.ts';
 import type { ClientId, ConnectionEffect, ConnectionFault, InjectedError, PlaceCall } from '../../../model/index.ts';
+import type { CapturedStack } from '../../captured-stack.ts';
+import type { SyscallArguments, SyscallResult } from '../../place-observer.ts';
 
 /** A call of a program, before its node has given it a phase and counted it. */
 export interface ProgramCall {
@@ -14,6 +16,8 @@ export interface ProgramCall {
 	readonly text?: CallText | undefined;
 	/** Set for a `request` on a TCP connection that the node has opened. */
 	readonly outgoing?: OutgoingRequest;
+	/** Set for a send on a TCP connection. */
+	readonly sent?: SentBytes | undefined;
 }
 
 /** Where a write is in its TCP connection. */
@@ -37,7 +41,9 @@ export interface OutgoingRequest {
 
 /** Access to the stopped program during a call. */
 export interface CallSite {
+	arguments(): SyscallArguments;
 	stack(): readonly string[];
+	capture(): CapturedStack;
 	/** Copies the stores to shared mappings to the simulated disk. */
 	scanMappings(): void;
 }
@@ -50,6 +56,8 @@ export interface ReachedPlace {
 	readonly error: InjectedError | undefined;
 	/** Call it when the call has taken effect, or its sync has begun. Returns whether a crash strikes: the program must not run any further. */
 	pass(site: CallSite): boolean;
+	/** Call it when the result is known: before `pass`, or when a sync has ended. */
+	returned(result: Omit<SyscallResult, 'endTime'>): void;
 }
 
 /** The places of one node, as its program and its `NodeProgram` see them. They outlive restarts. */
@@ -88,6 +96,8 @@ export interface ProgramPlaces {
 	/** The messages that the node has sent for lines on stdout since the last call of this method. */
 	takeMessages(): readonly ProgramCall[];
 	reach(call: ProgramCall): ReachedPlace;
+	/** Tells the observer that a thread begins to stall for this many nanoseconds. */
+	stalled(thread: number, nanos: number, capture: () => CapturedStack): void;
 	/** Makes the first sync that `begin` starts fail. */
 	withFailingSync<Result>(begin: () => Result): Result;
 }

@@ -10,7 +10,8 @@ import {
 	type NodeId,
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
-import type { CrashState, PlaceObserver } from '../../place-observer.ts';
+import type { CapturedStack } from '../../captured-stack.ts';
+import type { CrashState, PlaceObserver, SyscallResult } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import type { ConnectionFaults } from '../connections/connection-faults.ts';
 import type { SimulatedDisk } from '../nodes/disk.ts';
@@ -145,13 +146,22 @@ export class NodePlaces implements ProgramPlaces {
 		const due = this.armed.count(name, call.text);
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		for (const waiting of due) this.#aimAtRequest(waiting, call);
+		const result: SyscallResult = {};
+		const returned = (known: SyscallResult): void => {
+			Object.assign(result, known, { endTime: this.#environment.runTime() });
+		};
 		const pass = (site: CallSite): boolean => {
-			this.#show(place, occurrence, call, site);
+			this.#show(place, occurrence, call, site, result);
 			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));
 			for (const crash of crashes) this.#environment.strike(crash);
 			return crashes.length > 0;
 		};
-		return { occurrence, error: this.#errorAmong(due, call), pass };
+		return { occurrence, error: this.#errorAmong(due, call), pass, returned };
+	}
+
+	stalled(thread: number, nanos: number, capture: () => CapturedStack): void {
+		const { observer, runTime } = this.#environment;
+		observer?.stalled?.({ time: runTime(), node: this.#id, thread, nanos }, capture);
 	}
 
 	withFailingSync<Result>(begin: () => Result): Result {
@@ -189,7 +199,13 @@ export class NodePlaces implements ProgramPlaces {
 		return undefined;
 	}
 
-	#show(place: FaultPlace, occurrence: number, { errors, client, outgoing }: ProgramCall, site: CallSite): void {
+	#show(
+		place: FaultPlace,
+		occurrence: number,
+		{ errors, client, outgoing }: ProgramCall,
+		site: CallSite,
+		result: SyscallResult,
+	): void {
 		const { observer, diskOf, ownersOf, runTime } = this.#environment;
 		if (observer === undefined) return;
 		const disk = (): SimulatedDisk => {
@@ -205,6 +221,9 @@ export class NodePlaces implements ProgramPlaces {
 			...(client !== undefined && { client }),
 			...(outgoing && { connectionEffects: outgoing.effective }),
 			errors,
+			arguments: site.arguments,
+			result: () => result,
+			capture: site.capture,
 			stack: () => site.stack(),
 			outcomes: () => disk().outcomes(),
 			stateAfter: (crash) => {

@@ -11,6 +11,9 @@ function write(survey: PlaceSurvey, target: string, occurrence: number, outcomes
 		time: 0,
 		errors: ['EIO'],
 		stack: () => [],
+		arguments: () => ({ syscall: 'write', thread: 1 }),
+		result: () => ({}),
+		capture: () => ({ frames: [] }),
 		outcomes: () => outcomes,
 		stateAfter: () => expect.unreachable(),
 	});

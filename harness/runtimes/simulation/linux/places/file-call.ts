@@ -1,4 +1,4 @@
-import type { InjectedError, PlaceCall } from '../../../../model/index.ts';
+import type { InjectedError, PlaceCall, TracedCall } from '../../../../model/index.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
 import { isVolatile } from '../disk/disk-mirror.ts';
 import type { Thread } from '../process/process.ts';
@@ -9,6 +9,9 @@ export interface FileCall {
 	readonly call: PlaceCall;
 	/** Absolute, in the machine. */
 	readonly path: string;
+	/** The old name of a rename or a hard link. Absolute, in the machine. */
+	readonly from?: string | undefined;
+	readonly extent?: Pick<TracedCall, 'length' | 'offset' | 'sizeBefore'>;
 	/** The errors that ext4 can return for it. */
 	readonly errors: readonly InjectedError[];
 	/** Whether it waits for a sync, which is what fails with `EIO`. */

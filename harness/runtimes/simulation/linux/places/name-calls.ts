@@ -57,22 +57,30 @@ const open =
 			};
 		}
 		if (!before.isFile() || (flags & O_EXCL) !== 0) return undefined;
-		return { call: (flags & O_TRUNC) === 0 ? 'open' : 'create', path, errors: errorsOfOpen };
+		const extent = { sizeBefore: Number(before.size) };
+		return { call: (flags & O_TRUNC) === 0 ? 'open' : 'create', path, extent, errors: errorsOfOpen };
 	};
 
 const newName =
-	(kind: 'mkdir' | 'link', where: PathArguments): Recognizer =>
+	(kind: 'mkdir' | 'link', where: PathArguments, source?: PathArguments): Recognizer =>
 	(program, thread) => {
 		const path = pathArgument(program, thread, where);
 		const isNew = isOwnPath(path) && !exists(thread.process, path) && hasParent(thread.process, path);
-		return isNew ? { call: kind, path, errors: errorsOfNewName } : undefined;
+		if (!isNew) return undefined;
+		return { call: kind, path, from: source && pathArgument(program, thread, source), errors: errorsOfNewName };
 	};
 
 const change =
 	(kind: 'unlink' | 'truncate', where: PathArguments): Recognizer =>
 	(program, thread) => {
 		const path = pathArgument(program, thread, where);
-		return isOwnPath(path) && exists(thread.process, path) ? { call: kind, path, errors: errorsOfChange } : undefined;
+		if (!isOwnPath(path) || !exists(thread.process, path)) return undefined;
+		return {
+			call: kind,
+			path,
+			errors: errorsOfChange,
+			...(kind === 'truncate' && { extent: { length: thread.tracee.arg(1) } }),
+		};
 	};
 
 /** A rename is named after its destination, because the source is often a temporary file. */
@@ -81,9 +89,10 @@ const rename =
 	(program, thread) => {
 		const { process } = thread;
 		const path = pathArgument(program, thread, target);
-		if (!isOwnPath(path) || !hasParent(process, path) || !exists(process, pathArgument(program, thread, source)))
-			return undefined;
-		return { call: 'rename', path, errors: exists(process, path) ? errorsOfChange : errorsOfNewName };
+		if (!isOwnPath(path) || !hasParent(process, path)) return undefined;
+		const from = pathArgument(program, thread, source);
+		if (!exists(process, from)) return undefined;
+		return { call: 'rename', path, from, errors: exists(process, path) ? errorsOfChange : errorsOfNewName };
 	};
 
 /** The syscalls that name a file by its path. */
@@ -93,8 +102,8 @@ export const nameCalls: Recognizers = {
 	[call.creat]: open({ path: 0 }, () => O_WRONLY | O_CREAT | O_TRUNC),
 	[call.mkdir]: newName('mkdir', { path: 0 }),
 	[call.mkdirat]: newName('mkdir', { fd: 0, path: 1 }),
-	[call.link]: newName('link', { path: 1 }),
-	[call.linkat]: newName('link', { fd: 2, path: 3 }),
+	[call.link]: newName('link', { path: 1 }, { path: 0 }),
+	[call.linkat]: newName('link', { fd: 2, path: 3 }, { fd: 0, path: 1 }),
 	[call.symlink]: newName('link', { path: 1 }),
 	[call.symlinkat]: newName('link', { fd: 1, path: 2 }),
 	[call.unlink]: change('unlink', { path: 0 }),

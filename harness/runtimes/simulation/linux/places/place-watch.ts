@@ -1,11 +1,14 @@
 import type { TriggerVerb } from '../../../../model/fault/place.ts';
 import type { InjectedError, PlaceCall } from '../../../../model/index.ts';
+import type { SyscallArguments, SyscallResult } from '../../../place-observer.ts';
 import { linux } from '../../../shared/linux-abi/errno.ts';
+import { nameOf } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
 import type { ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
-import type { Outcome } from '../process/outcome.ts';
+import { blocked, type Outcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
+import { captureStack } from '../stacks/capture-stack.ts';
 import { stackOf } from '../stacks/stack-of.ts';
 import { noSpace } from '../syscalls/files/disk-full.ts';
 import type { FileCall, Recognizers } from './file-call.ts';
@@ -41,6 +44,8 @@ export class PlaceWatch implements SyscallInterceptor {
 	readonly #workingFolder: string;
 	/** The file of a short write. Its next write finds the disk full. */
 	#fullFile: RegularFile | undefined;
+	/** What to do with the result of each call that waits for its sync. */
+	readonly #syncing = new WeakMap<Thread, (result: number) => void>();
 
 	constructor(program: ProgramState, places: ProgramPlaces, workingFolder: string) {
 		this.#program = program;
@@ -54,13 +59,19 @@ export class PlaceWatch implements SyscallInterceptor {
 	}
 
 	handle(thread: Thread, proceed: () => Outcome): Outcome {
+		const whenSynced = this.#syncing.get(thread);
+		this.#syncing.delete(thread);
 		// A thread that a sync has woken repeats its syscall.
 		const fileCall = thread.isWoken ? undefined : recognizers[thread.call]?.(this.#program, thread);
 		if (fileCall !== undefined) return this.#handleFileCall(thread, fileCall, proceed);
 		const outcome = proceed();
-		if (typeof outcome === 'number' && outcome > 0)
-			for (const send of sendsOf(this.#places, thread, outcome))
-				this.#pass(thread, this.#scanBefore(this.#places.reach(send)));
+		if (typeof outcome !== 'number') return outcome;
+		if (thread.isWoken) whenSynced?.(outcome);
+		for (const send of outcome > 0 ? sendsOf(this.#places, thread, outcome) : []) {
+			const reached = this.#scanBefore(this.#places.reach(send));
+			reached.returned({ bytes: outcome });
+			this.#pass(thread, reached, () => (send.sent === undefined ? {} : { sent: send.sent }));
+		}
 		return outcome;
 	}
 
@@ -72,14 +83,19 @@ export class PlaceWatch implements SyscallInterceptor {
 		if (call !== 'read') this.#scanBefore(reached);
 		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
 		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);
+		const returned = (result: number): void => reached.returned(resultOf(call, result));
+		const pass = (): void => this.#pass(thread, reached, () => this.#argumentsOf(fileCall));
 		if (typeof outcome !== 'function') {
 			// The call is done, waits for its sync, or changes nothing on the disk.
-			this.#pass(thread, reached);
+			if (typeof outcome === 'number') returned(outcome);
+			if (outcome === blocked) this.#syncing.set(thread, returned);
+			pass();
 			return outcome;
 		}
 		return (result) => {
 			const replaced = outcome(result);
-			this.#pass(thread, reached);
+			if (replaced !== blocked) returned(typeof replaced === 'number' ? replaced : result);
+			pass();
 			return replaced;
 		};
 	}
@@ -105,17 +121,38 @@ export class PlaceWatch implements SyscallInterceptor {
 		return reached;
 	}
 
-	#pass(thread: Thread, reached: ReachedPlace): void {
+	#pass(thread: Thread, reached: ReachedPlace, details: () => Partial<SyscallArguments>): void {
 		let isScanned = false;
 		const scanMappings = (): void => {
 			if (!isScanned) this.#program.disk.mappings.scan();
 			isScanned = true;
 		};
-		if (reached.pass({ stack: () => stackOf(thread, this.#program.machine.root), scanMappings })) throw new Frozen();
+		const { root } = this.#program.machine;
+		const isHit = reached.pass({
+			arguments: () => ({ syscall: nameOf.get(thread.call)!, thread: thread.namespacePid, ...details() }),
+			stack: () => stackOf(thread, root),
+			capture: () => captureStack(thread, root, 'syscall'),
+			scanMappings,
+		});
+		if (isHit) throw new Frozen();
+	}
+
+	#argumentsOf({ call, path, from, extent, syncs }: FileCall): Partial<SyscallArguments> {
+		return {
+			path: this.#relative(path),
+			...(from !== undefined && { from: this.#relative(from) }),
+			...extent,
+			...((syncs || call === 'sync') && { syncs: true }),
+		};
 	}
 
 	#relative(path: string): string {
 		const folder = this.#workingFolder;
 		return `${path}/`.startsWith(folder) ? path.slice(folder.length).replace(/\/$/, '') || '.' : path;
 	}
+}
+
+function resultOf(call: PlaceCall, result: number): SyscallResult {
+	if (result >= 0) return call === 'write' || call === 'read' ? { bytes: result } : {};
+	return { error: Object.entries(linux).find(([, errno]) => errno === -result)?.[0] ?? `error ${-result}` };
 }

@@ -44,8 +44,9 @@ export function sendsOf(places: ProgramPlaces, thread: Thread, result: number): 
 	// `sendmmsg` returns a number of messages.
 	const bytes =
 		open.socket instanceof Connection && thread.call !== call.sendmmsg ? lastBytesOf(open.socket, result) : undefined;
-	const send = places.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start, bytes);
-	if (send === undefined) return [];
+	const named = places.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start, bytes);
+	if (named === undefined) return [];
+	const send = { ...named, sent: bytes };
 	return [places.needsTexts ? { ...send, text: { verb: 'sends', text: data.toString() } } : send];
 }
 

@@ -45,7 +45,7 @@ function shortCountOf(space: Space, inode: RegularFile, at: number, length: numb
 /** A buffered write does not touch the disk, so only a write with one of `flags` can fail with `EIO`. */
 function describeWrite(
 	{ disk: { space } }: ProgramState,
-	{ path, inode }: WrittenFile,
+	{ path, inode, kernel }: WrittenFile,
 	at: number,
 	length: number,
 	flags: number,
@@ -56,7 +56,8 @@ function describeWrite(
 	if (inode !== undefined && space.allocated(inode, at, 1) === 0) errors.push('ENOSPC');
 	if (shortCount !== undefined) errors.push('short-write');
 	if ((flags & (O_DSYNC | O_DIRECT)) !== 0) errors.push('EIO');
-	return { call: 'write', path, errors, file: inode, shortCount, syncs: (flags & O_DSYNC) !== 0 };
+	const extent = { length, offset: at, sizeBefore: inode?.size ?? kernel.size };
+	return { call: 'write', path, extent, errors, file: inode, shortCount, syncs: (flags & O_DSYNC) !== 0 };
 }
 
 const singleLength = (tracee: Tracee): number => tracee.arg(2);
@@ -107,7 +108,7 @@ const allocate: Recognizer = (program, thread) => {
 
 const truncate: Recognizer = (program, thread) => {
 	const file = writtenFile(program, thread, thread.tracee.int(0));
-	return file && { call: 'truncate', path: file.path, errors: ['EIO'] };
+	return file && { call: 'truncate', path: file.path, extent: { length: thread.tracee.arg(1) }, errors: ['EIO'] };
 };
 
 /** The syscalls that change an open file. */

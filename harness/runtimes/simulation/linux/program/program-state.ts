@@ -18,6 +18,7 @@ import { Preemption } from '../process/preemption.ts';
 import { type Process, Thread, type Waiting } from '../process/process.ts';
 import { Scheduler } from '../process/scheduler.ts';
 import { WakeupCounter } from '../process/wakeup-counter.ts';
+import { captureStack, type Position } from '../stacks/capture-stack.ts';
 import type { ThreadStalls } from '../stalls/thread-stalls.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
 import { prepareImage } from './prepare-image.ts';
@@ -133,6 +134,13 @@ export class ProgramState {
 	refused({ process }: Thread, what: string, error: ErrnoName): number {
 		this.#unsimulated.add(process, what, error);
 		return -linux[error];
+	}
+
+	/** Tells the observer of the node's places that the thread begins to stall for this many nanoseconds. */
+	stalled(thread: Thread, nanos: number, position: Position): void {
+		if (nanos === 0 || this.interceptor === undefined) return;
+		const capture = () => captureStack(thread, this.machine.root, position);
+		this.host.places?.stalled(thread.namespacePid, nanos, capture);
 	}
 
 	/** Packets that the machine has sent to itself arrive before the program continues, as on Linux. */

@@ -1,6 +1,7 @@
 import type { Tracee } from '../kernel/tracee.ts';
 
 const pageSize = 4096;
+const bytesMax = 1 << 24;
 
 /** Reads the memory of a stopped thread, each page only once. It throws a `RangeError` where the program has no memory. */
 export class MemorySnapshot {
@@ -22,6 +23,17 @@ export class MemorySnapshot {
 
 	byte(address: number): number {
 		return this.#page(address).readUInt8(address % pageSize);
+	}
+
+	bytes(address: number, length: number): Buffer {
+		if (!(length >= 0 && length <= bytesMax)) throw new RangeError(`Cannot read ${length} bytes`);
+		const parts: Buffer[] = [];
+		for (let at = address, end = address + length; at < end; at += parts.at(-1)!.length) {
+			const from = at % pageSize;
+			if (this.#page(at).length < pageSize) throw new RangeError(`There is no memory at ${at}`);
+			parts.push(this.#page(at).subarray(from, from + end - at));
+		}
+		return parts.length === 1 ? parts[0]! : Buffer.concat(parts);
 	}
 
 	/** The Latin-1 string at an address, up to its zero byte or `lengthMax`. */

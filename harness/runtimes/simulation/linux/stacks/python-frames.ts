@@ -1,5 +1,5 @@
-import { basename } from 'node:path';
 import type { MemorySnapshot } from './memory-snapshot.ts';
+import { linesIn39, linesIn310, linesSince311 } from './python-lines.ts';
 
 /** Offsets in the structures of one version of CPython, from its headers. */
 interface Layout {
@@ -10,15 +10,31 @@ interface Layout {
 	readonly toFrame: readonly number[];
 	readonly frame: { readonly previous: number; readonly code: number; readonly instruction: number };
 	readonly code: { readonly file: number; readonly name: number };
-	/** Set from 3.11 on, where the same call has several instructions. Its line is then the label. */
-	readonly lines?: { readonly table: number; readonly first: number; readonly bytecode: number };
-	/** `sizeof(PyASCIIObject)` */
-	readonly text: number;
+	/** From 3.11 on, a frame points to its instruction in `bytecode`. Before, it has an index. */
+	readonly lines: { readonly table: number; readonly first: number; readonly bytecode?: number };
+	/** `sizeof(PyASCIIObject)` and `sizeof(PyCompactUnicodeObject)` */
+	readonly text: readonly [ascii: number, other: number];
 }
 
-const before311 = { heads: [32, 8], threadId: 176, toFrame: [24], code: { file: 104, name: 112 }, text: 48 } as const;
+export interface PythonFrame {
+	readonly function: string;
+	readonly file: string;
+	/** Undefined for an instruction that the compiler has added. */
+	readonly line: number | undefined;
+	/** Set before 3.11. Later, the same call has several instructions. */
+	readonly instruction?: number;
+}
+
+const before311 = {
+	heads: [32, 8],
+	threadId: 176,
+	toFrame: [24],
+	code: { file: 104, name: 112 },
+	lines: { table: 120, first: 40 },
+	text: [48, 72],
+} as const;
 const code = { file: 112, name: 120 };
-const from312 = { frame: { previous: 8, code: 0, instruction: 56 }, code, text: 40 };
+const from312 = { frame: { previous: 8, code: 0, instruction: 56 }, code, text: [40, 56] } as const;
 const layouts: Readonly<Record<number, Layout>> = {
 	9: { ...before311, frame: { previous: 24, code: 32, instruction: 104 } },
 	10: { ...before311, frame: { previous: 24, code: 32, instruction: 96 } },
@@ -29,7 +45,7 @@ const layouts: Readonly<Record<number, Layout>> = {
 		frame: { previous: 48, code: 32, instruction: 56 },
 		code,
 		lines: { table: 136, first: 72, bytecode: 184 },
-		text: 48,
+		text: [48, 72],
 	},
 	12: { ...from312, heads: [40, 72], threadId: 136, toFrame: [56, 0], lines: { table: 136, first: 68, bytecode: 192 } },
 	13: { ...from312, threadId: 152, toFrame: [72], lines: { table: 136, first: 68, bytecode: 200 } },
@@ -39,11 +55,15 @@ const nextThread = 8;
 /** `ob_size` and `ob_sval` of `PyBytesObject`. */
 const bytesObject = { size: 16, content: 32 } as const;
 const threadsMax = 1000;
-const framesMax = 32;
+const framesMax = 100;
+/** Offsets in `PyASCIIObject`. */
+const textObject = { length: 16, state: 32 } as const;
 const nameLengthMax = 512;
 
+export const isKnownPython = (minor: number): boolean => minor in layouts;
+
 /**
- * The interpreter frames of a thread of CPython 3.9 to 3.13, the innermost first: `pack fspack.py:482`.
+ * The interpreter frames of a thread of CPython 3.9 to 3.13, the innermost first.
  *
  * @param runtime the address of `_PyRuntime`
  * @param threadId the thread's `pthread_t`
@@ -53,14 +73,14 @@ export function* pythonFrames(
 	minor: number,
 	runtime: number,
 	threadId: number,
-): Iterable<string> {
+): Iterable<PythonFrame> {
 	const layout = layouts[minor];
 	const state = layout && threadState(memory, layout, runtime, threadId);
 	if (layout === undefined || state === undefined) return;
 	let frame = layout.toFrame.reduce((at, offset) => memory.pointer(at + offset), state);
 	for (let depth = 0; frame !== 0 && depth < framesMax; depth++) {
-		const label = labelOf(memory, layout, frame);
-		if (label !== undefined) yield label;
+		const read = readFrame(memory, minor, layout, frame);
+		if (read !== undefined) yield read;
 		frame = memory.pointer(frame + layout.frame.previous);
 	}
 }
@@ -78,40 +98,30 @@ function threadState(memory: MemorySnapshot, layout: Layout, runtime: number, th
 }
 
 /** Returns undefined for the frames that the interpreter inserts where C calls Python. */
-function labelOf(memory: MemorySnapshot, layout: Layout, frame: number): string | undefined {
+function readFrame(memory: MemorySnapshot, minor: number, layout: Layout, frame: number): PythonFrame | undefined {
 	const code = memory.pointer(frame + layout.frame.code);
 	// The type's name is in `ob_type->tp_name`.
 	if (memory.text(memory.pointer(memory.pointer(code + 8) + 24), 5) !== 'code') return undefined;
-	const textOf = (field: number): string => memory.text(memory.pointer(code + field) + layout.text, nameLengthMax);
-	const [name, file] = [textOf(layout.code.name), basename(textOf(layout.code.file))];
-	if (name === '<interpreter trampoline>') return undefined;
-	const { lines } = layout;
-	if (lines === undefined) return `${name} ${file}+${memory.int(frame + layout.frame.instruction)}`;
-	const index = (memory.pointer(frame + layout.frame.instruction) - code - lines.bytecode) / 2;
-	return `${name} ${file}:${memory.int(code + lines.first) + linesBefore(memory, memory.pointer(code + lines.table), index)}`;
+	const textOf = (field: number): string => readText(memory, layout, memory.pointer(code + field));
+	const names = { function: textOf(layout.code.name), file: textOf(layout.code.file) };
+	if (names.function === '<interpreter trampoline>') return undefined;
+	const { table, first, bytecode } = layout.lines;
+	const object = memory.pointer(code + table);
+	const lines = memory.bytes(object + bytesObject.content, memory.int(object + bytesObject.size));
+	const lineOf = (below: number | undefined) => (below === undefined ? undefined : memory.int(code + first) + below);
+	const at = frame + layout.frame.instruction;
+	if (bytecode !== undefined)
+		return { ...names, line: lineOf(linesSince311(lines, (memory.pointer(at) - code - bytecode) / 2)) };
+	const instruction = memory.int(at);
+	return { ...names, instruction, line: lineOf((minor === 9 ? linesIn39 : linesIn310)(lines, instruction)) };
 }
 
-/** How many lines below the function's first one an instruction is. Source: `Objects/locations.md` of CPython. */
-function linesBefore(memory: MemorySnapshot, table: number, index: number): number {
-	let at = table + bytesObject.content;
-	const end = at + memory.int(table + bytesObject.size);
-	let lines = 0;
-	for (let covered = 0; covered <= index && at < end; ) {
-		const head = memory.byte(at++);
-		const kind = (head >> 3) & 15;
-		covered += (head & 7) + 1;
-		if (kind >= 10 && kind <= 12) lines += kind - 10;
-		if (kind === 13 || kind === 14) lines += signedVarint(memory, at);
-		while (at < end && memory.byte(at) < 0x80) at++;
-	}
-	return lines;
-}
-
-function signedVarint(memory: MemorySnapshot, from: number): number {
-	let value = 0;
-	for (let at = from, hasMore = true; hasMore; at++) {
-		value |= (memory.byte(at) & 0x3f) << (6 * (at - from));
-		hasMore = (memory.byte(at) & 0x40) !== 0;
-	}
-	return value & 1 ? -(value >> 1) : value >> 1;
+/** A compact `str` has 1, 2 or 4 bytes for each character (PEP 393). */
+function readText(memory: MemorySnapshot, { text: [ascii, other] }: Layout, object: number): string {
+	const length = Math.min(memory.int(object + textObject.length), nameLengthMax);
+	const state = memory.byte(object + textObject.state);
+	if ((state & 0x40) !== 0) return memory.bytes(object + ascii, length).toString('latin1');
+	const width = (state >> 2) & 7;
+	const bytes = memory.bytes(object + other, length * width);
+	return String.fromCodePoint(...Array.from({ length }, (_, i) => bytes.readUIntLE(i * width, width)));
 }

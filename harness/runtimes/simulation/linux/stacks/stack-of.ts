@@ -1,3 +1,4 @@
+import { basename } from 'node:path';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import { afterReplaced, replacedSize } from '../fast-path/detour-code.ts';
 import type { Thread } from '../process/process.ts';
@@ -33,7 +34,10 @@ function* framesOf(thread: Thread, code: CodeMap): Iterable<string> {
 	const loaded = code.python(thread.process);
 	if (loaded?.module.python === undefined) return;
 	const { minor, address } = loaded.module.python;
-	yield* pythonFrames(memory, minor, loaded.bias + address, thread.tracee.get(registers.fsBase));
+	for (const frame of pythonFrames(memory, minor, loaded.bias + address, thread.tracee.get(registers.fsBase))) {
+		const position = frame.instruction === undefined ? `:${frame.line}` : `+${frame.instruction}`;
+		yield `${frame.function} ${basename(frame.file)}${position}`;
+	}
 }
 
 /** Ends at the Python interpreter, whose own functions are the same for all callers. */
@@ -54,7 +58,7 @@ function* nativeFrames(thread: Thread, code: CodeMap, memory: MemorySnapshot): I
 }
 
 /** The thread may be in a detour of the fast path, which stands for a `syscall` of the program. */
-function addressAfterSyscall({ tracee, process }: Thread): number {
+export function addressAfterSyscall({ tracee, process }: Thread): number {
 	const rip = tracee.get(registers.rip);
 	for (const [site, detour] of process.sites) if (detour === rip - afterReplaced) return site + replacedSize;
 	return rip;

@@ -31,6 +31,7 @@ export function armBreakpoints({ stalls, threads, host }: ProgramState, thread: 
 export function handleBreakpoint(program: ProgramState, thread: Thread): number | undefined {
 	const after = program.stalls?.hit(thread, takeAlarm);
 	if (after === undefined || after.stallNanos === 0) return after?.signal;
+	program.stalled(thread, after.stallNanos, 'instruction');
 	absorbAlarm(thread);
 	// The fast path does not update this field, so nothing may depend on it.
 	thread.call = -1;

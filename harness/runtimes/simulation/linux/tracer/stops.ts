@@ -235,6 +235,7 @@ function postpone(thread: Thread): number {
 function stalls(program: ProgramState, thread: Thread): boolean {
 	const stall = program.preemption.stallAtCall(thread);
 	if (stall === 0) return false;
+	program.stalled(thread, stall, 'syscall');
 	thread.request = postpone(thread);
 	thread.waiting = { until: program.now + stall };
 	program.scheduler.makeWait(thread);

@@ -86,6 +86,7 @@ export const sleepSyscalls: Handlers = {
 		const isReading = isInVirtualClock(thread.tracee.get(registers.rip));
 		if (isReading) thread.deadline = program.now + program.preemption.stall(thread);
 		else thread.deadline = program.scheduler.hasReady ? program.now : program.now + idleNanos;
+		if (isReading) program.stalled(thread, thread.deadline - program.now, 'clock');
 		return program.block(thread, { until: thread.deadline });
 	},
 };

@@ -1,0 +1,24 @@
+import type { SourceFrame } from './diagnosis.ts';
+
+/**
+ * The frames of a stack that a reader needs, the innermost first: up to `count` frames of the program's own code. Without
+ * such frames, those of its dependencies. Frames of the language's runtime are never shown.
+ */
+export function framesToShow(frames: readonly SourceFrame[] = [], count = 1): readonly SourceFrame[] {
+	const named = frames.filter((frame) => frame.function !== undefined || frame.line !== undefined);
+	const own = named.filter(({ origin }) => origin === undefined);
+	return (own.length > 0 ? own : named.filter(({ origin }) => origin === 'dependency')).slice(0, count);
+}
+
+/**
+ * Names the code that a stack is in: `save (store.py:31)`. With a `count` of 2, its caller follows:
+ * `save (store.py:31) ← put (server.py:12)`. Returns undefined if no frame is worth showing.
+ */
+export function describeStack(frames: readonly SourceFrame[] | undefined, count = 1): string | undefined {
+	return framesToShow(frames, count).map(describeFrame).join(' ← ') || undefined;
+}
+
+function describeFrame({ function: name, file, line, address }: SourceFrame): string {
+	const where = file === undefined ? address : file.replace(/^.*\//, '') + (line === undefined ? '' : `:${line}`);
+	return name !== undefined && where !== undefined ? `${name} (${where})` : (name ?? where ?? '');
+}
