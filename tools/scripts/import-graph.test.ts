@@ -4,7 +4,7 @@ import { basename, dirname, join, normalize } from 'node:path';
 import { expect, it } from 'vitest';
 
 /** The folders of the harness from the bottom up. Each may import those before it. */
-const layers = ['model', 'generator', 'histories', 'runtimes', 'controller', 'options', 'campaign', 'cli'].map(
+const layers = ['model', 'wire', 'generator', 'histories', 'runtimes', 'controller', 'options', 'campaign', 'cli'].map(
 	(name) => `harness/${name}`,
 );
 const upwards = `Imports go down: ${layers.toReversed().join(', ')}. Take systems, nemeses, checkers and reports from the Registry that is passed in.`;
@@ -18,7 +18,7 @@ const walls: readonly (readonly [folder: string, allowed: readonly string[], rem
 	],
 	['nemeses', ['harness/model'], 'A nemesis chooses a fault and does nothing itself.'],
 	['checkers', ['harness/model', 'node:'], 'A checker turns a history into a verdict.'],
-	['reports', ['harness/model', 'node:'], 'A report turns a verdict and a history into a page.'],
+	['reports', ['harness/model', 'harness/wire', 'node:'], 'A report turns a verdict and a history into a page.'],
 	['harness/histories', ['harness/model', 'node:'], 'A reader of histories needs only the model.'],
 	['harness/runtimes', ['harness/model', 'node:'], 'A runtime knows nothing of tests.'],
 	...layers.map((layer, index) => [layer, [...layers.slice(0, index), 'node:'], upwards] as const),

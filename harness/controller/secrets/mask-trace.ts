@@ -1,4 +1,5 @@
 import { hasSecrets, isSecretName, maskChunk, maskData, maskText } from '../../model/index.ts';
+import { maskPattern } from '../../wire/tcp-stream.ts';
 
 /** Masks the lines of a trace, including the bytes of packets and of writes to files. The trace hash is computed from the real bytes. */
 export function* maskTrace(lines: Iterable<string>): Generator<string> {
@@ -30,10 +31,24 @@ function hasPayload(value: unknown): value is Payload {
 
 function maskPayload(payload: Payload): Payload {
 	const { text, base64 = '', ...others } = payload;
-	const chunk = maskChunk(text ?? Buffer.from(base64, 'base64').toString('latin1'));
+	const original = text ?? Buffer.from(base64, 'base64').toString('latin1');
+	const chunk = maskChunk(original);
 	const bytes = 'window' in payload ? maskCredentials(chunk) : chunk;
 	const masked = text === undefined ? { base64: Buffer.from(bytes, 'latin1').toString('base64') } : { text: bytes };
-	return { ...maskData(others), ...masked };
+	const hasMasks = 'seq' in payload && bytes !== original;
+	return { ...maskData(others), ...masked, ...(hasMasks && { masked: maskedLengths(original, bytes) }) };
+}
+
+/** The number of bytes that each mask has replaced. Without them, a reader could not find the following messages of a stream. */
+function maskedLengths(original: string, masked: string): readonly number[] {
+	const [first = '', ...following] = masked.split(maskPattern);
+	let offset = first.length;
+	return following.map((kept, i) => {
+		const start = i === following.length - 1 ? original.length - kept.length : original.indexOf(kept, offset + 1);
+		const length = Math.max(0, start - offset);
+		offset += length + kept.length;
+		return length;
+	});
 }
 
 /**
