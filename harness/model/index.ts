@@ -207,12 +207,13 @@ export {
 } from './run/campaign-outcome.ts';
 export type {
 	Confirmation,
-	Conversation,
 	Diagnosis,
 	DiagnosisStep,
-	Exchange,
 	FileLoss,
 	LikelyCause,
+	Overlap,
+	OverlapSide,
+	OverlapStep,
 	SourceFrame,
 	TracedCall,
 	TracedStall,

@@ -7,7 +7,8 @@ export interface Conversation {
 	readonly from: string;
 	readonly to: string;
 	/** The client's end of the connection: `10.0.0.2:41832`. */
-	readonly connection: string;
+	readonly clientAddress: string;
+	readonly serverAddress: string;
 	readonly protocol: Protocol;
 	readonly exchanges: readonly Exchange[];
 }
@@ -25,6 +26,8 @@ export interface Exchange {
 export interface Message {
 	/** `UPDATE items SET stock = 4 WHERE id = 1` */
 	readonly text: string;
+	/** The TCP sequence number of its first byte. */
+	readonly seq: number;
 	/** When its first byte was sent. */
 	readonly sentAt: number;
 	/** When its last byte reached the other machine; null if it never did. */

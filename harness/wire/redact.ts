@@ -12,7 +12,10 @@ const publicKey = /^((idempotency|primary|foreign|cache|sort|partition|lock)[_-]
 /** Whether a field, a column or a key has the name of a password or a token. */
 export function namesSecret(name: string): boolean {
 	if (publicKey.test(name)) return false;
-	return isSecretName(name) || /^(jwt|identified|authorization|cookie|sid|otp|pin|salt|signature)$|^sess(ion)?([_-]?id)?$/i.test(name);
+	return (
+		isSecretName(name) ||
+		/^(jwt|identified|authorization|cookie|sid|otp|pin|salt|signature)$|^sess(ion)?([_-]?id)?$/i.test(name)
+	);
 }
 
 /** Whether any word of a text `namesSecret`. */

@@ -28,6 +28,8 @@ type Progress = readonly { readonly end: number; readonly time: number }[];
 /** The bytes of one direction of a connection. */
 export interface AssembledStream {
 	readonly bytes: Buffer;
+	/** The sequence number of the first byte. */
+	readonly seq: number;
 	/** Whether the sender has closed the stream after these bytes. */
 	readonly isClosed: boolean;
 	/** When the byte at this offset was first sent. */
@@ -64,6 +66,7 @@ export class TcpStream {
 			if (segment.start < bytes.length) segment.bytes.copy(bytes, segment.start);
 		return {
 			bytes,
+			seq: this.firstSeq + 1,
 			isClosed: this.#length === bytes.length,
 			sentAt: (offset) => timeOf(sending, offset) ?? 0,
 			arrivedAt: (offset) => timeOf(arriving, offset) ?? null,

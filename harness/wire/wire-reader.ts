@@ -90,7 +90,14 @@ function decode({ from, to, syn, requests, responses }: Connection, conversation
 	try {
 		for (const decoded of decoder.decode(client.bytes, server.bytes, server.isClosed)) {
 			if (exchanges.push(exchangeOf(decoded, client, server)) === 1)
-				conversations.push({ from, to, connection: syn.from, protocol: decoder.protocol, exchanges });
+				conversations.push({
+					from,
+					to,
+					clientAddress: syn.from,
+					serverAddress: syn.to,
+					protocol: decoder.protocol,
+					exchanges,
+				});
 			if (!decoded.continues) exchanges = [];
 		}
 		return true;
@@ -113,5 +120,10 @@ function exchangeOf(
 }
 
 function messageOf({ text, start, end }: Span, stream: AssembledStream): Message {
-	return { text: forDisplay(text), sentAt: stream.sentAt(start), arrivedAt: stream.arrivedAt(end - 1) };
+	return {
+		text: forDisplay(text),
+		seq: stream.seq + start,
+		sentAt: stream.sentAt(start),
+		arrivedAt: stream.arrivedAt(end - 1),
+	};
 }

@@ -1,17 +1,17 @@
 import { Chalk, type ChalkInstance } from 'chalk';
-import type { Conversation, Diagnosis, DiagnosisStep, Exchange, FileLoss } from '../../harness/model/index.ts';
-import { countOf } from '../../harness/model/support/words.ts';
+import type { Diagnosis, DiagnosisStep, FileLoss } from '../../harness/model/index.ts';
 import { formatSeconds } from '../text/format.ts';
 import { escapeControl, legible, shorten } from '../text/format-value.ts';
 import { stackLabel } from '../text/stack-label.ts';
 import { wrap } from '../text/wrap.ts';
 import { confirmationText } from '../verdict/conclusions.ts';
+import { sideBySide } from './side-by-side.ts';
 import type { TerminalOptions } from './terminal-options.ts';
 
 /** The maximum length of a text, in characters. */
 const textMax = 1_000;
-/** The report shows all files, differences and requests. */
-const [filesMax, differenceLinesMax, exchangesMax] = [2, 6, 12];
+/** The report shows all files and differences. */
+const [filesMax, differenceLinesMax] = [2, 6];
 /** Stacks start in this column, unless the text before them is longer. */
 const stackColumn = 58;
 
@@ -25,7 +25,7 @@ export function diagnosisLines(diagnosis: Diagnosis, { color, width = 100 }: Ter
 		steps.flatMap((step) => stepLines(step, chalk, width)),
 		rest.map((line) => legible(line, textMax)),
 		conclusionLines(diagnosis, chalk, width),
-		...overlapping.map((conversation) => conversationLines(conversation, chalk, width)),
+		overlapping === undefined ? [] : sideBySide(overlapping, chalk, width),
 		...files.slice(0, filesMax).map((file) => fileLines(file, chalk, width)),
 		gaps.flatMap((gap) => paragraph(gap, width)).map((line) => chalk.dim(line)),
 	];
@@ -56,21 +56,6 @@ function conclusionLines({ likelyCause, confirmation }: Diagnosis, chalk: ChalkI
 		...(confirmation ? paragraph(confirmationText(confirmation), width) : []),
 		...(confirmation?.folder ? [`  script and bug report: ${escapeControl(confirmation.folder)}`] : []),
 	];
-}
-
-function conversationLines({ from, to, exchanges }: Conversation, chalk: ChalkInstance, width: number): string[] {
-	const hidden = exchanges.length - exchangesMax;
-	return [
-		escapeControl(`${from} to ${to}:`),
-		...exchanges
-			.slice(0, exchangesMax)
-			.flatMap((exchange) => stepLines({ ...exchange, text: exchangeText(exchange) }, chalk, width)),
-		...(hidden > 0 ? [chalk.dim(`  … and ${countOf(hidden, 'more request')}: see the report`)] : []),
-	];
-}
-
-function exchangeText({ request, response }: Exchange): string {
-	return `${shorten(request, 240)} → ${response === undefined ? 'no answer' : shorten(response.text, 80)}`;
 }
 
 function fileLines({ node, path, time, difference }: FileLoss, chalk: ChalkInstance, width: number): string[] {

@@ -8,7 +8,7 @@ export class Draft {
 
 	/** @param signal aborts when the budget ends or the user interrupts the command */
 	constructor(begin: Pick<Diagnosis, 'headline' | 'traceHash'>, signal: AbortSignal) {
-		this.#diagnosis = { ...begin, steps: [], files: [], overlapping: [], gaps: [] };
+		this.#diagnosis = { ...begin, steps: [], files: [], gaps: [] };
 		this.#signal = signal;
 	}
 

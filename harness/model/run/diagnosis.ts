@@ -15,8 +15,8 @@ export interface Diagnosis {
 	readonly steps: readonly DiagnosisStep[];
 	/** What crashes took from files. */
 	readonly files: readonly FileLoss[];
-	/** The transactions or requests that raced, to be shown side by side. Empty unless the anomaly is a race. */
-	readonly overlapping: readonly Conversation[];
+	/** Absent unless the anomaly is a race or a doubled effect. */
+	readonly overlapping?: Overlap;
 	/** A known mistake that the calls match. */
 	readonly likelyCause?: LikelyCause;
 	/** What the diagnosis lacks and why, one sentence each: `server has no debug information, so lines are missing.` */
@@ -112,26 +112,30 @@ export interface LikelyCause {
 	readonly frames?: readonly SourceFrame[];
 }
 
-/** Consecutive requests on one connection: a transaction, or a single request. */
-export interface Conversation {
-	readonly from: string;
-	readonly to: string;
-	/** The client's end of the connection: `10.0.0.2:41832`. */
-	readonly connection: string;
-	readonly protocol: 'http' | 'postgresql' | 'mysql' | 'redis';
-	readonly exchanges: readonly Exchange[];
+/** Two transactions or requests that raced, or that had the same effect twice. Reports show them side by side. */
+export interface Overlap {
+	/** What the two have to do with each other, as a sentence. */
+	readonly summary: string;
+	readonly sides: readonly [OverlapSide, OverlapSide];
 }
 
-/** A request and its response, in words. Times are nanoseconds since the start of the run. */
-export interface Exchange {
+export interface OverlapSide {
+	/** Who did it: `client 1 → api`. */
+	readonly title: string;
+	/** In order of time. */
+	readonly steps: readonly OverlapStep[];
+}
+
+/** A request, a statement, a call on a file, or a stall. */
+export interface OverlapStep {
+	/** Nanoseconds since the start of the run. */
 	readonly time: number;
 	/** `UPDATE items SET stock = 4 WHERE id = 1` */
-	readonly request: string;
-	/** The request without its identifiers and values: `POST /orders/{id}`. */
-	readonly route: string;
-	/** Absent if no response was sent. */
-	readonly response?: { readonly time: number; readonly text: string; readonly isError: boolean };
-	/** The stack of the thread that sent the request. */
+	readonly text: string;
+	/** The response, or what became of it: `1 row`, `no answer`. */
+	readonly result?: string;
+	/** Set for the steps that the summary is about. */
+	readonly isDecisive?: true;
 	readonly frames?: readonly SourceFrame[];
 }
 

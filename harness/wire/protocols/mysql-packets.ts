@@ -53,7 +53,11 @@ export function stringIn(cursor: Cursor): SqlValue {
 export function columnIn(cursor: Cursor): Column {
 	const name = cursor.list(6, () => stringIn(cursor))[4];
 	const fixed = cursor.rest().subarray(-12);
-	return { name: typeof name === 'string' ? name : '?', code: fixed.readUInt8(6), isUnsigned: (fixed.readUInt8(7) & 0x20) !== 0 };
+	return {
+		name: typeof name === 'string' ? name : '?',
+		code: fixed.readUInt8(6),
+		isUnsigned: (fixed.readUInt8(7) & 0x20) !== 0,
+	};
 }
 
 /** The sizes of integers, by the code of their type. */

@@ -1,6 +1,14 @@
 import { countOf } from '../../model/support/words.ts';
 import { Cursor, type DecodedResponse, undecodable } from './decoder.ts';
-import { binaryValueIn, type Column, columnIn, hasBit, integerIn, type MysqlPacket, stringIn } from './mysql-packets.ts';
+import {
+	binaryValueIn,
+	type Column,
+	columnIn,
+	hasBit,
+	integerIn,
+	type MysqlPacket,
+	stringIn,
+} from './mysql-packets.ts';
 import { rowsMax, type SqlValue, type Statement } from './sql.ts';
 
 const markers = { ok: 0, eof: 0xfe, error: 0xff } as const;
@@ -51,7 +59,8 @@ export class MysqlResponses {
 		return this.#attempt(() => {
 			const first = this.#first();
 			const texts = [this.#result(first, statement, prepared)];
-			while ((this.#status & statusFlags.moreResults) !== 0) texts.push(this.#result(this.#next(), statement, prepared));
+			while ((this.#status & statusFlags.moreResults) !== 0)
+				texts.push(this.#result(this.#next(), statement, prepared));
 			const { body, end } = this.#last ?? first;
 			return { text: texts.join('; '), start: first.start, end, isError: body[0] === markers.error };
 		});

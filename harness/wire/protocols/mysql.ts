@@ -1,5 +1,13 @@
 import { Cursor, type DecodedExchange, type DecodedResponse, type Decoder, undecodable } from './decoder.ts';
-import { binaryValueIn, hasBit, integerIn, type MysqlPacket, packetsOf, stringIn, type ValueType } from './mysql-packets.ts';
+import {
+	binaryValueIn,
+	hasBit,
+	integerIn,
+	type MysqlPacket,
+	packetsOf,
+	stringIn,
+	type ValueType,
+} from './mysql-packets.ts';
 import { type Capabilities, MysqlResponses, type PreparedShape } from './mysql-responses.ts';
 import { type SqlValue, Statement } from './sql.ts';
 
@@ -28,7 +36,10 @@ const lastStatementId = 0xffff_ffff;
 export const mysql: Decoder = {
 	protocol: 'mysql',
 	recognizes: (client, server) =>
-		client[3] === 1 && server[3] === 0 && server[4] === protocolVersion && /^\d+\.\d+/.test(server.toString('latin1', 5, 12)),
+		client[3] === 1 &&
+		server[3] === 0 &&
+		server[4] === protocolVersion &&
+		/^\d+\.\d+/.test(server.toString('latin1', 5, 12)),
 	*decode(client, server) {
 		const [requests, replies] = [packetsOf(client), packetsOf(server)];
 		const [login, greeting] = [requests.next().value, replies.next().value];

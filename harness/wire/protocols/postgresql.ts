@@ -176,7 +176,9 @@ class Session {
 			if (type === 'Z') return { status: body.toString() };
 			if (type === 'T') prepared.columns = columnsIn(new Cursor(body));
 			if (type === 'D' && ++count <= rowsMax)
-				first.push(fieldsIn(new Cursor(body)).map((one, i) => valueOfField(one, isBinary(i), prepared.columns[i]?.type)));
+				first.push(
+					fieldsIn(new Cursor(body)).map((one, i) => valueOfField(one, isBinary(i), prepared.columns[i]?.type)),
+				);
 			if (!'CIs'.includes(type)) continue;
 			const tag = type === 'C' ? new Cursor(body).string() : '';
 			const rows = { columns: prepared.columns.map(({ name }) => name), first, count };

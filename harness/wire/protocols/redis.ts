@@ -45,7 +45,10 @@ function* decode(client: Buffer, server: Buffer): Iterable<DecodedExchange> {
 }
 
 /** Hides what follows the name of a secret: in `AUTH x`, `CONFIG SET requirepass x`, `HSET u password x` and `SET token:x 1`. */
-function withoutSecrets(name: string, words: readonly string[]): { readonly words: readonly string[]; readonly isSecret: boolean } {
+function withoutSecrets(
+	name: string,
+	words: readonly string[],
+): { readonly words: readonly string[]; readonly isSecret: boolean } {
 	if (['AUTH', 'ACL'].includes(name)) return { words: [hidden], isSecret: true };
 	const isName = (word: string): boolean => /^[\w:.{}-]+$/.test(word) && mentionsSecret(word);
 	const index = words.findIndex(isName);
@@ -66,7 +69,8 @@ function describe(value: Value, isSecret: boolean): string {
 	const { type, content } = value;
 	if (content === null) return 'nil';
 	if (Buffer.isBuffer(content)) {
-		if (isSecret && !'+:'.includes(type)) return type === '-' ? `${content.toString().split(' ', 1)} ${hidden}` : hidden;
+		if (isSecret && type !== ':' && !/^(OK|QUEUED)$/.test(content.toString()))
+			return type === '-' ? `${content.toString().split(' ', 1)} ${hidden}` : hidden;
 		return '+-!'.includes(type) ? content.toString() : wordOf(value);
 	}
 	const shown = content.slice(0, itemsMax).map((item, i) => {

@@ -1,6 +1,8 @@
 import { hidden, mentionsSecret } from '../redact.ts';
 import { sizeOf, textOf } from './decoder.ts';
 
+type Dialect = 'postgresql' | 'mysql';
+
 /** A parameter or a field of a row. A buffer is binary data. */
 export type SqlValue = string | Buffer | null;
 
@@ -17,11 +19,10 @@ export const rowsMax = 3;
 const selectListMax = 80;
 
 /** Comments and quoted parts, in which a placeholder means nothing, and then the placeholders. */
-const tokens = {
-	postgresql:
-		/--[^\n]*|\/\*.*?\*\/|\b[Ee]'(?:[^'\\]|\\.|'')*'|'(?:[^']|'')*'|\$(\w*)\$.*?\$\1\$|"[^"]*"|\$\d+/gs,
+const tokens: Readonly<Record<Dialect, RegExp>> = {
+	postgresql: /--[^\n]*|\/\*.*?\*\/|\b[Ee]'(?:[^'\\]|\\.|'')*'|'(?:[^']|'')*'|\$(\w*)\$.*?\$\1\$|"[^"]*"|\$\d+/gs,
 	mysql: /(?:-- |#)[^\n]*|\/\*(?!!).*?\*\/|'(?:[^'\\]|\\.|'')*'|"(?:[^"\\]|\\.)*"|`[^`]*`|\?/gs,
-} as const;
+};
 /** A regular expression could overflow the stack on longer statements. */
 const statementMax = 20_000;
 
@@ -32,7 +33,7 @@ export class Statement {
 	readonly route: string;
 	readonly #isSecret: boolean;
 
-	constructor(dialect: keyof typeof tokens, sql: string, parameters: readonly SqlValue[] = []) {
+	constructor(dialect: Dialect, sql: string, parameters: readonly SqlValue[] = []) {
 		const start = sql.slice(0, statementMax);
 		this.#isSecret = mentionsSecret(start);
 		let position = 0;

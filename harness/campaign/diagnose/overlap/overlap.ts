@@ -1,0 +1,81 @@
+import type {
+	Anomaly,
+	Diagnosis,
+	FaultEvent,
+	FaultKind,
+	RunRecord,
+	TracedCall,
+	TracedStall,
+} from '../../../model/index.ts';
+import type { Conversation } from '../../../wire/conversation.ts';
+import { wireOf } from '../../../wire/wire-reader.ts';
+import { concurrentChanges, type Pair, staleWrite } from './races.ts';
+import { repeatedEffect } from './repetitions.ts';
+import { sideOf } from './sides.ts';
+import { Suspects } from './suspects.ts';
+import { type Task, tasksOf } from './tasks.ts';
+import { Threads } from './threads.ts';
+
+/** A run with its trace, and with the calls of its programs. */
+export interface ObservedRun {
+	readonly record: Pick<RunRecord, 'history' | 'faults' | 'trace'>;
+	readonly calls: readonly TracedCall[];
+	readonly stalls: readonly TracedStall[];
+}
+
+const doubledKinds = /^doubled-|^(invented|impossible)-value$/;
+const raceKinds =
+	/^(lost(-update|-write|-element)?|oversold|deleted-object|duplicate.*|wrong-(sum|total)|negative-balance|not-conserved|nonlinearizable|impossible-answers|G[012-].*)$/;
+/** These faults change only the timing, so they cannot lose a change by themselves. */
+const timingFaults: ReadonlySet<FaultKind> = new Set([
+	'pause',
+	'delay',
+	'disk-slow',
+	'burst',
+	'client-slow',
+	'connection-split',
+]);
+
+/**
+ * Finds the two transactions or requests behind a race or a doubled effect.
+ *
+ * @param faults the faults that the anomaly needs. Default: all faults of the run.
+ */
+export function overlapOf(
+	anomaly: Anomaly,
+	{ record, calls, stalls }: ObservedRun,
+	faults: readonly FaultEvent[] = record.faults,
+): Partial<Diagnosis> {
+	const kind = anomaly.kind ?? anomaly.type;
+	if (record.trace === undefined || !(doubledKinds.test(kind) || raceKinds.test(kind))) return {};
+	const suspects = new Suspects(anomaly, record.history);
+	const isOnlyTiming = faults.every(
+		(one) => one.type !== 'inject' || one.time > suspects.time || timingFaults.has(one.fault.kind),
+	);
+	const { conversations, undecoded } = wireOf(record.trace());
+	const threads = new Threads(conversations, calls);
+	const tasks = tasksOf(conversations, (outgoing) => servedBy(outgoing, threads));
+	const pair = doubledKinds.test(kind)
+		? repeatedEffect(tasks, suspects, anomaly)
+		: raceOf(tasks, suspects, isOnlyTiming);
+	if (pair === undefined) return {};
+	const sideFor = (task: Task) => sideOf(task, pair.decisive, { threads, calls, stalls });
+	const gap = `The connections to ${undecoded.join(', ')} are encrypted or use an unknown protocol, so their requests are missing.`;
+	return {
+		overlapping: { summary: pair.summary, sides: [sideFor(pair.tasks[0]), sideFor(pair.tasks[1])] },
+		gaps: undecoded.length === 0 ? [] : [gap],
+	};
+}
+
+/** If a fault can explain the anomaly, an overlap needs statements that show the race, and an operation of the proof. */
+function raceOf(tasks: readonly Task[], suspects: Suspects, isOnlyTiming: boolean): Pair | undefined {
+	const pair = staleWrite(tasks, suspects);
+	if (isOnlyTiming) return pair ?? concurrentChanges(tasks, suspects);
+	return suspects.isInProof(suspects.operationOf(pair?.tasks[0].request)) ? pair : undefined;
+}
+
+function servedBy(outgoing: Conversation, threads: Threads): Conversation | undefined {
+	const call = threads.callOf(outgoing, outgoing.exchanges[0]!.request);
+	const request = call && threads.requestOf(call);
+	return request && threads.isDedicated(request) ? request : undefined;
+}
