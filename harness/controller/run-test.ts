@@ -21,6 +21,7 @@ import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import type { Clock, Cluster } from '../runtimes/cluster.ts';
 import { claimOwnException, withBugReport } from '../runtimes/defect.ts';
 import type { Deployment, SimulationSettings, StateObserver } from '../runtimes/deployment.ts';
+import type { DiskObserver } from '../runtimes/disk-observer.ts';
 import type { PlaceObserver } from '../runtimes/place-observer.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
 import { EventStarvedError, RuntimeError } from '../runtimes/runtime-error.ts';
@@ -64,6 +65,8 @@ export interface RunEnvironment {
 	readonly stateObserver?: StateObserver;
 	/** Sees the places that the programs reach. Simulation only. */
 	readonly placeObserver?: PlaceObserver;
+	/** Sees the disks of Linux programs, and can change what a crash leaves. Simulation only. @internal */
+	readonly diskObserver?: DiskObserver;
 	/** Returns the library call that replays a run, if the command line cannot name its parts. */
 	readonly callOf?: ((options: TestOptions) => string) | undefined;
 	/** Ends the run early. The promise rejects with an `AbortedError` after all nodes were removed. */
@@ -311,7 +314,7 @@ async function locateLoop(
 /** A control run leaves only its history in the run's folder. */
 function controlRuns(
 	test: PreparedTest,
-	{ stateObserver: _, placeObserver: __, ...environment }: RunEnvironment,
+	{ stateObserver: _, placeObserver: __, diskObserver: ___, ...environment }: RunEnvironment,
 	folder: RunFolder | undefined,
 	limits: EventLimits,
 ): ControlRunEnvironment {
@@ -330,7 +333,7 @@ async function repeatRun(
 	limits: EventLimits,
 	{ signal, onDeployed }: ReplayInspection = {},
 ): Promise<void> {
-	const { stateObserver: _, placeObserver: __, ...unobserved } = environment;
+	const { stateObserver: _, placeObserver: __, diskObserver: ___, ...unobserved } = environment;
 	const plan = planTest(test, environment.schedule);
 	// Without an assertion log, assertion lines would become trace events.
 	const assertions = new AssertionLog([], () => 0);
@@ -384,7 +387,7 @@ const recoveryBusyMsMax = 300;
 export async function deploy(
 	test: PreparedTest,
 	plan: TestPlan,
-	{ runtime, registry, checkers, stateObserver, placeObserver, schedule, signal }: RunEnvironment,
+	{ runtime, registry, checkers, stateObserver, placeObserver, diskObserver, schedule, signal }: RunEnvironment,
 	folder: RunFolder | undefined,
 	{ assertions, ...settings }: SimulationSettings & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
@@ -407,6 +410,7 @@ export async function deploy(
 		...(recoveryLimitMs !== undefined && { recoveryLimitMs }),
 		simulation: {
 			placeObserver,
+			diskObserver,
 			...(options.steps !== undefined && { pollsEachStart: true, recoveryBusyMsMax }),
 			// A benchmark has its own schedule, and stalls would distort its figures.
 			withoutStalls: options.steps !== undefined || schedule !== undefined,

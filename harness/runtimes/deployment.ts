@@ -17,6 +17,7 @@ import {
 	type System,
 } from '../model/index.ts';
 import type { Cluster } from './cluster.ts';
+import type { DiskObserver } from './disk-observer.ts';
 import type { CrashState, PlaceObserver } from './place-observer.ts';
 
 /** What a runtime needs to start the nodes of one run. */
@@ -64,6 +65,7 @@ export interface SimulationSettings {
 	readonly invariants?: readonly Invariant[] | undefined;
 	readonly stateObserver?: StateObserver | undefined;
 	readonly placeObserver?: PlaceObserver | undefined;
+	readonly diskObserver?: DiskObserver | undefined;
 	/** Called before any node starts, to arm faults. Until `deploy` returns, only differences of `clock.now()` are valid. */
 	readonly beforeFirstStart?: ((cluster: Cluster) => void) | undefined;
 	/** The disk with which the only node starts, instead of its initial files. Its first start is then a recovery. */

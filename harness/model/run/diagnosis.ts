@@ -102,6 +102,8 @@ export interface FileLoss {
 	readonly difference: readonly string[];
 	/** The file systems that can leave this state. */
 	readonly fileSystems: readonly string[];
+	/** Set if a repetition of the run has shown that the anomaly depends on this change. */
+	readonly isDecisive?: true;
 }
 
 /** A known mistake that the calls of a run match. It is not proven to be the cause. */

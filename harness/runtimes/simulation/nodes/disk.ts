@@ -31,6 +31,8 @@ export interface DiskEnvironment {
 	readonly hasOwnFiles: boolean;
 	/** Set if the records are the files of a Linux program. */
 	readonly pageCache?: PageCacheOptions | undefined;
+	/** Set if a `DiskObserver` watches. */
+	readonly watch?: DiskWatch | undefined;
 	syncBegan?(): void;
 	/** Runs the task later, unless the node crashes before. */
 	schedule(delayNanos: number, task: () => void): void;
@@ -40,6 +42,13 @@ export interface DiskEnvironment {
 		file: string,
 		detail: JsonValue,
 	): JsonValue;
+}
+
+/** The calls of a `DiskObserver` for one node. */
+export interface DiskWatch {
+	appended(file: string, record: JsonValue): void;
+	dropped(file: string, records: readonly JsonValue[]): void;
+	syncs(file: string | undefined): ((hasFailed: boolean) => void) | undefined;
 }
 
 interface RunningSync extends Sync {
@@ -150,6 +159,7 @@ export class SimulatedDisk implements Storage {
 		const upTo = this.#unsynced.next;
 		const which = covered.files?.join(',') ?? '';
 		this.#environment.record('sync', which, upTo);
+		const ended = this.#environment.watch?.syncs(covered.files?.[0]);
 		const complete = (): void => {
 			this.#writeBack();
 			const refusal = sync.fails ? new DiskError('EIO: a write failed') : this.#refusal(sync);
@@ -157,6 +167,7 @@ export class SimulatedDisk implements Storage {
 			if (refusal === undefined) this.#complete(sync);
 			else this.#stale.add(this.#unsynced.fail(sync));
 			this.#environment.record(refusal === undefined ? 'synced' : 'lost', which, refusal?.message ?? upTo);
+			ended?.(refusal !== undefined);
 			if (refusal === undefined) then();
 			else refused?.(refusal.reason);
 		};
@@ -229,6 +240,19 @@ export class SimulatedDisk implements Storage {
 		this.#writeBack();
 		const { writes, fileSystems } = this.#unsynced.preview(this.#condition.losesSyncs ? 'lost' : crash, this.#syncs);
 		return crashStateOf(this.#durableAfter(writes), fileSystems);
+	}
+
+	/** A copy of the records that a program sees. */
+	records(): CrashState['records'] {
+		return Object.fromEntries([...this.#visible].map(([file, records]) => [file, [...records]]));
+	}
+
+	/** Call it while the node is down. The machine reboots, and finds these records. */
+	replaceRecords(files: CrashState['records']): void {
+		this.#unsynced.complete({ upTo: this.#unsynced.next });
+		this.#durable.clear();
+		for (const [file, records] of Object.entries(files)) this.#durable.set(file, [...records]);
+		this.#forget();
 	}
 
 	/** The input of the crash model of a Linux program at this moment: see `outcomeOf`. */
@@ -319,6 +343,8 @@ export class SimulatedDisk implements Storage {
 	}
 
 	#write(write: Write): void {
+		if (write.kind === 'append') this.#environment.watch?.appended(write.file, write.record);
+		if (write.kind === 'remove') this.#environment.watch?.dropped(write.file, this.#visible.get(write.file) ?? []);
 		for (const dropped of this.#stale.dirtiedBy(write)) this.#unsynced.add(dropped);
 		this.#unsynced.add(write);
 		apply(write, this.#visible);

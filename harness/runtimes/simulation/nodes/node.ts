@@ -40,6 +40,7 @@ import type { DiskRecords } from '../os/files/snapshot.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { TraceKind, TraceLabel } from '../trace/trace-label.ts';
 import { type DiskEnvironment, SimulatedDisk } from './disk.ts';
+import type { ObservedDisks } from './observed-disks.ts';
 import { SyncWatch } from './sync-watch.ts';
 
 export interface NodeEnvironment {
@@ -65,6 +66,8 @@ export interface NodeEnvironment {
 	readonly setup: MessageBody | undefined;
 	/** Set if the nodes run Linux programs. */
 	readonly pageCache?: DiskEnvironment['pageCache'];
+	/** Set if the disks are observed. */
+	readonly disks?: ObservedDisks | undefined;
 	/** The initial content of a node's disk. */
 	firstRecords?(node: NodeId): DiskRecords | undefined;
 }
@@ -120,6 +123,7 @@ export class SimulatedNode {
 			options: environment.options,
 			hasOwnFiles: environment.hasOwnFiles,
 			pageCache: environment.pageCache,
+			watch: environment.disks?.watchOf(id),
 			syncBegan: () => this.syncs.began(environment.now()),
 			random: environment.draws.random(`disk:${id}`),
 			schedule: (delay, task) => schedule(environment.now() + delay, task),
@@ -154,7 +158,9 @@ export class SimulatedNode {
 		const receive = isPowerFailure ? undefined : this.#program?.killed?.();
 		if (!isPowerFailure) this.disk.finishSyncs();
 		this.#die();
+		const crashed = this.#environment.disks?.beforeCrash(this.id, this.disk);
 		const fileSystems = isPowerFailure ? this.disk.crash(unsynced, outcome) : undefined;
+		crashed?.(isPowerFailure, fileSystems);
 		if (receive !== undefined) this.#environment.network.attach(this.id, receive);
 		return fileSystems;
 	}

@@ -49,6 +49,8 @@ export interface PlacesEnvironment {
 	callListener(): ((node: NodeId, call: CallText) => void) | undefined;
 	/** The fault has reached its place. The program is still in its syscall. */
 	strike(waiting: WaitingFault): void;
+	/** See `DiskObserver`. */
+	postponesCrash(): boolean;
 	/** Ends the run after the current event. */
 	abort(error: Error): void;
 }
@@ -64,6 +66,8 @@ export class NodePlaces implements ProgramPlaces {
 	readonly #requests = new Set<string>();
 	readonly #counts = new Map<string, number>();
 	readonly #messages: ProgramCall[] = [];
+	/** The crashes that strike after the next answer. */
+	readonly #postponed: (() => void)[] = [];
 
 	constructor(id: NodeId, environment: PlacesEnvironment) {
 		this.#id = id;
@@ -75,7 +79,7 @@ export class NodePlaces implements ProgramPlaces {
 	}
 
 	get isWatched(): boolean {
-		return this.#environment.observer !== undefined || !this.armed.isEmpty || this.needsTexts;
+		return this.#environment.observer !== undefined || !this.armed.isEmpty || this.#postponed.length > 0 || this.needsTexts;
 	}
 
 	get needsTexts(): boolean {
@@ -153,8 +157,11 @@ export class NodePlaces implements ProgramPlaces {
 		const pass = (site: CallSite): boolean => {
 			this.#show(place, occurrence, call, site, result);
 			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));
-			for (const crash of crashes) this.#environment.strike(crash);
-			return crashes.length > 0;
+			const strikes = crashes.map((crash) => () => this.#environment.strike(crash));
+			if (strikes.length > 0 && this.#environment.postponesCrash()) this.#postponed.push(...strikes.splice(0));
+			if (call.call === 'answer') strikes.push(...this.#postponed.splice(0));
+			for (const strike of strikes) strike();
+			return strikes.length > 0;
 		};
 		return { occurrence, error: this.#errorAmong(due, call), pass, returned };
 	}
@@ -162,6 +169,11 @@ export class NodePlaces implements ProgramPlaces {
 	stalled(thread: number, nanos: number, capture: () => CapturedStack): void {
 		const { observer, runTime } = this.#environment;
 		observer?.stalled?.({ time: runTime(), node: this.#id, thread, nanos }, capture);
+	}
+
+	/** Freezes the program and calls `strike` when it has sent its next answer. */
+	postpone(strike: () => void): void {
+		this.#postponed.push(strike);
 	}
 
 	withFailingSync<Result>(begin: () => Result): Result {
