@@ -5,8 +5,11 @@ import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
 import { Deadline } from '../shrink/trials/deadline.ts';
 import { type AnomalyKind, type ClassifiedAnomaly, classifyAnomalies, sameKind } from '../shrink/trials/kind.ts';
 import { hasSlowTrials } from '../shrink/trials/trials.ts';
+import { explainFiles } from './causes/explain-files.ts';
 import { Draft } from './draft.ts';
+import { DiskLog } from './files/disk-log.ts';
 import type { Investigation } from './investigation.ts';
+import { traceCalls } from './trace-calls.ts';
 
 export interface DiagnoseOptions {
 	/** The kind of anomaly to explain. Default: that of the first wrong answer. */
@@ -43,6 +46,11 @@ export async function diagnose(
 async function investigate(investigation: Investigation, draft: Draft): Promise<void> {
 	const { run, anomaly } = investigation;
 	draft.add(await draft.attempt('tell the story', () => ({ steps: anomaly.story ?? run.verdict.story ?? [] })));
+	const log = new DiskLog();
+	const observed = { ...investigation.environment, diskObserver: log };
+	const traced = await draft.attempt('record the syscalls', () => traceCalls(run.options, observed, { observer: log }));
+	if (traced?.record.verdict.traceHash !== run.verdict.traceHash) return;
+	await explainFiles(investigation, log.historyWith(traced.calls), run.faults, draft);
 }
 
 function firstWrongAnswer(run: RunRecord, wanted: AnomalyKind | undefined): ClassifiedAnomaly | undefined {

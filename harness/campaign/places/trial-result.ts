@@ -44,6 +44,14 @@ export function resultOfError(error: unknown, { signal }: RunEnvironment): Trial
 
 /** Whether the result has an anomaly of this type, or another outage if it is one. */
 export function shows(result: TrialResult, type: string): boolean {
-	const alike = outageTypes.includes(type) ? outageTypes : [type];
-	return result.kind === 'invalid' && result.types.some((one) => alike.includes(one));
+	return result.kind === 'invalid' && result.types.some((one) => isSameFailure(type, one));
+}
+
+/** Whether two types of anomalies are equal, or both outages. */
+export function isSameFailure(a: string, b: string): boolean {
+	return a === b || (isOutage(a) && isOutage(b));
+}
+
+export function isOutage(type: string): boolean {
+	return outageTypes.includes(type);
 }

@@ -79,7 +79,9 @@ export class NodePlaces implements ProgramPlaces {
 	}
 
 	get isWatched(): boolean {
-		return this.#environment.observer !== undefined || !this.armed.isEmpty || this.#postponed.length > 0 || this.needsTexts;
+		return (
+			this.#environment.observer !== undefined || !this.armed.isEmpty || this.#postponed.length > 0 || this.needsTexts
+		);
 	}
 
 	get needsTexts(): boolean {

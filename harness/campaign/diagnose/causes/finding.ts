@@ -1,0 +1,79 @@
+import type { DiagnosisStep, FileLoss } from '../../../model/index.ts';
+import type { Call, DiskEvent, FileChange } from '../files/disk-log.ts';
+import type { Promised } from './evidence.ts';
+
+/** What a pattern has found. */
+export interface Finding {
+	/** Absent if the calls match no known mistake. */
+	readonly cause?: { readonly text: string; readonly call: Call | undefined };
+	readonly steps: readonly Step[];
+	/** The change of a file that the anomaly depends on. */
+	readonly file?: FileLoss | undefined;
+}
+
+export type Step = DiagnosisStep & Pick<DiskEvent, 'order'>;
+
+/** A call in words: `n1 renames state.tmp to state.json`. No step for no call. */
+export function stepOf(call: Call | undefined, remark = ''): readonly Step[] {
+	return call === undefined ? [] : [stepAt(call, describeCall(call) + remark, call)];
+}
+
+/** @param path the name of its file, for a change that no call has made */
+export function stepOfChange(change: FileChange, path: string, remark = ''): readonly Step[] {
+	if (change.call !== undefined) return stepOf(change.call, remark);
+	return [stepAt(change, `${change.node} changes ${path}${remark}`)];
+}
+
+export function stepOfAnswer(promise: Promised | undefined): readonly Step[] {
+	return promise === undefined ? [] : [stepAt(promise.answer, acknowledges(promise, 's'), promise.answer)];
+}
+
+/** `n1 acknowledged 41` */
+export function acknowledges({ answer, name }: Promised, ending: 's' | 'd' = 'd'): string {
+	return `${answer.node} acknowledge${ending} ${name}`;
+}
+
+export function stepAt({ time, order, node }: DiskEvent, text: string, call?: Call): Step {
+	return { time, order, kind: 'state', subject: node, text, ...(call?.frames && { frames: call.frames }) };
+}
+
+/** `fsync of journal fails with EIO` */
+export function describeFailure(
+	{ syscall, path, error, bytes = 0, length = 0 }: Call,
+	tense: 'past' | 'present',
+): string {
+	const call = `${syscall} ${/write/.test(syscall) ? 'to' : 'of'} ${path}`;
+	if (error !== undefined) return `${call} ${tense === 'past' ? 'failed' : 'fails'} with ${error}`;
+	return `${call} ${tense === 'past' ? 'stored' : 'stores'} only ${bytes} of ${length} bytes`;
+}
+
+function describeCall(call: Call): string {
+	const { node, path, from, bytes, length, offset = 0, sizeBefore, error } = call;
+	if (error !== undefined || (call.call === 'write' && (bytes ?? 0) < (length ?? 0) && bytes !== undefined))
+		return `${node}: ${describeFailure(call, 'present')}`;
+	switch (call.call) {
+		case 'write': {
+			const size = bytesText(bytes ?? length ?? 0);
+			if (offset < (sizeBefore ?? 0)) return `${node} overwrites ${size} of ${path} at byte ${offset}`;
+			return `${node} ${offset > 0 ? 'appends' : 'writes'} ${size} to ${path}`;
+		}
+		case 'create':
+			return sizeBefore ? `${node} opens ${path} with O_TRUNC, which empties it` : `${node} creates ${path}`;
+		case 'truncate':
+			return `${node} truncates ${path} to ${bytesText(length ?? 0)}`;
+		case 'sync':
+			return `${node} ${call.endTime === undefined ? 'begins to sync' : 'syncs'} ${path === '.' ? 'its folder' : path}`;
+		case 'rename':
+			return `${node} renames ${from} to ${path}`;
+		case 'unlink':
+			return `${node} removes ${path}`;
+		case 'mkdir':
+			return `${node} creates the folder ${path}`;
+		default:
+			return `${node} calls ${call.syscall} on ${path}`;
+	}
+}
+
+export function bytesText(count: number): string {
+	return count === 1 ? '1 byte' : `${count} bytes`;
+}
