@@ -72,7 +72,7 @@ const config: ViteUserConfig = defineConfig({
 			project('real-quiet', 'quiet', false, quiet),
 		],
 		// Tests expect the output for people, also in the shell of a coding agent.
-		env: { FAULTLINE_OUTPUT: 'full' },
+		env: { FAULTLINE_OUTPUT: 'full', FAULTLINE_CONFIRM: 'off' },
 		// Vitest transforms only the test files. Node loads the sources.
 		server: { deps: { external: [/(?<!\.test|\/scripts\/[\w-]+)\.tsx?$/] } },
 		execArgv: [

@@ -4,6 +4,7 @@ import type {
 	FaultPlace,
 	FileSystemName,
 	InjectedError,
+	MessageBody,
 	NodeId,
 	PowerOutcome,
 	TracedCall,
@@ -16,8 +17,35 @@ import type { CapturedStack } from './captured-stack.ts';
 export interface PlaceObserver {
 	/** Called at the moment at which a crash would strike. The functions of the visit work only during this call. */
 	visit(visit: PlaceVisit): void;
+	/** Called for each start, input, output and end of a program. `files` works only during this call. */
+	program?(event: ProgramEvent, context: ProgramContext): void;
 	/** Called when a thread begins to stall. `capture` works only during this call. */
 	stalled?(stall: Omit<TracedStall, 'frames'>, capture: () => CapturedStack): void;
+}
+
+/** How a Linux program is started. Secrets are not masked. */
+export interface Launch {
+	readonly args: readonly string[];
+	readonly env: Readonly<Record<string, string>>;
+	readonly workingFolder: string;
+	/** Its config files, by absolute path. */
+	readonly provided: ReadonlyMap<string, string>;
+	readonly hasSamePids: boolean;
+}
+
+/** What a Linux program exchanges with the world outside its machine. */
+export type ProgramEvent =
+	| { readonly kind: 'start'; readonly launch: Launch }
+	| { readonly kind: 'stdin' | 'stdout' | 'stderr'; readonly line: string }
+	| { readonly kind: 'sent' | 'received'; readonly peer: string; readonly packet: MessageBody }
+	/** It is asked to shut down. */
+	| { readonly kind: 'stop' }
+	/** Without an exit code, it was killed. A power failure has not changed its files yet. The event may come twice. */
+	| { readonly kind: 'end'; readonly exitCode: number | undefined };
+
+export interface ProgramContext extends Pick<PlaceVisit, 'node' | 'time'> {
+	/** The files as the program sees them. */
+	files(): CrashState;
 }
 
 /** What a syscall was called with. */

@@ -2,6 +2,7 @@ import type { RunEnvironment } from '../../controller/run-test.ts';
 import { type Diagnosis, type RunRecord, smallestFirst, titledAnomaly, traitsOf } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
+import { confirm, recorderFor } from '../confirm/confirm.ts';
 import { Deadline } from '../shrink/trials/deadline.ts';
 import { type AnomalyKind, type ClassifiedAnomaly, classifyAnomalies, sameKind } from '../shrink/trials/kind.ts';
 import { hasSlowTrials } from '../shrink/trials/trials.ts';
@@ -46,11 +47,18 @@ export async function diagnose(
 async function investigate(investigation: Investigation, draft: Draft): Promise<void> {
 	const { run, anomaly } = investigation;
 	draft.add(await draft.attempt('tell the story', () => ({ steps: anomaly.story ?? run.verdict.story ?? [] })));
+	const recorder = recorderFor(run);
 	const log = new DiskLog();
 	const observed = { ...investigation.environment, diskObserver: log };
-	const traced = await draft.attempt('record the syscalls', () => traceCalls(run.options, observed, { observer: log }));
+	const traced = await draft.attempt('record the syscalls', () =>
+		traceCalls(run.options, observed, { observer: log, recorder }),
+	);
 	if (traced?.record.verdict.traceHash !== run.verdict.traceHash) return;
 	await explainFiles(investigation, log.historyWith(traced.calls), run.faults, draft);
+	if (recorder === undefined) return;
+	const tryOnLinux = () => confirm(investigation, recorder.lives, draft.diagnosis);
+	const confirmation = await draft.attempt('try it on Linux', tryOnLinux);
+	draft.add(confirmation && { confirmation });
 }
 
 function firstWrongAnswer(run: RunRecord, wanted: AnomalyKind | undefined): ClassifiedAnomaly | undefined {

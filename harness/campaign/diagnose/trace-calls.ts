@@ -1,10 +1,12 @@
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import { maskData, type RunRecord, type TestOptions, type TracedCall, type TracedStall } from '../../model/index.ts';
-import type { PlaceVisit } from '../../runtimes/place-observer.ts';
+import type { PlaceObserver, PlaceVisit } from '../../runtimes/place-observer.ts';
 
 export interface TraceOptions {
 	/** Sees each call while the program is stopped in it. `index` is its position in `TracedRun.calls`. */
 	readonly observer?: { visit(visit: PlaceVisit, index: number): void };
+	/** Also sees the starts, input, output and exits of the programs. Nothing that it sees is masked. */
+	readonly recorder?: PlaceObserver | undefined;
 	/** Whether the stack of a call is taken, which costs about 0.2 ms. Default: for all calls except reads before the run. */
 	readonly wantsStack?: (call: TracedCall) => boolean;
 }
@@ -24,7 +26,7 @@ export interface TracedRun {
 export async function traceCalls(
 	options: TestOptions,
 	environment: RunEnvironment,
-	{ observer, wantsStack = ({ call, time }) => call !== 'read' || time >= 0 }: TraceOptions = {},
+	{ observer, recorder, wantsStack = ({ call, time }) => call !== 'read' || time >= 0 }: TraceOptions = {},
 ): Promise<TracedRun> {
 	const pending: (() => TracedCall)[] = [];
 	const stalls: TracedStall[] = [];
@@ -36,8 +38,10 @@ export async function traceCalls(
 				const call = { time, node, call: place.call, ...visit.arguments(), ...(client && { client }) };
 				const frames = wantsStack({ ...call, ...result() }) ? visit.capture().frames : undefined;
 				observer?.visit(visit, pending.length);
+				recorder?.visit(visit);
 				pending.push(() => ({ ...call, ...result(), ...(frames && { frames }) }));
 			},
+			program: (event, context) => recorder?.program?.(event, context),
 			stalled: (stall, capture) => void stalls.push({ ...stall, frames: capture().frames }),
 		},
 	});

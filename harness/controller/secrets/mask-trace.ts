@@ -55,7 +55,7 @@ function maskedLengths(original: string, masked: string): readonly number[] {
  * Masks HTTP credentials that were never registered as secrets: those of the user's own client, and the token from a
  * sign-in.
  */
-function maskCredentials(bytes: string): string {
+export function maskCredentials(bytes: string): string {
 	return bytes
 		.replaceAll(/\r\n([\w-]+): *([^\r\n]+)/g, (header, name: string, value: string) =>
 			isCredentialHeader(name) && !/^(\w+ )?\$\{[\w:]+\}$/.test(value) ? `\r\n${name}: ***` : header,

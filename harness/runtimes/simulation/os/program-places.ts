@@ -1,7 +1,7 @@
 import type { CallText } from '../../../model/fault/place.ts';
 import type { ClientId, ConnectionEffect, ConnectionFault, InjectedError, PlaceCall } from '../../../model/index.ts';
 import type { CapturedStack } from '../../captured-stack.ts';
-import type { SyscallArguments, SyscallResult } from '../../place-observer.ts';
+import type { ProgramEvent, SyscallArguments, SyscallResult } from '../../place-observer.ts';
 
 /** A call of a program, before its node has given it a phase and counted it. */
 export interface ProgramCall {
@@ -70,6 +70,8 @@ export interface ProgramPlaces {
 	readonly spinWatch: { ran(virtualNanos: number): void; computed(realMs: number): void } | undefined;
 	/** A program starts. Each start but the first begins the phase `recovery`. */
 	started(): void;
+	/** Shows an event to the observer, if there is one. */
+	report(event: ProgramEvent): void;
 	/** The program can serve clients, which ends the phase `first-start`. */
 	ready(): void;
 	/** The program was asked to stop, which begins the phase `shutdown`. */

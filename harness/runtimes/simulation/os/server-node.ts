@@ -145,6 +145,7 @@ class ServerNode implements NodeProgram {
 	receive({ src, body }: Message): void {
 		if (!isPacket(body))
 			throw new UsageError(`Expected clients to use \`http\` or \`connect\`, got the message \`${body.type}\``);
+		this.#context.places?.report({ kind: 'received', peer: src, packet: body });
 		const { nextStarts } = this.#options;
 		if (nextStarts.mayMove && !isClient(src) && nextStarts.hasLeft(this.#context.id, parseAddress(body.to).ip)) return;
 		if (this.#running === undefined || !this.#stalls?.holds(src, body)) this.#network.receive(src, body);

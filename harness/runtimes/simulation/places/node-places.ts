@@ -11,7 +11,7 @@ import {
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { CapturedStack } from '../../captured-stack.ts';
-import type { CrashState, PlaceObserver, SyscallResult } from '../../place-observer.ts';
+import type { CrashState, PlaceObserver, ProgramEvent, SyscallResult } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import type { ConnectionFaults } from '../connections/connection-faults.ts';
 import type { SimulatedDisk } from '../nodes/disk.ts';
@@ -100,6 +100,15 @@ export class NodePlaces implements ProgramPlaces {
 		this.#messages.length = 0;
 	}
 
+	report(event: ProgramEvent): void {
+		const { observer, runTime, diskOf, ownersOf } = this.#environment;
+		observer?.program?.(event, {
+			node: this.#id,
+			time: runTime(),
+			files: () => ({ ...diskOf(this.#id).stateAfter('kill'), owners: ownersOf(this.#id) }),
+		});
+	}
+
 	ready(): void {
 		if (this.phases.current === 'first-start') this.spinWatch?.firstStartEnded();
 		this.phases.ready();
@@ -107,6 +116,7 @@ export class NodePlaces implements ProgramPlaces {
 
 	stopping(): void {
 		this.phases.current = 'shutdown';
+		this.report({ kind: 'stop' });
 	}
 
 	targetOf(path: string, randomLength?: number): string {
@@ -115,6 +125,7 @@ export class NodePlaces implements ProgramPlaces {
 
 	/** Call it for each message and packet that the node sends. */
 	sent(dest: string, body: MessageBody): void {
+		this.report({ kind: 'sent', peer: dest, packet: body });
 		if (
 			this.phases.current !== 'serving' &&
 			isClient(dest) &&

@@ -69,10 +69,12 @@ export class LinuxProgram implements Execution {
 		if (host.network !== undefined) host.network.udp.hosts = parseHosts(host.provided?.get('/etc/hosts') ?? '');
 		this.#whenEnded = ended;
 		this.#input = host.streams?.stdin ?? new StandardInput();
-		this.#outputs = [
-			host.streams?.stdout ?? new LineOutput((line) => host.output(line)),
-			host.streams?.stderr ?? new LineOutput((line) => host.log(line)),
-		];
+		const linesOf = (kind: 'stdout' | 'stderr'): LineOutput =>
+			new LineOutput((line) => {
+				host.places?.report({ kind, line });
+				host[kind === 'stdout' ? 'output' : 'log'](line);
+			});
+		this.#outputs = [host.streams?.stdout ?? linesOf('stdout'), host.streams?.stderr ?? linesOf('stderr')];
 	}
 
 	get processes(): readonly RunningProcess[] {
@@ -84,7 +86,9 @@ export class LinuxProgram implements Execution {
 	}
 
 	start(): void {
-		this.#state.host.places?.started();
+		const { places, args, env, provided = new Map(), hasSamePids = false } = this.#state.host;
+		places?.started();
+		places?.report({ kind: 'start', launch: { args, env, provided, hasSamePids, workingFolder: this.#workingFolder } });
 		this.#synchronize();
 		const { machine, processes, scheduler } = this.#state;
 		const pid = this.#startFirst();
@@ -116,6 +120,7 @@ export class LinuxProgram implements Execution {
 	}
 
 	feed(line: string): void {
+		this.#state.host.places?.report({ kind: 'stdin', line });
 		this.#input.push(line);
 		this.inputArrived();
 	}
@@ -157,6 +162,8 @@ export class LinuxProgram implements Execution {
 		threads.clear();
 		processes.clear();
 		scheduler.clear();
+		const exitCode = this.end !== undefined && 'exitCode' in this.end ? this.end.exitCode : undefined;
+		this.#state.host.places?.report({ kind: 'end', exitCode });
 		this.#whenEnded?.();
 		this.#whenEnded = undefined;
 	}

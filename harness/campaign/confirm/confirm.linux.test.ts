@@ -1,0 +1,135 @@
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { diagnose } from '../../../library/diagnose.ts';
+import { run, type TestDefinition } from '../../../library/run.ts';
+import { serviceWorkloads } from '../../../systems/index.ts';
+import { secretsBelow } from '../../controller/secrets/fixtures/find-leaks.ts';
+import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
+import { asyncClient, type Confirmation, defineSystem } from '../../model/index.ts';
+import { runScript } from './run-script.ts';
+
+describe.skipIf(lacksLogStore())('confirmation on Linux', { timeout: 120_000 }, () => {
+	const commandOf = useLogStore(new URL('fixtures/numbers.c', import.meta.url));
+	const out = mkdtempSync('/var/tmp/faultline-confirm-');
+	const escaped = join(out, 'escaped');
+	const kill = 'when n1 reaches "serving create numbers" 3 times: kill';
+	beforeEach(() => void vi.stubEnv('FAULTLINE_CONFIRM', 'on'));
+	afterEach(() => void vi.unstubAllEnvs());
+	afterAll(() => rmSync(out, { recursive: true, force: true }));
+
+	async function confirmationOf(
+		bug: string,
+		settings: Partial<TestDefinition>,
+		query = '',
+	): Promise<Confirmation | undefined> {
+		const system = defineSystem({
+			name: 'numbers',
+			program: { port: 8080, dataFolder: '/data', command: () => [...commandOf(bug).split(' '), escaped] },
+			workloads: serviceWorkloads,
+			createClient: asyncClient(({ home, http }) => ({
+				async invoke({ f, value }) {
+					const { status, text } = await http(home, f === 'add' ? 'POST' : 'GET', `/${value ?? ''}${query}`);
+					if (status !== 200) return { type: 'info', error: `status ${status}` };
+					return { type: 'ok', value: f === 'add' ? value : JSON.parse(text.replace('[,', '[')) };
+				},
+			})),
+		});
+		const defaults = { workload: 'set', nemesis: 'none', nodes: 1, concurrency: 1, seed: 1, out };
+		const failed = await run({ system, ...defaults, ...(!('time' in settings) && { steps: 6 }), ...settings });
+		expect(failed.verdict.valid).toBe(false);
+		return (await diagnose(failed)).diagnosis?.confirmation;
+	}
+
+	/** Runs a copy of the folder, as a maintainer would. Returns its exit code and its last line. */
+	async function reproduce({ folder }: Confirmation, ...command: readonly string[]): Promise<string> {
+		const copy = mkdtempSync(join(out, 'copy-'));
+		cpSync(folder!, copy, { recursive: true });
+		const { exitCode, stdout } = await execa('python3', [join(copy, 'reproduce.py'), ...command], { reject: false });
+		return `${exitCode} ${stdout.split('\n').at(-1)}`;
+	}
+	const correct = (): readonly string[] => commandOf('correct').split(' ');
+
+	it('kills the program at the same call, keeps it off the host, and does not accuse its correct form', async () => {
+		const confirmation = (await confirmationOf('in-place', { schedule: kill }))!;
+		expect(confirmation).toMatchObject({
+			result: 'confirmed',
+			text: expect.stringContaining('kill at its openat of numbers'),
+		});
+		expect(existsSync(escaped)).toBe(false);
+		expect(readFileSync(join(confirmation.folder!, 'README.md'), 'utf8')).toMatch(
+			/## Version.*## Steps.*## Expected.*## Actual.*## Cause/s,
+		);
+		expect(await reproduce(confirmation)).toMatch(/^1 BUG: /);
+		expect(await reproduce(confirmation, ...correct())).toMatch(/^0 NO BUG: /);
+	});
+
+	it('fails the same call, in the thread of its request', async () => {
+		const schedule = 'when n1 reaches "serving write new-N" 3 times: fail ENOSPC';
+		const confirmation = (await confirmationOf('ignores-error', { schedule }))!;
+		expect(confirmation).toMatchObject({
+			result: 'confirmed',
+			text: expect.stringContaining('ENOSPC from its write of new-0'),
+		});
+		expect(await reproduce(confirmation, ...correct())).toMatch(/^0 NO BUG: /);
+	});
+
+	it('starts the program on the files of a power failure, and says what that does not show', async () => {
+		const schedule = 'when n1 reaches "serving answer add" 3 times: power-failure lost';
+		const confirmation = await confirmationOf('no-sync', { schedule });
+		expect(confirmation?.result).toBe('confirmed');
+		expect(confirmation?.text).toMatch(/not on the files before the power failure.*does not show that Linux leaves/);
+	});
+
+	it('repeats a race, with one request at a time as the control', async () => {
+		const confirmation = (await confirmationOf('race', {
+			concurrency: 2,
+			time: '100ms',
+			rate: 50,
+			recovery: '100ms',
+		}))!;
+		expect(confirmation).toMatchObject({ result: 'confirmed', text: expect.stringContaining('one request at a time') });
+	});
+
+	it('confirms a failed start only with the same error, and only if the control starts', async () => {
+		const confirmation = (await confirmationOf('lock-file', {}))!;
+		expect(confirmation).toMatchObject({ result: 'confirmed', text: expect.stringContaining('fails to start') });
+		const failing = (message: string) => reproduce(confirmation, 'sh', '-c', `echo ${message} >&2; exit 3`);
+		expect(await failing('error: lock exists')).toMatch(/^125 UNCLEAR: the program also fails without faults/);
+		expect(await failing('error: no license')).toMatch(/^125 UNCLEAR: the program fails in another way/);
+	});
+
+	it('takes a secret from the environment, and stores no script with one that is encoded', async () => {
+		const secret = 'Zq8v2LkP0aRt77xx';
+		vi.stubEnv('NUMBERS_TOKEN', secret);
+		const plain = (await confirmationOf('in-place', { schedule: kill }, `?key=${secret}`))!;
+		expect(plain.result).toBe('confirmed');
+		expect(secretsBelow(plain.folder!, [secret])).toEqual({});
+		vi.stubEnv('FAULTLINE_CONFIRM', 'script');
+		const encoded = await confirmationOf('in-place', { schedule: kill }, `?key=${btoa(secret)}`);
+		expect(encoded).toEqual({ result: 'not-tried', text: expect.stringContaining('would contain a secret') });
+	});
+
+	it('leaves no process behind when it is interrupted', async () => {
+		vi.stubEnv('FAULTLINE_CONFIRM', 'script');
+		const { folder } = (await confirmationOf('in-place', { schedule: kill }))!;
+		const isRunning = (): boolean => spawnSync('pgrep', ['-f', escaped]).status === 0;
+		const interruption = new AbortController();
+		const script = runScript(folder!, {}, interruption.signal);
+		await vi.waitUntil(isRunning, { timeout: 30_000, interval: 10 });
+		interruption.abort(new Error('Interrupted'));
+		await expect(script).rejects.toThrow('Interrupted');
+		await vi.waitUntil(() => !isRunning(), 5_000);
+	});
+
+	it('says why it cannot try several nodes, and does nothing if it is turned off', async () => {
+		expect(await confirmationOf('lock-file', { nodes: 2 })).toEqual({
+			result: 'not-tried',
+			text: expect.stringContaining('several nodes'),
+		});
+		vi.stubEnv('FAULTLINE_CONFIRM', 'off');
+		expect(await confirmationOf('in-place', { schedule: kill })).toBeUndefined();
+	});
+});

@@ -1,0 +1,108 @@
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { prepareTest } from '../../controller/prepare/prepare-test.ts';
+import type { RunEnvironment } from '../../controller/run-test.ts';
+import { type Anomaly, type Confirmation, clientPortOf, type Diagnosis, type RunRecord } from '../../model/index.ts';
+import { listOf } from '../../model/support/words.ts';
+import { addressOf } from '../../runtimes/simulation/os/network/addresses.ts';
+import { bugReportOf } from './bug-report.ts';
+import { CannotTry } from './cannot-try.ts';
+import { removeScript, writeScript } from './folder.ts';
+import { LifeRecorder } from './life-recorder.ts';
+import type { Life } from './lives.ts';
+import { type Plan, plansFor } from './plan.ts';
+import { runScript, type ScriptResult } from './run-script.ts';
+import type { Endpoint } from './script.ts';
+import { symptomOf } from './symptom.ts';
+
+/** A failure of a Linux program in the simulation. */
+export interface Finding {
+	readonly run: RunRecord;
+	readonly anomaly: Anomaly;
+	readonly environment: Pick<RunEnvironment, 'registry' | 'runtime'> & { readonly signal: AbortSignal };
+	/** The folder in which the script is stored. Without it, nothing is kept. */
+	readonly directory: string | undefined;
+}
+
+const folderName = 'reproduce';
+
+/** Returns the observer for a repetition of the run that `confirm` needs, or undefined if the user has turned confirmation off. */
+export function recorderFor({ options }: RunRecord): LifeRecorder | undefined {
+	return modeOf() === 'off' ? undefined : new LifeRecorder(options.nodeCount === 1);
+}
+
+/**
+ * Tries a finding on the host's kernel, with a script that needs no Faultline, and stores that script with a bug report. Rejects if
+ * the signal aborts.
+ *
+ * @param lives from a repetition of the run with the same trace hash
+ */
+export async function confirm(finding: Finding, lives: readonly Life[], diagnosis: Diagnosis): Promise<Confirmation> {
+	const { run, anomaly } = finding;
+	try {
+		const endpoint = endpointOf(finding);
+		let confirmation: Confirmation | undefined;
+		for (const plan of plansFor(symptomOf(anomaly, run.history, lives), lives, run.faults)) {
+			confirmation = await tryPlan(plan, endpoint, finding, diagnosis);
+			if (confirmation.result !== 'not-confirmed') break;
+		}
+		return confirmation!;
+	} catch (error) {
+		if (!(error instanceof CannotTry)) throw error;
+		return { result: 'not-tried', text: `${error.message}.` };
+	}
+}
+
+/** An unknown value is taken for `off`, so that a typo does not run the program. */
+function modeOf(): 'on' | 'script' | 'off' {
+	const value = process.env['FAULTLINE_CONFIRM'] || 'on';
+	return value === 'on' || value === 'script' ? value : 'off';
+}
+
+function endpointOf({ run, environment }: Finding): Endpoint {
+	const { program, nodes } = prepareTest(run.options, environment.registry, environment.runtime);
+	const [node = ''] = nodes;
+	if (nodes.length > 1) throw new CannotTry('the test has several nodes, and the script starts only one program');
+	if (program.kind === 'compose') throw new CannotTry('the program runs in an image, and not on the host');
+	const port =
+		program.kind === 'executable' && program.protocol === 'store' ? 0 : clientPortOf(program, node) || undefined;
+	if (port === undefined) throw new CannotTry('the program is neither a server with a port for clients nor a store');
+	return { address: addressOf(node), port };
+}
+
+/** The script runs in a private folder, and is stored only if it contains no secret. */
+async function tryPlan(plan: Plan, endpoint: Endpoint, finding: Finding, diagnosis: Diagnosis): Promise<Confirmation> {
+	const { run, directory, environment } = finding;
+	const temporary = mkdtempSync(join(tmpdir(), 'faultline-reproduce-'));
+	try {
+		const { variables, hasLeak } = await writeScript(temporary, plan, endpoint);
+		const result: ScriptResult =
+			modeOf() === 'script'
+				? { outcome: 'cannotTell', text: 'FAULTLINE_CONFIRM is `script`.', output: '' }
+				: await runScript(temporary, variables, environment.signal);
+		const confirmation = confirmationOf(result, plan);
+		if (directory === undefined) return confirmation;
+		const folder = join(directory, folderName);
+		removeScript(folder);
+		if (hasLeak)
+			return { ...confirmation, text: `${confirmation.text} No script is stored, because it would contain a secret.` };
+		writeFileSync(
+			join(temporary, 'README.md'),
+			bugReportOf({ run, diagnosis, plan, result, secrets: Object.keys(variables) }),
+		);
+		mkdirSync(folder, { recursive: true });
+		cpSync(temporary, folder, { recursive: true });
+		return { ...confirmation, folder };
+	} finally {
+		rmSync(temporary, { recursive: true, force: true });
+	}
+}
+
+function confirmationOf({ outcome, text }: ScriptResult, { omitted, damage }: Plan): Confirmation {
+	if (outcome === 'bug')
+		return { result: 'confirmed', text: damage ? `${text} This does not show that Linux leaves such files.` : text };
+	if (outcome === 'noBug' && omitted.length > 0)
+		return { result: 'not-tried', text: `the script cannot inject ${listOf(omitted)}. With the other steps, ${text}` };
+	return { result: outcome === 'cannotTell' ? 'not-tried' : 'not-confirmed', text };
+}

@@ -1,0 +1,94 @@
+/** The exit codes of `reproduce.py`. They are those of `git bisect run`. */
+export const exitCodes = { noBug: 0, bug: 1, unclear: 125, cannotTell: 125 } as const;
+
+/** The text of `trials.py`, which runs the steps with and without the fault, and prints the result. */
+export const trialsModule: string = String.raw`"""Runs the steps of reproduce.py with the fault, and then without it as a control."""
+import json, os, shutil, sys, time, traceback, types
+from .program import Program
+from .sandbox import CannotTell, isolate
+
+HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+RACE_SECONDS = 10
+
+
+def data(index):
+    """A long request or answer."""
+    if not data.texts:
+        with open(os.path.join(HERE, 'data.json'), encoding='utf-8') as file:
+            data.texts = json.load(file)
+    return data.texts[index]
+
+
+data.texts = None
+
+
+def secret(name):
+    if name not in os.environ:
+        end(${exitCodes.cannotTell}, 'CANNOT TELL: the script needs the environment variable %s.' % name)
+    return os.environ[name]
+
+
+def main(steps, bug, controls, tries=1, port=0, same_pids=False, **setup):
+    try:
+        setup = types.SimpleNamespace(here=HERE, port=port, same_pids=same_pids, **setup)
+        find_program(setup, sys.argv[1:])
+        isolate(setup.environment['HOSTNAME'], setup.address)
+        end(*judge(lambda title, **options: trial(title, steps, Program(setup, **options)), bug, controls, tries))
+    except CannotTell as reason:
+        end(${exitCodes.cannotTell}, 'CANNOT TELL: %s.' % reason)
+    except KeyboardInterrupt:
+        end(130, 'CANNOT TELL: the script was interrupted.')
+    except Exception as error:
+        traceback.print_exc()
+        end(${exitCodes.cannotTell}, 'CANNOT TELL: the script failed with %r.' % error)
+
+
+def find_program(setup, arguments):
+    """One argument replaces the executable, and several replace the whole command."""
+    words = [os.path.abspath(word) if os.path.isfile(word) else word for word in arguments]
+    setup.command = words + setup.command[len(words):] if len(words) < 2 else words
+    folders = os.environ.get('PATH', '').split(':') + setup.environment.get('PATH', '').split(':')
+    setup.environment['PATH'] = ':'.join(filter(os.path.isabs, folders))
+    if not shutil.which(setup.command[0], path=setup.environment['PATH']):
+        raise CannotTell('there is no program %s. Pass its path as an argument' % setup.command[0])
+    setup.needed = [path for path in [setup.folder, *folders, *map(os.path.dirname, setup.command)] if os.path.isabs(path)]
+
+
+def judge(run, bug, controls, tries):
+    began = time.monotonic()
+    for number in range(1, tries + 1):
+        program = run('Try %d:' % number if tries > 1 else 'With the fault:', slow=number % 2 == 0)
+        if all(program.signs) or time.monotonic() > began + RACE_SECONDS:
+            break
+    remark = ''.join(' It never made the %s at which it should be killed.' % call for call, fault in program.missed[:1] if fault == 'kill')
+    if not all(program.signs) and any(fault == 'error' for _, fault in program.missed):
+        return ${exitCodes.unclear}, 'UNCLEAR: the program does not make the call that should fail.'
+    if not all(program.signs) and program.works:
+        count = ' in %d tries' % number if tries > 1 else ''
+        return ${exitCodes.noBug}, 'NO BUG: the program does not show the wrong behavior%s.%s' % (count, remark)
+    if not all(program.signs):
+        return ${exitCodes.unclear}, 'UNCLEAR: the program fails in another way.'
+    if program.slow:
+        remark += ' Its file operations were slowed down.'
+    for name, condition in controls.items():
+        control = run('Control, %s:' % condition, control=name)
+        if control.works and not all(control.signs):
+            return ${exitCodes.bug}, 'BUG: %s. It does not %s.%s' % (bug, condition, remark)
+    return ${exitCodes.unclear}, 'UNCLEAR: the program also fails %s.' % condition
+
+
+def trial(title, steps, program):
+    print(title, flush=True)
+    try:
+        steps(program)
+    finally:
+        program.finish()
+    if not program.signs:
+        raise CannotTell('no step has proof=True')
+    return program
+
+
+def end(code, line):
+    print(line, flush=True)
+    os._exit(code)
+`;

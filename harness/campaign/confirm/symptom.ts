@@ -1,0 +1,99 @@
+import type { Anomaly, History, Operation } from '../../model/index.ts';
+import { CannotTry } from './cannot-try.ts';
+import { type Bytes, isFailedCall, type Life, type LifeEvent } from './lives.ts';
+
+/** The wrong behavior of the simulated program, which the real one must repeat. */
+export type Symptom = WrongAnswer | WrongExit;
+
+export interface WrongAnswer {
+	readonly kind: 'answer';
+	/** The answers to the operations that prove the anomaly, and the requests among them that must stay unanswered. */
+	readonly proof: ReadonlySet<LifeEvent>;
+	/** The indices of the lives with the first and the last of them. */
+	readonly firstLife: number;
+	readonly lastLife: number;
+	/** The operation that ended last. */
+	readonly operation: Operation;
+}
+
+/** The program exits by itself in each of these lives. */
+export interface WrongExit {
+	readonly kind: 'failed-start' | 'crash';
+	readonly firstLife: number;
+	readonly lastLife: number;
+}
+
+/** Throws `CannotTry` for an anomaly that shows neither in answers nor in an exit. */
+export function symptomOf(anomaly: Anomaly, history: History, lives: readonly Life[]): Symptom {
+	if (anomaly.type === 'failed-start') return failedStarts(lives);
+	if (anomaly.type === 'node-crashed') return crash(lives);
+	const operations = anomaly.operations.map((index) => history.operation(index));
+	const proofs = operations
+		.map((operation) => ({ operation, events: proofOf(operation, history, lives, anomaly.type === 'no-recovery') }))
+		.filter(({ operation, events }) => events.length > 0 || operation.type === 'ok')
+		.sort((a, b) => a.operation.completed - b.operation.completed);
+	if (proofs.length === 0 || anomaly.type === 'no-progress' || proofs.some(({ events }) => events.length === 0))
+		throw new CannotTry('the anomaly shows neither in an answer over TCP or stdout, nor in an exit of the program');
+	const proof = new Set(proofs.flatMap(({ events }) => events));
+	const hasProof = ({ events }: Life): boolean => events.some((event) => proof.has(event));
+	const { operation } = proofs.at(-1)!;
+	return {
+		kind: 'answer',
+		proof,
+		operation,
+		firstLife: lives.findIndex(hasProof),
+		lastLife: lives.findLastIndex(hasProof),
+	};
+}
+
+/** Two starts in a row must fail, because some programs repair their files in a start that fails. */
+function failedStarts(lives: readonly Life[]): WrongExit {
+	const fails = (life: Life | undefined): boolean => exitsByItself(life) && !life.events.some(isFailedCall);
+	const lastGood = lives.findLastIndex(({ events }) => events.some(({ kind }) => kind === 'answer'));
+	const pairs = lives.flatMap((life, index) => (fails(life) && fails(lives[index + 1]) ? [index] : []));
+	const first = pairs.find((index) => index > lastGood) ?? pairs.at(-1);
+	if (first === undefined)
+		throw new CannotTry('the program hangs in its start, which a script cannot tell from a slow start');
+	return { kind: 'failed-start', firstLife: first, lastLife: first + 1 };
+}
+
+function crash(lives: readonly Life[]): WrongExit {
+	const last = lives.findLastIndex(exitsByItself);
+	if (last < 0) throw new CannotTry('the program did not exit by itself');
+	return { kind: 'crash', firstLife: last, lastLife: last };
+}
+
+function exitsByItself(life: Life | undefined): life is Life {
+	return life?.end?.exitCode !== undefined && !life.events.some(({ kind }) => kind === 'stop');
+}
+
+/**
+ * The answers that an operation got. A greeting is none of them, because it describes the host.
+ *
+ * @param isOutage whether a missing answer is a part of the proof
+ */
+function proofOf(
+	operation: Operation,
+	history: History,
+	lives: readonly Life[],
+	isOutage: boolean,
+): readonly LifeEvent[] {
+	const endIndex = history.columns.partners[operation.invoked]!;
+	const endedAt = endIndex < 0 ? Number.POSITIVE_INFINITY : history.event(endIndex).time;
+	const during = lives.flatMap(({ events }) =>
+		events.filter(({ time }) => time >= operation.invokedAt && time <= endedAt),
+	);
+	const pending = new Map<number, LifeEvent>();
+	const answers: LifeEvent[] = [];
+	for (const event of during) {
+		if (event.kind === 'request' && isOf(operation, event)) pending.set(event.connection, event);
+		else if (event.kind === 'answer' && pending.delete(event.connection)) answers.push(event);
+	}
+	if (isOutage) return [...answers, ...pending.values()];
+	return operation.type === 'info' ? [] : answers;
+}
+
+function isOf({ process, f, key }: Operation, { client, text }: Bytes): boolean {
+	if (client !== undefined) return client === `c${process}`;
+	return text.replace('\n', ' ').startsWith(key === undefined ? `${f} ` : `${f} ${key} `);
+}
