@@ -23,7 +23,7 @@ import { AnomalyOperations } from './verdict/anomaly-operations.ts';
 import { confirmationText } from './verdict/conclusions.ts';
 import { explainVerdict, verdictWord } from './verdict/explain.ts';
 import { reviewLines } from './verdict/to-review.ts';
-import { smallestAnomaly, witnessOf } from './verdict/witness.ts';
+import { firstFound, witnessOf } from './verdict/witness.ts';
 
 const operationsMax = 12;
 /** In characters. */
@@ -40,7 +40,7 @@ export function outcome(run: RunRecord): Outcome {
 		replay: commandOf(run),
 		next: nextAfter(run),
 	};
-	const found = smallestAnomaly(run);
+	const found = firstFound(run);
 	if (found === undefined) return outcomeWith({ ...common, reason: reasonWithoutAnomaly(run) });
 	const { anomaly } = found;
 	const { title, text } = titledAnomaly(anomaly);

@@ -81,7 +81,7 @@ describe('transactions', () => {
 	it('describes a cycle with a sentence for each edge', async () => {
 		const [anomaly] = (await check(inTurn([append('x', 1)], [read('x', [])]))).anomalies;
 		expect(anomaly?.message.split('\n')).toEqual([
-			"Read skew: T1 returned at 0.001 s, before T2 was called at 0.002 s, but T2 did not observe T1's append of 1 to x.",
+			"Stale read: T1 returned at 0.001 s, before T2 was called at 0.002 s, but T2 did not observe T1's append of 1 to x.",
 			'2 transactions form a cycle (G-single-realtime), so no order of them explains their results:',
 			'  T1 (client 0): append x 1',
 			'  T2 (client 1): read x = []',

@@ -1,9 +1,9 @@
 export { titledAnomaly } from './checker/anomaly-title.ts';
 export { type CheckerDefinition, defineChecker, timed } from './checker/define-checker.ts';
 export type { CycleEdge, FinalPath, Missed, Moment, Witness } from './checker/evidence.ts';
+export { inOrderOfAnswers, wrongAnswerOf } from './checker/first-wrong.ts';
 export { type EventWatch, historyInvariant } from './checker/history-invariant.ts';
 export type { BrokenInvariant, Invariant, InvariantReport, InvariantWatch } from './checker/invariant.ts';
-export { sizeOf, smallestFirst } from './checker/smallest-first.ts';
 export { type FormProblem, UnknownFormError } from './checker/unknown-form-error.ts';
 export { describeUnsimulated, mergeUnsimulated, type UnsimulatedCall } from './checker/unsimulated.ts';
 export type {

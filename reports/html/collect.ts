@@ -7,13 +7,13 @@ import {
 	commandOf,
 	describeUnsimulated,
 	type HistorySource,
+	inOrderOfAnswers,
 	isSameJson,
 	type JsonValue,
 	type Operation,
 	type RunRecord,
 	type StoryStep,
 	serverWords,
-	smallestFirst,
 	type Verdict,
 } from '../../harness/model/index.ts';
 import { describeFault, nodesOfRun } from '../faults/describe-fault.ts';
@@ -81,7 +81,7 @@ export function collect(run: RunRecord): ReportData {
 
 /** An operation of the first anomaly. */
 function firstProof({ verdict }: RunRecord): number | undefined {
-	const anomalies = Object.values(verdict.checkers).flatMap((result) => smallestFirst(result.anomalies));
+	const anomalies = Object.values(verdict.checkers).flatMap((result) => inOrderOfAnswers(result.anomalies));
 	return anomalies.find(({ operations }) => operations.length > 0)?.operations.at(-1);
 }
 
@@ -179,7 +179,7 @@ function checkerData(name: string, result: CheckerResult, run: RunRecord, main: 
 				.map((line) => legible(line))
 				.join('\n') ?? null,
 		statistics: Object.entries(result.statistics ?? {}).flatMap(([field, value]) => statisticsOf(field, value)),
-		anomalies: smallestFirst(result.anomalies)
+		anomalies: inOrderOfAnswers(result.anomalies)
 			.slice(0, anomaliesMax)
 			.map((anomaly) => anomalyData(anomaly, run, { isMain: anomaly === main, isInvariant: name === 'invariants' })),
 		anomalyCount: result.anomalyCount ?? result.anomalies.length,

@@ -20,7 +20,7 @@ import { explainAnomaly } from '../verdict/anomalies.ts';
 import { AnomalyOperations } from '../verdict/anomaly-operations.ts';
 import { explainVerdict, verdictWord } from '../verdict/explain.ts';
 import { reviewLines } from '../verdict/to-review.ts';
-import { type DrawnWitness, type Found, smallestAnomaly, witnessOf } from '../verdict/witness.ts';
+import { type DrawnWitness, type Found, firstFound, witnessOf } from '../verdict/witness.ts';
 import { asciiHistory } from './ascii-history.ts';
 import { diagnosisLines, stepLines } from './diagnosis.ts';
 import type { TerminalOptions } from './terminal-options.ts';
@@ -33,7 +33,7 @@ const textMax = 1_000;
 const otherKindsMax = 6;
 
 /**
- * The end of a run: the verdict, for a failure the smallest witness with its explanation, and the command that replays the run.
+ * The end of a run: the verdict, for a failure the first wrong answer with its explanation, and the command that replays the run.
  */
 export function terminal(run: RunRecord, { color, width = 100 }: TerminalOptions): string {
 	const chalk = new Chalk({ level: color ? 1 : 0 });
@@ -48,6 +48,7 @@ export function terminal(run: RunRecord, { color, width = 100 }: TerminalOptions
 		...unsimulatedLines(run, chalk, width),
 		...toReviewLines(run, chalk, width),
 		...(diagnosis === undefined ? witnessLines(run, chalk, width) : []),
+		...meaningLines(run, chalk, width),
 		'',
 		...footer(run, chalk),
 	].join('\n');
@@ -72,12 +73,18 @@ function wordsOf({ system, workload, runtime, nemeses, schedule, scenario, mutan
 
 function checkerLines({ verdict }: RunRecord, chalk: ChalkInstance): string[] {
 	const { ok, fail, info } = verdict.operations;
-	const results = Object.entries(verdict.checkers).map(([name, result]) => [escapeControl(name), result] as const);
+	// After a failure, it does not matter what the other checkers could not decide.
+	const shown = Object.entries(verdict.checkers).filter(
+		([, { valid }]) => verdict.valid !== false || valid !== 'unknown',
+	);
+	const undecided = Object.keys(verdict.checkers).filter((name) => shown.every(([other]) => other !== name));
+	const results = shown.map(([name, result]) => [escapeControl(name), result] as const);
 	const nameLength = Math.max(...['operations', ...results.map(([name]) => name)].map(({ length }) => length));
 	return [
 		`  ${'operations'.padEnd(nameLength)}  ${ok} ok, ${fail} fail, ${info} info`,
 		...(verdict.nemesesWithoutTarget ?? []).map((name) => chalk.yellow(`  ${name} found no target`)),
 		...results.map(([name, result]) => `  ${name.padEnd(nameLength)}  ${checkerWords(result, chalk)}`),
+		...(undecided.length === 0 ? [] : [chalk.dim(escapeControl(`  undecided: ${undecided.join(', ')}`))]),
 	];
 }
 
@@ -112,11 +119,10 @@ function toReviewLines({ verdict }: RunRecord, chalk: ChalkInstance, width: numb
 }
 
 function witnessLines(run: RunRecord, chalk: ChalkInstance, width: number): string[] {
-	const found = smallestAnomaly(run);
+	const found = firstFound(run);
 	if (found === undefined) return [];
-	const { anomaly, checker, others } = found;
+	const { anomaly } = found;
 	const witness = witnessOf(anomaly, run.history);
-	const explanation = explainAnomaly(anomaly);
 	return [
 		'',
 		...headed(found)
@@ -124,8 +130,17 @@ function witnessLines(run: RunRecord, chalk: ChalkInstance, width: number): stri
 			.flatMap((line) => wrap(brief(line), width)),
 		...storyLines(anomaly, chalk, width),
 		...(witness.operations.length === 0 ? [] : ['', ...pictureLines(witness, anomaly, chalk, width)]),
+	];
+}
+
+/** The violated guarantee, and the other anomalies. */
+function meaningLines(run: RunRecord, chalk: ChalkInstance, width: number): string[] {
+	const found = firstFound(run);
+	if (found === undefined) return [];
+	const explanation = explainAnomaly(found.anomaly);
+	return [
 		...(explanation === undefined ? [] : ['', ...wrap(`What it means: ${explanation}`, width)]),
-		...otherLines(others, checker, chalk, width),
+		...otherLines(found.others, found.checker, chalk, width),
 	];
 }
 

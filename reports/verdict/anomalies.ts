@@ -90,7 +90,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['long-fork', 'Two transactions saw two independent writes in opposite orders.'],
 	[
 		'G-single-realtime',
-		'A transaction saw some effects of another one and missed others, or missed a transaction that had ended before it began.',
+		'A transaction missed a write of another one that had ended before it began, or that it had partly seen.',
 	],
 	['G2-item-realtime', "Transactions missed each other's writes in a cycle that includes real-time order."],
 	['G0-realtime', 'Transactions overwrote each other in an order that contradicts real time.'],
@@ -149,7 +149,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['not-settled', 'All faults were healed and there was time to settle, but some requests were still unfinished.'],
 	['lost-effect', 'An acknowledged request never took effect.'],
 	['unexpected-effect', 'An effect occurred that no successful request explains.'],
-	['doubled-effect', 'The effect of a single request occurred twice.'],
+	['doubled-effect', 'The effect of a single request occurred twice, usually because it was retried.'],
 	['contradictory-effects', 'A request was both completed and compensated.'],
 	['half-done', 'Only some effects of a request occurred.'],
 	['partial-output-visible', 'An output was visible before it was complete.'],

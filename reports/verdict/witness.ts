@@ -2,10 +2,10 @@ import {
 	type Anomaly,
 	type FinalPath,
 	type History,
+	inOrderOfAnswers,
 	type JsonValue,
 	type Operation,
 	type RunRecord,
-	sizeOf,
 	type Witness,
 } from '../../harness/model/index.ts';
 
@@ -31,16 +31,14 @@ export interface Found {
 	readonly anomaly: Anomaly;
 }
 
-/** The anomaly with the fewest operations. One without operations is chosen only if there is no other. */
-export function smallestAnomaly({ verdict }: RunRecord): (Found & { readonly others: readonly Found[] }) | undefined {
+/** The anomaly of the first wrong answer. One without operations is chosen only if there is no other. */
+export function firstFound({ verdict }: RunRecord): (Found & { readonly others: readonly Found[] }) | undefined {
 	const all = Object.entries(verdict.checkers).flatMap(([checker, result]) =>
 		result.anomalies.map((anomaly) => ({ checker, anomaly })),
 	);
-	const smallest = all.reduce<Found | undefined>(
-		(best, next) => (best === undefined || sizeOf(next.anomaly) < sizeOf(best.anomaly) ? next : best),
-		undefined,
-	);
-	return smallest && { ...smallest, others: all.filter((one) => one !== smallest) };
+	const [anomaly] = inOrderOfAnswers(all.map((one) => one.anomaly));
+	const first = all.find((one) => one.anomaly === anomaly);
+	return first && { ...first, others: all.filter((one) => one !== first) };
 }
 
 export function witnessOf({ operations: indices, witness, details }: Anomaly, history: History): DrawnWitness {

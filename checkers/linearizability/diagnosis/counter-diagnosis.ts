@@ -1,4 +1,5 @@
 import { countOf } from '../../../harness/model/support/words.ts';
+import { isDoubled } from '../../shared/is-doubled.ts';
 import { addedBy } from '../counter-amount.ts';
 import { isCrashed, NONE, type OperationTable } from '../table/operations.ts';
 import { candidates } from './candidates.ts';
@@ -13,7 +14,7 @@ export const diagnoseCounter: Diagnose = (table, initial, narrator, suspects) =>
 		const value = table.values.value(table.output[read]!);
 		if (typeof value !== 'number') continue;
 		const { least, most } = boundsAround(read, table, initial as number);
-		if (value > most) return tooMuch(read, value, most, { table, narrator });
+		if (value > most) return tooMuch(read, value, most, initial as number, { table, narrator });
 		if (value < least) return tooLittle(read, value, least, initial as number, { table, narrator });
 	}
 	return undefined;
@@ -44,14 +45,15 @@ interface Place {
 	readonly narrator: Narrator;
 }
 
-function tooMuch(read: number, value: number, most: number, { table, narrator }: Place): Diagnosis {
+function tooMuch(read: number, value: number, most: number, initial: number, { table, narrator }: Place): Diagnosis {
 	const { acknowledged, open } = countAdditions(read, table);
 	const others = open > 0 ? ` and ${open} more may have happened` : '';
+	const isTwice = isDoubled(value - initial, most - initial);
 	return {
-		kind: 'invented-value',
+		kind: isTwice ? 'doubled-effect' : 'invented-value',
 		message:
-			`Invented value: ${narrator.process(read)} read ${value}${narrator.key('from')}, but the counter was ${most} at most: ` +
-			`${countOf(acknowledged, 'addition')} ${acknowledged === 1 ? 'was' : 'were'} acknowledged${others}.`,
+			`${isTwice ? 'Doubled effect' : 'Invented value'}: ${narrator.process(read)} read ${value}${narrator.key('from')}, but the counter was ${most} at most: ` +
+			`${countOf(acknowledged, 'addition')} ${acknowledged === 1 ? 'was' : 'were'} acknowledged${others}.${isTwice ? ' An addition may have counted twice.' : ''}`,
 		rows: [read],
 		failing: read,
 	};

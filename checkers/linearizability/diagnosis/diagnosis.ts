@@ -13,6 +13,7 @@ export const violationKinds = [
 	'lost-write',
 	'lost-update',
 	'invented-value',
+	'doubled-effect',
 	'duplicate',
 	'revision-went-back',
 ] as const;

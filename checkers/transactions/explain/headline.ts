@@ -22,7 +22,7 @@ const edgesMax = 3;
  * @param type the type of the anomaly
  */
 export function headline(type: string, cycle: readonly Dependency[], narrator: Narrator): string {
-	const name = phenomenonName(type);
+	const name = (type.startsWith('G-single') && missedWriteName(cycle)) || phenomenonName(type);
 	if (cycle.length > edgesMax) return `${name}: the results of ${cycle.length} transactions contradict each other.`;
 	const missed = cycle.filter((dependency) => dependency.type === 'rw');
 	const others = cycle.filter((dependency) => dependency.type !== 'rw');
@@ -34,6 +34,14 @@ export function headline(type: string, cycle: readonly Dependency[], narrator: N
 /** `Read skew` for `G-single-realtime`. */
 export function phenomenonName(type: string): string {
 	return names.get(type.replace(/-(?:realtime|process)$/, '')) ?? 'Contradiction';
+}
+
+/** It is a read skew only if the reader has seen another write. Undefined then. */
+function missedWriteName(cycle: readonly Dependency[]): string | undefined {
+	const has = (type: Dependency['type']): boolean => cycle.some((dependency) => dependency.type === type);
+	if (has('session') && cycle.length === 2) return 'Missed own write';
+	if (has('session') || has('realtime')) return 'Stale read';
+	return has('wr') || has('visible') ? undefined : 'Missed write';
 }
 
 /** A transaction that saw one write of another transaction, and missed another one. */

@@ -1,4 +1,5 @@
 import type { Anomaly } from '../../../harness/model/index.ts';
+import { isDoubled } from '../../shared/is-doubled.ts';
 import type { Evidence } from './evidence.ts';
 import type { SubsetSums } from './subset-sums.ts';
 
@@ -21,6 +22,7 @@ export function wrongFinalReads(
 		.map(({ input, output, invoked }) => ({
 			type: 'wrong-sum',
 			...(onlyGrows && Number(output) < total && { kind: 'lost-update' }),
+			...(onlyGrows && isDoubled(Number(output), total + max) && { kind: 'doubled-effect' }),
 			message: `The final read of ${input} returned ${output}. The acknowledged additions sum to ${total}${rest}.`,
 			operations: [invoked],
 			details: { node: String(input), value: output, acknowledged: total },
@@ -41,6 +43,7 @@ export function impossibleReads({ additions, reads }: Evidence): readonly Anomal
 		if (value >= min && value <= max) continue;
 		anomalies.push({
 			type: 'impossible-value',
+			...(isDoubled(value, max) && { kind: 'doubled-effect' }),
 			message: `Client ${process} read ${value}, but the additions that had started sum to at ${value > max ? `most ${max}` : `least ${min}`}.`,
 			operations: [invoked],
 			details: { value, min, max },

@@ -8,8 +8,8 @@ export interface LostElement {
 	readonly firstMiss: Operation;
 }
 
-/** Sorts lost elements: those that were missed soonest come first, because less happened in between. */
-export function soonestMissed(lost: readonly Element[], reads: readonly Shown[]): readonly LostElement[] {
+/** Sorts lost elements by the first read that misses them. */
+export function firstMissed(lost: readonly Element[], reads: readonly Shown[]): readonly LostElement[] {
 	const byKey = new Map<string, Operation[]>();
 	for (const { read } of reads) {
 		const name = canonical(read.key);
@@ -19,21 +19,15 @@ export function soonestMissed(lost: readonly Element[], reads: readonly Shown[])
 	}
 	return lost
 		.flatMap((element) => {
-			const firstMiss = firstAfter(lastKnown(element).position, byKey.get(canonical(element.key)) ?? []);
+			const firstMiss = firstAfter(lastKnown(element), byKey.get(canonical(element.key)) ?? []);
 			return firstMiss === undefined ? [] : [{ element, firstMiss }];
 		})
-		.sort((a, b) => delayOf(a) - delayOf(b));
+		.sort((a, b) => a.firstMiss.invoked - b.firstMiss.invoked);
 }
 
-/** When the element was last seen: at the call of the last read with it, or when it was first known. */
-function lastKnown({ known, lastPresent }: Element): { readonly position: number; readonly at: number } {
-	const position = known?.position ?? -1;
-	if (lastPresent === undefined || lastPresent.invoked < position) return { position, at: known?.at ?? 0 };
-	return { position: lastPresent.invoked, at: lastPresent.invokedAt };
-}
-
-function delayOf({ element, firstMiss }: LostElement): number {
-	return firstMiss.invokedAt - lastKnown(element).at;
+/** The position at which the element was last seen: the call of the last read with it, or when it was first known. */
+function lastKnown({ known, lastPresent }: Element): number {
+	return Math.max(known?.position ?? -1, lastPresent?.invoked ?? -1);
 }
 
 /** @param reads in the order of their calls */

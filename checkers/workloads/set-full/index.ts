@@ -14,7 +14,7 @@ import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, lostElement, staleElement, unexpectedElement } from './anomalies.ts';
 import { type Element, evidenceOf } from './elements.ts';
-import { soonestMissed } from './first-miss.ts';
+import { firstMissed } from './first-miss.ts';
 import { type Outcome, outcomeOf } from './outcomes.ts';
 
 /** The number of listed elements that took longest to appear in all reads. */
@@ -52,7 +52,7 @@ function judge(history: History, linearizable: boolean): Omit<CheckerResult, 'mi
 	const stale = stable.filter(({ outcome }) => outcome.kind === 'stable' && outcome.isStale);
 	const duplicated = judged.filter(({ element }) => element.duplicate !== undefined);
 	const unexpected = judged.filter(({ element }) => element.unexpected !== undefined);
-	const missed = soonestMissed(
+	const missed = firstMissed(
 		lost.map(({ element }) => element),
 		reads,
 	);

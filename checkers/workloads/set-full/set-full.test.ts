@@ -41,15 +41,15 @@ describe('set-full', () => {
 		expect(statistics).toMatchObject({ lost: 1, stable: 1, lostLatencyMs: { max: 3 } });
 	});
 
-	it('names the first read that misses a lost element, and begins with the element that was missed soonest', async () => {
+	it('names the first read that misses a lost element, and begins with the element that was missed first', async () => {
 		const events = [...add(0, 1), ...add(0, 2), ...read(1, [1, 2]), ...read(1, [1]), ...read(1, []), ...read(1, [])];
 		const { anomalies } = await check(historyOf(...add(0, 3), ...events, ...read(1, [])));
 		expect(anomalies.map(({ details, operations, missed }) => [details?.['value'], operations, missed])).toEqual([
-			[1, [2, 8, 10], { change: 2, by: 10 }],
-			[2, [4, 6, 8], { change: 4, by: 8 }],
 			[3, [0, 6], { change: 0, by: 6 }],
+			[2, [4, 6, 8], { change: 4, by: 8 }],
+			[1, [2, 8, 10], { change: 2, by: 10 }],
 		]);
-		expect(anomalies[0]?.message).toBe(
+		expect(anomalies[2]?.message).toBe(
 			"Lost element: 1 was acknowledged at 0.003 s and last read at 0.008 s, but client 1's read at 0.010 s misses it, and so does every later read.",
 		);
 	});

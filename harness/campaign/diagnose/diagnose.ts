@@ -1,5 +1,5 @@
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { type Diagnosis, type RunRecord, smallestFirst, titledAnomaly, traitsOf } from '../../model/index.ts';
+import { type Diagnosis, inOrderOfAnswers, type RunRecord, traitsOf } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
 import { confirm, recorderFor } from '../confirm/confirm.ts';
@@ -8,21 +8,27 @@ import { type AnomalyKind, type ClassifiedAnomaly, classifyAnomalies, sameKind }
 import { hasSlowTrials } from '../shrink/trials/trials.ts';
 import { explainFiles } from './causes/explain-files.ts';
 import { Draft } from './draft.ts';
-import { DiskLog } from './files/disk-log.ts';
 import type { Investigation } from './investigation.ts';
-import { traceCalls } from './trace-calls.ts';
+import { observeRun } from './observe-run.ts';
+import { overlapOf } from './overlap/overlap.ts';
+import { type FaultSearchOptions, findNeededFaults } from './story/needed-faults.ts';
+import { headlineOf, tellStory } from './story/tell-story.ts';
 
 export interface DiagnoseOptions {
 	/** The kind of anomaly to explain. Default: that of the first wrong answer. */
 	readonly kind?: AnomalyKind;
 	/** The folder for the files that the diagnosis writes. Default: the folder of the run, if it has one. */
 	readonly directory?: string;
+	/** Whether shrinking has already run the run without each of its faults. Default: false. */
+	readonly needsAllFaults?: boolean;
 }
 
 type DiagnoseEnvironment = Pick<RunEnvironment, 'registry' | 'versions' | 'signal'>;
 
-/** The CPU time of all parts together. */
-const budgetMs = 60_000;
+/** The least CPU time for the search for the needed faults. It gets as long as the run took, if that is more. */
+const faultSearchMsMin = 15_000;
+/** The CPU time of all parts together, as a multiple of that. */
+const budgetFactor = 4;
 
 /**
  * Finds out why a run of Linux programs in the simulation failed, by repeating it. Returns undefined for any other run.
@@ -31,30 +37,29 @@ const budgetMs = 60_000;
 export async function diagnose(
 	run: RunRecord,
 	{ registry, versions, signal }: DiagnoseEnvironment,
-	{ kind, directory = run.directory }: DiagnoseOptions = {},
+	{ kind, directory = run.directory, needsAllFaults = false }: DiagnoseOptions = {},
 ): Promise<Diagnosis | undefined> {
 	const found = run.verdict.valid === false ? firstWrongAnswer(run, kind) : undefined;
 	const { options, verdict } = run;
 	if (found === undefined || !traitsOf(options.runtime).deterministic || !hasSlowTrials(options, registry)) return;
-	using deadline = new Deadline(budgetMs, measureProcess(), signal);
+	const budgetMs = Math.max(faultSearchMsMin, verdict.millis);
+	using deadline = new Deadline(budgetFactor * budgetMs, measureProcess(), signal);
 	const environment = { registry, versions, runtime: createSimulation(), signal: deadline.signal };
-	const { title, text } = titledAnomaly(found.anomaly);
-	const draft = new Draft({ headline: `${title}: ${text}`, traceHash: verdict.traceHash }, deadline.signal);
-	await investigate({ run, ...found, environment, directory }, draft);
+	const draft = new Draft({ headline: headlineOf(found.anomaly), traceHash: verdict.traceHash }, deadline.signal);
+	await investigate({ run, ...found, environment, directory }, { budgetMs, needsAllFaults }, draft);
 	return draft.diagnosis;
 }
 
-async function investigate(investigation: Investigation, draft: Draft): Promise<void> {
+async function investigate(investigation: Investigation, search: FaultSearchOptions, draft: Draft): Promise<void> {
 	const { run, anomaly } = investigation;
-	draft.add(await draft.attempt('tell the story', () => ({ steps: anomaly.story ?? run.verdict.story ?? [] })));
 	const recorder = recorderFor(run);
-	const log = new DiskLog();
-	const observed = { ...investigation.environment, diskObserver: log };
-	const traced = await draft.attempt('record the syscalls', () =>
-		traceCalls(run.options, observed, { observer: log, recorder }),
-	);
-	if (traced?.record.verdict.traceHash !== run.verdict.traceHash) return;
-	await explainFiles(investigation, log.historyWith(traced.calls), run.faults, draft);
+	const seen = await draft.attempt('record the syscalls', () => observeRun(investigation, recorder));
+	const faults = await findNeededFaults(investigation, search);
+	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, faults, seen?.calls ?? [])));
+	if (seen === undefined) return;
+	draft.add({ gaps: seen.gaps });
+	draft.add(draft.attemptNow('find the requests that overlapped', () => overlapOf(anomaly, seen, faults.events)));
+	await explainFiles(investigation, seen.disks, faults.events, draft);
 	if (recorder === undefined) return;
 	const tryOnLinux = () => confirm(investigation, recorder.lives, draft.diagnosis);
 	const confirmation = await draft.attempt('try it on Linux', tryOnLinux);
@@ -63,6 +68,6 @@ async function investigate(investigation: Investigation, draft: Draft): Promise<
 
 function firstWrongAnswer(run: RunRecord, wanted: AnomalyKind | undefined): ClassifiedAnomaly | undefined {
 	const all = classifyAnomalies(run).filter(({ kind }) => wanted === undefined || sameKind(kind, wanted));
-	const [first] = smallestFirst(all.map(({ anomaly }) => anomaly));
+	const [first] = inOrderOfAnswers(all.map(({ anomaly }) => anomaly));
 	return all.find(({ anomaly }) => anomaly === first);
 }

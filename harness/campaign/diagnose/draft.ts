@@ -43,8 +43,22 @@ export class Draft {
 		}
 	}
 
+	/** Like `attempt`, for a task that repeats no run. It is also done when no time is left. */
+	attemptNow<T>(what: string, task: () => T): T | undefined {
+		try {
+			return task();
+		} catch (error) {
+			this.add({ gaps: [`Faultline could not ${what}: ${firstLineOf(error)}.`] });
+			return undefined;
+		}
+	}
+
 	#reasonOf(error: unknown): string {
 		if (this.#signal.aborted) return this.#signal.reason instanceof TrialsEnded ? 'time ran out' : 'it was interrupted';
-		return (error instanceof Error ? error.message : String(error)).split('\n')[0]!.replace(/\.$/, '');
+		return firstLineOf(error);
 	}
+}
+
+function firstLineOf(error: unknown): string {
+	return (error instanceof Error ? error.message : String(error)).split('\n')[0]!.replace(/\.$/, '');
 }

@@ -2,6 +2,7 @@ import {
 	type Anomaly,
 	type FaultEvent,
 	type History,
+	inOrderOfAnswers,
 	isAimed,
 	type NodeId,
 	type Operation,
@@ -52,7 +53,7 @@ export function buildStory(source: StorySource, trace: Iterable<string>): Story 
 }
 
 export function firstAnomaly(checkers: Verdict['checkers']): Anomaly | undefined {
-	return Object.values(checkers).flatMap(({ anomalies }) => anomalies)[0];
+	return inOrderOfAnswers(Object.values(checkers).flatMap(({ anomalies }) => anomalies))[0];
 }
 
 /** Formats a step: `   1.250 s  n1 is cut off`. */

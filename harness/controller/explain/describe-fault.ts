@@ -140,6 +140,7 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'pause':
 			return these(fault, 'resumes', 'resume');
 		case 'clock-step':
+			return `the clock of ${listOf(fault.nodes)} jumps by ${describeOffset(-fault.offsetMs)}, to the correct time`;
 		case 'clock-skew':
 		case 'clock-drift':
 		case 'clock-strobe':

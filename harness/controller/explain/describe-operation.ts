@@ -38,7 +38,12 @@ export function describeOperation(operation: Operation, node: NodeId | undefined
 
 /** Describes an operation that has no reply at the end of the story. It may have taken effect. */
 export function describePending(operation: Operation): string {
-	return `client ${operation.process} ${actionWords({ ...operation, type: 'info' })}: not answered yet`;
+	return `${describeRequest(operation)}: not answered yet`;
+}
+
+/** Describes an operation without its answer: `client 0 writes x = 2`. */
+export function describeRequest(operation: Operation): string {
+	return `client ${operation.process} ${actionWords({ ...operation, type: 'info' })}`;
 }
 
 /**

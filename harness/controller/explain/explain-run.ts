@@ -1,9 +1,8 @@
-import { type StoryStep, smallestFirst, type Verdict } from '../../model/index.ts';
+import type { Anomaly, StoryStep, Verdict } from '../../model/index.ts';
 import { nameAnsweringNodes } from './answering-nodes.ts';
 import { type AskNode, askNodes, withRows } from './ask-nodes.ts';
 import { buildStory, firstAnomaly } from './build-story.ts';
 import { addStories } from './missed/add-stories.ts';
-import { nameLosses } from './name-losses.ts';
 import { nameSeparatingFaults } from './name-separating-faults.ts';
 import { operationsOf, readReplies } from './read-replies.ts';
 import type { StorySource } from './story-source.ts';
@@ -27,18 +26,35 @@ export interface Explanation {
 
 /** Explains the anomalies of a run: which node gave each answer, and what happened before. */
 export async function explainRun(run: ExplainedRun): Promise<Explanation> {
+	const first = firstAnomaly(run.checkers);
+	if (first === undefined) return { checkers: run.checkers, story: [] };
+	const { checkers, story } = await explain(run, first);
+	return { checkers: withSummaries(checkers, run.checkers), story };
+}
+
+async function explain(run: ExplainedRun, first: Anomaly): Promise<Explanation> {
 	const { checkers, isScenario, ask } = run;
-	const [smallest] = smallestFirst(Object.values(checkers).flatMap(({ anomalies }) => anomalies));
-	if (smallest === undefined) return { checkers, story: [] };
 	const operations = operationsOf(run);
 	const sampled = readReplies(operations, run.trace());
-	const rows = ask === undefined ? [] : await askNodes(smallest, sampled, ask);
+	const rows = ask === undefined ? [] : await askNodes(first, sampled, ask);
 	const trace = () => withRows(run.trace(), rows);
-	const answered = nameAnsweringNodes(checkers, rows.length === 0 ? sampled : readReplies(operations, trace()));
-	const named = nameLosses(answered, run.trace);
+	const named = nameAnsweringNodes(checkers, rows.length === 0 ? sampled : readReplies(operations, trace()));
 	const whole = isScenario ? buildStory(run, trace()) : undefined;
 	if (whole?.isWhole) return { checkers: nameSeparatingFaults(named, run), story: whole.steps };
 	const told = addStories(checkers, named, run, trace());
 	const story = whole === undefined ? [] : (firstAnomaly(told)?.story ?? whole.steps);
 	return { checkers: nameSeparatingFaults(told, run), story };
+}
+
+/** Keeps the checker's own message of each anomaly whose message has been extended. */
+function withSummaries(explained: Verdict['checkers'], plain: Verdict['checkers']): Verdict['checkers'] {
+	return Object.fromEntries(
+		Object.entries(explained).map(([name, result]) => {
+			const anomalies = result.anomalies.map((anomaly, i) => {
+				const summary = plain[name]?.anomalies[i]?.message ?? anomaly.message;
+				return summary === anomaly.message ? anomaly : { summary, ...anomaly };
+			});
+			return [name, { ...result, anomalies }];
+		}),
+	);
 }

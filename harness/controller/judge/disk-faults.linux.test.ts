@@ -64,7 +64,7 @@ describe.skipIf(whyNoPython !== undefined)('a failed sync', () => {
 
 	it('finds a journal that ignores it, and names the syscall', async () => {
 		expect(await verdictOf('ignores-fsync', schedule)).toMatchObject(
-			found('lost-element', /fsync of journal returned EIO before n1 acknowledged \d+/),
+			found('lost-element', /A sync of journal returned EIO before n1 acknowledged \d+/),
 		);
 	});
 

@@ -4,8 +4,8 @@ import {
 	type FaultEvent,
 	type FaultKind,
 	type History,
+	inOrderOfAnswers,
 	programTraitsOf,
-	smallestFirst,
 	type Verdict,
 } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
@@ -66,7 +66,7 @@ export function excuseDamage(
 			wrong === undefined
 				? `To require that it loses nothing, add \`${damage.fault.kind}\` to \`tolerates\` of the system`
 				: 'To require that it never serves damaged data, set `hasChecksums` of the system';
-		const { message } = wrong ?? smallestFirst(result.anomalies)[0]!;
+		const { message } = wrong ?? inOrderOfAnswers(result.anomalies)[0]!;
 		const cause = `a fault had damaged files on purpose (${nameFaults(damages, nodes)}), which can explain this anomaly`;
 		return { ...rest, valid: 'unknown', anomalies: [], reason: `${cause}. ${advice}. ${message}` };
 	};

@@ -52,6 +52,7 @@ export function judgeProgram(
 			{
 				type,
 				message: `${error.message}\nIt happened at ${formatSeconds(time)}. ${after}`,
+				summary: error.message,
 				operations: [],
 				at: { timeNanos: time, node },
 			},

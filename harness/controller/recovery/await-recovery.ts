@@ -1,4 +1,5 @@
 import { type NodeId, programTraitsOf, traitsOf } from '../../model/index.ts';
+import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { AbortedError } from '../drive/drive-test.ts';
@@ -222,6 +223,8 @@ class RecoveryWait {
 	}
 
 	#readLogs(): RecoveryOutcome['logs'] {
-		return new Map(this.#cluster.nodes.map((node) => [node, this.#cluster.logTail(node, logLines)]));
+		return new Map(
+			this.#cluster.nodes.map((node) => [node, logExcerpt(this.#cluster.logTail(node, logLinesRead), logLines)]),
+		);
 	}
 }

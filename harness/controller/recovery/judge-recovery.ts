@@ -7,6 +7,7 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { RecoveryOutcome } from './await-recovery.ts';
 import type { Recorded } from './outage.ts';
 import type { Stall } from './stalls.ts';
+import { nodesWithTellingLogs } from './telling-logs.ts';
 
 /** The maximum numbers of logs and of operations in an anomaly. */
 const logsMax = 3;
@@ -93,27 +94,29 @@ function failedStart(
 	const sinceServed = outage.suspects.filter(hitsNode);
 	const last = faults.findLast(hitsNode) ?? faults.findLast(({ type }) => type === 'inject');
 	const causes = sinceServed.length > 0 ? sinceServed : last === undefined ? [] : [last];
-	const message =
-		`${node} started without faults, and did not start again after ${nameFaults(causes, test.nodes)}. ` +
-		`It did not come up in ${countOf(notStarted.get(node) ?? 1, 'start')}, within ${formatSeconds(brokenUntil - outage.healedAt)} without faults.` +
+	const attempts =
+		`did not come up in ${countOf(notStarted.get(node) ?? 1, 'start')}, within ${formatSeconds(brokenUntil - outage.healedAt)} without faults.` +
 		`${limitOf(recoveryOutcome, test)}${logsOf([node], recoveryOutcome)}`;
+	const message = `${node} started without faults, and did not start again after ${nameFaults(causes, test.nodes)}. It ${attempts}`;
 	// A node that is only slower than the limit may still start.
 	const type = recoveryOutcome.end === 'limit' && (notStarted.get(node) ?? 0) < 3 ? 'no-progress' : 'failed-start';
-	return { type, message, operations: [], at: { timeNanos: outage.healedAt, node } };
+	return { type, message, summary: `${node} ${attempts}`, operations: [], at: { timeNanos: outage.healedAt, node } };
 }
 
 function noRecovery(recoveryOutcome: RecoveryOutcome, test: PreparedTest, { history, faults }: Recorded): Anomaly {
 	const { outage, end, brokenUntil, restarted } = recoveryOutcome;
-	const { confirmed, suspects, from, restartedNodes } = outage;
+	const { confirmed, suspects, from } = outage;
 	const failed = confirmed.flatMap((stall) => stall.failed).toSorted((a, b) => a - b);
 	const causes = suspects.length > 0 ? suspects : faults.filter(({ type }) => type === 'inject').slice(-1);
-	const message =
+	const symptom =
 		`${kindsOf(confirmed)} ${confirmed.some(({ hasWorked }) => hasWorked) ? 'had worked, and then' : 'worked without faults, but here'} failed for ${formatSeconds(brokenUntil - from)} without an active fault` +
-		`${restarted.length > 0 ? `, also after three starts of ${listOf(restarted)}` : ''}: ${frequentErrors(history, failed)}. ` +
-		`${causes.length > 0 ? `It began with ${nameFaults(causes, test.nodes)}.` : 'There was no fault.'}` +
-		`${limitOf(recoveryOutcome, test)}${logsOf(restartedNodes.length > 0 ? restartedNodes : test.nodes, recoveryOutcome)}`;
+		`${restarted.length > 0 ? `, also after three starts of ${listOf(restarted)}` : ''}: ${frequentErrors(history, failed)}.`;
+	const cause = causes.length > 0 ? `It began with ${nameFaults(causes, test.nodes)}.` : 'There was no fault.';
+	const rest =
+		limitOf(recoveryOutcome, test) + logsOf(nodesWithTellingLogs(outage, recoveryOutcome.logs), recoveryOutcome);
+	const [message, summary] = [`${symptom} ${cause}${rest}`, symptom + rest];
 	const type = end === 'limit' ? 'no-progress' : 'no-recovery';
-	return { type, message, operations: failed.slice(0, operationsMax), at: { timeNanos: from } };
+	return { type, message, summary, operations: failed.slice(0, operationsMax), at: { timeNanos: from } };
 }
 
 function limitOf({ end }: RecoveryOutcome, { recoveryLimitMs = 0 }: PreparedTest): string {

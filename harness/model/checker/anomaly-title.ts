@@ -19,6 +19,7 @@ export function splitSentence(text: string): readonly [first: string, rest: stri
 /** Names of anomalies whose messages do not begin with one. */
 const titles: ReadonlyMap<string, string> = new Map([
 	['nonlinearizable', 'Not linearizable'],
+	['internal', 'Inconsistent transaction'],
 	['G1a', 'Aborted read'],
 	['G1b', 'Intermediate read'],
 ]);

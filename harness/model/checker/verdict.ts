@@ -16,6 +16,8 @@ export interface Anomaly {
 	readonly kind?: string;
 	/** A description for readers who do not know the system's code. */
 	readonly message: string;
+	/** The message without what it says about possible causes. Absent if it says nothing about them. */
+	readonly summary?: string;
 	/** One sentence that says which guarantee this type violates. Reports know it for the built-in types. */
 	readonly meaning?: string;
 	/** The operations that prove it: indices of their `invoke` events, in order, as few as possible. */

@@ -1,6 +1,6 @@
 import { describeOperation } from '../../../controller/explain/describe-operation.ts';
 import { readReplies } from '../../../controller/explain/read-replies.ts';
-import { type Operation, type RunRecord, smallestFirst, UsageError } from '../../../model/index.ts';
+import { inOrderOfAnswers, type Operation, type RunRecord, UsageError, wrongAnswerOf } from '../../../model/index.ts';
 import { parseDurationMs } from '../../../options/parse.ts';
 
 /** A time of a run, in nanoseconds since its start. */
@@ -25,12 +25,12 @@ export function findTime(text: string, run: RunRecord): FoundTime {
 }
 
 function timeOfAnomaly(run: RunRecord): FoundTime {
-	const [anomaly] = smallestFirst(Object.values(run.verdict.checkers).flatMap(({ anomalies }) => anomalies));
+	const [anomaly] = inOrderOfAnswers(Object.values(run.verdict.checkers).flatMap(({ anomalies }) => anomalies));
 	if (anomaly === undefined) throw new UsageError('Expected a time, because no checker found an anomaly in this run');
-	const { at, witness, missed, operations, message } = anomaly;
+	const { at, message } = anomaly;
 	const time = at?.toNanos ?? at?.timeNanos;
 	if (time !== undefined) return { time: time + 1, event: message.split('\n')[0]! };
-	const decisive = witness?.failing ?? missed?.by ?? operations.at(-1);
+	const decisive = wrongAnswerOf(anomaly);
 	if (decisive === undefined) throw new UsageError('Expected a time, because this anomaly has none');
 	return timeOfAnswer(operationAt(decisive, run), run);
 }

@@ -1,4 +1,4 @@
-import { type Anomaly, smallestFirst, type Verdict } from '../../../model/index.ts';
+import { type Anomaly, inOrderOfAnswers, type Verdict } from '../../../model/index.ts';
 import { NodeStates, stateKinds } from '../node-states.ts';
 import type { TraceRow } from './change-tracker.ts';
 import { MissedChange, type MissedSource } from './missed-change.ts';
@@ -43,7 +43,7 @@ export function addStories(
 
 function firstOfEachKind(anomalies: readonly Anomaly[]): readonly Anomaly[] {
 	const byKind = new Map<string, Anomaly>();
-	for (const anomaly of smallestFirst(anomalies)) {
+	for (const anomaly of inOrderOfAnswers(anomalies)) {
 		const { type, kind = type } = anomaly;
 		if (!byKind.has(kind)) byKind.set(kind, anomaly);
 	}

@@ -55,9 +55,9 @@ it('blames the disk if it had reported a sync that did not happen', () => {
 
 it('names a failed sync that the node ignored, unless it wrote and synced the value again', () => {
 	const failed = [inFile(12, '996'), { ...lost(14, 1), detail: 'EIO: a write failed' }];
-	expect(told(...failed, ...reply, killed(58))).toMatch('fsync of log.aof returned EIO before n1 acknowledged 996');
+	expect(told(...failed, ...reply, killed(58))).toMatch('A sync of log.aof returned EIO before n1 acknowledged 996');
 	expect(read(...failed, ...reply).steps()).toMatchObject([
-		{ time: 14 * ms, text: 'fsync of log.aof on n1 returns EIO' },
+		{ time: 14 * ms, text: 'a sync of log.aof on n1 returns EIO' },
 	]);
 	const sync = (time: number, kind: string): TraceRow => ({ ...lost(time, 7), kind });
 	expect(told(...failed, inFile(15, '996'), sync(16, 'sync'), sync(17, 'synced'), ...reply)).toBeUndefined();

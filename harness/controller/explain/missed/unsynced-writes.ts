@@ -167,7 +167,7 @@ export class UnsyncedWrites {
 	describe(): string | undefined {
 		const failed = this.#ignoredSync;
 		if (failed !== undefined)
-			return `fsync of ${failed.file} returned EIO before ${failed.node} acknowledged ${this.#value}; the kernel does not retry such a write.`;
+			return `A sync of ${failed.file} returned EIO before ${failed.node} acknowledged ${this.#value}; the kernel does not retry such a write.`;
 		if (this.#loss === undefined) return undefined;
 		const { node, acknowledgedAt, time, write, wasSynced } = this.#loss;
 		const later = `${formatDuration(time - acknowledgedAt, 2)} later`;
@@ -196,7 +196,7 @@ export class UnsyncedWrites {
 					time: failed.time,
 					kind: 'state',
 					subject: failed.node,
-					text: `fsync of ${failed.file} on ${failed.node} returns EIO`,
+					text: `a sync of ${failed.file} on ${failed.node} returns EIO`,
 				},
 			];
 		if (this.#loss?.write === undefined) return [];

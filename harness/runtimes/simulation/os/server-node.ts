@@ -11,6 +11,7 @@ import type {
 } from '../../../model/index.ts';
 import { textOfError, UsageError } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
+import { logLinesRead } from '../../../model/support/log-excerpt.ts';
 import type { ClientLoop } from '../../clients/virtual-time/client-loop.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
@@ -66,7 +67,6 @@ const inspectionIntervalMs = 500;
 const readinessIntervalMs = 100;
 /** The timeout of one readiness check. A server may accept a connection and never answer. */
 const readinessLimitMs = 2_000;
-const logLinesKept = 20;
 
 /** The program of a node that runs a server with TCP and UDP sockets. */
 export function serverNode(program: LoadedProgram, options: ServerNodeOptions): CreateNode {
@@ -99,7 +99,7 @@ class ServerNode implements NodeProgram {
 	#running: Execution | undefined;
 	#readiness: ReadinessPoll | undefined;
 	#inspection: Inspection = {};
-	#logTail: readonly string[] = [];
+	readonly #logTail: string[] = [];
 	/** Whether the server has answered a client since its last start. */
 	#hasServed = false;
 	/** When the running program started, in milliseconds. */
@@ -237,7 +237,7 @@ class ServerNode implements NodeProgram {
 		const upgrade = nextStarts.isUpgraded(id) ? program.upgrade : undefined;
 		this.#hasServed = false;
 		const write = (line: string): void => {
-			this.#logTail = [...this.#logTail, line].slice(-logLinesKept);
+			if (this.#logTail.push(line) > logLinesRead) this.#logTail.shift();
 			log(line);
 		};
 		const provided = new Map([
