@@ -8,6 +8,8 @@ export const finalChecksName = 'final-checks';
 
 /** The pauses between attempts, 60 s in total. Background work, such as a job that waits for its retry, may still be in progress. */
 const backoffsMs = [250, 750, 1000, 2000, 4000, 8000, 14_000, 15_000, 15_000] as const;
+/** How long a check may keep failing, in milliseconds. */
+export const finalChecksWaitMs: number = backoffsMs.reduce((sum: number, ms) => sum + ms, 0);
 const attemptTimeoutMs = 10_000;
 const shownMax = 3;
 /** Each attempt is a client of its own, with an address below that of the bootstrap. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import type { FaultEvent, FaultKind, System } from '../../model/index.ts';
+import type { FaultEvent, FaultKind, System, Workload } from '../../model/index.ts';
 import { excuseClocks } from './excuse-clocks.ts';
 
-function judge(types: readonly string[], offsetMs: number, tolerates?: readonly FaultKind[]) {
+function judge(types: readonly string[], offsetMs: number, tolerates?: readonly FaultKind[], settleMs = 90_000) {
 	const anomalies = types.map((type) => ({ type, message: `${type}.`, operations: [] }));
 	const step: FaultEvent = {
 		time: 1e9,
@@ -12,7 +12,8 @@ function judge(types: readonly string[], offsetMs: number, tolerates?: readonly 
 		fault: { kind: 'clock-step', nodes: ['n1'], offsetMs },
 	};
 	const test = { system: { tolerates } as System, program: { kind: 'server', port: 80 }, nodes: ['n1'] } as const;
-	return excuseClocks({ jobs: { valid: false, anomalies, millis: 0 } }, test, [step])['jobs']!;
+	const workload = { settleMs } as Workload;
+	return excuseClocks({ jobs: { valid: false, anomalies, millis: 0 } }, { ...test, workload }, [step])['jobs']!;
 }
 
 it('a missing effect is unknown after a clock was far ahead', () => {
@@ -36,4 +37,14 @@ it('a doubled effect stays invalid', () => {
 		valid: false,
 		anomalies: [{ type: 'doubled-effect' }],
 	});
+});
+
+it('a step counts from a third of the time that the run has waited', () => {
+	const results = [
+		judge(['lost-effect'], 5000, [], 15_000),
+		judge(['lost-effect'], 4999, [], 15_000),
+		judge(['final-check-failed'], 20_000),
+		judge(['final-check-failed'], 19_999, [], 15_000),
+	];
+	expect(results.map(({ valid }) => valid)).toEqual(['unknown', false, 'unknown', false]);
 });

@@ -1,6 +1,5 @@
 import {
 	type Anomaly,
-	type CheckerResult,
 	type FaultEvent,
 	type FaultKind,
 	type History,
@@ -9,6 +8,7 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { applyExcuse, untoleratedIn } from './excuse.ts';
 import { nameFaults } from './suspect-faults.ts';
 
 /** The faults that destroy synced data without an error. */
@@ -46,37 +46,25 @@ export function excuseDamage(
 	{ system, program, nodes }: Pick<PreparedTest, 'system' | 'program' | 'nodes'>,
 	{ history, faults }: Recorded,
 ): Verdict['checkers'] {
-	const damages = faults.filter(({ type, fault: { kind } }) => {
-		return type === 'inject' && destructive.includes(kind) && !system.tolerates?.includes(kind);
-	});
+	const damages = untoleratedIn(faults, system).filter(({ fault }) => destructive.includes(fault.kind));
 	const [damage] = damages;
 	if (damage === undefined || !programTraitsOf(program).hasOwnFiles) return checkers;
-
-	const isProven = (anomaly: Anomaly): boolean =>
-		(system.hasChecksums === true && isWrongData(anomaly)) ||
-		(anomaly.missed !== undefined && history.operation(anomaly.missed.by).completedAt < damage.time);
-
-	const excuse = (result: CheckerResult): CheckerResult => {
-		const { anomalyCount: _, ...rest } = result;
-		const proven = result.anomalies.filter(isProven);
-		if (proven.length === result.anomalies.length) return result;
-		if (proven.length > 0) return { ...rest, anomalies: proven };
-		const wrong = result.anomalies.find(isWrongData);
-		const advice =
-			wrong === undefined
-				? `To require that it loses nothing, add \`${damage.fault.kind}\` to \`tolerates\` of the system`
-				: 'To require that it never serves damaged data, set `hasChecksums` of the system';
-		const { message } = wrong ?? inOrderOfAnswers(result.anomalies)[0]!;
-		const cause = `a fault had damaged files on purpose (${nameFaults(damages, nodes)}), which can explain this anomaly`;
-		return { ...rest, valid: 'unknown', anomalies: [], reason: `${cause}. ${advice}. ${message}` };
-	};
-
-	return Object.fromEntries(
-		Object.entries(checkers).map(([name, result]) => [
-			name,
-			names.includes(name) && result.valid === false ? excuse(result) : result,
-		]),
-	);
+	return applyExcuse(checkers, {
+		isProven: (anomaly, checker) =>
+			!names.includes(checker) ||
+			(system.hasChecksums === true && isWrongData(anomaly)) ||
+			(anomaly.missed !== undefined && history.operation(anomaly.missed.by).completedAt < damage.time),
+		reasonOf(anomalies) {
+			const wrong = anomalies.find(isWrongData);
+			const advice =
+				wrong === undefined
+					? `To require that it loses nothing, add \`${damage.fault.kind}\` to \`tolerates\` of the system`
+					: 'To require that it never serves damaged data, set `hasChecksums` of the system';
+			const { message } = wrong ?? inOrderOfAnswers(anomalies)[0]!;
+			const cause = `a fault had damaged files on purpose (${nameFaults(damages, nodes)}), which can explain this anomaly`;
+			return `${cause}. ${advice}. ${message}`;
+		},
+	});
 }
 
 function isWrongData({ type, kind = type }: Anomaly): boolean {
