@@ -395,6 +395,7 @@ describe('a zero that the service replaces by a default', () => {
 				.change(1, { name: '' }, item(1, { name: 'unnamed' }))
 				.read(1, { name: 'unnamed' });
 		expect(await typesOf(steps)).toEqual([]);
+		expect((await check(steps)).remark).toContain('Assumed that items.name gets a default');
 	});
 
 	it('is still checked', async () => {

@@ -39,7 +39,12 @@ type Action = {
 );
 
 /** What a request does with one object. */
-export type ObjectRequest = Action & { readonly operation: Operation; readonly outcome: Outcome };
+export type ObjectRequest = Action & {
+	readonly operation: Operation;
+	readonly outcome: Outcome;
+	/** The fields for which `fields` has a default of the service. */
+	readonly replaced?: readonly string[];
+};
 
 /** The requests of one kind. */
 export type RequestOf<Kind extends Action['kind']> = Extract<ObjectRequest, { readonly kind: Kind }>;
@@ -80,6 +85,7 @@ function withStoredDefaults(requests: readonly ObjectRequest[]): readonly Object
 		if (replaced.length === 0) return request;
 		return {
 			...request,
+			replaced,
 			fields: { ...request.fields, ...Object.fromEntries(replaced.map((name) => [name, response[name]!])) },
 		};
 	});

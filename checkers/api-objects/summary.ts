@@ -73,6 +73,7 @@ function limitsOf(ruled: ClassifiedResource): readonly string[] {
 	const omitted = resource.tracked.filter((field) =>
 		requests.some((one) => one.kind === 'read' && one.fields !== null && !(field in one.fields)),
 	);
+	const replaced = new Set(requests.flatMap((one) => one.replaced ?? []));
 	const isAsync = uncertain.some(({ operation }) => isAcceptedResult(operation.output));
 	const unfamiliar = uncertain.find(({ operation }) => !isAcceptedResult(operation.output))?.operation.output;
 	return [
@@ -91,6 +92,7 @@ function limitsOf(ruled: ClassifiedResource): readonly string[] {
 					`Skipped lost changes of ${name} with a response such as ${formOf(unfamiliar, resource.objectFields)}: no successful request got one during learning`,
 				]),
 		...omitted.map((field) => `Skipped ${name}.${field} in responses that omit it`),
+		...[...replaced].map((field) => `Assumed that ${name}.${field} gets a default for 0 or "": no response has them`),
 		...(ruled.finalRefusal === undefined || !ruled.isRefusalExplained
 			? []
 			: [`Skipped the last writes of ${name}: ${describeRefusal(ruled.finalRefusal)}`]),
