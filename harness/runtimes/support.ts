@@ -29,7 +29,9 @@ export const stopGraceMs = 10_000;
 /** The support for such faults everywhere else. */
 export const onlyForSimulatedLinux: Support = unsupported('only Linux programs in the simulation have this fault');
 
-export const onlyForSimulatedServers: Support = unsupported('only a server or a role in the simulation has this fault');
+export const onlyForSimulatedServers: Support = unsupported(
+	'only servers and Compose services in the simulation have this fault',
+);
 
 /** The support for the faults of connections outside the simulation of servers. */
 export const onlyForSimulatedTcp: Support = unsupported(

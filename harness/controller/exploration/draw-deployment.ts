@@ -60,6 +60,8 @@ function aimedAtBackend(move: Nemesis, system: System, random: Random): Nemesis 
 /** Whether the system promises to survive a new address, or its nodes know each other only by name. */
 function mayMove(system: System): boolean {
 	if (system.tolerates !== undefined) return system.tolerates.includes('new-address');
+	// An image may contain addresses, or a proxy that resolves names only at its start.
+	if (programOf(system).kind === 'compose') return false;
 	// A bootstrap may tell a node the addresses of the others, as `CLUSTER MEET` does.
 	return system.bootstrap === undefined && !serversOf(programOf(system)).some(holdsAddresses);
 }

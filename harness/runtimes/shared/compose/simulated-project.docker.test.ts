@@ -5,10 +5,10 @@ import { asyncClient, defineSystem, type System } from '../../../model/index.ts'
 import { TestProject } from '../../fixtures/compose-project.ts';
 import { describeWithEngine } from '../../fixtures/docker-engine.ts';
 
-/** Keeps a set in a file of `db`. `reach` asks `api` for another service by its name. */
+/** Keeps a set in a file of `db`. `reach` and `find` ask `api` for another service by its name. */
 const client = asyncClient(({ http }) => ({
 	async invoke({ f, value }) {
-		if (f === 'reach') return { type: 'ok', value: (await http('api', 'GET', '/reach/db')).text };
+		if (f === 'reach' || f === 'find') return { type: 'ok', value: (await http('api', 'GET', `/${f}/db`)).text };
 		if (f === 'read') {
 			const { text } = await http('db', 'GET', '/read');
 			return { type: 'ok', value: text.split(',').filter(Boolean).map(Number) };
@@ -55,5 +55,14 @@ describeWithEngine('a Compose project in the simulation', () => {
 		const answers = Array.from({ length: history.length }, (_, index) => history.event(index));
 		expect(answers).toContainEqual(expect.objectContaining({ type: 'ok', value: 'yes' }));
 		expect(answers).toContainEqual(expect.objectContaining({ type: 'ok', value: 'no' }));
+	});
+
+	it('gives a service a new address, to which its name then resolves', async () => {
+		const asks = system(project.file, () => fromFunction(() => ({ f: 'find', value: null })), 'statistics');
+		const { history } = await run({ ...options, system: asks, schedule: 'at 500ms new-address db for 100ms' });
+		const answers = [...history.operations()].filter(({ type }) => type === 'ok').map(({ output }) => output);
+		expect(answers[0]).toMatch(/^10\.2\./);
+		expect(answers.at(-2)).toMatch(/^10\.101\./);
+		expect(answers.at(-1)).toBe('yes');
 	});
 });

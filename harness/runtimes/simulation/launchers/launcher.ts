@@ -21,12 +21,8 @@ export function supportsWithOwnFiles(fault: ClusterFaultKind): Support {
 	};
 }
 
-/** The faults for a program that also has a protocol of its own. */
-export function supportsWithOwnProtocol(fault: ClusterFaultKind): Support {
-	return familyOf(fault) === 'traitor' ? unsupported(serverIsNoTraitor) : supportsWithOwnFiles(fault);
-}
-
-/** The faults for servers whose names Faultline resolves. */
+/** The faults for servers, which have a protocol of their own, and whose names Faultline resolves. */
 export function supportsOnSimulatedServer(fault: ClusterFaultKind): Support {
-	return fault === 'new-address' ? supported : supportsWithOwnProtocol(fault);
+	if (fault === 'new-address') return supported;
+	return familyOf(fault) === 'traitor' ? unsupported(serverIsNoTraitor) : supportsWithOwnFiles(fault);
 }

@@ -15,8 +15,6 @@ export interface ServerNodesOptions {
 	readonly roles: readonly (SimulatedRole & MachineFiles)[];
 	readonly hasStalls: boolean;
 	readonly setups?: Setups;
-	/** The names of each node in `/etc/hosts`. Default: its own. */
-	readonly hostNames?: ReadonlyMap<NodeId, readonly string[]>;
 }
 
 /** Loads the nodes of all roles. A node starts when those that it depends on are ready. */
@@ -32,31 +30,32 @@ export function loadServerNodes(options: ServerNodesOptions, environment: Server
 	const common = {
 		...environment,
 		epochMs,
-		hostNames: options.hostNames ?? new Map([...roleOf.keys()].map((node) => [node, [node]])),
 		portOf: (node: NodeId): number => roleOf.get(node)?.program.port ?? 0,
 		ready(node: NodeId): void {
 			ready.add(node);
 			environment.ready(node);
 		},
 	};
-	const loaded = roles.map(({ program: given, workingFolder, after, members, condition, image }) => {
-		const program: typeof given = condition
-			? { ...given, command: ({ node }) => (met.has(node) ? condition.after : condition.before) }
-			: given;
-		const before = after.filter((other) => roleOf.has(other));
-		return loadLinuxNodes(
-			hasStalls,
-			workingFolder,
-			(programs) => {
-				const createNode = serverNode(programs, { ...common, program, members });
-				const watched = condition ? watchingLog(createNode, condition.line, (node) => met.add(node)) : createNode;
-				return before.length === 0 ? watched : startingAfter(watched, () => !before.some(isAwaited));
-			},
-			environment.crashState,
-			setups,
-			image && { image },
-		);
-	});
+	const loaded = roles.map(
+		({ program: given, workingFolder, after, members, hostNames, extraHosts = [], condition, image }) => {
+			const program: typeof given = condition
+				? { ...given, command: ({ node }) => (met.has(node) ? condition.after : condition.before) }
+				: given;
+			const before = after.filter((other) => roleOf.has(other));
+			return loadLinuxNodes(
+				hasStalls,
+				workingFolder,
+				(programs) => {
+					const createNode = serverNode(programs, { ...common, program, members, hostNames, extraHosts });
+					const watched = condition ? watchingLog(createNode, condition.line, (node) => met.add(node)) : createNode;
+					return before.length === 0 ? watched : startingAfter(watched, () => !before.some(isAwaited));
+				},
+				environment.crashState,
+				setups,
+				image && { image },
+			);
+		},
+	);
 	return merge(loaded, (node) => loaded[roles.indexOf(roleOf.get(node)!)]!);
 }
 

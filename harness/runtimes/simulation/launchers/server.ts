@@ -33,7 +33,7 @@ export const serverInSimulation: SimulationLauncher<Servers['kind']> = {
 		const given = rolesOf(program, nodes);
 		const setups = await setupsOf(given, deployment).catch((error) => keepSetupLog(error, deployment));
 		const roles = given.map((role) => simulatedRoleOf(role, deployment));
-		const servers = { roles, setups, hostNames: hostNamesOf(program, nodes), hasStalls: runHasStalls(deployment) };
+		const servers = { roles, setups, hasStalls: runHasStalls(deployment) };
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
 			supports: supportsOnSimulatedServer,
@@ -57,10 +57,11 @@ async function setupsOf(roles: readonly Role[], deployment: Deployment): Promise
 	return setups;
 }
 
-function simulatedRoleOf({ nodes, server, after }: Role, deployment: Deployment): SimulatedRole {
+function simulatedRoleOf({ nodes, server, after }: Role, deployment: Deployment<Servers>): SimulatedRole {
 	const env = { ...simulatedOutputEnv, ...envOf(server, deployment) };
 	const program = { ...server, ...withAbsolutePaths(server), env };
-	return { nodes, members: nodes, program, workingFolder: server.dataFolder ?? '/', after };
+	const hostNames = hostNamesOf(deployment.program, deployment.nodes);
+	return { nodes, members: nodes, hostNames, program, workingFolder: server.dataFolder ?? '/', after };
 }
 
 /** A power failure may leave half of a compiled module, with which Python never starts again. */

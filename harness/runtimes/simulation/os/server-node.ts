@@ -34,6 +34,7 @@ import type { HasPlaces } from './program-places.ts';
 import { ReadinessPoll } from './readiness-poll.ts';
 import { type RestartEnvironment, restartDelayOf } from './restarts.ts';
 import { ServerMonitor } from './server-monitor.ts';
+import type { SimulatedRole } from './simulated-role.ts';
 
 /** What servers need from the simulation, in addition to a node's context. */
 export interface ServerEnvironment extends RestartEnvironment {
@@ -51,12 +52,12 @@ export interface ServerEnvironment extends RestartEnvironment {
 	notReady(node: NodeId, unreachable: Unreachable | undefined): void;
 }
 
-export interface ServerNodeOptions extends ServerEnvironment {
+export interface ServerNodeOptions
+	extends ServerEnvironment,
+		Required<Pick<SimulatedRole, 'hostNames' | 'extraHosts'>> {
 	readonly program: ServerProgram;
 	/** The `nodes` of its `Place`. Default: all. */
 	readonly members: readonly NodeId[] | undefined;
-	/** The names of each node in `/etc/hosts`. */
-	readonly hostNames: ReadonlyMap<NodeId, readonly string[]>;
 	/** The client port of a node's server; 0 if it has none. */
 	portOf(node: NodeId): number;
 	/** Milliseconds since 1970 when the node's clock reads 0. */
@@ -233,15 +234,16 @@ class ServerNode implements NodeProgram {
 
 	#launch(): void {
 		const { id, log } = this.#context;
-		const { program, epochMs, processIds, nextStarts } = this.#options;
+		const { program, epochMs, processIds, nextStarts, extraHosts } = this.#options;
 		const upgrade = nextStarts.isUpgraded(id) ? program.upgrade : undefined;
 		this.#hasServed = false;
 		const write = (line: string): void => {
 			if (this.#logTail.push(line) > logLinesRead) this.#logTail.shift();
 			log(line);
 		};
+		const extraLines = extraHosts.map(([name, ip]) => `${ip} ${name}\n`).join('');
 		const provided = new Map([
-			['/etc/hosts', this.#hostsFile((node) => node === id || !nextStarts.mayMove)],
+			['/etc/hosts', this.#hostsFile((node) => node === id || !nextStarts.mayMove) + extraLines],
 			['/etc/nsswitch.conf', 'hosts: files dns\n'],
 			...fromDefinition('files', () => filesOf(program, this.#monitor.place)),
 		]);

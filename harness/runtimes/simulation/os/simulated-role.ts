@@ -5,6 +5,10 @@ export interface SimulatedRole {
 	readonly nodes: readonly NodeId[];
 	readonly program: ServerProgram;
 	readonly workingFolder: string;
+	/** The nodes that it can resolve, each with its names. */
+	readonly hostNames: ReadonlyMap<NodeId, readonly string[]>;
+	/** Further names in its `/etc/hosts`, whose addresses never change. */
+	readonly extraHosts?: readonly (readonly [name: string, ip: string])[];
 	/** The nodes that must be ready before its first start. */
 	readonly after: readonly NodeId[];
 	/** The `nodes` of its `Place`. Default: all. */

@@ -13,7 +13,6 @@ import type { UnpackedImage } from '../../shared/compose/unpacked-image.ts';
 import { realPathOf, statIn } from '../../shared/host/paths-in-root.ts';
 import { statusOf } from '../../shared/host/status-of.ts';
 import type { ImageFiles } from '../linux/index.ts';
-import { addressOf } from '../os/network/addresses.ts';
 import type { SimulatedRole } from '../os/simulated-role.ts';
 import { conditionOf } from './conditions.ts';
 
@@ -47,7 +46,7 @@ export function simulate(
 			port: port ?? 0,
 			command: () => command,
 			env: { ...noCaches, ...simulatedOutputEnv, ...image.environment, ...service.environment },
-			files: (place) => ({ '/etc/hosts': hostsFile(service, services, place.nodes), ...textsOf(service) }),
+			files: () => textsOf(service),
 			...(port === undefined ? { isReady: async () => true } : isReady !== undefined && { isReady }),
 			...(port !== undefined && inspect !== undefined && { inspect }),
 		},
@@ -57,6 +56,8 @@ export function simulate(
 			folders: [...Object.keys(service.volumes), ...image.volumes, ...missing],
 			...(user !== '' && { user: userOf(user, image.folder) }),
 		},
+		hostNames: hostNamesOf(service, services, Object.keys(ports)),
+		extraHosts: Object.entries(service.hosts).filter(([, target]) => isIP(target)),
 		workingFolder: service.workingFolder ?? image.workingFolder,
 		after: services.filter(({ name }) => name in service.dependsOn).flatMap(nodesOfService),
 		condition: conditionOf(service, nodes, command, image),
@@ -80,16 +81,19 @@ function ofKind(binds: ComposeService['binds'], kind: 'isFile' | 'isDirectory'):
 }
 
 /** A service resolves the names of those that share a network with it. */
-function hostsFile(own: ComposeService, services: readonly ComposeService[], nodes: readonly NodeId[]): string {
+function hostNamesOf(
+	own: ComposeService,
+	services: readonly ComposeService[],
+	nodes: readonly NodeId[],
+): SimulatedRole['hostNames'] {
 	const namesOf = (target: string): readonly string[] =>
 		Object.keys(own.hosts).filter((name) => own.hosts[name] === target);
-	const lines = nodes.flatMap((node) => {
+	const entries = nodes.flatMap((node) => {
 		const service = services.find((one) => nodesOfService(one).includes(node));
 		if (service === undefined || !service.networks.some((network) => own.networks.includes(network))) return [];
-		return [addressOf(node), ...new Set([node, service.name, ...service.aliases, ...namesOf(service.name)])].join(' ');
+		return [[node, [...new Set([node, service.name, ...service.aliases, ...namesOf(service.name)])]] as const];
 	});
-	const extra = Object.entries(own.hosts).flatMap(([name, target]) => (isIP(target) ? `${target} ${name}` : []));
-	return ['127.0.0.1 localhost', ...lines, ...extra, ''].join('\n');
+	return new Map(entries);
 }
 
 /** Resolves `name`, `1000` or `name:group` with the image's passwd and group files. */
