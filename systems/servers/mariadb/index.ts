@@ -9,7 +9,7 @@ import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts'
 
 const safe: MariadbSettings = { isolation: 'SERIALIZABLE', flushLog: 'at-commit', syncWait: true };
 /** Applications are written for the default isolation level and lock timeout. */
-const usual: MariadbSettings = { ...safe, isolation: 'REPEATABLE-READ', lockTimeoutSeconds: 50 };
+const usual: MariadbSettings = { ...safe, isolation: 'REPEATABLE-READ', lockTimeoutSeconds: 50, isEmpty: true };
 const defaults = { timeMs: 30_000, recoveryMs: 15_000, operationTimeoutMs: 2_000 } as const;
 
 /** `level` is the isolation level that the transactions guarantee, by its name in the checker `transactions`. */

@@ -13,6 +13,8 @@ export interface MariadbSettings {
 	readonly syncWait: boolean;
 	/** How long a statement waits for a row lock (`innodb_lock_wait_timeout`). Default: 1. */
 	readonly lockTimeoutSeconds?: number;
+	/** Whether it starts without the table of the built-in workloads, whose name an application may need. */
+	readonly isEmpty?: true;
 }
 
 const dataFolder = '/var/lib/mysql';
@@ -38,7 +40,7 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 		command: (place) => ['bash', '-c', startScript(optionsOf(place, settings), founderOf(place))],
 		// The other members of a cluster get their files from the first one.
 		setup: ({ node, nodes }) => (node === nodes[0] ? ['bash', '-c', setupScript] : undefined),
-		isReady,
+		isReady: (place) => isReady(place, settings),
 		inspect,
 	};
 }
@@ -82,14 +84,14 @@ function founderOf({ node, nodes, address }: Place) {
 }
 
 /** A cluster node is ready when it sees all others and is in sync with them. */
-async function isReady(place: Place): Promise<boolean> {
+async function isReady(place: Place, { isEmpty }: MariadbSettings): Promise<boolean> {
 	const connection = await connect(place.address(place.node));
 	try {
 		if (place.nodes.length > 1) {
 			const { wsrep_cluster_size: size, wsrep_local_state_comment: state } = await clusterStatus(connection);
 			if (Number(size) !== place.nodes.length || state !== 'Synced') return false;
 		}
-		await new Items(connection).create();
+		if (!isEmpty) await new Items(connection).create();
 		const [[row]] = await connection.query<RowDataPacket[]>('SELECT LOAD_FILE(?) AS synced', [syncedFile]);
 		return row?.['synced'] !== null;
 	} finally {
