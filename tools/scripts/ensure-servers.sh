@@ -8,6 +8,7 @@ missing=
 command -v redis-server >/dev/null 2>&1 || missing="$missing redis-server"
 command -v memcached >/dev/null 2>&1 || missing="$missing memcached"
 command -v etcd >/dev/null 2>&1 || missing="$missing etcd-server"
+command -v etcdctl >/dev/null 2>&1 || missing="$missing etcd-client"
 [ -n "$(ls /usr/lib/postgresql/*/bin/postgres 2>/dev/null)" ] || missing="$missing postgresql"
 command -v mariadbd >/dev/null 2>&1 || missing="$missing mariadb-server"
 [ -n "$(ls /usr/sbin/php-fpm* 2>/dev/null)" ] || missing="$missing php-fpm php-sqlite3 nginx"

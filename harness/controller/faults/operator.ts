@@ -10,6 +10,7 @@ import {
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type CallOptions, type CallResult, callOnce, driveCall } from '../clients/call-once.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
 
 /** The numbers of its clients. They are above those of the history, and each has an address in the simulation. */
 const processes = { first: 50_000, count: 15_000 } as const;
@@ -33,13 +34,19 @@ export class Operator {
 	/** The first attempt of each action, by its name. */
 	readonly tried: Map<string, ActionFault> = new Map();
 	readonly #system: System;
+	readonly #healsOnlyQuorum: boolean;
 	readonly #cluster: Cluster;
 	readonly #failed: (error: Error) => void;
 	#calls = 0;
 
 	/** @param failed aborts the run, because the code of an action cannot work */
-	constructor(system: System, cluster: Cluster, failed: (error: Error) => void) {
+	constructor(
+		{ system, options }: Pick<PreparedTest, 'system' | 'options'>,
+		cluster: Cluster,
+		failed: (error: Error) => void,
+	) {
 		this.#system = system;
+		this.#healsOnlyQuorum = options.heal === 'quorum';
 		this.#cluster = cluster;
 		this.#failed = failed;
 	}
@@ -82,7 +89,8 @@ export class Operator {
 	}
 
 	#contextOf(context: ScriptContext, where: ScriptOptions): ActionContext {
-		return { ...context, nodes: nodesOfAction(where, context.nodes), node: where.node };
+		const nodes = nodesOfAction(where, context.nodes);
+		return { ...context, nodes, node: where.node, healsOnlyQuorum: this.#healsOnlyQuorum };
 	}
 }
 

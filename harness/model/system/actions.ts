@@ -9,6 +9,8 @@ import type { JsonValue } from '../support/json.ts';
 export interface ActionContext extends ScriptContext {
 	/** The node on which the operator acts. */
 	readonly node: NodeId;
+	/** Whether the system must serve without a minority (`--heal quorum`). An action must then leave its voters as they are. */
+	readonly healsOnlyQuorum: boolean;
 }
 
 /** Something that an operator does to a running system, such as a compaction or a failover. */

@@ -3,7 +3,8 @@ import { backup } from './backup.ts';
 import { post } from './gateway.ts';
 
 /** Nothing listens there. */
-const learnerUrl = 'http://127.0.0.1:2381';
+const absentUrl = 'http://127.0.0.1:2381';
+const voterStaysMs = 1_000;
 
 /** From https://etcd.io/docs/v3.5/op-guide/maintenance/, runtime-configuration/ and `etcdctl move-leader`. */
 export const etcdActions: Actions = {
@@ -30,10 +31,17 @@ async function moveLeader({ http, node, nodes }: ActionContext): Promise<void> {
 	await Promise.any(nodes.map((member) => post(http, member, 'maintenance/transfer-leadership', request)));
 }
 
-/** Adds a learner, or removes it again. It never starts, which is safe because a learner does not count for a quorum. */
-async function changeMembers({ http, node }: ActionContext): Promise<void> {
+/**
+ * Adds a member that never starts, or removes it again. A voter raises the quorum, which the running members still reach
+ * unless there is only one. It is removed soon, because the cluster may tolerate one failure less.
+ */
+async function changeMembers({ http, node, nodes, random, sleep, healsOnlyQuorum }: ActionContext): Promise<unknown> {
 	const { members = [] } = await post(http, node, 'cluster/member/list', {});
-	const learner = members.find(({ isLearner }) => isLearner);
-	if (learner === undefined) await post(http, node, 'cluster/member/add', { peerURLs: [learnerUrl], isLearner: true });
-	else await post(http, node, 'cluster/member/remove', { ID: learner.ID });
+	const absent = members.find(({ peerURLs }) => peerURLs.includes(absentUrl));
+	if (absent !== undefined) return post(http, node, 'cluster/member/remove', { ID: absent.ID });
+	const isLearner = nodes.length === 1 || healsOnlyQuorum || random.chance(1 / 2);
+	const { member } = await post(http, node, 'cluster/member/add', { peerURLs: [absentUrl], isLearner });
+	if (isLearner) return;
+	await sleep(voterStaysMs);
+	return post(http, node, 'cluster/member/remove', { ID: member?.ID });
 }

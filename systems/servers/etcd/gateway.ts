@@ -8,7 +8,9 @@ export interface Answer {
 	readonly leader?: string;
 	readonly raftTerm?: string;
 	readonly raftAppliedIndex?: string;
-	readonly members?: readonly { readonly ID: string; readonly isLearner?: boolean }[];
+	readonly members?: readonly { readonly ID: string; readonly peerURLs: readonly string[] }[];
+	readonly member?: { readonly ID: string };
+	readonly version?: string;
 	/** The lease id. */
 	readonly ID?: string;
 }

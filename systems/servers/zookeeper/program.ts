@@ -92,7 +92,7 @@ async function inspect({ node, connect }: Pick<Place, 'node' | 'connect'>): Prom
 		connection.write('srvr');
 		for (let line = await connection.readLine(); line !== undefined; line = await connection.readLine()) {
 			const [, mode] = /^Mode: (\w+)/.exec(line) ?? [];
-			if (mode !== undefined) return { role: mode === 'follower' ? 'follower' : 'leader' };
+			if (mode !== undefined) return { role: mode === 'standalone' ? 'leader' : mode };
 		}
 		return {};
 	} finally {

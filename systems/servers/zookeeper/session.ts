@@ -121,7 +121,7 @@ export class Session {
 		this.#send(new Writer().int(authId).int(operations.auth).int(0).text('digest').text(credentials));
 	}
 
-	/** Adds a server (`server.4=host:2888:3888`) to the ensemble, or removes the one with an id. */
+	/** Adds a server (`server.4=host:2888:3888`) to the ensemble or changes it, or removes the one with an id. */
 	async reconfig({
 		joining = '',
 		leaving = '',
