@@ -304,7 +304,15 @@ export { didYouMean, findByName, nearestOf, UsageError, unknownOperation } from 
 export { asJson, canonicalJson, isSameJson, type JsonValue, mapStrings } from './support/json.ts';
 export * as shape from './support/shape.ts';
 export { startTimer, timerMsMax } from './support/timer.ts';
-export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, ReplicaState } from './system/actions.ts';
+export type {
+	Action,
+	ActionContext,
+	ActionDefinition,
+	Actions,
+	ReplicaData,
+	ReplicaState,
+	RestoreContext,
+} from './system/actions.ts';
 export { actionNemesesOf, actionOf, isPossibleWith, nemesesFor, nodesOfAction } from './system/actions.ts';
 export {
 	type ComposePart,

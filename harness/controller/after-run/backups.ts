@@ -1,4 +1,5 @@
 import { type Anomaly, actionOf, type CheckerResult, UsageError } from '../../model/index.ts';
+import { runOnHost } from '../../runtimes/shared/host/run-on-host.ts';
 import { type Success, whyFailed } from '../faults/operator.ts';
 import { findMissingWrite, writesOf } from './missing-write.ts';
 import type { RecoveredRun } from './recovered-run.ts';
@@ -33,7 +34,7 @@ async function restore(
 	const { writes = 'add' } = action;
 	const which = `that \`${name}\` began on ${nodes[0]} at ${(beganAt / 1e9).toFixed(3)} s`;
 	const result = await operator.call(
-		(context) => action.restore!(context, backup),
+		(context) => action.restore!({ ...context, runOnHost }, backup),
 		{ ...action, node: nodes[0]! },
 		signal,
 	);

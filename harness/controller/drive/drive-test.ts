@@ -107,7 +107,7 @@ export async function driveTest(
 		tour?.actions.hearFault(event);
 		reconnection?.hear(event);
 	};
-	const operator = new Operator(test, cluster, failed);
+	const operator = new Operator(system, test.options, cluster, failed);
 	const nemesisProcess = new NemesisProcess(
 		cluster,
 		targetsOf(program, nodes),

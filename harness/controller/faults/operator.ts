@@ -7,10 +7,10 @@ import {
 	nodesOfAction,
 	type ScriptContext,
 	type System,
+	type TestOptions,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type CallOptions, type CallResult, callOnce, driveCall } from '../clients/call-once.ts';
-import type { PreparedTest } from '../prepare/prepare-test.ts';
 
 /** The numbers of its clients. They are above those of the history, and each has an address in the simulation. */
 const processes = { first: 50_000, count: 15_000 } as const;
@@ -40,13 +40,9 @@ export class Operator {
 	#calls = 0;
 
 	/** @param failed aborts the run, because the code of an action cannot work */
-	constructor(
-		{ system, options }: Pick<PreparedTest, 'system' | 'options'>,
-		cluster: Cluster,
-		failed: (error: Error) => void,
-	) {
+	constructor(system: System, { heal }: Pick<TestOptions, 'heal'>, cluster: Cluster, failed: (error: Error) => void) {
 		this.#system = system;
-		this.#healsOnlyQuorum = options.heal === 'quorum';
+		this.#healsOnlyQuorum = heal === 'quorum';
 		this.#cluster = cluster;
 		this.#failed = failed;
 	}

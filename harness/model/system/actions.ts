@@ -13,6 +13,15 @@ export interface ActionContext extends ScriptContext {
 	readonly healsOnlyQuorum: boolean;
 }
 
+/** What the restore of a backup can use. */
+export interface RestoreContext extends ActionContext {
+	/**
+	 * Runs a script of `sh` on the host, in a new folder with these files, and returns its output. It gets only the variable
+	 * `PATH`, and no virtual time passes. Throws if it fails or takes more than 60 s.
+	 */
+	runOnHost(script: string, files?: Readonly<Record<string, Uint8Array>>): string;
+}
+
 /** Something that an operator does to a running system, such as a compaction or a failover. */
 export interface Action {
 	/** Resolves when the system has done it, or has accepted the order. It may reject while faults are active. */
@@ -32,7 +41,7 @@ export interface Action {
 	 * values that it contains, as a list or by their keys. They must include every write that was acknowledged before
 	 * `run` began, unless a later write has replaced it.
 	 */
-	restore?(context: ActionContext, backup: unknown): Promise<readonly JsonValue[] | ReplicaState['data']>;
+	restore?(context: RestoreContext, backup: unknown): Promise<readonly JsonValue[] | ReplicaState['data']>;
 	/** For a backup: the function of the operations that add values which nothing deletes. Default: `add`. */
 	readonly writes?: string;
 }

@@ -16,9 +16,9 @@ interface Snapshot {
 /** `etcdctl snapshot save` and `restore`. If the host lacks the tools of that version, the keys are read from the file. */
 export const backup: Action = {
 	run: saveSnapshot,
-	async restore(_, saved) {
+	async restore(context, saved) {
 		const { file, version } = saved as Snapshot;
-		const keys = canRestore(version) ? restoreSnapshot(file) : keysOfSnapshot(file);
+		const keys = canRestore(context, version) ? restoreSnapshot(context, file) : keysOfSnapshot(file);
 		return Object.fromEntries([...keys].map(([key, text]) => [key, storedValue(text)]));
 	},
 };

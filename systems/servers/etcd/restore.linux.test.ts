@@ -1,7 +1,7 @@
-import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { type Action, actionOf } from '../../../harness/model/index.ts';
 import { describeInSimulation } from '../../../harness/runtimes/fixtures/installed-server.ts';
+import { runOnHost } from '../../../harness/runtimes/shared/host/run-on-host.ts';
 import { run } from '../../../library/run.ts';
 import { etcd } from './index.ts';
 import { canRestore } from './restore.ts';
@@ -29,8 +29,9 @@ describeInSimulation(etcd, () => {
 	}
 
 	it('finds the tools of the installed version, and of no other', () => {
-		const [version = ''] = /\d+\.\d+\.\d+/.exec(execFileSync('etcd', ['--version'], { encoding: 'utf8' })) ?? [];
-		expect([canRestore(version), canRestore('2.0.0')], 'needs `etcdctl`').toEqual([true, false]);
+		const [version = ''] = /\d+\.\d+\.\d+/.exec(runOnHost('etcd --version')) ?? [];
+		expect(canRestore({ runOnHost }, version), 'needs `etcdctl`').toBe(true);
+		expect(canRestore({ runOnHost }, '2.0.0')).toBe(false);
 	});
 
 	it('finds the writes that a restored member lacks', async () => {

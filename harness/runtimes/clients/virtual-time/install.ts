@@ -6,7 +6,6 @@ import { replaceRandomness } from './randomness.ts';
 import { refuseRealTime } from './refusals.ts';
 import { Replacements } from './replacements.ts';
 import { replaceSockets } from './sockets.ts';
-import { allowSynchronousChildren } from './synchronous-children.ts';
 import { replaceTimers } from './timers.ts';
 import { replaceTls } from './tls.ts';
 import { replaceWork } from './work.ts';
@@ -31,7 +30,6 @@ export function installVirtualTime(): Disposable {
 		replaceHttp2(replacements);
 		replaceTls(replacements);
 		refuseRealTime(replacements);
-		allowSynchronousChildren(replacements);
 		replacements.publish();
 	}
 	return {
