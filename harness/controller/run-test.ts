@@ -65,6 +65,8 @@ export interface RunEnvironment {
 	readonly stateObserver?: StateObserver;
 	/** Sees the places that the programs reach. Simulation only. */
 	readonly placeObserver?: PlaceObserver;
+	/** Changes the stalls of threads. Simulation only. @internal */
+	readonly changeStall?: SimulationSettings['changeStall'];
 	/** Sees the disks of Linux programs, and can change what a crash leaves. Simulation only. @internal */
 	readonly diskObserver?: DiskObserver;
 	/** Returns the library call that replays a run, if the command line cannot name its parts. */
@@ -387,7 +389,17 @@ const recoveryBusyMsMax = 300;
 export async function deploy(
 	test: PreparedTest,
 	plan: TestPlan,
-	{ runtime, registry, checkers, stateObserver, placeObserver, diskObserver, schedule, signal }: RunEnvironment,
+	{
+		runtime,
+		registry,
+		checkers,
+		stateObserver,
+		placeObserver,
+		diskObserver,
+		changeStall,
+		schedule,
+		signal,
+	}: RunEnvironment,
 	folder: RunFolder | undefined,
 	{ assertions, ...settings }: SimulationSettings & { readonly assertions: AssertionLog },
 ): Promise<Cluster> {
@@ -411,6 +423,7 @@ export async function deploy(
 		simulation: {
 			placeObserver,
 			diskObserver,
+			changeStall,
 			...(options.steps !== undefined && { pollsEachStart: true, recoveryBusyMsMax }),
 			// A benchmark has its own schedule, and stalls would distort its figures.
 			withoutStalls: options.steps !== undefined || schedule !== undefined,

@@ -65,6 +65,11 @@ export interface SimulationSettings {
 	readonly invariants?: readonly Invariant[] | undefined;
 	readonly stateObserver?: StateObserver | undefined;
 	readonly placeObserver?: PlaceObserver | undefined;
+	/**
+	 * Returns how many nanoseconds a thread stalls in place of those that the seed has chosen. `index` counts the stalls of
+	 * all nodes from 0, in the order in which a `PlaceObserver` sees them. After a 0, a program gets no more stalls between syscalls.
+	 */
+	readonly changeStall?: ((index: number, nanos: number) => number) | undefined;
 	readonly diskObserver?: DiskObserver | undefined;
 	/** Called before any node starts, to arm faults. Until `deploy` returns, only differences of `clock.now()` are valid. */
 	readonly beforeFirstStart?: ((cluster: Cluster) => void) | undefined;

@@ -20,7 +20,7 @@ export interface PlaceObserver {
 	/** Called for each start, input, output and end of a program. `files` works only during this call. */
 	program?(event: ProgramEvent, context: ProgramContext): void;
 	/** Called when a thread begins to stall. `capture` works only during this call. */
-	stalled?(stall: Omit<TracedStall, 'frames'>, capture: () => CapturedStack): void;
+	stalled?(stall: StallVisit, capture: () => CapturedStack): void;
 }
 
 /** How a Linux program is started. Secrets are not masked. */
@@ -54,7 +54,10 @@ export type SyscallArguments = Pick<
 	'syscall' | 'thread' | 'path' | 'from' | 'length' | 'offset' | 'sizeBefore' | 'syncs' | 'sent'
 >;
 
-export type SyscallResult = Pick<TracedCall, 'bytes' | 'error' | 'endTime'>;
+/** `nanos` is how long the syscall took. */
+export type SyscallResult = Pick<TracedCall, 'bytes' | 'error'> & { readonly nanos?: number };
+
+export type StallVisit = Pick<TracedStall, 'node' | 'thread' | 'nanos'> & Pick<PlaceVisit, 'uptime'>;
 
 /** One call at a place. */
 export interface PlaceVisit {
@@ -64,6 +67,8 @@ export interface PlaceVisit {
 	readonly occurrence: number;
 	/** Nanoseconds since the start of the run; negative before it. */
 	readonly time: number;
+	/** Nanoseconds since the nodes began to start. Before the run, `time` has only a provisional origin. */
+	readonly uptime: number;
 	/** The client that gets an `answer`. */
 	readonly client?: ClientId;
 	/** The errors that Linux can return for this call. An overwrite, for example, cannot fail with `ENOSPC`. */

@@ -42,7 +42,7 @@ function interruptedCall({ events, end }: Life): number | undefined {
 	);
 	const call = events[index];
 	if (call?.kind !== 'call') return undefined;
-	const isUnfinished = call.syncs === true && call.result().endTime === undefined;
+	const isUnfinished = call.syncs === true && call.result().nanos === undefined;
 	return isUnfinished || end.time - call.time <= (call.call === 'answer' ? 0 : interruptionNanos) ? index : undefined;
 }
 

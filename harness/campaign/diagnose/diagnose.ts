@@ -11,6 +11,8 @@ import { Draft } from './draft.ts';
 import type { Investigation } from './investigation.ts';
 import { observeRun } from './observe-run.ts';
 import { overlapOf } from './overlap/overlap.ts';
+import { stackGapsOf } from './stack-gaps.ts';
+import { explainStalls } from './stalls.ts';
 import { type FaultSearchOptions, findNeededFaults } from './story/needed-faults.ts';
 import { headlineOf, tellStory } from './story/tell-story.ts';
 
@@ -57,9 +59,11 @@ async function investigate(investigation: Investigation, search: FaultSearchOpti
 	const faults = await findNeededFaults(investigation, search);
 	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, faults, seen?.calls ?? [])));
 	if (seen === undefined) return;
-	draft.add({ gaps: seen.gaps });
 	draft.add(draft.attemptNow('find the requests that overlapped', () => overlapOf(anomaly, seen, faults.events)));
 	await explainFiles(investigation, seen.disks, faults.events, draft);
+	const findStall = () => explainStalls(investigation, seen, search.budgetMs);
+	if (faults.events.length === 0) draft.add(await draft.attempt('find the stall that matters', findStall));
+	draft.add({ gaps: stackGapsOf(draft.diagnosis, seen) });
 	if (recorder === undefined) return;
 	const tryOnLinux = () => confirm(investigation, recorder.lives, draft.diagnosis);
 	const confirmation = await draft.attempt('try it on Linux', tryOnLinux);

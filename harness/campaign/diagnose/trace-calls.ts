@@ -1,6 +1,14 @@
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
-import { maskData, type RunRecord, type TestOptions, type TracedCall, type TracedStall } from '../../model/index.ts';
-import type { PlaceObserver, PlaceVisit } from '../../runtimes/place-observer.ts';
+import {
+	maskData,
+	type RunRecord,
+	type SourceFrame,
+	type TestOptions,
+	type TracedCall,
+	type TracedStall,
+} from '../../model/index.ts';
+import type { PlaceObserver, PlaceVisit, StallVisit, SyscallResult } from '../../runtimes/place-observer.ts';
+import { StackResolver } from '../../runtimes/simulation/linux/stacks/stack-resolver.ts';
 
 export interface TraceOptions {
 	/** Sees each call while the program is stopped in it. `index` is its position in `TracedRun.calls`. */
@@ -18,8 +26,19 @@ export interface TracedRun {
 	/** In order of time. */
 	readonly calls: readonly TracedCall[];
 	readonly stalls: readonly TracedStall[];
-	/** What the stacks lack and why, one sentence each. */
-	readonly gaps: readonly string[];
+	/** What the stack of one of these calls or stalls lacks and why, one sentence each. */
+	gapsOf(frames: readonly SourceFrame[] | undefined): readonly string[];
+}
+
+/** An event before the start of the run is known, and before its stack is resolved. */
+interface Seen {
+	readonly uptime: number;
+	readonly stack: number | undefined;
+}
+
+interface SeenCall extends Seen {
+	readonly call: TracedCall;
+	result(): SyscallResult;
 }
 
 /** Repeats a run in the simulation, and records the calls at places and the stalls of threads. Rejects like `runTest`. */
@@ -28,22 +47,44 @@ export async function traceCalls(
 	environment: RunEnvironment,
 	{ observer, recorder, wantsStack = ({ call, time }) => call !== 'read' || time >= 0 }: TraceOptions = {},
 ): Promise<TracedRun> {
-	const pending: (() => TracedCall)[] = [];
-	const stalls: TracedStall[] = [];
+	// Reports are uploaded and shared, so they contain the user's code only on request.
+	const readsSources = process.env['FAULTLINE_REPORT_CODE'] === 'on';
+	using resolver = new StackResolver({ readsSources, signal: environment.signal });
+	const visits: SeenCall[] = [];
+	const stalls: (StallVisit & Seen)[] = [];
+	let startNanos = 0;
 	const record = await runTest(options, {
 		...environment,
+		onDeployed(cluster, recording) {
+			startNanos = cluster.startNanos;
+			environment.onDeployed?.(cluster, recording);
+		},
 		placeObserver: {
 			visit(visit) {
-				const { time, node, place, client, result } = visit;
+				const { time, uptime, node, place, client, result } = visit;
 				const call = { time, node, call: place.call, ...visit.arguments(), ...(client && { client }) };
-				const frames = wantsStack({ ...call, ...result() }) ? visit.capture().frames : undefined;
-				observer?.visit(visit, pending.length);
+				const stack = wantsStack({ ...call, ...result() }) ? resolver.add(visit.capture()) : undefined;
+				observer?.visit(visit, visits.length);
 				recorder?.visit(visit);
-				pending.push(() => ({ ...call, ...result(), ...(frames && { frames }) }));
+				visits.push({ call, uptime, result, stack });
 			},
 			program: (event, context) => recorder?.program?.(event, context),
-			stalled: (stall, capture) => void stalls.push({ ...stall, frames: capture().frames }),
+			stalled: (stall, capture) => void stalls.push({ ...stall, stack: resolver.add(capture()) }),
 		},
 	});
-	return { record, ...maskData({ calls: pending.map((finish) => finish()), stalls }), gaps: [] };
+	const stacks = await resolver.resolve();
+	const complete = ({ uptime, stack }: Seen): Pick<TracedCall, 'time' | 'frames'> => ({
+		time: uptime - startNanos,
+		...(stack !== undefined && { frames: stacks[stack]!.frames }),
+	});
+	return {
+		record,
+		calls: visits.map((seen) => withResult({ ...maskData(seen.call), ...complete(seen) }, seen.result())),
+		stalls: stalls.map((seen) => ({ node: seen.node, thread: seen.thread, nanos: seen.nanos, ...complete(seen) })),
+		gapsOf: (frames) => stacks.find((stack) => stack.frames === frames)?.gaps ?? [],
+	};
+}
+
+function withResult(call: TracedCall, { nanos, ...result }: SyscallResult): TracedCall {
+	return { ...call, ...result, ...(nanos !== undefined && { endTime: call.time + nanos }) };
 }

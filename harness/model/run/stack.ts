@@ -5,9 +5,12 @@ import type { SourceFrame } from './diagnosis.ts';
  * such frames, those of its dependencies. Frames of the language's runtime are never shown.
  */
 export function framesToShow(frames: readonly SourceFrame[] = [], count = 1): readonly SourceFrame[] {
-	const named = frames.filter((frame) => frame.function !== undefined || frame.line !== undefined);
+	const named = frames.filter((frame) => (frame.function ?? frame.file) !== undefined);
 	const own = named.filter(({ origin }) => origin === undefined);
-	return (own.length > 0 ? own : named.filter(({ origin }) => origin === 'dependency')).slice(0, count);
+	// Code without debug information below code that has some is a library that was linked statically.
+	const first = own[0]?.file === undefined ? own.findIndex(({ line }) => line !== undefined) : 0;
+	const shown = own.length > 0 ? own.slice(Math.max(first, 0)) : named.filter(({ origin }) => origin === 'dependency');
+	return shown.slice(0, count);
 }
 
 /**

@@ -57,7 +57,7 @@ export interface ReachedPlace {
 	/** Call it when the call has taken effect, or its sync has begun. Returns whether a crash strikes: the program must not run any further. */
 	pass(site: CallSite): boolean;
 	/** Call it when the result is known: before `pass`, or when a sync has ended. */
-	returned(result: Omit<SyscallResult, 'endTime'>): void;
+	returned(result: Omit<SyscallResult, 'nanos'>): void;
 }
 
 /** The places of one node, as its program and its `NodeProgram` see them. They outlive restarts. */
@@ -98,8 +98,8 @@ export interface ProgramPlaces {
 	/** The messages that the node has sent for lines on stdout since the last call of this method. */
 	takeMessages(): readonly ProgramCall[];
 	reach(call: ProgramCall): ReachedPlace;
-	/** Tells the observer that a thread begins to stall for this many nanoseconds. */
-	stalled(thread: number, nanos: number, capture: () => CapturedStack): void;
+	/** A thread is about to stall. Tells the observer, and returns the nanoseconds, which an experiment may have changed. */
+	stall(thread: () => number, nanos: number, capture: () => CapturedStack): number;
 	/** Makes the first sync that `begin` starts fail. */
 	withFailingSync<Result>(begin: () => Result): Result;
 }

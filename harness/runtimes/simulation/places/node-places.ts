@@ -37,6 +37,8 @@ export interface PlacesEnvironment {
 	readonly hasCrashed: boolean;
 	/** See `SimulationSettings`. */
 	readonly recoveryBusyMsMax: number | undefined;
+	/** Returns how many nanoseconds the next stall of a thread lasts. */
+	grantStall(nanos: number): number;
 	/** Nanoseconds since the nodes began to start. */
 	now(): number;
 	/** Nanoseconds since the start of the run. */
@@ -164,8 +166,9 @@ export class NodePlaces implements ProgramPlaces {
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		for (const waiting of due) this.#aimAtRequest(waiting, call);
 		const result: SyscallResult = {};
+		const reachedAt = this.#environment.now();
 		const returned = (known: SyscallResult): void => {
-			Object.assign(result, known, { endTime: this.#environment.runTime() });
+			Object.assign(result, known, { nanos: this.#environment.now() - reachedAt });
 		};
 		const pass = (site: CallSite): boolean => {
 			this.#show(place, occurrence, call, site, result);
@@ -179,9 +182,11 @@ export class NodePlaces implements ProgramPlaces {
 		return { occurrence, error: this.#errorAmong(due, call), pass, returned };
 	}
 
-	stalled(thread: number, nanos: number, capture: () => CapturedStack): void {
-		const { observer, runTime } = this.#environment;
-		observer?.stalled?.({ time: runTime(), node: this.#id, thread, nanos }, capture);
+	stall(thread: () => number, wanted: number, capture: () => CapturedStack): number {
+		const { observer, now, grantStall } = this.#environment;
+		const nanos = grantStall(wanted);
+		observer?.stalled?.({ uptime: now(), node: this.#id, thread: thread(), nanos }, capture);
+		return nanos;
 	}
 
 	/** Freezes the program and calls `strike` when it has sent its next answer. */
@@ -231,7 +236,7 @@ export class NodePlaces implements ProgramPlaces {
 		site: CallSite,
 		result: SyscallResult,
 	): void {
-		const { observer, diskOf, ownersOf, runTime } = this.#environment;
+		const { observer, diskOf, ownersOf, runTime, now } = this.#environment;
 		if (observer === undefined) return;
 		const disk = (): SimulatedDisk => {
 			site.scanMappings();
@@ -243,6 +248,7 @@ export class NodePlaces implements ProgramPlaces {
 			place,
 			occurrence,
 			time: runTime(),
+			uptime: now(),
 			...(client !== undefined && { client }),
 			...(outgoing && { connectionEffects: outgoing.effective }),
 			errors,

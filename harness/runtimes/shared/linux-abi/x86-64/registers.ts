@@ -1,5 +1,6 @@
 /** Positions in `user_regs_struct`. */
 export const registers = {
+	r13: 2,
 	rbp: 4,
 	rbx: 5,
 	r11: 6,

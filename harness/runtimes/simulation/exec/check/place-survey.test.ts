@@ -9,11 +9,12 @@ function write(survey: PlaceSurvey, target: string, occurrence: number, outcomes
 		place: { phase: 'serving', call: 'write', target },
 		occurrence,
 		time: 0,
+		uptime: 0,
 		errors: ['EIO'],
 		stack: () => [],
 		arguments: () => ({ syscall: 'write', thread: 1 }),
 		result: () => ({}),
-		capture: () => ({ frames: [] }),
+		capture: () => expect.unreachable(),
 		outcomes: () => outcomes,
 		stateAfter: () => expect.unreachable(),
 	});

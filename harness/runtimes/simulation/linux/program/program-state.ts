@@ -18,7 +18,8 @@ import { Preemption } from '../process/preemption.ts';
 import { type Process, Thread, type Waiting } from '../process/process.ts';
 import { Scheduler } from '../process/scheduler.ts';
 import { WakeupCounter } from '../process/wakeup-counter.ts';
-import { captureStack, type Position } from '../stacks/capture-stack.ts';
+import { captureStack } from '../stacks/capture-stack.ts';
+import type { Position } from '../stacks/native-frames.ts';
 import type { ThreadStalls } from '../stalls/thread-stalls.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
 import { prepareImage } from './prepare-image.ts';
@@ -136,11 +137,11 @@ export class ProgramState {
 		return -linux[error];
 	}
 
-	/** Tells the observer of the node's places that the thread begins to stall for this many nanoseconds. */
-	stalled(thread: Thread, nanos: number, position: Position): void {
-		if (nanos === 0 || this.interceptor === undefined) return;
+	/** Call it before a thread stalls. Returns the nanoseconds that apply: see `ProgramPlaces.stall`. */
+	stall(thread: Thread, nanos: number, position: Position): number {
+		if (nanos === 0) return 0;
 		const capture = () => captureStack(thread, this.machine.root, position);
-		this.host.places?.stalled(thread.namespacePid, nanos, capture);
+		return this.host.places?.stall(() => thread.namespacePid, nanos, capture) ?? nanos;
 	}
 
 	/** Packets that the machine has sent to itself arrive before the program continues, as on Linux. */

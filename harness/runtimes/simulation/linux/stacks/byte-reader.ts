@@ -26,6 +26,9 @@ export class ByteReader {
 	}
 }
 
+/** Decodes a number whose lowest bit is its sign. */
+export const fromZigzag = (value: number): number => (value % 2 === 0 ? value / 2 : -(value + 1) / 2);
+
 export const numberAt = (bytes: Buffer, at: number): number => Number(bytes.readBigUInt64LE(at));
 
 export const textAt = (bytes: Buffer, at: number): string => bytes.toString('utf8', at, bytes.indexOf(0, at));

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { CodeFile } from '../../../captured-stack.ts';
 import { realPathOf } from '../../../shared/host/paths-in-root.ts';
 import type { Process } from '../process/process.ts';
 import { CodeModule } from './code-module.ts';
@@ -6,6 +7,7 @@ import { CodeModule } from './code-module.ts';
 /** A module in the memory of a process. */
 export interface LoadedModule {
 	readonly module: CodeModule;
+	readonly file: CodeFile;
 	/** What to add to an address of the ELF file. */
 	readonly bias: number;
 }
@@ -21,6 +23,7 @@ interface Mapping {
 
 /** See proc_pid_maps(5). */
 const codeLine = /^(\w+)-(\w+) ..x. (\w+) \S+ \d+ *(.*)$/gm;
+const runtimeModules: Readonly<Record<'python' | 'node' | 'java', RegExp>> = { python: /python3\.[^/]*$/, node: /\/(node|nodejs|libnode\.so[.\d]*)$/, java: /\/libjvm\.so$/ };
 /** By `Process.sites`, which is replaced when the process executes another program. */
 const maps = new WeakMap<object, CodeMap>();
 
@@ -48,10 +51,13 @@ export class CodeMap {
 		return mapping && load(process, mapping);
 	}
 
-	/** The CPython of the process, if it has one. */
-	python(process: Process): LoadedModule | undefined {
-		const candidates = this.#mappings.filter(({ path }) => path?.includes('python3.', path.lastIndexOf('/')));
-		return candidates.map((mapping) => load(process, mapping)).find((loaded) => loaded?.module.python);
+	/** The module that has the process's interpreter of a language. Call `moduleAt` first. */
+	runtime(process: Process, language: keyof typeof runtimeModules): LoadedModule | undefined {
+		const candidates = this.#mappings.filter(({ path }) => runtimeModules[language].test(path ?? ''));
+		// V8 maps a part of its code a second time, and `node` may be only a launcher of `libnode`.
+		const largestFirst = candidates.sort((a, b) => b.to - b.from - (a.to - a.from));
+		const loaded = largestFirst.map((mapping) => load(process, mapping));
+		return loaded.find((one) => language !== 'python' || one?.module.python);
 	}
 
 	#read({ pid }: Process): void {
@@ -68,8 +74,9 @@ export class CodeMap {
 
 function load({ root }: Process, mapping: Mapping): LoadedModule | undefined {
 	if (mapping.loaded !== undefined || mapping.path === undefined) return mapping.loaded;
-	const module = CodeModule.at(root + realPathOf(root, mapping.path));
+	const path = realPathOf(root, mapping.path);
+	const module = CodeModule.at(root + path);
 	const bias = module.biasOf(mapping.from, mapping.offset);
-	mapping.loaded = bias === undefined ? undefined : { module, bias };
+	mapping.loaded = bias === undefined ? undefined : { module, bias, file: { path, ...module.version } };
 	return mapping.loaded;
 }

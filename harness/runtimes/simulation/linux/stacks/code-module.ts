@@ -1,8 +1,10 @@
-import { closeSync, constants, fstatSync, openSync } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, type Stats } from 'node:fs';
 import { basename } from 'node:path';
 import { ElfFile, type Section } from '../instructions/elf-file.ts';
-import { type FunctionNames, goFunctionNames, Symbols } from './function-names.ts';
-import { type FrameRule, UnwindTable } from './unwind-table.ts';
+import { GoTable, withoutImportPath } from './go-table.ts';
+import { systemLibrary } from './origins.ts';
+import { Symbols } from './symbols.ts';
+import { type FrameRule, framePointerRule, UnwindTable } from './unwind-table.ts';
 
 /** What a module knows about an address in its code. */
 export interface CodePoint {
@@ -19,24 +21,24 @@ export interface PythonRuntime {
 	readonly address: number;
 }
 
-const systemLibrary = /^(libc|libpthread|libstdc\+\+|libc\+\+|libgcc_s|ld-linux-x86-64|ld-musl-x86_64)[.-]/;
 const goWrapper =
 	/^(syscall|os|runtime|bufio|io|io\/ioutil|net|crypto\/tls|(runtime\/)?internal\/[\w/]+|(vendor\/)?golang\.org\/x\/sys\/unix)\./;
 /** Functions and trait implementations of the standard library, in both schemes of mangling. */
 const rustWrapper =
 	/^_ZN(3std|4core|5alloc|\d+_\$LT\$(\$RF\$|mut\$u20\$)*(std|core|alloc)\.\.)|^_R[A-Za-z0-9_]*?C(s\w+?_)?(3std|4core|5alloc)/;
-const framePointerRule: FrameRule = { register: 'rbp', offset: 16, savedRbp: -16 };
 const modulesMax = 64;
 const modules = new Map<string, CodeModule>();
 
 /** An executable or a shared library. */
 export class CodeModule {
 	readonly python: PythonRuntime | undefined;
-	readonly #name: string;
+	readonly go: GoTable | undefined;
+	readonly name: string;
+	/** Tells builds of the file apart. */
+	readonly version: Pick<Stats, 'size' | 'mtimeMs'>;
 	readonly #code: readonly Section[];
 	readonly #unwindTable: UnwindTable | undefined;
 	readonly #isGo: boolean;
-	readonly #goNames: FunctionNames | undefined;
 	/** Rust links its standard library statically, so only symbols tell it from the program. */
 	readonly #rustSymbols: Symbols | undefined;
 	readonly #points = new Map<number, CodePoint>();
@@ -51,7 +53,7 @@ export class CodeModule {
 		try {
 			const { size, mtimeMs } = fstatSync(fd);
 			const key = `${basename(path)} ${size} ${mtimeMs}`;
-			const module = modules.get(key) ?? new CodeModule(basename(path), new ElfFile(fd));
+			const module = modules.get(key) ?? new CodeModule(basename(path), new ElfFile(fd), { size, mtimeMs });
 			modules.delete(key);
 			if (modules.size >= modulesMax) modules.delete(modules.keys().next().value!);
 			modules.set(key, module);
@@ -61,16 +63,20 @@ export class CodeModule {
 		}
 	}
 
-	private constructor(name: string, elf: ElfFile) {
+	private constructor(name: string, elf: ElfFile, version: CodeModule['version']) {
 		const [frames, comment] = [elf.section('.eh_frame'), elf.section('.comment')];
-		this.#name = name;
+		this.name = name;
+		this.version = version;
 		this.#code = elf.code;
 		this.#unwindTable = frames && new UnwindTable(elf.read(frames), frames.address);
 		this.#isGo = elf.section('.go.buildinfo') !== undefined;
-		this.#goNames = goFunctionNames(elf);
+		this.go = GoTable.of(elf);
 		this.#rustSymbols = comment && elf.read(comment).includes('rustc') ? new Symbols(elf, 'symtab') : undefined;
 		const minor = /^(?:lib)?python3\.(\d+)(?:\.so.*)?$/.exec(name)?.[1];
-		const address = minor === undefined ? undefined : new Symbols(elf, 'dynsym').addressOf('_PyRuntime');
+		const address =
+			minor === undefined
+				? undefined
+				: new Symbols(elf, 'dynsym').startingWith('_PyRuntime').get('_PyRuntime')?.address;
 		this.python = address === undefined ? undefined : { minor: Number(minor), address };
 	}
 
@@ -92,14 +98,14 @@ export class CodeModule {
 	}
 
 	#labelAt(address: number): string | undefined {
-		const goName = this.#goNames?.(address);
+		const goName = this.go?.likelyNameAt(address);
 		if (
-			systemLibrary.test(this.#name) ||
+			systemLibrary.test(this.name) ||
 			goWrapper.test(goName ?? '') ||
 			rustWrapper.test(this.#rustSymbols?.nameAt(address) ?? '')
 		)
 			return undefined;
-		const position = `${this.#name}+0x${address.toString(16)}`;
-		return goName === undefined ? position : `${goName.replace(/^[^[]*\//, '')} ${position}`;
+		const position = `${this.name}+0x${address.toString(16)}`;
+		return goName === undefined ? position : `${withoutImportPath(goName)} ${position}`;
 	}
 }

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { afterReplaced, replacedSize } from '../fast-path/detour-code.ts';
 import type { Thread } from '../process/process.ts';
 import { CodeMap } from './code-map.ts';
 import { MemorySnapshot } from './memory-snapshot.ts';
+import { callerOf, innermostFrame, type NativeFrame } from './native-frames.ts';
 import { pythonFrames } from './python-frames.ts';
 
 const framesKept = 4;
@@ -31,7 +31,7 @@ export function stackOf(thread: Thread, machineRoot: string): readonly string[] 
 function* framesOf(thread: Thread, code: CodeMap): Iterable<string> {
 	const memory = new MemorySnapshot(thread.tracee);
 	yield* nativeFrames(thread, code, memory);
-	const loaded = code.python(thread.process);
+	const loaded = code.runtime(thread.process, 'python');
 	if (loaded?.module.python === undefined) return;
 	const { minor, address } = loaded.module.python;
 	for (const frame of pythonFrames(memory, minor, loaded.bias + address, thread.tracee.get(registers.fsBase))) {
@@ -42,24 +42,12 @@ function* framesOf(thread: Thread, code: CodeMap): Iterable<string> {
 
 /** Ends at the Python interpreter, whose own functions are the same for all callers. */
 function* nativeFrames(thread: Thread, code: CodeMap, memory: MemorySnapshot): Iterable<string> {
-	const { tracee, process } = thread;
-	let [rip, rsp, rbp] = [addressAfterSyscall(thread), tracee.get(registers.rsp), tracee.get(registers.rbp)];
-	for (let depth = 0; depth < nativeFramesMax && rip !== 0; depth++) {
-		// A return address may be the first byte after its function.
-		const loaded = code.moduleAt(process, rip - 1);
+	let frame: NativeFrame | undefined = innermostFrame(thread, 'syscall');
+	for (let depth = 0; frame !== undefined && depth < nativeFramesMax; depth++) {
+		const loaded = code.moduleAt(thread.process, frame.pc);
 		if (loaded === undefined || loaded.module.python !== undefined) return;
-		const { label, rule } = loaded.module.pointAt(rip - 1 - loaded.bias);
+		const { label, rule } = loaded.module.pointAt(frame.pc - loaded.bias);
 		if (label !== undefined) yield label;
-		if (rule === undefined || (rule.register === 'rbp' && rbp === 0)) return;
-		rsp = (rule.register === 'rbp' ? rbp : rsp) + rule.offset;
-		rip = memory.pointer(rsp - 8);
-		if (rule.savedRbp !== undefined) rbp = memory.pointer(rsp + rule.savedRbp);
+		frame = callerOf(frame, rule, memory);
 	}
-}
-
-/** The thread may be in a detour of the fast path, which stands for a `syscall` of the program. */
-export function addressAfterSyscall({ tracee, process }: Thread): number {
-	const rip = tracee.get(registers.rip);
-	for (const [site, detour] of process.sites) if (detour === rip - afterReplaced) return site + replacedSize;
-	return rip;
 }

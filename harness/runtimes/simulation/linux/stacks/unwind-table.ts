@@ -9,6 +9,8 @@ export interface FrameRule {
 	readonly savedRbp: number | undefined;
 }
 
+export const framePointerRule: FrameRule = { register: 'rbp', offset: 16, savedRbp: -16 };
+
 /** DWARF's numbers of the registers (System V ABI for x86-64, figure 3.36). */
 const [rbp, rsp, returnAddress] = [6, 7, 16];
 

@@ -31,6 +31,7 @@ export class ThreadStalls {
 	readonly #started = new WeakSet<Thread>();
 	/** All threads share the budget for known points, because a request may pass through many of them. */
 	readonly #budget: Stallable = { restedAt: 0 };
+	#hasEnded = false;
 
 	constructor(random: Random, preemption: Preemption, sites: CallSites) {
 		this.#random = random;
@@ -53,7 +54,7 @@ export class ThreadStalls {
 		if (isNew) this.#started.add(thread);
 		const breakpoints = this.#of(thread);
 		const { registers, points, follower } = breakpoints;
-		if (!mayStall || points.spins >= spinsMax) {
+		if (!mayStall || this.#hasEnded || points.spins >= spinsMax) {
 			registers.clear();
 			return;
 		}
@@ -102,6 +103,13 @@ export class ThreadStalls {
 		if (!this.hasStalledThreads) return;
 		points.spins += isLast ? spinsMax : 1;
 		for (const other of this.#stalled) if (other.waiting !== undefined) other.waiting = { until: 0 };
+	}
+
+	/** Cancels the stall that `hit` has returned. No further breakpoints are set, which saves their CPU time. */
+	end(thread: Thread): void {
+		this.#hasEnded = true;
+		this.#stalled.delete(thread);
+		this.#of(thread).registers.clear();
 	}
 
 	/** The thread has called `execve`. */

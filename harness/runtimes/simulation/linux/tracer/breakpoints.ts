@@ -31,11 +31,15 @@ export function armBreakpoints({ stalls, threads, host }: ProgramState, thread: 
 export function handleBreakpoint(program: ProgramState, thread: Thread): number | undefined {
 	const after = program.stalls?.hit(thread, takeAlarm);
 	if (after === undefined || after.stallNanos === 0) return after?.signal;
-	program.stalled(thread, after.stallNanos, 'instruction');
+	const nanos = program.stall(thread, after.stallNanos, 'instruction');
+	if (nanos === 0) {
+		program.stalls?.end(thread);
+		return 0;
+	}
 	absorbAlarm(thread);
 	// The fast path does not update this field, so nothing may depend on it.
 	thread.call = -1;
-	thread.waiting = { until: program.now + after.stallNanos };
+	thread.waiting = { until: program.now + nanos };
 	program.scheduler.makeWait(thread);
 	return 0;
 }

@@ -233,9 +233,8 @@ function postpone(thread: Thread): number {
  * because computation takes no virtual time.
  */
 function stalls(program: ProgramState, thread: Thread): boolean {
-	const stall = program.preemption.stallAtCall(thread);
+	const stall = program.stall(thread, program.preemption.stallAtCall(thread), 'syscall');
 	if (stall === 0) return false;
-	program.stalled(thread, stall, 'syscall');
 	thread.request = postpone(thread);
 	thread.waiting = { until: program.now + stall };
 	program.scheduler.makeWait(thread);

@@ -84,9 +84,8 @@ export const sleepSyscalls: Handlers = {
 	[call.sched_yield](program, thread) {
 		if (thread.deadline !== undefined) return 0;
 		const isReading = isInVirtualClock(thread.tracee.get(registers.rip));
-		if (isReading) thread.deadline = program.now + program.preemption.stall(thread);
+		if (isReading) thread.deadline = program.now + program.stall(thread, program.preemption.stall(thread), 'syscall');
 		else thread.deadline = program.scheduler.hasReady ? program.now : program.now + idleNanos;
-		if (isReading) program.stalled(thread, thread.deadline - program.now, 'clock');
 		return program.block(thread, { until: thread.deadline });
 	},
 };

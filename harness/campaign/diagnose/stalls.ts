@@ -1,0 +1,79 @@
+import { runTest } from '../../controller/run-test.ts';
+import { type Diagnosis, describeStack, type TracedStall } from '../../model/index.ts';
+import { formatDuration } from '../../model/support/words.ts';
+import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
+import { Deadline } from '../shrink/trials/deadline.ts';
+import { showsKind } from '../shrink/trials/kind.ts';
+import type { Investigation } from './investigation.ts';
+import { proofOf } from './story/proof.ts';
+import type { TracedRun } from './trace-calls.ts';
+
+/** A stall that only delays a request no longer makes it meet the other one if it lasts this much longer. */
+const longerNanos = 20_000_000;
+
+/** Whether a repetition fails that has only the first `count` stalls, of which the last is longer by `extraNanos`. */
+type Fails = (count: number, extraNanos?: number) => Promise<boolean>;
+
+/**
+ * Finds the stall of a thread that causes a race. A run has hundreds of stalls, and removing one changes all that
+ * follows. But a repetition is the same up to the first stall that it lacks, so a bisection finds the stall with which
+ * the anomaly appears if all later ones are removed.
+ *
+ * @param budgetMs CPU time
+ */
+export async function explainStalls(
+	{ run, anomaly, kind, environment }: Investigation,
+	{ calls, stalls }: Pick<TracedRun, 'calls' | 'stalls'>,
+	budgetMs: number,
+): Promise<Partial<Diagnosis>> {
+	const { operations, to } = proofOf(anomaly, run.history);
+	const countBefore = (time: number): number => stalls.findLastIndex((stall) => stall.time < time) + 1;
+	const [none, early, all] = [countBefore(0), countBefore(operations[0]?.invokedAt ?? 0), countBefore(to)];
+	if (all === none || !hasSeveralThreads([...calls, ...stalls])) return {};
+	using deadline = new Deadline(budgetMs, measureProcess(), environment.signal);
+	const fails: Fails = async (count, extraNanos = 0) => {
+		const changeStall = (index: number, nanos: number): number =>
+			index >= count ? 0 : nanos + (index === count - 1 ? extraNanos : 0);
+		const changed = { ...environment, checkers: [kind.checker], changeStall, signal: deadline.signal };
+		return showsKind(await runTest(run.options, changed), kind);
+	};
+	try {
+		if (await fails(none)) return {};
+		const isEarly = early === all || (early > none && (await fails(early)));
+		const count = await (isEarly ? fewestThatFail(none, early, fails) : fewestThatFail(early, all, fails));
+		if (count === all && all < stalls.length && !(await fails(all)))
+			return { gaps: ['The anomaly needs stalls of threads, but it is not known which.'] };
+		const stall = stalls[count - 1]!;
+		return describe(stall, await fails(count, stall.nanos + longerNanos));
+	} catch (error) {
+		if (!deadline.signal.aborted || environment.signal.aborted) throw error;
+		return { gaps: ['Threads were stalled, but time ran out before it was known whether one of the stalls matters.'] };
+	}
+}
+
+function hasSeveralThreads(events: readonly Pick<TracedStall, 'time' | 'node' | 'thread'>[]): boolean {
+	return new Set(events.filter(({ time }) => time >= 0).map(({ node, thread }) => `${node} ${thread}`)).size > 1;
+}
+
+/** A run with `passing` stalls passes, and one with `failing` fails. */
+async function fewestThatFail(passing: number, failing: number, fails: Fails): Promise<number> {
+	if (failing - passing <= 1) return failing;
+	const middle = (passing + failing) >> 1;
+	return (await fails(middle)) ? fewestThatFail(passing, middle, fails) : fewestThatFail(middle, failing, fails);
+}
+
+/** @param failsIfLonger then the position of the thread matters, and not only the time at which it continues */
+function describe({ time, node, thread, nanos, frames }: TracedStall, failsIfLonger: boolean): Partial<Diagnosis> {
+	const text = `thread ${thread} of ${node} is stalled for ${formatDuration(nanos, 2)}, while other threads continue`;
+	const step = { time, kind: 'fault', subject: node, text } as const;
+	if (!failsIfLonger) {
+		const gap = 'The anomaly needs the stall, but also its length, so it is not known whether its position matters.';
+		return { steps: [step], gaps: [gap] };
+	}
+	const steps = [{ ...step, ...(frames && { frames }) }];
+	if (frames === undefined || describeStack(frames) === undefined)
+		return { steps, gaps: ["The anomaly needs the stall, but it is not known where in the program's code it is."] };
+	const cause =
+		'a race. The anomaly occurs if a thread is held up here while others continue, and not without that stall.';
+	return { steps, likelyCause: { text: cause, frames } };
+}
