@@ -206,6 +206,7 @@ export {
 	shortfallsOf,
 } from './run/campaign-outcome.ts';
 export type {
+	CallNote,
 	Confirmation,
 	Diagnosis,
 	DiagnosisStep,

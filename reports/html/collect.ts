@@ -11,6 +11,7 @@ import {
 	isSameJson,
 	type JsonValue,
 	type Operation,
+	ownDiagnosisOf,
 	type RunRecord,
 	type StoryStep,
 	serverWords,
@@ -28,7 +29,12 @@ import { explainVerdict, verdictWord } from '../verdict/explain.ts';
 import { seenWrites } from '../verdict/seen-writes.ts';
 import { reviewAdvice } from '../verdict/to-review.ts';
 import { momentOf, witnessOf } from '../verdict/witness.ts';
+import { coverageIn } from './api/coverage.ts';
+import { routerOf } from './api/routes.ts';
+import { serverErrorsOf } from './api/server-errors.ts';
 import { collectClocks } from './clocks/collect-clocks.ts';
+import { collectDiagnosis } from './collect-diagnosis.ts';
+import { collectTimeline } from './collect-timeline.ts';
 import { findingMax, headlineOf } from './headline.ts';
 import { operationTable } from './operation-table.ts';
 import type {
@@ -47,31 +53,39 @@ import { readTrace } from './trace/collect-trace.ts';
 /** The maximum number of embedded anomalies. The page mentions omitted ones. */
 const anomaliesMax = 20;
 const operationsMax = 300;
+const serverErrorsMax = 500;
 
 /** Collects all data for the page of a run. */
 export function collect(run: RunRecord): ReportData {
 	const { verdict, history } = run;
 	const duration = durationOf(run);
 	const ended = endedOperations(history);
-	const trace = readTrace(run);
+	const router = routerOf(history);
+	const trace = readTrace(run, router);
+	const diagnosis = collectDiagnosis(run);
+	const faults = faultsOf(run);
 	const [main] = byImportance(verdict);
 	return {
 		title: titleOf(run)
 			.map((word) => legible(word, 200))
 			.join(' · '),
 		validity: verdictWord(verdict.valid),
-		...headlineOf(run),
+		...(diagnosis === null ? headlineOf(run) : { finding: diagnosis.headline, cause: null }),
 		summary: explainVerdict(run),
 		facts: factsOf(run),
 		replay: escapeControl(commandOf(run)),
 		deterministic: verdict.traceHash !== null,
 		counts: verdict.operations,
 		duration,
-		story: storyOf(run),
+		story: diagnosis === null ? storyOf(run) : null,
+		diagnosis,
 		checkers: worstFirst(verdict).map(([name, result]) => checkerData(name, result, run, main)),
+		coverage: Object.values(verdict.checkers).flatMap(({ remark }) => coverageIn(remark) ?? [])[0] ?? null,
+		serverErrors: serverErrorsOf(run, trace?.wire.conversations ?? [], router).slice(0, serverErrorsMax),
+		timeline: trace === undefined ? null : collectTimeline(run, trace, faults, router),
 		unsimulated: describeUnsimulated(verdict.unsimulated) ?? null,
-		faults: faultsOf(run),
-		operations: operationTable(history, trace?.answers, firstProof(run)),
+		faults,
+		operations: operationTable(history, trace?.answers, firstProof(run), router),
 		latency: latencyOf(ended, duration),
 		rate: rateOf(ended, duration),
 		clocks: collectClocks(run, trace?.clocks, duration),
@@ -174,7 +188,7 @@ function checkerData(name: string, result: CheckerResult, run: RunRecord, main: 
 		millis: result.millis,
 		reason: result.reason === undefined ? null : legible(result.reason),
 		remark:
-			result.remark
+			(coverageIn(result.remark) === null ? result.remark : undefined)
 				?.split('\n')
 				.map((line) => legible(line))
 				.join('\n') ?? null,
@@ -212,7 +226,8 @@ function anomalyData(
 	const all = text.split('\n').map((line) => legible(line));
 	// The diagram of a cycle shows the other lines.
 	const lines = anomaly.cycle === undefined ? all : all.slice(0, 1);
-	const message = lines.slice(isMain && (lines[0] ?? '').length < findingMax ? 1 : 0).join('\n');
+	const isInHeader = run.diagnosis?.headline.includes(text.split('\n', 1)[0]!) ?? isMain;
+	const message = lines.slice(isInHeader && (lines[0] ?? '').length < findingMax ? 1 : 0).join('\n');
 	const facts = factsOfAnomaly(anomaly);
 	return {
 		isMain,
@@ -221,7 +236,10 @@ function anomalyData(
 		code,
 		message: message || null,
 		// The page may start with the story.
-		story: anomaly.story === undefined || isSameJson(anomaly.story, run.verdict.story) ? null : stepsOf(anomaly.story),
+		story:
+			anomaly.story === undefined || isSameJson(anomaly.story, run.verdict.story) || (isMain && ownDiagnosisOf(run))
+				? null
+				: stepsOf(anomaly.story),
 		explanation: explainAnomaly(anomaly) ?? null,
 		witness: anomaly.operations.length === 0 ? null : witnessData(anomaly, run),
 		cycle: cycleData(anomaly, run),

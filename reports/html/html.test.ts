@@ -47,7 +47,7 @@ describe('html', () => {
 			history.append({ time: i * 1e6 + 5e5, process: i % 10, type: 'ok', f: 'write', key: 'x', value: i });
 		}
 		const page = html({ ...validRun(), history });
-		expect(page.length).toBeLessThan(400_000);
+		expect(page.length).toBeLessThan(450_000);
 		expect(embedded(page).latency.total).toBe(100_000);
 	});
 });

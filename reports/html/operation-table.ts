@@ -1,7 +1,8 @@
 import { gzipSync } from 'node:zlib';
-import type { History, Operation } from '../../harness/model/index.ts';
+import { type History, isRequest, type Operation } from '../../harness/model/index.ts';
 import { escapeControl, formatValue, legible, shorten } from '../text/format-value.ts';
 import { operationLabel } from '../text/operation-label.ts';
+import type { Router } from './api/routes.ts';
 import { type OperationRow, type OperationTableData, outcomes } from './report-data.ts';
 import type { ClientAnswers } from './trace/client-answers.ts';
 
@@ -17,6 +18,7 @@ export function operationTable(
 	history: History,
 	answers: ClientAnswers | undefined,
 	around: number | undefined,
+	router: Router,
 ): OperationTableData {
 	const { ok, fail, info } = history.count();
 	const total = ok + fail + info;
@@ -27,18 +29,18 @@ export function operationTable(
 	for (const operation of history.operations()) {
 		if (position++ < first) continue;
 		if (rows.length === rowsMax) break;
-		rows.push(rowOf(operation, answers));
+		rows.push(rowOf(operation, answers, router));
 	}
 	return { total, packed: gzipSync(JSON.stringify(rows)).toString('base64') };
 }
 
-function rowOf(operation: Operation, answers: ClientAnswers | undefined): OperationRow {
+function rowOf(operation: Operation, answers: ClientAnswers | undefined, router: Router): OperationRow {
 	const { invoked, process, f, key, type, invokedAt, completedAt, error } = operation;
 	const node = answers?.nodeOf(operation) ?? null;
 	return [
 		invoked,
 		process,
-		escapeControl(shorten(f, 40)),
+		escapeControl(shorten(isRequest(f, key) ? router(`${f} ${key}`) : f, 80)),
 		key === undefined ? null : shorten(formatValue(key), 80),
 		operationLabel(operation, 120),
 		outcomes.indexOf(type),

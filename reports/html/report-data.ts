@@ -1,7 +1,10 @@
 import type { FaultKind, FinalPath, Witness } from '../../harness/model/index.ts';
 import type { LabelPart } from '../text/transaction-label.ts';
 import type { SeenWrite } from '../verdict/seen-writes.ts';
-import type { CollectedTrace } from './trace/collect-trace.ts';
+import type { CoverageData, ServerErrorData } from './api/api-data.ts';
+import type { DiagnosisData } from './diagnosis-data.ts';
+import type { TimelineData } from './timeline-data.ts';
+import type { CollectedTrace } from './trace/trace-data.ts';
 
 export type { CollectedTrace, LabelPart, SeenWrite };
 
@@ -37,7 +40,14 @@ export interface ReportData {
 	readonly duration: number;
 	/** The steps that lead to the anomaly; `null` if they are unknown. */
 	readonly story: StoryData | null;
+	/** It replaces the story; `null` if the run was not diagnosed. */
+	readonly diagnosis: DiagnosisData | null;
 	readonly checkers: readonly CheckerData[];
+	/** `null` unless the run tested an API from its description. */
+	readonly coverage: CoverageData | null;
+	readonly serverErrors: readonly ServerErrorData[];
+	/** `null` without a trace. */
+	readonly timeline: TimelineData | null;
 	/** One line that names what the simulation ignored or refused; `null` if there is nothing. */
 	readonly unsimulated: string | null;
 	readonly faults: readonly FaultData[];
@@ -150,6 +160,7 @@ export interface OperationTableData {
 export type OperationRow = readonly [
 	id: number,
 	process: number,
+	/** The function, or the route of a request. */
 	f: string,
 	key: string | null,
 	label: string,

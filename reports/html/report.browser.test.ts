@@ -219,10 +219,9 @@ describe.runIf(hasBrowser)('a report in a browser', () => {
 		const { page, problems } = await browser.open(html(staleReadWithTrace()), '.node-lanes svg');
 		expect(await page.locator('.node-lanes .process').allTextContents()).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
 		expect(await page.locator('g.node-span.leads').count()).toBe(2);
-		await page.locator('.logs summary').click();
-		expect(await page.locator('.logs li').allTextContents()).toEqual(['8.212 s n4 leads in term 2']);
-		await page.locator('.logs select').selectOption('n1');
-		expect(await page.locator('.logs li').count()).toBe(0);
+		await expect.poll(() => page.locator('.log-event').allTextContents()).toEqual(['8.2120 s n4 leads in term 2']);
+		await page.locator('.event-filters').getByLabel('Show').selectOption('fault');
+		await expect.poll(() => page.locator('.log-event').count()).toBe(0);
 		expect(problems).toEqual([]);
 	});
 

@@ -9,6 +9,7 @@ import { hasSlowTrials } from '../shrink/trials/trials.ts';
 import { explainFiles } from './causes/explain-files.ts';
 import { Draft } from './draft.ts';
 import type { Investigation } from './investigation.ts';
+import { nearbyCalls } from './nearby-calls.ts';
 import { observeRun } from './observe-run.ts';
 import { overlapOf } from './overlap/overlap.ts';
 import { stackGapsOf } from './stack-gaps.ts';
@@ -64,6 +65,7 @@ async function investigate(investigation: Investigation, search: FaultSearchOpti
 	const findStall = () => explainStalls(investigation, seen, search.budgetMs);
 	if (faults.events.length === 0) draft.add(await draft.attempt('find the stall that matters', findStall));
 	draft.add({ gaps: stackGapsOf(draft.diagnosis, seen) });
+	draft.add({ calls: nearbyCalls(draft.diagnosis, seen.calls) });
 	if (recorder === undefined) return;
 	const tryOnLinux = () => confirm(investigation, recorder.lives, draft.diagnosis);
 	const confirmation = await draft.attempt('try it on Linux', tryOnLinux);

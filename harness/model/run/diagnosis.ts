@@ -17,6 +17,8 @@ export interface Diagnosis {
 	readonly files: readonly FileLoss[];
 	/** Absent unless the anomaly is a race or a doubled effect. */
 	readonly overlapping?: Overlap;
+	/** The calls on files around the steps, for the time axis of the report. Absent if no repetition has recorded them. */
+	readonly calls?: readonly CallNote[];
 	/** A known mistake that the calls match. */
 	readonly likelyCause?: LikelyCause;
 	/** What the diagnosis lacks and why, one sentence each: `server has no debug information, so lines are missing.` */
@@ -87,6 +89,17 @@ export interface TracedStall {
 	readonly nanos: number;
 	/** Where the thread stood. The innermost frame comes first. */
 	readonly frames?: readonly SourceFrame[];
+}
+
+/** A `TracedCall` in words. */
+export interface CallNote {
+	/** Nanoseconds since the start of the run. */
+	readonly time: number;
+	readonly node: NodeId;
+	/** `write(state.tmp) = 126` */
+	readonly text: string;
+	/** The code that made the call: `save (store.py:31)`. */
+	readonly code?: string;
 }
 
 /** A file or folder entry that a crash has changed. */

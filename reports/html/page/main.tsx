@@ -4,6 +4,8 @@ import { Report } from './report.tsx';
 import 'uplot/dist/uPlot.min.css';
 import './style.css';
 import './anomalies/cycle.css';
+import './diagnosis/diagnosis.css';
+import './timeline/timeline.css';
 import './messages/trace.css';
 import './player/player.css';
 

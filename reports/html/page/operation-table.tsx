@@ -1,6 +1,7 @@
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount, formatDuration, formatMoment } from '../../text/format.ts';
 import { type OperationRow, outcomes } from '../report-data.ts';
+import { Choice, Field } from './elements/filter-fields.tsx';
 import { Pager } from './elements/pager.tsx';
 import { Operations } from './use-operations.ts';
 
@@ -95,34 +96,6 @@ function Row({ row }: { row: OperationRow }) {
 			<td>{node ?? ''}</td>
 			<td class="number">{took === null ? 'no answer' : formatDuration(took * 1e3)}</td>
 		</tr>
-	);
-}
-
-interface FieldProperties {
-	readonly label: string;
-	readonly value: string;
-	readonly set: (event: { currentTarget: { value: string } }) => void;
-}
-
-function Field({ label, value, set, hint }: FieldProperties & { hint: string }) {
-	return (
-		<label>
-			{label} <input type="search" value={value} placeholder={hint} onInput={set} />
-		</label>
-	);
-}
-
-function Choice({ label, value, set, choices }: FieldProperties & { choices: readonly string[] }) {
-	return (
-		<label>
-			{label}{' '}
-			<select value={value} onChange={set}>
-				<option value="">any</option>
-				{choices.map((choice) => (
-					<option key={choice}>{choice}</option>
-				))}
-			</select>
-		</label>
 	);
 }
 

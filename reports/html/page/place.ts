@@ -2,10 +2,11 @@ import { useEffect, useState } from 'preact/hooks';
 import type { AnomalyData, ReportData } from '../report-data.ts';
 import { isIn } from '../trace/select-parts.ts';
 
-/** The location in the page's URL fragment: `#t=12.5s` is a time, `#op=17` the operation with this index. */
+/** The location in the page's URL fragment: `#t=12.5s` is a time, `#op=17` the operation with this index, `#events=12.5s` a time in the list of events. */
 export interface Place {
 	/** Nanoseconds since the start of the run. */
 	readonly moment: number | null;
+	readonly isInEvents?: boolean;
 	/** The reason why it cannot be shown. */
 	readonly unknown?: string;
 }
@@ -31,17 +32,18 @@ export function usePlace(data: ReportData): Place | null {
 	}, []);
 	useEffect(() => {
 		if (place?.moment === null || place === null) return;
-		if (!isIn(data.trace?.trace.parts ?? [], place.moment)) document.getElementById('over-time')?.scrollIntoView();
+		if (place.isInEvents) (document.getElementById('events') ?? document.getElementById('over-time'))?.scrollIntoView();
+		else if (!isIn(data.trace?.trace.parts ?? [], place.moment)) document.getElementById('over-time')?.scrollIntoView();
 	}, [place]);
 	return place;
 }
 
 function placeOf(hash: string, data: ReportData): Place | null {
-	const [, name, value = ''] = /^#(t|op)=(.*)$/.exec(hash) ?? [];
-	if (name === 't') {
-		const match = /^(\d+(?:\.\d+)?)(ms|s)?$/.exec(value);
+	const [, name, value = ''] = /^#(t|op|events)=(.*)$/.exec(hash) ?? [];
+	if (name === 't' || name === 'events') {
+		const match = /^(-?\d+(?:\.\d+)?)(ms|s)?$/.exec(value);
 		if (match === null) return { moment: null, unknown: `Expected a moment like #t=12.5s, got #t=${value}` };
-		return { moment: Math.round(Number(match[1]) * (match[2] === 'ms' ? 1e6 : 1e9)) };
+		return { moment: Math.round(Number(match[1]) * (match[2] === 'ms' ? 1e6 : 1e9)), isInEvents: name === 'events' };
 	}
 	if (name !== 'op') return null;
 	const moment = momentOfOperation(Number(value), data);

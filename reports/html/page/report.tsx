@@ -4,7 +4,10 @@ import { formatCount, formatDuration } from '../../text/format.ts';
 import type { ReportData } from '../report-data.ts';
 import { Checkers } from './anomalies/checkers.tsx';
 import { Story } from './anomalies/story.tsx';
+import { Coverage, ServerErrors } from './api-tables.tsx';
 import { RunOverTime } from './charts/run-over-time.tsx';
+import { Conclusions } from './diagnosis/conclusions.tsx';
+import { Diagnosis } from './diagnosis/diagnosis.tsx';
 import { CopyCommand } from './elements/copy-command.tsx';
 import { MessageParts } from './elements/moment-link.tsx';
 import { FaultTable } from './fault-table.tsx';
@@ -28,13 +31,24 @@ export function Report({ data, runnable }: { data: ReportData; runnable: Runnabl
 					<Verdict data={data} />
 					{place?.unknown !== undefined && <p class="note place">{place.unknown}</p>}
 					<main>
+						{data.diagnosis !== null && (
+							<>
+								<Diagnosis diagnosis={data.diagnosis} />
+								<section aria-labelledby="this-run">
+									<h2 id="this-run">This run</h2>
+									<Summary data={data} />
+								</section>
+							</>
+						)}
 						{data.story !== null && <Story story={data.story} />}
 						<Checkers data={data} />
+						{data.coverage !== null && <Coverage coverage={data.coverage} />}
+						{data.serverErrors.length > 0 && <ServerErrors errors={data.serverErrors} />}
 						{runnable !== null && <Player runnable={runnable} />}
 						{trace !== null && (
 							<SequencePanel
 								trace={trace}
-								place={place}
+								place={place?.isInEvents ? null : place}
 								begin={main?.moment ?? null}
 								witness={main?.witness ?? undefined}
 							/>
@@ -52,16 +66,17 @@ export function Report({ data, runnable }: { data: ReportData; runnable: Runnabl
 }
 
 function Verdict({ data }: { data: ReportData }) {
-	const { ok, fail, info } = data.counts;
 	return (
-		<header class={`verdict ${data.validity}`}>
-			<p class="run-name">{data.title}</p>
-			<h1>
-				<span class="badge" aria-hidden="true">
-					{{ valid: '✓', invalid: '✗', unknown: '?' }[data.validity]}
-				</span>
-				{{ valid: 'Valid', invalid: 'Invalid', unknown: 'Unknown' }[data.validity]}
-			</h1>
+		<header class={`verdict ${data.validity}${data.diagnosis === null ? '' : ' diagnosed'}`}>
+			<div class="title-line">
+				<p class="run-name">{data.title}</p>
+				<h1>
+					<span class="badge" aria-hidden="true">
+						{{ valid: '✓', invalid: '✗', unknown: '?' }[data.validity]}
+					</span>
+					{{ valid: 'Valid', invalid: 'Invalid', unknown: 'Unknown' }[data.validity]}
+				</h1>
+			</div>
 			{data.finding !== null && (
 				<p class="finding">
 					<Text text={data.finding} />
@@ -72,6 +87,15 @@ function Verdict({ data }: { data: ReportData }) {
 					<Text text={data.cause} />
 				</p>
 			)}
+			{data.diagnosis === null ? <Summary data={data} /> : <Conclusions diagnosis={data.diagnosis} />}
+		</header>
+	);
+}
+
+function Summary({ data }: { data: ReportData }) {
+	const { ok, fail, info } = data.counts;
+	return (
+		<>
 			<p class="summary">
 				<Text text={data.summary} />
 			</p>
@@ -83,7 +107,7 @@ function Verdict({ data }: { data: ReportData }) {
 				<Count name="time" value={formatDuration(data.duration)} meaning="first to last event" />
 			</dl>
 			<CopyCommand command={data.replay} deterministic={data.deterministic} />
-		</header>
+		</>
 	);
 }
 

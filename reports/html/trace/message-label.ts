@@ -1,7 +1,6 @@
 import type { JsonValue } from '../../../harness/model/index.ts';
 import { escapeControl, formatValue, shorten } from '../../text/format-value.ts';
 import { commonReads, transactionParts } from '../../text/transaction-label.ts';
-import { packetLabel } from './packet-label.ts';
 import type { TraceRow } from './trace-row.ts';
 
 /** The fields that carry arguments and results of clients, in display order. */
@@ -26,8 +25,6 @@ const lengthMax = 44;
  * only their type.
  */
 export function messageLabel(body: TraceRow['body']): string {
-	const packet = packetLabel(body);
-	if (packet !== undefined) return shorten(packet, lengthMax);
 	const isReply = body?.['in_reply_to'] !== undefined;
 	const values = telling.flatMap((field) => {
 		const value = body?.[field];

@@ -3,7 +3,7 @@ import type { JsonValue } from '../../../harness/model/index.ts';
 import { isClient } from '../../../harness/model/node/message.ts';
 import { escapeControl, shorten } from '../../text/format-value.ts';
 import { messageLabel } from './message-label.ts';
-import { isTransport } from './packet-label.ts';
+import { describePacket, isPacket, type PacketWords } from './packet-label.ts';
 import { isIn, selectParts } from './select-parts.ts';
 import type { ChangeData, MessageData, NodeEventData, Part, TraceData } from './trace-data.ts';
 import { byName, type NodeState, partOf, type TraceRow, withNews } from './trace-row.ts';
@@ -24,7 +24,9 @@ export interface Selection {
 }
 
 /** A message under construction. */
-type Open = { -readonly [Field in keyof MessageData]: MessageData[Field] };
+type Open = { -readonly [Field in Exclude<keyof MessageData, 'type' | 'label' | 'body'>]: MessageData[Field] } & {
+	readonly content: TraceRow['body'];
+};
 
 /** Messages with the same content, in the order in which they were sent. The first `arrived` of them have arrived. */
 interface IdenticalMessages {
@@ -54,7 +56,6 @@ export class MessageReader {
 	readonly #unanswered = new Map<string, Open>();
 	/** Whether the trace has the times when nodes send replies. Outside the simulation it has only the arrivals. */
 	#seesAnswers = false;
-	readonly #packetTypes = new Set<string>();
 	/** Containers send and receive outside the controller: the trace has only the other end of their messages. */
 	readonly #senders = new Set<string>();
 	readonly #receivers = new Set<string>();
@@ -79,7 +80,8 @@ export class MessageReader {
 		else if (row.node !== undefined) this.#happen(row, row.node);
 	}
 
-	data(): TraceData {
+	/** @param decoded the requests and responses in the packets, if they were decoded */
+	data(decoded?: PacketWords): TraceData {
 		const names = [...this.#places.keys()];
 		const { moments = [this.#to], max = Number.POSITIVE_INFINITY } = this.#selection;
 		const times = this.#messages.map(({ sentAt }) => sentAt);
@@ -89,10 +91,18 @@ export class MessageReader {
 			.map((message) => this.#withFate(message, names));
 		const sorted = [...names].sort(byName);
 		const places = names.map((name) => sorted.indexOf(name));
+		const packetTypes = new Set<string>();
+		const describe = (body: TraceRow['body']): Pick<MessageData, 'type' | 'label' | 'body'> => {
+			if (!isPacket(body)) return describeMessage(body);
+			const { isTransport, ...texts } = describePacket(body, decoded);
+			if (isTransport) packetTypes.add(texts.type);
+			return texts;
+		};
 		return {
 			participants: sorted.map(escapeControl),
-			messages: messages.map((message) => ({
+			messages: messages.map(({ content, ...message }) => ({
 				...message,
+				...describe(content),
 				src: places[message.src]!,
 				dest: places[message.dest]!,
 			})),
@@ -102,7 +112,7 @@ export class MessageReader {
 			parts,
 			change: this.#change,
 			messagesInAll: this.#count,
-			packetTypes: [...this.#packetTypes],
+			packetTypes: [...packetTypes],
 		};
 	}
 
@@ -132,12 +142,9 @@ export class MessageReader {
 			hasChange: this.#hasChange(src, body),
 			src: this.#place(src),
 			dest: this.#place(dest),
-			type: escapeControl(shorten(String(body?.type ?? ''), 40)),
-			label: messageLabel(body),
-			body: escapeControl(shorten(JSON.stringify(body ?? null), bodyLengthMax)),
+			content: body,
 		};
 		this.#messages.push(message);
-		if (isTransport(body)) this.#packetTypes.add(message.type);
 		return message;
 	}
 
@@ -205,6 +212,14 @@ export class MessageReader {
 		}
 		return place;
 	}
+}
+
+function describeMessage(body: TraceRow['body']): Pick<MessageData, 'type' | 'label' | 'body'> {
+	return {
+		type: escapeControl(shorten(String(body?.type ?? ''), 40)),
+		label: messageLabel(body),
+		body: escapeControl(shorten(JSON.stringify(body ?? null), bodyLengthMax)),
+	};
 }
 
 function wordsOf(state: NodeState): string {

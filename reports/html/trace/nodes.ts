@@ -6,7 +6,6 @@ import { byName, type NodeState, partOf, type TraceRow, withNews } from './trace
 /** The fields with which systems report their progress. The first one that exists is shown. */
 const progressFields = ['commitIndex', 'executed', 'decided', 'applied', 'learned', 'jobs', 'delivered'] as const;
 const pointsMax = 240;
-const logLinesMax = 200;
 
 /** Follows every node through a run. */
 export class NodeReader {
@@ -32,9 +31,7 @@ type MutableSpan = { -readonly [Field in keyof NodeSpan]: NodeSpan[Field] };
 class TrackedNode {
 	readonly #spans: MutableSpan[] = [];
 	readonly #points: [second: number, value: number][] = [];
-	readonly #log: [number, string][] = [];
 	#field: string | undefined;
-	#logLines = 0;
 	#isAsked = false;
 	#life: NodeSpan['life'] = 'up';
 	#state: NodeState = {};
@@ -61,10 +58,6 @@ class TrackedNode {
 			case 'pause':
 				this.#live(time, 'paused');
 				break;
-			case 'log':
-				this.#logLines++;
-				if (this.#log.length < logLinesMax) this.#log.push([time, escapeControl(shorten(String(detail), 300))]);
-				break;
 		}
 	}
 
@@ -76,8 +69,6 @@ class TrackedNode {
 			spans: this.#spans,
 			...(progress && { progress }),
 			...(this.#isAsked && { isAsked: true }),
-			log: this.#log,
-			logLines: this.#logLines,
 		};
 	}
 

@@ -1,5 +1,10 @@
 import type { Operation } from '../../../harness/model/index.ts';
 
+export interface CollectedTrace {
+	readonly trace: TraceData;
+	readonly nodes: readonly NodeData[];
+}
+
 /** The data of a trace for the page. Times are nanoseconds since the start of the run. Plain JSON. */
 export interface TraceData {
 	/** Nodes in order, then clients. All other data refers to them by index. */
@@ -61,9 +66,6 @@ export interface NodeData {
 	};
 	/** Set for a server whose state is polled, so that changes are seen late. */
 	readonly isAsked?: boolean;
-	/** The first lines of its log. */
-	readonly log: readonly (readonly [time: number, line: string])[];
-	readonly logLines: number;
 }
 
 /** A period in which a node's role did not change. */

@@ -197,12 +197,4 @@ describe('nodes of a trace', () => {
 		expect(values.length).toBeLessThanOrEqual(240);
 		expect([values[0], values.at(-1)]).toEqual([0, 4999]);
 	});
-
-	it('count the lines of their logs, and escape invisible characters', () => {
-		const log = (i: number): TraceRow => ({ time: i, kind: 'log', node: 'n1', detail: `line ${i}\u202e\u0007` });
-		const [node] = nodesOf(Array.from({ length: 300 }, (_, i) => log(i)));
-		expect(node?.logLines).toBe(300);
-		expect(node?.log).toHaveLength(200);
-		expect(node?.log[0]).toEqual([0, 'line 0\\u202e\\u0007']);
-	});
 });

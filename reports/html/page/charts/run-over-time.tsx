@@ -1,19 +1,19 @@
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '../../../text/format.ts';
 import type { ReportData } from '../../report-data.ts';
+import { Timeline } from '../timeline/timeline.tsx';
 import { Operations } from '../use-operations.ts';
 import { latencyChart, operationAtPointer } from './chart-latency.ts';
 import { rateChart } from './chart-rate.ts';
 import { ClockOffsets } from './clock-offsets.tsx';
 import { FaultLanes } from './fault-lanes.tsx';
 import { NodeLanes } from './node-lanes.tsx';
-import { NodeLogs } from './node-logs.tsx';
 import type { Range } from './time-axis.ts';
 import { TimeChart } from './time-chart.tsx';
 import { useScheme } from './use-scheme.ts';
 import { ZoomControls } from './zoom-controls.tsx';
 
-/** Faults, nodes, latency, rate and clocks over the whole run, on one time axis with a common zoom. */
+/** Faults, nodes, events, latency, rate and clocks over the whole run, on one time axis with a common zoom. */
 export function RunOverTime({ data, moment }: { data: ReportData; moment: number | null }) {
 	const whole: Range = [0, Math.max(data.duration / 1e9, 0.001)];
 	const [range, setRange] = useState<Range>(whole);
@@ -39,8 +39,10 @@ export function RunOverTime({ data, moment }: { data: ReportData; moment: number
 						Nodes <small>the role of each node, and its term, ballot or epoch</small>
 					</h3>
 					<NodeLanes nodes={nodes} range={range} whole={whole} zoom={setRange} />
-					<NodeLogs nodes={nodes} range={range} />
 				</>
+			)}
+			{data.timeline !== null && data.timeline.count > 0 && (
+				<Timeline timeline={data.timeline} moment={moment} range={range} whole={whole} zoom={setRange} />
 			)}
 			<h3>
 				Latency <small>of each operation, by call time, with the median and 99th percentile of successful ones</small>
@@ -72,5 +74,6 @@ export function RunOverTime({ data, moment }: { data: ReportData; moment: number
 /** A tenth of the run, at least two seconds, around a time. */
 function around(second: number, [from, to]: Range): Range {
 	const half = Math.max(1, (to - from) / 20);
-	return [Math.max(from, second - half), Math.min(to, second + half)];
+	const middle = Math.min(to, Math.max(from, second));
+	return [Math.max(from, middle - half), Math.min(to, middle + half)];
 }

@@ -16,3 +16,12 @@ export function MomentLink({ time, children }: { time: number; children: Compone
 		</a>
 	);
 }
+
+/** A link to the events at a time, in nanoseconds. */
+export function TimelineLink({ time, children }: { time: number; children: ComponentChildren }) {
+	return (
+		<a href={`#events=${(time / 1e9).toFixed(6)}s`} title="The events at this time">
+			{children}
+		</a>
+	);
+}

@@ -116,9 +116,10 @@ export function nearestTime(entries: readonly Entry[], time: number): number | u
 	return time - before < next - time ? before : next;
 }
 
-/** All types of messages, the most frequent first. */
-export function typesIn({ messages }: TraceData): readonly (readonly [type: string, count: number])[] {
+/** All types of messages, the most frequent first. Pure transport packets come last. */
+export function typesIn({ messages, packetTypes }: TraceData): readonly (readonly [type: string, count: number])[] {
 	const counts = new Map<string, number>();
 	for (const { type } of messages) counts.set(type, (counts.get(type) ?? 0) + 1);
-	return [...counts].sort(([, a], [, b]) => b - a);
+	const rank = (type: string): number => Number(packetTypes.includes(type));
+	return [...counts].sort(([one, a], [other, b]) => rank(one) - rank(other) || b - a);
 }

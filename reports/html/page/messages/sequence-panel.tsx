@@ -7,6 +7,7 @@ import type { MessageData, TraceData } from '../../trace/trace-data.ts';
 import { ActButton, ToggleButton } from '../elements/choice-buttons.tsx';
 import { Inspected } from '../elements/inspected.tsx';
 import { Pager } from '../elements/pager.tsx';
+import { ToggleGroup } from '../elements/toggle-group.tsx';
 import { toggled } from '../elements/toggled.ts';
 import { Faults } from '../faults-context.ts';
 import type { Place } from '../place.ts';
@@ -53,6 +54,10 @@ export function SequencePanel({
 	const [hiddenTypes, setHiddenTypes] = useState<ReadonlySet<string>>(() => new Set(embedded.packetTypes));
 	const [note, setNote] = useState('');
 	const participants = trace.participants.map((_, place) => place).filter((place) => !hidden.has(place));
+	const byRelevance = useMemo(() => {
+		const initially = withoutPart(trace, witness);
+		return [...trace.participants.keys()].sort((a, b) => Number(initially.has(a)) - Number(initially.has(b)));
+	}, [trace]);
 	const unseen = witness?.operations.filter(({ process }) => !trace.participants.includes(`c${process}`)) ?? [];
 	const shown = { participants: new Set(participants), hiddenTypes, isRelated, faults, operations: unseen };
 	const entries = useMemo(() => entriesOf(trace, shown), [trace, hidden, hiddenTypes, isWhole, faults]);
@@ -149,26 +154,22 @@ export function SequencePanel({
 						<ToggleButton on={isWhole} toggle={() => setIsWhole(true)} text="all messages" />
 					</fieldset>
 				)}
-				<fieldset class="choices" aria-label="Participants">
-					{trace.participants.map((name, place) => (
-						<ToggleButton
-							key={name}
-							on={!hidden.has(place)}
-							text={name}
-							toggle={() => setHidden(toggled(hidden, place))}
-						/>
-					))}
-				</fieldset>
-				<fieldset class="choices" aria-label="Types of messages">
-					{typesIn(trace).map(([type, count]) => (
-						<ToggleButton
-							key={type}
-							on={!hiddenTypes.has(type)}
-							text={`${type} ${formatCount(count)}`}
-							toggle={() => setHiddenTypes(toggled(hiddenTypes, type))}
-						/>
-					))}
-				</fieldset>
+				<ToggleGroup
+					label="Participants"
+					toggles={byRelevance.map((place) => ({
+						text: trace.participants[place]!,
+						on: !hidden.has(place),
+						toggle: () => setHidden(toggled(hidden, place)),
+					}))}
+				/>
+				<ToggleGroup
+					label="Types of messages"
+					toggles={typesIn(trace).map(([type, count]) => ({
+						text: `${type} ${formatCount(count)}`,
+						on: !hiddenTypes.has(type),
+						toggle: () => setHiddenTypes(toggled(hiddenTypes, type)),
+					}))}
+				/>
 				<Pager
 					first={first}
 					size={entriesMax}

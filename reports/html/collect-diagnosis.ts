@@ -1,0 +1,112 @@
+import {
+	commandLine,
+	describeStack,
+	type FileLoss,
+	type Overlap,
+	ownDiagnosisOf,
+	type RunRecord,
+	type SourceFrame,
+} from '../../harness/model/index.ts';
+import { listOf } from '../../harness/model/support/words.ts';
+import { formatCount, formatSeconds } from '../text/format.ts';
+import { escapeControl, legible, shorten } from '../text/format-value.ts';
+import { overlapRows } from '../text/overlap-rows.ts';
+import { confirmationText } from '../verdict/conclusions.ts';
+import type { DiagnosisData, FileData, FrameData, OverlapData, StackData } from './diagnosis-data.ts';
+
+/** These limits keep the page small. `diagnosis.json` has everything. */
+const [stepsMax, framesMax, filesMax, linesMax, lineLengthMax] = [60, 24, 20, 40, 200];
+const textMax = 1_000;
+
+/** Formats the diagnosis of a run for the page; `null` if there is none. */
+export function collectDiagnosis(run: RunRecord): DiagnosisData | null {
+	if (run.diagnosis === undefined) return null;
+	const { headline, likelyCause, confirmation, steps, overlapping, files, gaps } = run.diagnosis;
+	const [first = '', ...evidence] = headline.split('\n');
+	const isOwn = ownDiagnosisOf(run) !== undefined;
+	const isCut =
+		Math.max(steps.length, overlapping ? overlapRows(overlapping).length : 0) > stepsMax || files.length > filesMax;
+	return {
+		headline: legible(first, textMax),
+		evidence: linesOf(evidence),
+		isOwn,
+		replay: isOwn || run.shrunk === undefined ? null : escapeControl(commandLine('replay', run.shrunk.file)),
+		likelyCause: likelyCause ? { text: legible(likelyCause.text, textMax), stack: stackOf(likelyCause.frames) } : null,
+		confirmation: confirmation
+			? {
+					result: confirmation.result,
+					text: legible(confirmationText(confirmation), textMax),
+					folder: confirmation.folder === undefined ? null : legible(confirmation.folder, textMax),
+				}
+			: null,
+		steps: steps.slice(-stepsMax).map(({ time, kind, text, frames }) => ({
+			time,
+			text: legible(text, textMax),
+			look: kind === 'fault' ? 'fault' : kind === 'anomaly' ? 'decisive' : 'plain',
+			stack: stackOf(frames),
+		})),
+		overlap: overlapping ? overlapOf(overlapping) : null,
+		files: files
+			.toSorted((a, b) => Number(b.isDecisive ?? false) - Number(a.isDecisive ?? false))
+			.slice(0, filesMax)
+			.map(fileOf),
+		gaps: [...gaps, ...(isCut ? ['This page omits some steps or files. `diagnosis.json` has all.'] : [])].map((gap) =>
+			legible(gap, textMax),
+		),
+	};
+}
+
+function stackOf(frames: readonly SourceFrame[] = []): StackData | null {
+	const label = describeStack(frames);
+	if (label === undefined) return null;
+	// The frames of libraries may be many, and must not displace those of the program.
+	const start = Math.max(0, frames.findIndex(({ origin }) => origin === undefined) - framesMax / 4);
+	return { label: oneLine(label), frames: frames.slice(start, start + framesMax).map(frameOf) };
+}
+
+function frameOf({ function: name = '', file, line, address = '', origin, source }: SourceFrame): FrameData {
+	return {
+		name: oneLine(name),
+		place: oneLine(file === undefined ? address : line === undefined ? file : `${file}:${line}`),
+		isOwn: origin === undefined,
+		source: source && line !== undefined ? { firstLine: source.firstLine, line, lines: linesOf(source.lines) } : null,
+	};
+}
+
+function overlapOf(overlap: Overlap): OverlapData {
+	return {
+		summary: legible(overlap.summary, textMax),
+		titles: overlap.sides.map(({ title }) => oneLine(title)),
+		rows: overlapRows(overlap)
+			.slice(0, stepsMax)
+			.map(({ time, side, text, result, isDecisive, frames }) => ({
+				time,
+				side,
+				text: legible(text, textMax),
+				result: result === undefined ? null : oneLine(result),
+				look: isDecisive ? 'decisive' : 'plain',
+				stack: stackOf(frames),
+			})),
+	};
+}
+
+function fileOf({ node, time, path, sizeBefore, sizeAfter, fileSystems, difference, isDecisive }: FileLoss): FileData {
+	const [before, after] = [sizeBefore, sizeAfter].map((size) =>
+		size === null ? 'missing' : `${formatCount(size)} bytes`,
+	);
+	const possible = fileSystems.length === 0 ? '' : ` Possible on ${listOf(fileSystems)}.`;
+	return {
+		path: oneLine(path),
+		summary: oneLine(`${before} before the crash of ${node} at ${formatSeconds(time)}, ${after} after it.${possible}`),
+		isDecisive: isDecisive === true,
+		difference: linesOf(difference),
+	};
+}
+
+function linesOf(lines: readonly string[]): readonly string[] {
+	return [...lines.slice(0, linesMax).map(oneLine), ...(lines.length > linesMax ? ['…'] : [])];
+}
+
+function oneLine(text: string): string {
+	return escapeControl(shorten(text, lineLengthMax));
+}

@@ -1,0 +1,32 @@
+import { Text } from '../../../page/text.tsx';
+import type { DiagnosisData } from '../../diagnosis-data.ts';
+import { Source, WithStack } from './stack.tsx';
+
+/** The likely cause with its line of code, and the result of the trial on Linux. */
+export function Conclusions({ diagnosis: { likelyCause, confirmation } }: { diagnosis: DiagnosisData }) {
+	const source = likelyCause?.stack?.frames.find((frame) => frame.source !== null)?.source ?? null;
+	return (
+		<>
+			{likelyCause !== null && (
+				<div class="likely-cause">
+					<WithStack stack={likelyCause.stack}>
+						<span>
+							<b>Likely cause:</b> <Text text={likelyCause.text} />
+						</span>
+					</WithStack>
+					{source !== null && <Source source={source} />}
+				</div>
+			)}
+			{confirmation !== null && (
+				<p class={`confirmation ${confirmation.result}`}>
+					<Text text={confirmation.text} />
+					{confirmation.folder !== null && (
+						<small>
+							Script and bug report: <code>{confirmation.folder}</code>
+						</small>
+					)}
+				</p>
+			)}
+		</>
+	);
+}

@@ -1,0 +1,84 @@
+import { Text } from '../../../page/text.tsx';
+import { formatSeconds } from '../../../text/format.ts';
+import type { DiagnosisData, FileData } from '../../diagnosis-data.ts';
+import { TimelineLink } from '../elements/moment-link.tsx';
+import { SideBySide } from './side-by-side.tsx';
+import { WithStack } from './stack.tsx';
+
+/** The evidence for the cause: the requests that overlapped, the steps, and what crashes took from files. */
+export function Diagnosis({ diagnosis }: { diagnosis: DiagnosisData }) {
+	const { isOwn, replay, overlap, steps, evidence, files, gaps } = diagnosis;
+	if (overlap === null && [steps, evidence, files, gaps].every(({ length }) => length === 0)) return null;
+	return (
+		<section aria-labelledby="story" class="diagnosis">
+			<h2 id="story">How the failure happens</h2>
+			{!isOwn && (
+				<p class="note">
+					This is a smaller run that fails in the same way. The other sections show the original run, which has other
+					times. {replay !== null && <Text text={`\`${replay}\` repeats the smaller one.`} />}
+				</p>
+			)}
+			{overlap !== null && <SideBySide overlap={overlap} isOwn={isOwn} />}
+			{overlap !== null && steps.length > 0 && <h3>Steps</h3>}
+			{steps.length > 0 && <Steps steps={steps} isOwn={isOwn} />}
+			{evidence.length > 0 && <pre class="code-lines evidence">{evidence.join('\n')}</pre>}
+			{files.length > 0 && <h3>What crashes took from files</h3>}
+			{files.map((file, index) => (
+				<FileDifference key={index} file={file} isOpen={index === 0} />
+			))}
+			{gaps.map((gap) => (
+				<p key={gap} class="note gap">
+					<Text text={gap} />
+				</p>
+			))}
+		</section>
+	);
+}
+
+function Steps({ steps, isOwn }: Pick<DiagnosisData, 'steps' | 'isOwn'>) {
+	return (
+		<ol class="diagnosis-steps card">
+			{steps.map(({ time, text, look, stack }, index) => (
+				<li key={index} class={look}>
+					<time>{isOwn ? <TimelineLink time={time}>{formatSeconds(time)}</TimelineLink> : formatSeconds(time)}</time>
+					<WithStack stack={stack}>
+						<span>
+							<Text text={text} />
+						</span>
+					</WithStack>
+				</li>
+			))}
+		</ol>
+	);
+}
+
+function FileDifference({
+	file: { path, summary, isDecisive, difference },
+	isOpen,
+}: {
+	file: FileData;
+	isOpen: boolean;
+}) {
+	const title = (
+		<>
+			<code>
+				<b>{path}</b>
+			</code>
+			: {summary} {isDecisive && <b class="decisive">The failure depends on it.</b>}
+		</>
+	);
+	if (difference.length === 0) return <p class="file-difference">{title}</p>;
+	return (
+		<details class="file-difference" open={isOpen}>
+			<summary>{title}</summary>
+			<pre class="code-lines">
+				{difference.map((line, index) => (
+					<span key={index} class={line.startsWith('-') ? 'removed' : line.startsWith('+') ? 'added' : ''}>
+						{line}
+						{'\n'}
+					</span>
+				))}
+			</pre>
+		</details>
+	);
+}
