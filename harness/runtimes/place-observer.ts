@@ -15,6 +15,11 @@ import type { CapturedStack } from './captured-stack.ts';
 
 /** Sees each place that a simulated Linux program reaches. Observing changes nothing that the program can notice. */
 export interface PlaceObserver {
+	/**
+	 * Set if the run must keep its trace hash. Otherwise stores to shared mappings reach the simulated disk earlier than without an
+	 * observer. A passive observer must not ask for the disk.
+	 */
+	readonly isPassive?: true;
 	/** Called at the moment at which a crash would strike. The functions of the visit work only during this call. */
 	visit(visit: PlaceVisit): void;
 	/** Called for each start, input, output and end of a program. `files` works only during this call. */

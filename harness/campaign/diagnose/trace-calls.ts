@@ -60,6 +60,7 @@ export async function traceCalls(
 			environment.onDeployed?.(cluster, recording);
 		},
 		placeObserver: {
+			isPassive: true,
 			visit(visit) {
 				const { time, uptime, node, place, client, result } = visit;
 				const call = { time, node, call: place.call, ...visit.arguments(), ...(client && { client }) };

@@ -50,8 +50,8 @@ export interface CallSite {
 
 /** A call that has been counted. */
 export interface ReachedPlace {
-	/** The number of calls at this place since the node has been watched, including this one. */
-	readonly occurrence: number;
+	/** The number of calls at this place that were watched, including this one. Undefined if only a passive observer sees it. */
+	readonly occurrence: number | undefined;
 	/** The error that the call must return. */
 	readonly error: InjectedError | undefined;
 	/** Call it when the call has taken effect, or its sync has begun. Returns whether a crash strikes: the program must not run any further. */
@@ -97,7 +97,8 @@ export interface ProgramPlaces {
 	): ProgramCall | undefined;
 	/** The messages that the node has sent for lines on stdout since the last call of this method. */
 	takeMessages(): readonly ProgramCall[];
-	reach(call: ProgramCall): ReachedPlace;
+	/** @param isFollowingFault whether the call is watched because of an earlier fault */
+	reach(call: ProgramCall, isFollowingFault?: boolean): ReachedPlace;
 	/** A thread is about to stall. Tells the observer, and returns the nanoseconds, which an experiment may have changed. */
 	stall(thread: () => number, nanos: number, capture: () => CapturedStack): number;
 	/** Makes the first sync that `begin` starts fail. */

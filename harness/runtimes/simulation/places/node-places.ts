@@ -67,6 +67,8 @@ export class NodePlaces implements ProgramPlaces {
 	readonly #files = new FileTargets();
 	readonly #requests = new Set<string>();
 	readonly #counts = new Map<string, number>();
+	/** The same without the calls that only a passive observer has seen. */
+	readonly #activeCounts = new Map<string, number>();
 	readonly #messages: ProgramCall[] = [];
 	/** The crashes that strike after the next answer. */
 	readonly #postponed: (() => void)[] = [];
@@ -81,9 +83,13 @@ export class NodePlaces implements ProgramPlaces {
 	}
 
 	get isWatched(): boolean {
-		return (
-			this.#environment.observer !== undefined || !this.armed.isEmpty || this.#postponed.length > 0 || this.needsTexts
-		);
+		return this.#environment.observer !== undefined || this.#isActive;
+	}
+
+	get #isActive(): boolean {
+		const { observer } = this.#environment;
+		const isObserved = observer !== undefined && !observer.isPassive;
+		return isObserved || !this.armed.isEmpty || this.#postponed.length > 0 || this.needsTexts;
 	}
 
 	get needsTexts(): boolean {
@@ -157,11 +163,13 @@ export class NodePlaces implements ProgramPlaces {
 		return { ...this.#request(requestTarget(start, ports)), ...(outgoing && { outgoing }) };
 	}
 
-	reach(call: ProgramCall): ReachedPlace {
+	reach(call: ProgramCall, isFollowingFault = false): ReachedPlace {
 		const place = { phase: this.phases.current, call: call.call, target: call.target };
 		const name = describePlace(place);
 		const occurrence = (this.#counts.get(name) ?? 0) + 1;
 		this.#counts.set(name, occurrence);
+		const active = isFollowingFault || this.#isActive ? (this.#activeCounts.get(name) ?? 0) + 1 : undefined;
+		if (active !== undefined) this.#activeCounts.set(name, active);
 		const due = this.armed.count(name, call.text);
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		for (const waiting of due) this.#aimAtRequest(waiting, call);
@@ -179,7 +187,7 @@ export class NodePlaces implements ProgramPlaces {
 			for (const strike of strikes) strike();
 			return strikes.length > 0;
 		};
-		return { occurrence, error: this.#errorAmong(due, call), pass, returned };
+		return { occurrence: active, error: this.#errorAmong(due, call), pass, returned };
 	}
 
 	stall(thread: () => number, wanted: number, capture: () => CapturedStack): number {

@@ -4,7 +4,7 @@ import type { SyscallArguments, SyscallResult } from '../../../place-observer.ts
 import { linux } from '../../../shared/linux-abi/errno.ts';
 import { nameOf } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
-import type { ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
+import type { ProgramCall, ProgramPlaces, ReachedPlace } from '../../os/program-places.ts';
 import { blocked, type Outcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
@@ -68,7 +68,7 @@ export class PlaceWatch implements SyscallInterceptor {
 		if (typeof outcome !== 'number') return outcome;
 		if (thread.isWoken) whenSynced?.(outcome);
 		for (const send of outcome > 0 ? sendsOf(this.#places, thread, outcome) : []) {
-			const reached = this.#scanBefore(this.#places.reach(send));
+			const reached = this.#scanBefore(this.#reach(send));
 			reached.returned({ bytes: outcome });
 			this.#pass(thread, reached, () => (send.sent === undefined ? {} : { sent: send.sent }));
 		}
@@ -79,7 +79,7 @@ export class PlaceWatch implements SyscallInterceptor {
 		const { call, path, errors, randomLength } = fileCall;
 		const target = this.#places.targetOf(this.#relative(path), randomLength);
 		const verb = verbs[call];
-		const reached = this.#places.reach({ call, target, errors, text: verb && { verb, text: path } });
+		const reached = this.#reach({ call, target, errors, text: verb && { verb, text: path } });
 		if (call !== 'read') this.#scanBefore(reached);
 		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
 		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);
@@ -116,8 +116,12 @@ export class PlaceWatch implements SyscallInterceptor {
 		return errors.includes('ENOSPC') ? 'ENOSPC' : undefined;
 	}
 
+	#reach(call: ProgramCall): ReachedPlace {
+		return this.#places.reach(call, this.#fullFile !== undefined);
+	}
+
 	#scanBefore(reached: ReachedPlace): ReachedPlace {
-		if (reached.occurrence <= scannedOccurrences) this.#program.disk.mappings.scan();
+		if ((reached.occurrence ?? Infinity) <= scannedOccurrences) this.#program.disk.mappings.scan();
 		return reached;
 	}
 
