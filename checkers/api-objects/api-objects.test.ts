@@ -283,6 +283,15 @@ describe('durability', () => {
 		expect(await typesOf((h) => loses(h.create(9).crash().read(9)).create(2).read(2))).toEqual([]);
 	});
 
+	it('is stated in the result, so that a shrunk run needs no idle crash', async () => {
+		const { statistics } = await check((h) => sampled(h).read(9, { color: 'grey' }));
+		expect(statistics?.['survived']).toEqual({ '/items': { kill: ['color'] } });
+		const rules = { survived: { kill: ['color'] } };
+		expect(await typesOf(loses, flawless, rules)).toEqual(['lost-object']);
+		expect(await typesOf((h) => loses(h, 'power failure').create(2).read(2), flawless, rules)).toEqual([]);
+		expect(await typesOf((h) => h.create(1).crash().read(1, { color: 'grey' }), flawless, rules)).toEqual([]);
+	});
+
 	const at = { phase: 'serving', call: 'write', target: 'log', occurrence: 1 } as const;
 
 	it('is learned from the idle service even if a crash at a place came first, and applies to such crashes', async () => {

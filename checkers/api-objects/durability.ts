@@ -7,6 +7,8 @@ export interface Durability {
 	readonly losses: readonly Crash[];
 	/** For a field that a restart may reset, the times of such crashes in nanoseconds. */
 	readonly resets: ReadonlyMap<string, readonly number[]>;
+	/** What the crashes of the idle service have shown. */
+	readonly survived: NonNullable<ApiResource['survived']>;
 }
 
 /** A crash, a clean stop, a crash loop, or an injected error on which the service may exit. Times are nanoseconds, and equal for a single crash. */
@@ -22,30 +24,30 @@ export interface Crash {
 const idleNanos = 1.5e9;
 
 /**
- * Data must survive a kind of crash only if a hint says so, or if it survived the first such crash, which hits the idle service. A run
- * without that evidence, such as a shrunk one, requires nothing.
+ * Data must survive a kind of crash only if a hint says so, or if it survived the first such crash, which hits the idle service. A shrunk
+ * run has that evidence in its resource.
  */
 export function durabilityOf(
-	{ tracked, requirements }: ApiResource,
+	{ tracked, requirements, survived: known }: ApiResource,
 	requests: readonly ObjectRequest[],
 	faults: readonly FaultEvent[],
 ): Durability {
 	const crashes = crashesIn(faults);
 	const losses: Crash[] = [];
 	const resets = new Map<string, number[]>();
-	if (requirements?.durable !== undefined) return { losses: requirements.durable ? [] : crashes, resets };
+	const survived = { ...known };
+	if (requirements?.durable !== undefined) return { losses: requirements.durable ? [] : crashes, resets, survived };
 	for (const kind of ['kill', 'power failure'] as const) {
 		const ofKind = crashes.filter((crash) => crash.kind === kind);
 		const first = ofKind.find((crash) => !crash.isAimed);
-		const survivors = first && survivorsOf(first, crashes, requests);
-		if (survivors === undefined) {
-			losses.push(...ofKind);
-			continue;
-		}
-		for (const field of tracked.filter((name) => survivors.some((one) => hasChanged(one, name))))
+		const survivors = first && known === undefined ? survivorsOf(first, crashes, requests) : undefined;
+		if (survivors !== undefined)
+			survived[kind] = tracked.filter((name) => survivors.some((one) => hasChanged(one, name)));
+		if (survived[kind] === undefined) losses.push(...ofKind);
+		for (const field of survived[kind] ?? [])
 			resets.set(field, [...(resets.get(field) ?? []), ...ofKind.map(({ from }) => from)]);
 	}
-	return { losses, resets };
+	return { losses, resets, survived };
 }
 
 function crashesIn(faults: readonly FaultEvent[]): readonly Crash[] {

@@ -44,6 +44,9 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 	const toReview = resources.flatMap(reviewItemsOf);
 	const remark = summaryOf(input.history, resources);
 	const undecided = resources.reduce((sum, resource) => sum + resource.undecided, 0);
+	const survived = resources
+		.map(({ resource, durability }) => [resource.route, durability.survived] as const)
+		.filter(([, crashes]) => Object.keys(crashes).length > 0);
 	return {
 		...verdictOf(
 			collectAnomalies(resources, 'confirmed'),
@@ -57,6 +60,7 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 			operations: operationCountOf(input.history),
 			testedOperations: testedOperationsOf(resources).size,
 			undecided,
+			...(survived.length > 0 && { survived: Object.fromEntries(survived) }),
 		},
 	};
 }

@@ -38,7 +38,8 @@ export function summaryOf(history: History, resources: readonly ClassifiedResour
 		...(hasLearnedAll(history) ? [] : ['Skipped the rest: learning is limited to half of the run. Increase `--time`']),
 		...resources.flatMap(limitsOf),
 	];
-	const head = `Tested ${testedOperationsOf(resources).size} of ${operationCountOf(history)} operations of the API${user}:`;
+	const total = operationCountOf(history);
+	const head = `Tested ${testedOperationsOf(resources).size}${total > 0 ? ` of ${total}` : ''} operations of the API${user}:`;
 	return [head, ...lines.map((line) => `  ${line}`)].join('\n');
 }
 

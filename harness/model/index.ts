@@ -28,6 +28,7 @@ export {
 	changeFields,
 	effectFields,
 	type Lesson,
+	type LessonReader,
 	learn,
 	lessonReader,
 	lessonsIn,
@@ -351,6 +352,7 @@ export {
 	serversOf,
 	targetsOf,
 } from './system/roles.ts';
+export type { KnownObjects, ObjectResolver, RecordedObjects, ScenarioObjects } from './system/scenario-objects.ts';
 export type {
 	MembershipOperations,
 	Mutant,

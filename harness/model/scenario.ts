@@ -8,6 +8,8 @@ import type { JsonValue } from './support/json.ts';
  * and `repro.json` contains one. Times are milliseconds since the start of the run, exact to the nanosecond.
  */
 export interface Scenario {
+	/** Client 0 runs them in order before everything else. They give the rules of a workload with `objects`. */
+	readonly preparation?: readonly Invocation[];
 	/** In order of time. */
 	readonly operations: readonly ScenarioOperation[];
 	/**
@@ -29,6 +31,8 @@ export interface ScenarioOperation extends Invocation {
 	 * process of the thread takes over.
 	 */
 	readonly client: number;
+	/** The name of the object that it creates. Later operations with this name get the id that the system assigns. */
+	readonly creates?: string;
 }
 
 /**

@@ -40,6 +40,7 @@ export function variantOf(finding: Finding, { seed, stretch }: Variant): TestOpt
 	const options = optionsOf(finding);
 	const { operations, finalOperations, faults, endMs } = finding.options.scenario;
 	const scenario = {
+		...finding.options.scenario,
 		operations: operations.map((one) => ({ ...one, atMs: one.atMs * stretch })),
 		finalOperations,
 		faults: faults.map(({ untilMs, ...one }) => ({

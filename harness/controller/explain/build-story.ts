@@ -4,6 +4,7 @@ import {
 	type History,
 	inOrderOfAnswers,
 	isAimed,
+	learn,
 	type NodeId,
 	type Operation,
 	type StoryStep,
@@ -121,14 +122,16 @@ function withCause(step: StoryStep, cause: string | undefined): StoryStep {
 	return cause === undefined ? step : { ...step, text: `${step.text.replace(/\.$/, '')}. ${cause}` };
 }
 
-/** All operations, except other clients' rejected ones, which had no effect. */
+/** All operations, except learning, and other clients' rejected ones, which had no effect. */
 function operationSteps(
 	{ history, faults }: StorySource,
 	anomaly: Anomaly,
 	decisive: Decisive,
 	replies: Replies,
 ): readonly WeighedStep[] {
-	const shown = [...history.operations()].filter(({ type, invoked }) => type !== 'fail' || decisive.has(invoked));
+	const shown = [...history.operations()].filter(
+		({ f, type, invoked }) => (type !== 'fail' && f !== learn) || decisive.has(invoked),
+	);
 	return shown.map((operation) => {
 		const fails = isFailing(operation, anomaly);
 		const reply = replies.to(operation);

@@ -42,7 +42,7 @@ export function planTest(test: PreparedTest, schedule: Generator | undefined): T
 	if (scenario !== undefined) {
 		return {
 			nemeses: scenarioNemeses(scenario),
-			generator: scenarioGenerator(scenario, recoveryMs),
+			generator: scenarioGenerator(scenario, recoveryMs, workload.objects),
 			triggers: [],
 			strikes: new Strikes(scenarioStrikes(scenario)),
 			waiting: [],

@@ -9,19 +9,29 @@ import {
 	type NodeId,
 	type Scenario,
 	type ScenarioFault,
+	type ScenarioObjects,
 	type ScenarioOperation,
 	unmask,
 } from '../../model/index.ts';
 import type { PlannedStrike } from '../schedule/plan-strike.ts';
 import { renameNodes } from './rename-nodes.ts';
+import { resolvingObjects } from './resolve-objects.ts';
 import { relativeTimetable, type TimedOperation, timetable } from './timetable.ts';
 
 /**
  * The operations and faults of a scenario. The final operations keep their wait: they begin when every operation has
  * ended and every fault is healed, and at least `recoveryMs` after the last healing (or the start).
  */
-export function scenarioGenerator(scenario: Scenario, recoveryMs: number): Generator {
-	const { operations, finalOperations, faults, endMs } = scenario;
+export function scenarioGenerator(scenario: Scenario, recoveryMs: number, objects?: ScenarioObjects): Generator {
+	const generator = phasesOf(scenario, recoveryMs);
+	const { preparation } = scenario;
+	if (preparation === undefined || objects === undefined) return generator;
+	const unmasked = preparation.map((invocation) => ({ ...invocation, value: unmask(invocation.value) }));
+	return resolvingObjects(generator, scenario, objects.resolver(unmasked));
+}
+
+function phasesOf(scenario: Scenario, recoveryMs: number): Generator {
+	const { preparation = [], operations, finalOperations, faults, endMs } = scenario;
 	const healedMs = lastHealing(faults);
 	const healsInTime = Number.isFinite(healedMs);
 	const mustRecover = finalOperations.length > 0;
@@ -34,7 +44,9 @@ export function scenarioGenerator(scenario: Scenario, recoveryMs: number): Gener
 		nanosOf(healsInTime && mustRecover ? Math.max(endMs, healedMs + recoveryMs) : endMs),
 	);
 	const recovery = mustRecover ? [sleepMs(recoveryMs)] : [];
+	const prepared = preparation.map((invocation) => ofClient({ ...invocation, atMs: 0, client: 0 }));
 	return phases(
+		...(prepared.length === 0 ? [] : [timetable(prepared, 0)]),
 		main,
 		...(healsInTime ? [] : [nemesis(once({ f: 'heal-all', value: '' })), ...recovery]),
 		clients(finalPhase(finalOperations)),

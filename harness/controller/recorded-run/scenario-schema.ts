@@ -6,16 +6,18 @@ const time = z.number().nonnegative();
 const json: z.ZodType<unknown> = z.json();
 const digits = z.string().regex(/^\d+$/, 'expected decimal digits');
 
+const invocation = { f: z.string().min(1), key: json.optional(), value: json };
+
 const operation = z.strictObject({
 	atMs: time,
 	client: z.number().int().nonnegative(),
-	f: z.string().min(1),
-	key: json.optional(),
-	value: json,
+	...invocation,
+	creates: z.string().optional(),
 });
 
 /** The schema of `Scenario` in files. */
 export const scenarioSchema: z.ZodType<unknown> = z.strictObject({
+	preparation: z.array(z.strictObject(invocation)).optional(),
 	operations: z.array(operation),
 	finalOperations: z.array(operation),
 	faults: z.array(

@@ -56,6 +56,7 @@ export const resourceFields: shape.FieldShapes<ApiResource> = {
 	list: optional(string),
 	unique: array(string),
 	referenced: string,
+	survived: optional(shape.record(array(string))),
 	requirements: optional(
 		object<ApiRequirements>({
 			durable: optional(boolean),

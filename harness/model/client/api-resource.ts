@@ -39,9 +39,14 @@ export interface ApiResource {
 	readonly list?: string;
 	/** Fields with a uniqueness constraint. */
 	readonly unique: readonly string[];
-	/** The id of the object that other resources refer to. Their requests may change it, so it is not judged. */
+	/** The id of the object that other resources refer to. Their requests may change it, so it is not judged. May be empty. */
 	readonly referenced: string;
 	readonly requirements?: ApiRequirements;
+	/**
+	 * In a shrunk run: the kinds of crashes (`kill`, `power failure`) that the objects of the idle service have survived in the
+	 * original run, each with the fields that it has reset.
+	 */
+	readonly survived?: { readonly [crash: string]: readonly string[] };
 }
 
 /** What the user's hints say about a resource. */

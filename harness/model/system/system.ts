@@ -12,6 +12,7 @@ import type { JsonValue } from '../support/json.ts';
 import type { Actions, ReplicaData } from './actions.ts';
 import type { SuspectedRun } from './control-run.ts';
 import type { HasProgram, ServerProgram } from './program.ts';
+import type { ScenarioObjects } from './scenario-objects.ts';
 
 /** A system under test: its node program, its workloads, and everything else that the harness needs. */
 export interface System extends HasProgram {
@@ -149,6 +150,8 @@ export interface Workload {
 	 * time. They run on a fresh copy of the system without faults. Must be finite. The generator may throw a `ControlRunError`.
 	 */
 	controlRun?(suspected: SuspectedRun): Generator;
+	/** Lets shrinking omit operations, if the system assigns the ids of objects. */
+	readonly objects?: ScenarioObjects;
 	/**
 	 * A request that every node must answer after each start, before it receives anything else: Maelstrom's
 	 * `topology`.

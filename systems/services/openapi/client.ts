@@ -16,7 +16,9 @@ import { Numbers } from './learn/objects.ts';
 import { withSafeRetries } from './learn/retry.ts';
 import type { LearnedLesson } from './learned.ts';
 import { matchHints } from './match-hints.ts';
+import { learnedLessonsIn } from './read-lessons.ts';
 import { type Answer, describe, isAbsent, isOk, requestsOf, type Send } from './requests.ts';
+import { Recall } from './scenario/recall.ts';
 import { atServedBase, fetchDescription } from './served-description.ts';
 import { User } from './user.ts';
 
@@ -30,7 +32,7 @@ export interface ApiClientOptions {
 
 /**
  * The client of a described service. An operation is a request: `{ f: 'PUT', key: '/items/3', value: { name: 'x' } }`. `learn` is the
- * next step of learning, and returns null after the last one.
+ * next step of learning, and returns null after the last one. With a lesson as its value, it recalls that lesson.
  */
 export function apiClient({ api, places, hints: givenHints, examine }: ApiClientOptions): CreateClient {
 	/** The client that learns sets both for all clients. */
@@ -38,8 +40,9 @@ export function apiClient({ api, places, hints: givenHints, examine }: ApiClient
 	let user: User | undefined;
 	const currentUser = (): User => (user ??= new User(givenHints().headers));
 
-	async function* learnService(context: ClientContext, once: Send): AsyncGenerator<LearnedLesson, void> {
-		const { sleep, random } = context;
+	/** Reads the description, and signs in. */
+	async function meetService(context: ClientContext, once: Send) {
+		const { sleep } = context;
 		const send = withSafeRetries(once, sleep);
 		user = undefined;
 		await examine?.(context);
@@ -47,8 +50,13 @@ export function apiClient({ api, places, hints: givenHints, examine }: ApiClient
 		const { api: found, hints } = matchHints(givenHints(), await atServedBase(described, send), described.basePath);
 		operations = found.operations;
 		const signedIn = await currentUser().signIn(found.operations, send);
+		return { found, hints, signedIn, session: { send, sleep, numbers: new Numbers() } };
+	}
+
+	async function* learnService(context: ClientContext, once: Send): AsyncGenerator<LearnedLesson, void> {
+		const { found, hints, signedIn, session } = await meetService(context, once);
 		if (signedIn !== undefined) yield signedIn;
-		yield* lessons(found, hints, { send, sleep, numbers: new Numbers() }, random);
+		yield* lessons(found, hints, session, context.random);
 	}
 
 	return asyncClient((context) => {
@@ -59,9 +67,15 @@ export function apiClient({ api, places, hints: givenHints, examine }: ApiClient
 		);
 		const send: Send = (one) => currentUser().withRenewal(once, context.now)(one);
 		let steps: AsyncGenerator<LearnedLesson, void> | undefined;
+		let recall: Recall | undefined;
 		return {
 			async invoke(invocation) {
 				if (invocation.f !== learn) return request(invocation, send);
+				const [known] = learnedLessonsIn([{ ...invocation, type: 'ok', process: 0, time: 0 }]);
+				if (known !== undefined) {
+					recall ??= new Recall((await meetService(context, send)).session);
+					return { type: 'ok', value: asJson(await recall.apply(known)) };
+				}
 				steps ??= learnService(context, send);
 				const { value, done } = await steps.next();
 				return { type: 'ok', value: done ? null : asJson(value) };

@@ -3,6 +3,7 @@ import {
 	effectFields,
 	type GeneratorEvent,
 	type HistoryEvent,
+	type LessonReader,
 	lessonReader,
 	resourceFields,
 	rulesIn,
@@ -29,7 +30,8 @@ const recipeKinds: { readonly [One in Recipe as One['kind']]: shape.Shape<Omit<O
 
 const change = optional(object<LearnedChange>({ ...changeFields, body: recipes, sendsId: boolean }));
 
-const learnedLessonsIn = lessonReader(
+/** The results of the `learn` operations among these events. Throws an `UnknownFormError` for an invalid lesson. */
+export const learnedLessonsIn: LessonReader<LearnedResource, LearnedEffect> = lessonReader(
 	object<LearnedResource>({
 		...resourceFields,
 		fields: recipes,

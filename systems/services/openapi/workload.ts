@@ -6,6 +6,7 @@ import type { LearnedResource } from './learned.ts';
 import { learnedRulesIn } from './read-lessons.ts';
 import { makeValues } from './recipe.ts';
 import { rounds } from './rounds.ts';
+import { scenarioObjects } from './scenario/index.ts';
 import { isUnavailable, retried, type Script, scripted } from './script.ts';
 
 /** Learns what a service does with one request at a time, and then expects the same under concurrency and faults. */
@@ -21,6 +22,7 @@ export const objectsWorkload: Workload = {
 	finalOperations: (_, earlier = [], round = 0) =>
 		forEachResource(earlier, (resource) => finalRequests(resource, createdIn(earlier, resource), round)),
 	controlRun: (suspected) => scripted(controlRun(suspected)),
+	objects: scenarioObjects,
 	checkers: [{ checker: 'api-objects' }, { checker: 'statistics' }],
 	// Many refusals are correct: sold out, deleted.
 	successMin: 0.1,

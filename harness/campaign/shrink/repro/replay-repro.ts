@@ -61,10 +61,10 @@ async function failWhenStretched(
 }
 
 /** Faults keep their lengths: a correct system may not tolerate longer ones. */
-function stretched({ operations, finalOperations, faults, endMs }: Scenario, factor: number): Scenario {
+function stretched({ operations, faults, endMs, ...rest }: Scenario, factor: number): Scenario {
 	return {
+		...rest,
 		operations: operations.map((operation) => ({ ...operation, atMs: operation.atMs * factor })),
-		finalOperations,
 		faults: faults.map((fault) => movedTo(fault, fault.atMs * factor)),
 		endMs: endMs * factor,
 	};

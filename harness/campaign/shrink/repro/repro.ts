@@ -332,6 +332,7 @@ export function formatRepro(repro: Repro): string {
 	const fields = (object: object, indent: string): string[] =>
 		Object.entries(object).map(([name, value]) => `${indent}"${name}": ${JSON.stringify(value)}`);
 	const course = [
+		...(scenario.preparation === undefined ? [] : [`\t\t\t"preparation": ${rows(scenario.preparation)}`]),
 		`\t\t\t"operations": ${rows(scenario.operations)}`,
 		`\t\t\t"finalOperations": ${rows(scenario.finalOperations)}`,
 		`\t\t\t"faults": ${rows(scenario.faults)}`,

@@ -1,6 +1,7 @@
 import {
 	ControlRunError,
 	type FaultEvent,
+	type GeneratorEvent,
 	learn,
 	type Operation,
 	type SuspectedRun,
@@ -17,7 +18,7 @@ import { IdMapping } from './id-mapping.ts';
  */
 export function* controlRun({ history, faults }: SuspectedRun): Script {
 	const operations = [...history.operations()];
-	const lessons = yield* learning(learningStepsOf(operations));
+	const lessons = yield* learningAgain(operations.filter(({ f }) => f === learn));
 	const ids = new IdMapping(learnedRulesIn(history.events()), learnedRulesIn(lessons));
 	for (const operation of operations) {
 		const invocation = ids.translate(operation);
@@ -33,10 +34,15 @@ export function* controlRun({ history, faults }: SuspectedRun): Script {
 	for (const { resource, id } of ids.created()) yield* retried(() => read(resource, { id }), notBefore);
 }
 
-/** Unlimited if the suspected run has learned everything. */
-function learningStepsOf(operations: readonly Operation[]): number {
-	const steps = operations.filter(({ f }) => f === learn);
-	return steps.some(({ type, output }) => type === 'ok' && output === null) ? Number.POSITIVE_INFINITY : steps.length;
+/** Learns as much as the suspected run did, or recalls the same lessons. */
+function* learningAgain(steps: readonly Operation[]): Script<readonly GeneratorEvent[]> {
+	if (steps.every(({ input }) => input === null)) {
+		const isComplete = steps.some(({ type, output }) => type === 'ok' && output === null);
+		return yield* learning(isComplete ? Number.POSITIVE_INFINITY : steps.length);
+	}
+	const completions: GeneratorEvent[] = [];
+	for (const { f, input } of steps) completions.push(yield { invocation: { f, value: input } });
+	return completions;
 }
 
 /** The maximum apparent ageing of an object under clock faults, in nanoseconds. An object may have expired that much earlier. */

@@ -3,6 +3,7 @@ import {
 	fieldsIn,
 	type GeneratorEvent,
 	type Invocation,
+	idInPath,
 	isFields,
 	type JsonValue,
 	type Operation,
@@ -22,7 +23,7 @@ interface Pair {
 	readonly created: string[];
 }
 
-/** Translates the requests of a suspected run to the ids that the service has assigned in the control run. */
+/** Translates the requests of a suspected run to the ids that the service has assigned in the control run, or in a scenario. */
 export class IdMapping {
 	/** Nested resources come before their parents, so that the longest path matches first. */
 	readonly #pairs: readonly Pair[];
@@ -40,7 +41,7 @@ export class IdMapping {
 	}
 
 	/** The request for the control run. Undefined if its resource or its object does not exist there. */
-	translate({ f, key, input }: Operation): Invocation | undefined {
+	translate({ f, key, input }: Pick<Operation, 'f' | 'key' | 'input'>): Invocation | undefined {
 		for (const pair of this.#pairs) {
 			const path = pathIn(pair, String(key));
 			if (path === null) return undefined;
@@ -64,6 +65,15 @@ export class IdMapping {
 				from.resource,
 			);
 			const id = created.at(-1);
+			if (suspected !== undefined && id !== undefined) ids.set(suspected, id);
+		}
+	}
+
+	/** Records the id that a request has created for the object with this path in the suspected run. */
+	bind(path: string, sent: Invocation, completion: GeneratorEvent): void {
+		for (const { from, to, ids } of this.#pairs) {
+			const suspected = idInPath(path, from.resource.item);
+			const id = idCreatedBy(completion, fieldsIn(sent.value, from.resource.envelope), to.resource);
 			if (suspected !== undefined && id !== undefined) ids.set(suspected, id);
 		}
 	}
