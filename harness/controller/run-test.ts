@@ -73,6 +73,8 @@ export interface RunEnvironment {
 	readonly callOf?: ((options: TestOptions) => string) | undefined;
 	/** Ends the run early. The promise rejects with an `AbortedError` after all nodes were removed. */
 	readonly signal?: AbortSignal;
+	/** Ends the wait for a node that has exited at two starts in a row. Its `failed-start` is then only a suspicion. */
+	readonly givesUpEarly?: boolean;
 	/** The operations of the nemesis; by default drawn from the seed. */
 	readonly schedule?: Generator;
 	/** Called before the nodes are deployed. @internal */
@@ -184,13 +186,10 @@ async function runOnce(
 		// The trace hash ends before this wait, so that it does not depend on the chosen checkers. A benchmark, which
 		// has its own schedule, measures the recovery itself.
 		if (!('error' in driven) && isWanted('recovery') && environment.schedule === undefined)
-			recoveryOutcome = await awaitRecovery(
-				test,
-				cluster,
-				recorder,
-				environment.signal,
-				plan.tour?.isComplete === false,
-			);
+			recoveryOutcome = await awaitRecovery(test, cluster, recorder, environment.signal, {
+				mustBeReady: plan.tour?.isComplete === false,
+				givesUpEarly: environment.givesUpEarly,
+			});
 		const operator = 'error' in driven ? undefined : driven.operator;
 		const hasRecovered = (recoveryOutcome?.end ?? 'recovered') === 'recovered' && plan.tour?.isComplete !== false;
 		if (operator !== undefined && hasRecovered && options.heal !== 'quorum' && environment.schedule === undefined) {

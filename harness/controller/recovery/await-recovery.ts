@@ -34,18 +34,23 @@ export interface RecoveryOutcome {
 	readonly logs: ReadonlyMap<NodeId, readonly string[]>;
 }
 
+interface WaitOptions {
+	/** Whether a node that fails its `isReady` counts as not started. */
+	readonly mustBeReady?: boolean;
+	/** See `RunEnvironment.givesUpEarly`. */
+	readonly givesUpEarly?: boolean | undefined;
+}
+
 /**
  * Waits for a system that does not work at the end of its run: a node has not come up, or a kind of operation still
  * fails. Returns undefined if there is nothing to wait for. The probes are not part of the history.
- *
- * @param mustBeReady whether a node that fails its `isReady` counts as not started
  */
 export async function awaitRecovery(
 	test: PreparedTest,
 	cluster: Cluster,
 	recorded: Recorded,
 	signal?: AbortSignal,
-	mustBeReady = false,
+	{ mustBeReady = false, givesUpEarly = false }: WaitOptions = {},
 ): Promise<RecoveryOutcome | undefined> {
 	// Such a system starts at once, and `progress` has judged it by its own limit.
 	if (
@@ -60,7 +65,7 @@ export async function awaitRecovery(
 		return new Map([...unready.map((node) => [node, 0] as const), ...cluster.startingNodes()]);
 	};
 	if (outage.stalls.length === 0 && (recorded.faults.length === 0 || starting().size === 0)) return undefined;
-	const wait = new RecoveryWait(test, cluster, recorded, outage, starting);
+	const wait = new RecoveryWait(test, cluster, recorded, outage, starting, givesUpEarly);
 	const abort = (): void => wait.finish(new AbortedError('Interrupted'));
 	signal?.throwIfAborted();
 	signal?.addEventListener('abort', abort);
@@ -89,6 +94,7 @@ class RecoveryWait {
 	/** They may refuse to work until their next start, so the wait begins with it. */
 	readonly #afterError: readonly NodeId[];
 	readonly #startingNodes: Cluster['startingNodes'];
+	readonly #givesUpEarly: boolean;
 	#finish: ((error?: Error) => void) | undefined;
 	#end: RecoveryOutcome['end'] = 'recovered';
 	#starts = 1;
@@ -105,7 +111,9 @@ class RecoveryWait {
 		{ history, faults }: Recorded,
 		outage: Outage,
 		startingNodes: Cluster['startingNodes'],
+		givesUpEarly: boolean,
 	) {
+		this.#givesUpEarly = givesUpEarly;
 		this.#startingNodes = startingNodes;
 		this.#afterError = nodesAfterError(faults);
 		this.#test = test;
@@ -175,7 +183,10 @@ class RecoveryWait {
 		else {
 			this.#brokenUntil = roundBeganAt;
 			if (this.#outage.stalls.length > 0) this.#stalledUntil = roundBeganAt;
-			if (roundBeganAt < this.#deadline) this.#pause();
+			if (this.#givesUpEarly && [...this.#starting.values()].some((failed) => failed >= 2)) {
+				this.#end = 'never';
+				this.finish();
+			} else if (roundBeganAt < this.#deadline) this.#pause();
 			else this.#restartOrGiveUp();
 		}
 	}
