@@ -101,7 +101,7 @@ async function shrinkOne(
 	writeFileOf('the repro', file, formatRepro(repro));
 	const diagnosis = signal.aborted
 		? undefined
-		: await diagnose(shrunk.run, environment, { kind: shrunk.kind, directory });
+		: await diagnose(shrunk.run, environment, { kind: shrunk.kind, needsAllFaults: shrunk.needsAllFaults, directory });
 	const diagnosed = diagnosis && { diagnosis };
 	writeDiagnosis(diagnosis, directory);
 	const page = await reportWithRepro({ ...recorded, ...diagnosed }, { repro, file }, registry);

@@ -7,10 +7,12 @@ export type Pass = readonly [name: string, run: (trials: Trials) => Promise<void
 const roundsMax = 4;
 
 /** Runs the steps of a search, and returns why it ended. */
-export async function search(steps: () => Promise<void>, signal: AbortSignal | undefined): Promise<Shrunk['ended']> {
+export async function search(
+	steps: () => Promise<Shrunk['ended']>,
+	signal: AbortSignal | undefined,
+): Promise<Shrunk['ended']> {
 	try {
-		await steps();
-		return 'smallest';
+		return await steps();
 	} catch (error) {
 		if (error instanceof TrialsEnded) return error.reason;
 		if (signal?.aborted !== true) throw error;
@@ -18,20 +20,25 @@ export async function search(steps: () => Promise<void>, signal: AbortSignal | u
 	}
 }
 
-/** Repeats the passes until a round changes nothing. */
+/** Repeats the passes until a round changes nothing, or until the limit of rounds. */
 export async function untilFixedPoint(
 	trials: Trials,
 	passesOf: (round: number) => readonly Pass[],
-	{ onProgress }: ShrinkOptions,
-): Promise<void> {
+	options: ShrinkOptions,
+): Promise<'smallest' | 'effort'> {
 	for (let round = 0; round < roundsMax; round++) {
 		const before = JSON.stringify(trials.best);
-		for (const [pass, run] of passesOf(round)) {
-			const report = (): void => onProgress?.({ pass, size: sizeOf(trials.best), candidates: trials.count });
-			trials.onSmaller = report;
-			await run(trials);
-			report();
-		}
-		if (JSON.stringify(trials.best) === before) break;
+		await runPasses(trials, passesOf(round), options);
+		if (JSON.stringify(trials.best) === before) return 'smallest';
+	}
+	return 'effort';
+}
+
+export async function runPasses(trials: Trials, passes: readonly Pass[], { onProgress }: ShrinkOptions): Promise<void> {
+	for (const [pass, run] of passes) {
+		const report = (): void => onProgress?.({ pass, size: sizeOf(trials.best), candidates: trials.count });
+		trials.onSmaller = report;
+		await run(trials);
+		report();
 	}
 }

@@ -6,6 +6,7 @@ import { measureTime } from '../../runtimes/shared/host/cpu-time.ts';
 import { fewerClients } from './passes/clients.ts';
 import { fewerFaults, fewerOperations } from './passes/events.ts';
 import { fewerNodes } from './passes/nodes.ts';
+import { keepProofObjects, recallRules } from './passes/objects.ts';
 import { keepTheProof } from './passes/proof.ts';
 import { simplerFaults } from './passes/simpler-faults.ts';
 import { smallerValues } from './passes/values.ts';
@@ -13,12 +14,13 @@ import { addSettleTime, keepProofKeys, trimEnd, trimStart, trimToWindow } from '
 import { reproOf } from './repro/repro.ts';
 import { type Pass, search, untilFixedPoint } from './rounds.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
-import { type Candidate, sizeOf } from './trials/candidate.ts';
+import { type Candidate, sizeOfRun } from './trials/candidate.ts';
 import { prefixClosedCheckers } from './trials/control-runs.ts';
 import { extentOf } from './trials/extent.ts';
 import { judgeRepeatedly } from './trials/judge-repeatedly.ts';
 import { type AnomalyKind, chooseAnomaly } from './trials/kind.ts';
-import { candidateOf, type Repetition, repeat, reproductionRateOf } from './trials/repeat.ts';
+import { RunObjects } from './trials/objects.ts';
+import { type Repetition, repeat, reproductionRateOf } from './trials/repeat.ts';
 import { failuresIn, shortest, Trials } from './trials/trials.ts';
 
 /** The fraction of the budget for the search. The rest is for measuring how often the smallest run fails. */
@@ -38,7 +40,8 @@ export async function shrinkRepeated(
 ): Promise<Shrunk> {
 	const usedMs = measureTime();
 	const { kind } = chooseAnomaly(run, options.anomaly);
-	const first = candidateOf(run);
+	const objects = new RunObjects(run, registry);
+	const first = objects.whole;
 	const undisturbed = { registry, versions, runtime, checkers: [kind.checker] };
 	const trial = { ...undisturbed, ...(signal && { signal }) };
 	const trials = new Trials(first, shortest(failuresIn(run, kind)), judgeRepeatedly(kind, trial), trial, {
@@ -47,9 +50,10 @@ export async function shrinkRepeated(
 		nodeSecondsMax: Number.POSITIVE_INFINITY,
 		triesSeeds: false,
 	});
+	trials.complete = (candidate) => objects.withoutOrphans(candidate);
 	// Assumes the result of the control run, which would take too long here.
 	trials.keepsFinalOperations = first.scenario.finalOperations.length > 0 && !prefixClosedCheckers.has(kind.checker);
-	const ended = await search(() => untilFixedPoint(trials, passesOf, options), signal);
+	const ended = await search(() => untilFixedPoint(trials, (round) => passesOf(round, objects), options), signal);
 	const smallest = { ...trials.best, timeMs: Math.max(1, Math.ceil(trials.best.scenario.endMs)) };
 	const isOver = (): boolean => signal?.aborted === true || usedMs() > options.budgetMs;
 	const repetitions = await confirm(smallest, kind, undisturbed, isOver);
@@ -63,11 +67,13 @@ export async function shrinkRepeated(
 		repro: await reproOf({ ...shown, options: smallest }, kind, extent, registry, share),
 		run: shown,
 		kind,
-		before: sizeOf(first),
-		after: sizeOf(smallest),
+		before: sizeOfRun(first, run),
+		after: sizeOfRun(smallest, shown),
 		candidates: trials.count,
-		ended,
+		// A candidate may have passed its few runs by chance.
+		ended: ended === 'smallest' ? 'effort' : ended,
 		extent,
+		needsAllFaults: false,
 		share,
 		correctFails: false,
 	};
@@ -102,7 +108,13 @@ function notReproducedError(
  * Each step must be worth several runs in real time. So passes that shorten the runs come first, and times are not
  * rounded.
  */
-function passesOf(round: number): readonly Pass[] {
+function passesOf(round: number, objects: RunObjects): readonly Pass[] {
+	const hasObjects = objects.whole.scenario.preparation !== undefined;
+	const ofObjects: readonly Pass[] = [
+		['time', trimEnd],
+		['rules', (trials) => recallRules(trials, objects)],
+		['operations', (trials) => keepProofObjects(trials, objects)],
+	];
 	const opening: readonly Pass[] = [
 		['time', trimToWindow],
 		['time', trimEnd],
@@ -112,12 +124,13 @@ function passesOf(round: number): readonly Pass[] {
 		['keys', keepProofKeys],
 	];
 	return [
-		...(round === 0 ? opening : []),
+		...(round > 0 ? [] : hasObjects ? ofObjects : opening),
 		['faults', (trials) => fewerFaults(trials, 0)],
 		['operations', (trials) => fewerOperations(trials, 0)],
 		['nodes', (trials) => fewerNodes(trials, 0)],
 		['clients', (trials) => fewerClients(trials, 0)],
-		['values', smallerValues],
+		// Other values may be outside the learned rules.
+		...(hasObjects ? [] : [['values', smallerValues] as const]),
 		...(round === 0 ? [] : [['faults', simplerFaults] as const]),
 	];
 }

@@ -1,40 +1,24 @@
-import { changesSince, describeChanges } from '../../controller/identity/changes.ts';
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
-import { type RunRecord, UsageError } from '../../model/index.ts';
+import type { RunRecord } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
-import { aimAFault, aimARacingOperation } from './passes/aim.ts';
-import { guessTheCause } from './passes/cause.ts';
 import { fewerClients } from './passes/clients.ts';
 import { simplerDelays } from './passes/delays.ts';
 import { fewerFaults, fewerOperations, tryFaultSubsets } from './passes/events.ts';
 import { fewerNodes } from './passes/nodes.ts';
-import { keepTheProof } from './passes/proof.ts';
 import { simplerFaults } from './passes/simpler-faults.ts';
 import { simplerOperations } from './passes/simpler-operations.ts';
 import { rounderTimes } from './passes/times.ts';
 import { smallerValues } from './passes/values.ts';
 import { addSettleTime, keepProofKeys, trimEnd, trimStart } from './passes/window.ts';
-import { reproOf } from './repro/repro.ts';
+import { notRepeatedError, optionsOfBest, resultOf } from './result.ts';
 import { type Pass, search, untilFixedPoint } from './rounds.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
-import { sizeOf } from './trials/candidate.ts';
 import { failsWithoutFaults, needsEveryOperation, needsFinalOperations } from './trials/control-runs.ts';
 import { Deadline } from './trials/deadline.ts';
-import { extentOf } from './trials/extent.ts';
 import { chooseAnomaly } from './trials/kind.ts';
 import { candidateOf } from './trials/repeat.ts';
-import {
-	correctProgramFails,
-	failuresIn,
-	type Guard,
-	hasSlowTrials,
-	judgeOnce,
-	runAndJudge,
-	shortest,
-	Trials,
-	trialEnvironment,
-} from './trials/trials.ts';
+import { correctProgramFails, type Guard, judgeOnce, runAndJudge, Trials, trialEnvironment } from './trials/trials.ts';
 
 /** About a minute of CPU time. */
 const nodeSecondsMax = 60_000;
@@ -57,23 +41,13 @@ export async function shrinkSimulation(
 	// This run has a trace, because it is the result if there is no time for a smaller one.
 	const traced = { ...undisturbed, runtime: createSimulation() };
 	const failure = await runAndJudge(first, kind, { ...traced, ...(signal && { signal }) });
-	if (failure === undefined) {
-		const changes = describeChanges(await changesSince(run.build, run.options, environment.registry));
-		throw new UsageError(
-			`The run does not reproduce \`${kind.type}\` when its operations and faults are repeated individually. ` +
-				(changes === undefined
-					? 'Was it recorded with another version of Faultline, or of the system?'
-					: `Since the run, ${changes}`),
-		);
-	}
+	if (failure === undefined) throw await notRepeatedError(run, kind, environment.registry);
 	const { budgetMs } = options;
 	using deadline = new Deadline(budgetMs, usedMs, signal);
 	const trial = { ...undisturbed, signal: deadline.signal };
 	const guards: Guard[] = [];
 	const limits = { budgetMs, usedMs, nodeSecondsMax, triesSeeds: true };
-	const isSlow = hasSlowTrials(first, environment.registry);
-	const start = isSlow ? shortest(failuresIn(failure.record, kind)) : failure;
-	const trials = new Trials(first, start, judgeOnce(kind, trial, guards), trial, limits);
+	const trials = new Trials(first, failure, judgeOnce(kind, trial, guards), trial, limits);
 	let correctFails = false;
 	const ended = await search(async () => {
 		trials.assertTimeLeft();
@@ -81,23 +55,10 @@ export async function shrinkSimulation(
 		if (!correctFails) guards.push((candidate) => correctProgramFails(candidate, trial));
 		if (await needsEveryOperation(first, trial)) guards.push((candidate) => failsWithoutFaults(candidate, trial));
 		trials.keepsFinalOperations = await needsFinalOperations(first, kind, trial);
-		const isInFirstStart = failure.record.history.length === 0 && first.scenario.faults.some((one) => one.beforeStart);
-		await untilFixedPoint(trials, isInFirstStart ? firstStartPasses : isSlow ? slowPassesOf : passesOf, options);
+		return untilFixedPoint(trials, passesOf, options);
 	}, deadline.signal);
-	const smallest = { ...trials.best, timeMs: Math.max(1, Math.ceil(trials.best.scenario.endMs)) };
-	const extent = extentOf(trials.best !== first, ended);
-	const record = trials.best === first ? { ...failure.record, options: smallest } : await runTest(smallest, traced);
-	return {
-		repro: await reproOf(record, kind, extent, environment.registry),
-		run: record,
-		kind,
-		before: sizeOf(first),
-		after: sizeOf(smallest),
-		candidates: trials.count,
-		ended,
-		extent,
-		correctFails,
-	};
+	const record = trials.best === first ? failure.record : await runTest(optionsOfBest(trials), traced);
+	return resultOf({ original: run, first, kind, trials, ended, correctFails }, record, environment.registry);
 }
 
 /** The first passes shorten the run, which makes the later ones faster. */
@@ -109,34 +70,6 @@ function passesOf(round: number): readonly Pass[] {
 		['time', trimStart],
 	];
 	return [...(round === 0 ? opening : []), ...reductionsOf(round)];
-}
-
-/**
- * A trial of a Linux program takes up to seconds, mostly for process startup. So guesses of small runs come first, and then the
- * faults.
- */
-function slowPassesOf(round: number): readonly Pass[] {
-	const opening: readonly Pass[] = [
-		['operations', guessTheCause],
-		['faults', aimAFault],
-		['operations', aimARacingOperation],
-		['time', trimEnd],
-		['time', addSettleTime],
-		['faults', (trials) => fewerFaults(trials, 0)],
-		['operations', (trials) => keepTheProof(trials, 4)],
-		['keys', keepProofKeys],
-		['time', trimStart],
-	];
-	return [...(round === 0 ? opening : []), ...reductionsOf(round)];
-}
-
-/** If the servers never came up, the run has no operations and no times to reduce. */
-function firstStartPasses(): readonly Pass[] {
-	return [
-		['faults', (trials) => fewerFaults(trials, 0)],
-		['faults', simplerFaults],
-		['nodes', (trials) => fewerNodes(trials, 0)],
-	];
 }
 
 /** The fewer events are left, the more seeds are tried. */

@@ -1,5 +1,6 @@
 import type { RunEnvironment } from '../../controller/run-test.ts';
 import { type Registry, type RunRecord, traitsOf } from '../../model/index.ts';
+import { shrinkPrograms } from './shrink-programs.ts';
 import { shrinkRepeated } from './shrink-repeated.ts';
 import { shrinkSimulation } from './shrink-simulation.ts';
 import type { ShrinkOptions, Shrunk } from './shrunk.ts';
@@ -15,8 +16,9 @@ export type { ShrinkOptions, ShrinkProgress, Shrunk } from './shrunk.ts';
  * Throws a `UsageError` for a run that did not fail, or that does not fail again.
  */
 export function shrink(run: RunRecord, environment: RunEnvironment, options: ShrinkOptions): Promise<Shrunk> {
-	const { deterministic } = traitsOf(run.options.runtime);
-	return deterministic ? shrinkSimulation(run, environment, options) : shrinkRepeated(run, environment, options);
+	if (!traitsOf(run.options.runtime).deterministic) return shrinkRepeated(run, environment, options);
+	const shrinkInSimulation = hasSlowTrials(run.options, environment.registry) ? shrinkPrograms : shrinkSimulation;
+	return shrinkInSimulation(run, environment, options);
 }
 
 /** The default time budget. */

@@ -32,12 +32,10 @@ export interface Shrunk {
 	readonly after: Size;
 	/** The number of candidates tried. */
 	readonly candidates: number;
-	/**
-	 * Why the search ended: no smaller run was found; further simulations were unlikely to help; or the budget ended or
-	 * the user interrupted the search, so the next result may differ.
-	 */
 	readonly ended: EndReason;
 	readonly extent: Extent;
+	/** The run was tried without each of its faults, and did not fail. Never set outside the simulation. */
+	readonly needsAllFaults: boolean;
 	/** Outside the simulation: how often the smallest run failed when it was repeated. */
 	readonly share?: ReproductionRate;
 	/** Mutants only: the correct program fails in the same run, so the checker or the workload may be wrong. */

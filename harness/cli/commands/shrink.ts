@@ -62,7 +62,7 @@ export const shrink: Command = defineCommand({
 		const file = args.output ?? join(folder, 'repro.json');
 		const isNew = !existsSync(file);
 		writeFileOf('the repro', file, formatRepro(shrunk.repro), () => makeFolder(dirname(file)));
-		const about = { kind: shrunk.kind, directory: folder };
+		const about = { kind: shrunk.kind, needsAllFaults: shrunk.needsAllFaults, directory: folder };
 		const diagnosis = interrupted ? undefined : await diagnoseRun(shrunk.run, { registry, output }, about);
 		const diagnosed = diagnosis && { diagnosis };
 		if (args.output === undefined) {
@@ -113,8 +113,9 @@ function notShrunk(ended: Shrunk['ended']): string {
 
 const howSmall: Readonly<Record<Shrunk['ended'], string>> = {
 	smallest: 'as small as possible',
+	irreducible: 'no single operation or fault can be removed',
 	budget: 'the smallest run within --budget (more time may give a smaller one)',
-	effort: 'the smallest run found (further simulations are unlikely to help)',
+	effort: 'the smallest run found (further trials are unlikely to help)',
 	interrupted: 'the smallest run before the interruption',
 };
 

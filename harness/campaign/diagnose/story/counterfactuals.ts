@@ -2,7 +2,7 @@ import { recordScenario } from '../../../controller/recorded-run/record-scenario
 import type { RunEnvironment } from '../../../controller/run-test.ts';
 import { isSameJson, type Operation } from '../../../model/index.ts';
 import { type Candidate, normalize, withScenario } from '../../shrink/trials/candidate.ts';
-import { candidateOf } from '../../shrink/trials/repeat.ts';
+import { RunObjects } from '../../shrink/trials/objects.ts';
 import { type Failure, failuresIn, judgeReduced, trialEnvironment } from '../../shrink/trials/trials.ts';
 import type { Investigation } from '../investigation.ts';
 import { eventsOf, type FaultPeriod } from './fault-periods.ts';
@@ -24,6 +24,8 @@ export class Counterfactuals {
 	readonly #investigation: Investigation;
 	readonly #proof: Proof;
 	readonly #environment: RunEnvironment;
+	readonly #objects: RunObjects;
+	/** It recalls what the preparation has shown, so the crashes of the idle system are not needed as evidence. */
 	readonly #whole: Candidate;
 	readonly #results = new Map<string, boolean>();
 
@@ -31,8 +33,12 @@ export class Counterfactuals {
 		const { run, kind, environment } = investigation;
 		this.#investigation = investigation;
 		this.#proof = proof;
-		this.#environment = trialEnvironment({ ...environment, signal }, kind);
-		this.#whole = candidateOf(run);
+		this.#environment = {
+			...trialEnvironment({ ...environment, signal }, kind),
+			givesUpEarly: kind.type === 'failed-start',
+		};
+		this.#objects = new RunObjects(run, environment.registry);
+		this.#whole = this.#objects.recalling(this.#objects.whole);
 	}
 
 	/** Whether the anomaly occurs with only these faults. Without any fault, each anomaly of its kind counts. */
@@ -62,8 +68,10 @@ export class Counterfactuals {
 			[...named, ...retried].some(
 				(one) => ms >= one.invokedAt / 1e6 - nearMs && ms <= endOf(one, run.history) / 1e6 + nearMs,
 			);
-		const operations = scenario.operations.filter(
-			({ atMs }) => atMs <= to / 1e6 && (extent === 'until' || isNear(atMs)),
+		const until = scenario.operations.filter(({ atMs }) => atMs <= to / 1e6);
+		const used = new Set(until.filter(({ atMs }) => isNear(atMs)).flatMap((one) => this.#objects.usedBy(one)));
+		const operations = until.filter(
+			({ atMs, creates = '' }) => extent === 'until' || isNear(atMs) || used.has(creates),
 		);
 		// Only a final read tells a lost change from a late one. A witness needs nothing after its last answer.
 		if (anomaly.witness !== undefined && to / 1e6 <= scenario.endMs)

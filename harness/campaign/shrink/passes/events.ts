@@ -13,17 +13,26 @@ export async function fewerFaults(trials: Trials, seedCount: number): Promise<vo
 	});
 }
 
-/** Removes as many operations as possible. */
-export async function fewerOperations(trials: Trials, seedCount: number): Promise<void> {
-	const { operations, finalOperations } = trials.best.scenario;
+/**
+ * Removes as many operations as possible.
+ *
+ * @param oneByOne whether most of them are probably needed
+ */
+export async function fewerOperations(trials: Trials, seedCount: number, oneByOne = false): Promise<void> {
+	const { finalOperations } = trials.best.scenario;
 	if (finalOperations.length > 0 && !trials.keepsFinalOperations) {
 		await minimize(finalOperations, (kept) => trials.accepts(withScenario(trials.best, { finalOperations: kept })));
 	}
+	const { operations } = trials.best.scenario;
 	if (operations.length === 0) return;
-	await minimize(operations, (kept) => {
-		const left = trials.best.scenario.operations.length;
-		return trials.accepts(withScenario(trials.best, { operations: kept }), chances(left, kept.length, seedCount));
-	});
+	await minimize(
+		operations,
+		(kept) => {
+			const left = trials.best.scenario.operations.length;
+			return trials.accepts(withScenario(trials.best, { operations: kept }), chances(left, kept.length, seedCount));
+		},
+		oneByOne ? 1 : undefined,
+	);
 }
 
 const fewItems = 20;

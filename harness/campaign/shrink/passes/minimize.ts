@@ -3,14 +3,16 @@
  * items, if the remaining list passes the test. Later items are removed first, because they do not affect earlier ones.
  *
  * @param test whether these items are enough; never called with all of them
+ * @param firstSize the size of the first pieces
  * @returns a list from which no single item can be removed
  */
 export async function minimize<T>(
 	items: readonly T[],
 	test: (kept: readonly T[]) => Promise<boolean>,
+	firstSize: number = Math.ceil(items.length / 2),
 ): Promise<readonly T[]> {
 	let kept = items;
-	for (let size = Math.ceil(items.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
+	for (let size = firstSize; size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
 		let removed = true;
 		while (removed) {
 			removed = false;

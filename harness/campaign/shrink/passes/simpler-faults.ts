@@ -12,18 +12,26 @@ export async function simplerFaults(trials: Trials): Promise<void> {
 	for (let index = trials.best.scenario.faults.length - 1; index >= 0; index--) {
 		await healAtEnd(trials, index);
 		await cutLater(trials, index);
-		let simplified = true;
-		while (simplified) {
-			simplified = false;
-			const { scenario } = trials.best;
-			const fault = scenario.faults[index]?.fault;
-			if (fault === undefined) break;
-			for (const simpler of simplerThan(fault, nodesOf(trials.best))) {
-				if (!(await trials.accepts(replaceFault(trials.best, index, { fault: simpler }), 1))) continue;
-				simplified = true;
-				break;
-			}
-		}
+		await simplify(trials, index, simplerThan, 1);
+	}
+}
+
+/** Tries only the changes that say something about the bug: a kill instead of a power failure, fewer nodes, fewer links. */
+export async function milderFaults(trials: Trials): Promise<void> {
+	for (let index = trials.best.scenario.faults.length - 1; index >= 0; index--)
+		await simplify(trials, index, (fault, nodes) => [...ofAnotherKind(fault), ...smaller(fault, nodes)], 0);
+}
+
+async function simplify(
+	trials: Trials,
+	index: number,
+	variantsOf: typeof simplerThan,
+	seedCount: number,
+): Promise<void> {
+	const fault = trials.best.scenario.faults[index]?.fault;
+	for (const simpler of fault === undefined ? [] : variantsOf(fault, nodesOf(trials.best))) {
+		if (await trials.accepts(replaceFault(trials.best, index, { fault: simpler }), seedCount))
+			return simplify(trials, index, variantsOf, seedCount);
 	}
 }
 

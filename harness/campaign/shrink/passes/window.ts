@@ -78,11 +78,6 @@ export async function trimToWindow(trials: Trials): Promise<void> {
 	}
 }
 
-/** Moves a run whose first event is at `firstMs` to the end of the prologue. */
-export function startingNear(candidate: Trials['best'], firstMs: number): Trials['best'] {
-	return startingAt(candidate, firstMs, Math.max(0, firstMs - prologueMs));
-}
-
 function keysOf({ record, anomaly }: Trials['failure']): ReadonlySet<string> {
 	return new Set(anomaly.operations.map((index) => JSON.stringify(record.history.operation(index).key)));
 }

@@ -1,4 +1,4 @@
-import type { Fault, Scenario, ScenarioFault, TestOptions } from '../../../model/index.ts';
+import type { Fault, RunRecord, Scenario, ScenarioFault, TestOptions } from '../../../model/index.ts';
 
 /** What the shrinker works on: the options of a run that follows a scenario. */
 export type Candidate = TestOptions & { readonly scenario: Scenario };
@@ -22,6 +22,21 @@ export function sizeOf({ scenario, nodeCount }: Candidate): Size {
 		nodes: nodeCount,
 		millis: Math.round(scenario.endMs),
 	};
+}
+
+/** The size of a candidate that has run. Its time ends with its last operation or fault, so it includes all waits. */
+export function sizeOfRun(candidate: Candidate, { history, faults }: RunRecord): Size {
+	const last = history.length === 0 ? 0 : history.event(history.length - 1).time;
+	return { ...sizeOf(candidate), millis: Math.round(Math.max(last, faults.at(-1)?.time ?? 0) / 1e6) };
+}
+
+export function eventCountOf({ scenario: { operations, finalOperations, faults } }: Candidate): number {
+	return operations.length + finalOperations.length + faults.length;
+}
+
+/** Candidates with the same key have the same run. */
+export function keyOf({ timeMs: _, scenario, ...options }: Candidate): string {
+	return JSON.stringify([Object.entries(options).sort(), scenario]);
 }
 
 export function withScenario(candidate: Candidate, changes: Partial<Scenario>): Candidate {

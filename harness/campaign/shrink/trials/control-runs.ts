@@ -16,6 +16,7 @@ export const prefixClosedCheckers: ReadonlySet<string> = new Set([
 	'rw-register',
 	'unique-ids',
 	'echo',
+	'api-objects',
 ]);
 
 /**

@@ -1,11 +1,18 @@
 import { countOf } from '../../../model/support/words.ts';
 import type { Size } from './candidate.ts';
 
-/** How far a run was shrunk: not at all or only partly, because the search ended early; or as far as possible. */
+/** How far a run was shrunk: not at all or only partly, because the search ended early; or as far as the search can. */
 export type Extent = 'not' | 'partly' | 'fully';
 
-/** Why a search ended. */
-export type EndReason = 'smallest' | 'effort' | 'budget' | 'interrupted';
+/**
+ * Why a search ended.
+ *
+ * - `smallest`: the run has only a short proof and one cause, and needs each of them.
+ * - `irreducible`: no single operation or fault can be removed, but a different run may be smaller.
+ * - `effort`: further simulations were unlikely to help.
+ * - `budget`, `interrupted`: the next result may differ.
+ */
+export type EndReason = 'smallest' | 'irreducible' | 'effort' | 'budget' | 'interrupted';
 
 /** @param isSmaller whether the search found a smaller run */
 export function extentOf(isSmaller: boolean, ended: EndReason): Extent {

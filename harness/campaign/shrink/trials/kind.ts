@@ -48,6 +48,11 @@ export function showsKind(run: Pick<RunRecord, 'verdict' | 'history'>, wanted: A
 	return classifyAnomalies(run).some(({ kind }) => sameKind(kind, wanted));
 }
 
+/** The kind of one of the anomalies of a run. */
+export function kindOfAnomaly(run: RunRecord, wanted: Anomaly): AnomalyKind {
+	return classifyAnomalies(run).find(({ anomaly }) => anomaly === wanted)!.kind;
+}
+
 export function sameKind(a: AnomalyKind, b: AnomalyKind): boolean {
 	return a.checker === b.checker && a.type === b.type && a.f === b.f;
 }

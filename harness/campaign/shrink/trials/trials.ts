@@ -12,7 +12,7 @@ import {
 } from '../../../model/index.ts';
 import { createSimulation } from '../../../runtimes/index.ts';
 import type { Stopwatch } from '../../../runtimes/shared/host/cpu-time.ts';
-import { type Candidate, normalize } from './candidate.ts';
+import { type Candidate, keyOf, normalize } from './candidate.ts';
 import { type AnomalyKind, classifyAnomalies, sameKind } from './kind.ts';
 
 /** The position of a failure in a run, in nanoseconds. */
@@ -36,7 +36,12 @@ export interface TrialLimits {
 	readonly nodeSecondsMax: number;
 	/** Whether to try candidates with several seeds. The result of another seed depends on chance. */
 	readonly triesSeeds: boolean;
+	/** The other seeds are the multiples of this number. Default: 1. */
+	readonly seedStep?: number;
 }
+
+/** Runs a candidate. Returns undefined if it cannot run. */
+export type Run = (candidate: Candidate) => Promise<RunRecord | undefined>;
 
 /**
  * Runs a candidate once or several times. Returns the failure if the candidate fails in the same way.
@@ -68,6 +73,10 @@ export class Trials {
 	keepsFinalOperations = false;
 	/** Called when a candidate has become `best`. */
 	onSmaller: () => void = () => {};
+	/** Removes the operations that depend on removed ones. */
+	complete: (candidate: Candidate) => Candidate = (candidate) => candidate;
+	/** Runs the candidates of `observe`. */
+	run: Run = (candidate) => unlessImpossible(runTest(candidate, this.#environment));
 	/** The size of the smallest cluster to try. */
 	readonly nodeCountMin: number;
 	readonly #judge: Judge;
@@ -89,22 +98,25 @@ export class Trials {
 
 	/**
 	 * Whether a candidate fails in the same way; if so, it becomes `best`. With `seedCount`, it is also tried with
-	 * the seeds 1, 2, 3, …, and the first seed that fails is kept.
+	 * `otherSeeds`, and the first seed that fails is kept.
 	 */
 	async accepts(candidate: Candidate, seedCount = 0): Promise<boolean> {
-		const tidied = normalize(candidate, this.settleMs);
-		const chances = this.#limits.triesSeeds ? seedCount : 0;
-		for (let i = 0; i <= chances; i++) {
-			const seed = i === 0 ? tidied.seed : String(i);
-			if (i > 0 && seed === tidied.seed) continue;
+		const tidied = this.complete(normalize(candidate, this.settleMs));
+		const { operations, finalOperations } = tidied.scenario;
+		if (operations.length + finalOperations.length === 0 && this.failure.anomaly.operations.length > 0) return false;
+		for (const seed of new Set([tidied.seed, ...this.otherSeeds(seedCount)]))
 			if (await this.#tryOne({ ...tidied, seed })) return true;
-		}
 		return false;
 	}
 
+	/** The seeds 1, 2, 3, …, or their multiples. */
+	otherSeeds(count: number): readonly string[] {
+		const { triesSeeds, seedStep = 1 } = this.#limits;
+		return Array.from({ length: triesSeeds ? count : 0 }, (_, index) => String((index + 1) * seedStep));
+	}
+
 	async #tryOne(candidate: Candidate): Promise<boolean> {
-		const { timeMs: _, ...decisive } = candidate;
-		const key = JSON.stringify(decisive);
+		const key = keyOf(candidate);
 		if (this.#refuted.has(key)) return false;
 		this.#charge(candidate);
 		const failure = await this.#judge(candidate, () => this.assertTimeLeft());
@@ -120,8 +132,8 @@ export class Trials {
 
 	/** Runs a candidate that is not expected to fail. Returns undefined if it cannot run. */
 	observe(candidate: Candidate): Promise<RunRecord | undefined> {
-		this.#charge(candidate);
-		return unlessImpossible(runTest(normalize(candidate, this.settleMs), this.#environment));
+		this.assertTimeLeft();
+		return this.run(normalize(candidate, this.settleMs));
 	}
 
 	#charge({ nodeCount, scenario }: Candidate): void {
@@ -159,9 +171,15 @@ export function trialEnvironment(
 export type Guard = (candidate: Candidate) => Promise<boolean>;
 
 /** Decides with one simulation. Rejects a candidate for which a guard returns true. */
-export function judgeOnce(kind: AnomalyKind, environment: RunEnvironment, guards: readonly Guard[]): Judge {
+export function judgeOnce(
+	kind: AnomalyKind,
+	environment: RunEnvironment,
+	guards: readonly Guard[],
+	run: Run = (candidate) => unlessImpossible(runTest(candidate, environment)),
+): Judge {
 	return async (candidate) => {
-		const failure = await judgeReduced(candidate, kind, environment);
+		const record = await run(candidate);
+		const failure = record && failuresIn(record, kind)[0];
 		if (failure === undefined) return undefined;
 		for (const fails of guards) if (await fails(candidate)) return undefined;
 		return failure;

@@ -8,10 +8,10 @@ import { createSimulation } from '../../../runtimes/index.ts';
 import { cartWith } from '../fixtures/cart.ts';
 import { sizeOf } from '../trials/candidate.ts';
 import { chooseAnomaly } from '../trials/kind.ts';
+import { RunObjects } from '../trials/objects.ts';
 import { candidateOf } from '../trials/repeat.ts';
 import { failuresIn, judgeOnce, shortest, Trials } from '../trials/trials.ts';
-import { aimAFault, aimARacingOperation } from './aim.ts';
-import { guessTheCause } from './cause.ts';
+import { guessFromProof } from './guess.ts';
 
 const limits = { budgetMs: 1, usedMs: () => 0, nodeSecondsMax: Number.POSITIVE_INFINITY, triesSeeds: true };
 const runtime = createSimulation({ keepTrace: false });
@@ -32,18 +32,19 @@ async function trialsOf(system: System): Promise<Trials> {
 	}
 }
 
-describe('a few trials shrink a whole run', () => {
+describe('a few guesses shrink a whole run', () => {
 	it.each([
-		{ bug: 'unsynced', pass: aimAFault, faults: 1, operationsMax: 3 },
-		{ bug: 'late', pass: aimARacingOperation, faults: 0, operationsMax: 7 },
-		{ bug: 'race', pass: aimARacingOperation, faults: 0, operationsMax: 6 },
-		{ bug: 'race', pass: guessTheCause, faults: 0, operationsMax: 25 },
-	] as const)('$bug to $operationsMax', async ({ bug, pass, faults, operationsMax }) => {
-		const trials = await trialsOf(cartWith(bug));
+		{ bug: 'unsynced', faults: 1, operationsMax: 3 },
+		{ bug: 'late', faults: 0, operationsMax: 5 },
+		{ bug: 'race', faults: 0, operationsMax: 4 },
+	] as const)('$bug to $operationsMax', async ({ bug, faults, operationsMax }) => {
+		const system = cartWith(bug);
+		const trials = await trialsOf(system);
+		trials.keepsFinalOperations = true;
 		expect(sizeOf(trials.best).operations).toBeGreaterThan(50);
-		await pass(trials);
+		const objects = new RunObjects(trials.failure.record, { ...builtIn, systems: [system] });
+		await guessFromProof(trials, { objects, contactCount: 1, guessesMax: 10 });
 		expect(sizeOf(trials.best).faults).toBe(faults);
 		expect(sizeOf(trials.best).operations).toBeLessThanOrEqual(operationsMax);
-		expect(trials.count).toBeLessThanOrEqual(10);
 	});
 });

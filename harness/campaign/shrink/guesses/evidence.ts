@@ -1,0 +1,132 @@
+import { isAimed, isFields, type ScenarioFault } from '../../../model/index.ts';
+import type { Candidate } from '../trials/candidate.ts';
+import type { RunObjects } from '../trials/objects.ts';
+import { type Outcome, outcomesOf } from '../trials/outcomes.ts';
+import type { Failure } from '../trials/trials.ts';
+
+/** A fault of a scenario, and when it took effect, in nanoseconds. */
+export interface Suspect {
+	readonly planned: ScenarioFault;
+	readonly from: number;
+	readonly to: number;
+}
+
+/** What a failed run says about the cause of one of its anomalies. */
+export class Evidence {
+	readonly outcomes: readonly Outcome[];
+	/** The operations that prove the anomaly, in order of invocation. */
+	readonly proof: readonly Outcome[];
+	readonly #faults: readonly Suspect[];
+	readonly #failure: Failure;
+	readonly #objects: RunObjects;
+
+	constructor(
+		candidate: Candidate,
+		failure: Failure,
+		objects: RunObjects,
+		outcomes: readonly Outcome[] = outcomesOf(candidate, failure.record),
+	) {
+		const proof = new Set(failure.anomaly.operations);
+		this.outcomes = outcomes;
+		this.proof = outcomes.filter(({ invoked }) => proof.has(invoked));
+		this.#faults = candidate.scenario.faults.map((planned) => suspectOf(planned, failure));
+		this.#failure = failure;
+		this.#objects = objects;
+	}
+
+	/** The faults that may have caused the anomaly: the last one before it, the first one after its first operation, then the others. */
+	get suspects(): readonly Suspect[] {
+		const { anomaly, to } = this.#failure;
+		if (anomaly.type === 'failed-start') return this.#sinceLastSuccess();
+		// A single wrong answer may have any earlier cause.
+		const from = this.proof.length > 1 && anomaly.at === undefined ? this.#failure.from : Number.NEGATIVE_INFINITY;
+		const during = this.#faults.filter((fault) => fault.from <= to && fault.to >= from).toReversed();
+		const first = during.findLast((fault) => fault.from >= from && Number.isFinite(from));
+		return [...new Set([...during.slice(0, 1), ...(first === undefined ? [] : [first]), ...during])];
+	}
+
+	/** The operations that were pending when the anomaly happened, if it has no proof. */
+	get pending(): readonly Outcome[] {
+		const { anomaly, to } = this.#failure;
+		if (this.proof.length > 0 || anomaly.type === 'failed-start') return [];
+		return onePerShape(this.outcomes.filter(({ invokedAt, endedAt }) => invokedAt <= to && to <= endedAt));
+	}
+
+	/** The operations that a fault has hit, one of each shape. Changes come first, and among them those that did not succeed. */
+	victimsOf({ from, to }: Suspect, isInstant: boolean): readonly Outcome[] {
+		const end = isInstant ? from : to;
+		const hit = this.outcomes.filter(({ invokedAt, endedAt }) => invokedAt <= end && from <= endedAt);
+		const rank = (one: Outcome): number => 2 * Number(isRead(one)) + Number(one.type === 'ok');
+		return onePerShape(hit.toSorted((a, b) => rank(a) - rank(b)));
+	}
+
+	/**
+	 * The operations on the same object that overlap one, one of each shape. A change of something else that ended last is the most
+	 * likely to have overwritten it.
+	 */
+	rivalsOf(anchor: Outcome): readonly Outcome[] {
+		const rank = (one: Outcome): number =>
+			4 * Number(one.type === 'fail') + 2 * Number(isRead(one)) + Number(shapeOf(one) === shapeOf(anchor));
+		const rivals = this.onObjectsOf([anchor]).filter((one) => one !== anchor && overlap(one, anchor));
+		return onePerShape(rivals.toSorted((a, b) => rank(a) - rank(b) || b.endedAt - a.endedAt));
+	}
+
+	/** The acknowledged changes of the proof's objects, or of any object if there is no proof. */
+	changesBefore(time: number): readonly Outcome[] {
+		const related = this.proof.length === 0 ? this.outcomes : this.onObjectsOf(this.proof);
+		return related.filter((one) => one.type === 'ok' && !isRead(one) && one.endedAt <= time);
+	}
+
+	/** All operations that share an object with one of these. */
+	onObjectsOf(operations: readonly Outcome[]): readonly Outcome[] {
+		const names = new Set(operations.flatMap(({ planned }) => this.#objects.of(planned)));
+		return this.outcomes.filter(({ planned }) => this.#objects.of(planned).some((name) => names.has(name)));
+	}
+
+	/** Adds the creations of their objects, and sorts by invocation. */
+	withCreations(operations: readonly Outcome[]): readonly Outcome[] {
+		const all = new Set(operations);
+		for (const { planned, invoked } of all) {
+			for (const name of this.#objects.usedBy(planned)) {
+				const creation = this.outcomes.findLast((one) => one.planned.creates === name && one.invoked < invoked);
+				if (creation !== undefined) all.add(creation);
+			}
+		}
+		return [...all].sort((a, b) => a.invoked - b.invoked);
+	}
+
+	/** A node that never starts again has usually been broken by the first fault after the last success. */
+	#sinceLastSuccess(): readonly Suspect[] {
+		const success = this.outcomes.findLast(({ type }) => type === 'ok')?.invokedAt ?? Number.NEGATIVE_INFINITY;
+		return [...new Set([...this.#faults.filter(({ to }) => to >= success), ...this.#faults.toReversed()])];
+	}
+}
+
+export function overlap(a: Outcome, b: Outcome): boolean {
+	return a.invokedAt <= b.endedAt && b.invokedAt <= a.endedAt && a.process !== b.process;
+}
+
+/** Only the order of guesses depends on it, so the name is evidence enough. */
+export function isRead({ f }: Outcome): boolean {
+	return /(^|[^a-z])(read|get)([^a-z]|$)/i.test(f);
+}
+
+function shapeOf({ f, input }: Outcome): string {
+	return JSON.stringify([f, isFields(input) ? Object.keys(input) : []]);
+}
+
+function onePerShape(operations: readonly Outcome[]): readonly Outcome[] {
+	const shapes = operations.map(shapeOf);
+	return operations.filter((one, index) => shapes.indexOf(shapeOf(one)) === index);
+}
+
+/** A fault at a place takes effect later than it is armed. */
+function suspectOf(planned: ScenarioFault, { record }: Failure): Suspect {
+	const { atMs, untilMs = Number.POSITIVE_INFINITY, fault, beforeStart } = planned;
+	const [from, to] = [atMs * 1e6, untilMs * 1e6];
+	if (beforeStart !== undefined) return { planned, from: -1, to: 0 };
+	const strike = record.faults.find(
+		(event) => event.type === 'inject' && event.fault.kind === fault.kind && event.time >= from && event.time <= to,
+	);
+	return { planned, from: isAimed(fault) ? (strike?.time ?? from) : from, to };
+}

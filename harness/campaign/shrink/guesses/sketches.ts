@@ -1,0 +1,136 @@
+import { type FaultKind, isAimed, isSameJson } from '../../../model/index.ts';
+import type { Outcome } from '../trials/outcomes.ts';
+import { type Evidence, isRead, overlap, type Suspect } from './evidence.ts';
+
+/** The events of a run that may be enough for its failure. They have no times yet. */
+export interface Sketch {
+	/** Groups of operations that start together, in order. */
+	readonly stages: readonly Stage[];
+	readonly faults: readonly Suspect[];
+	/** Whether the first sudden fault must interrupt the stage before it. Otherwise it follows that stage. */
+	readonly interrupts?: boolean;
+}
+
+export type Stage = readonly Outcome[];
+
+/** A proof with more operations, such as all additions to a counter, says little about the cause. */
+const proofMax = 8;
+const suspectsMax = 3;
+const rivalsMax = 3;
+const faultsMax = 5;
+const operationsMax = 40;
+
+/** These faults act at one moment. The others act on the operations that begin while they last. */
+const suddenKinds: readonly FaultKind[] = ['crash', 'crash-loop', 'stop', 'new-address', 'pause', 'cut', 'clock-step'];
+
+export function isSudden({ planned: { fault } }: Suspect): boolean {
+	return !isAimed(fault) && suddenKinds.includes(fault.kind);
+}
+
+/** The sketches with at most one fault or one racing operation, the most likely first. */
+export function narrowSketches(evidence: Evidence): readonly Sketch[] {
+	const races = raceSketches(evidence);
+	const [last = [], ...others] = evidence.suspects.slice(0, suspectsMax).map((one) => faultSketches(evidence, one));
+	return [...last, ...races.slice(0, 1), ...others.flat(), ...races.slice(1)];
+}
+
+/**
+ * The whole proof: alone, with all that overlaps it, with the last repetition of each of its requests, and with everything that has
+ * happened to its objects.
+ */
+export function wideSketches(evidence: Evidence): readonly Sketch[] {
+	const { proof, pending, suspects } = evidence;
+	const faults = suspects.slice(0, faultsMax);
+	const victims = faults.flatMap((fault) => victimsOf(evidence, fault));
+	const related = evidence.onObjectsOf(proof);
+	const end = Math.max(...proof.map(({ endedAt }) => endedAt));
+	const repetitions = proof.flatMap(
+		({ f, key }) => related.findLast((one) => one.f === f && isSameJson(one.key, key)) ?? [],
+	);
+	return [
+		[...proof, ...pending, ...victims],
+		[...related.filter((one) => proof.some((other) => one === other || overlap(one, other))), ...victims],
+		[...proof, ...repetitions, ...victims],
+		[...related.filter(({ invokedAt, isFinal }) => isFinal || invokedAt <= end), ...victims],
+	]
+		.filter(({ length }) => length <= operationsMax)
+		.map((operations) => ({ stages: stagesOf(evidence.withCreations(operations), faults), faults }));
+}
+
+function faultSketches(evidence: Evidence, suspect: Suspect): readonly Sketch[] {
+	const faults = [suspect];
+	const core = coreOf(evidence, evidence.changesBefore(suspect.from).slice(-1));
+	const alone = { stages: pairsOf(stagesOf(core, faults)), faults };
+	const [victim] = victimsOf(evidence, suspect).filter((one) => !core.includes(one));
+	const isHit = core.some(({ invokedAt, endedAt }) => invokedAt <= suspect.from && suspect.from <= endedAt);
+	const interrupted = isHit && isSudden(suspect) ? [{ ...alone, interrupts: true }] : [];
+	if (victim === undefined) return [alone, ...interrupted];
+	const stages = stagesOf(evidence.withCreations([...core, victim]), faults, victim);
+	const withVictim = { stages: pairsOf(stages), faults, interrupts: isSudden(suspect) };
+	const needsVictim = !isHit && (!isSudden(suspect) || evidence.proof.length === 0);
+	return needsVictim ? [withVictim, alone] : [alone, withVictim, ...interrupted];
+}
+
+function victimsOf(evidence: Evidence, suspect: Suspect): readonly Outcome[] {
+	return evidence.victimsOf(suspect, isSudden(suspect) || isAimed(suspect.planned.fault)).slice(0, 2);
+}
+
+/** If the proof has no race of its own, each sketch adds one operation that overlapped it. */
+function raceSketches(evidence: Evidence): readonly Sketch[] {
+	const end = evidence.proof.at(-1)?.invokedAt ?? Number.NEGATIVE_INFINITY;
+	const racing = evidence
+		.changesBefore(end)
+		.findLast((change) => evidence.rivalsOf(change).some((one) => !isRead(one)));
+	const stages = pairsOf(stagesOf(coreOf(evidence, racing === undefined ? [] : [racing]), []));
+	if (stages.length === 0) return [];
+	const operations = stages.flat();
+	const anchors = [...operations.filter((one) => !isRead(one)).reverse(), ...operations.filter(isRead)];
+	const withRivals = anchors
+		.flatMap((anchor) => evidence.rivalsOf(anchor).map((rival) => ({ anchor, rival })))
+		.filter(({ rival }) => !operations.includes(rival))
+		.slice(0, rivalsMax)
+		.map(({ anchor, rival }) => stages.map((stage) => (stage.includes(anchor) ? inOrder([...stage, rival]) : stage)));
+	const all = stages.some(({ length }) => length > 1)
+		? [stages, ...withRivals]
+		: [...withRivals.slice(0, 1), stages, ...withRivals.slice(1)];
+	return all.map((one) => ({ stages: one, faults: [] }));
+}
+
+/** The proof with the creations of its objects. If it does not name a few changes, `changes` stand in for them. */
+function coreOf(evidence: Evidence, changes: readonly Outcome[]): readonly Outcome[] {
+	const { proof, pending } = evidence;
+	const isTelling = proof.length <= proofMax && (proof.length > 1 || proof.some((one) => !isRead(one)));
+	return evidence.withCreations(isTelling ? proof : [...changes, ...pending, ...proof.slice(-1)]);
+}
+
+/**
+ * Groups operations that all overlap each other, unless a fault begins or ends between them.
+ *
+ * @param apart an operation that gets a stage of its own, after those that it overlaps
+ */
+function stagesOf(operations: readonly Outcome[], faults: readonly Suspect[], apart?: Outcome): readonly Stage[] {
+	const bounds = faults.flatMap(({ from, to }) => [from, to]);
+	const belongTogether = (a: Outcome, b: Outcome): boolean =>
+		overlap(a, b) && !bounds.some((time) => a.invokedAt < time && time <= b.invokedAt);
+	const stages: Outcome[][] = [];
+	for (const operation of operations.filter((one) => one !== apart)) {
+		const last = stages.at(-1);
+		if (last?.every((one) => belongTogether(one, operation))) last.push(operation);
+		else stages.push([operation]);
+	}
+	if (apart === undefined) return stages;
+	const isEarlier = ([first]: Stage): boolean => first!.invoked < apart.invoked || belongTogether(apart, first!);
+	return stages.toSpliced(stages.findLastIndex(isEarlier) + 1, 0, [apart]);
+}
+
+/** Keeps two operations of each stage, with different functions if possible, and all creations. */
+function pairsOf(stages: readonly Stage[]): readonly Stage[] {
+	return stages.map((stage) => {
+		const other = stage.find(({ f }) => f !== stage[0]?.f) ?? stage[1];
+		return stage.filter((one, index) => index === 0 || one === other || one.planned.creates !== undefined);
+	});
+}
+
+function inOrder(stage: Stage): Stage {
+	return stage.toSorted((a, b) => a.invoked - b.invoked);
+}

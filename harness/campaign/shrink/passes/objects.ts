@@ -1,0 +1,43 @@
+/** These passes leave events at their times, where they get the same random delays. */
+import { Evidence } from '../guesses/evidence.ts';
+import { type Candidate, eventCountOf, withScenario } from '../trials/candidate.ts';
+import type { RunObjects } from '../trials/objects.ts';
+import type { Outcome } from '../trials/outcomes.ts';
+import type { Trials } from '../trials/trials.ts';
+
+/** Replaces learning by what it has found. */
+export async function recallRules(trials: Trials, objects: RunObjects): Promise<void> {
+	const recalling = objects.recalling(trials.best);
+	if (JSON.stringify(recalling) !== JSON.stringify(trials.best)) await trials.accepts(recalling);
+}
+
+/** Tries the run without faults, with only the most likely one, and with only those during the proof. */
+export async function keepSuspects(trials: Trials, objects: RunObjects): Promise<void> {
+	const { best, failure } = trials;
+	const suspects = new Evidence(best, failure, objects).suspects.map(({ planned }) => planned);
+	for (const faults of [[], suspects.slice(0, 1), suspects.slice(1, 2), suspects])
+		if (faults.length < best.scenario.faults.length && (await trials.accepts(withScenario(best, { faults })))) return;
+}
+
+/** Keeps the operations of the proof with their neighbours, or else all operations on its objects. */
+export async function keepProofObjects(trials: Trials, objects: RunObjects): Promise<void> {
+	const { best, failure } = trials;
+	const evidence = new Evidence(best, failure, objects);
+	if (evidence.proof.length === 0) return;
+	const related = evidence.onObjectsOf(evidence.proof);
+	const places = evidence.proof.map((one) => related.indexOf(one));
+	const near = related.filter((_, index) => places.some((place) => Math.abs(index - place) <= best.concurrency));
+	for (const kept of [near, related]) {
+		const candidate = only(best, evidence.withCreations(kept), trials.keepsFinalOperations);
+		if (eventCountOf(candidate) < eventCountOf(best) && (await trials.accepts(candidate, 2))) return;
+	}
+}
+
+function only(candidate: Candidate, outcomes: readonly Outcome[], keepsFinalOperations: boolean): Candidate {
+	const kept = new Set(outcomes.map(({ planned }) => planned));
+	const { operations, finalOperations } = candidate.scenario;
+	return withScenario(candidate, {
+		operations: operations.filter((one) => kept.has(one)),
+		finalOperations: finalOperations.filter((one) => keepsFinalOperations || kept.has(one)),
+	});
+}
