@@ -18,7 +18,7 @@ const stackColumn = 58;
 /** Formats a diagnosis: the first wrong answer, the steps that lead to it, the cause, and the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis, { color, width = 100 }: TerminalOptions): readonly string[] {
 	const chalk = new Chalk({ level: color ? 1 : 0 });
-	const { headline, steps, files, overlapping, gaps } = diagnosis;
+	const { headline, steps, overlapping, gaps } = diagnosis;
 	const [first = '', ...rest] = headline.split('\n');
 	const sections = [
 		paragraph(first, width).map((line) => chalk.bold(line)),
@@ -26,7 +26,7 @@ export function diagnosisLines(diagnosis: Diagnosis, { color, width = 100 }: Ter
 		rest.map((line) => legible(line, textMax)),
 		conclusionLines(diagnosis, chalk, width),
 		overlapping === undefined ? [] : sideBySide(overlapping, chalk, width),
-		...files.slice(0, filesMax).map((file) => fileLines(file, chalk, width)),
+		...filesToShow(diagnosis).map((file) => fileLines(file, chalk, width)),
 		gaps.flatMap((gap) => paragraph(gap, width)).map((line) => chalk.dim(line)),
 	];
 	return sections.filter((lines) => lines.length > 0).flatMap((lines, i) => (i === 0 ? lines : ['', ...lines]));
@@ -56,6 +56,12 @@ function conclusionLines({ likelyCause, confirmation }: Diagnosis, chalk: ChalkI
 		...(confirmation ? paragraph(confirmationText(confirmation), width) : []),
 		...(confirmation?.folder ? [`  script and bug report: ${escapeControl(confirmation.folder)}`] : []),
 	];
+}
+
+/** Other files, such as logs, would only distract from a known cause. */
+function filesToShow({ files, likelyCause }: Diagnosis): readonly FileLoss[] {
+	const decisive = files.filter(({ isDecisive }) => isDecisive);
+	return decisive.length > 0 || likelyCause !== undefined ? decisive : files.slice(0, filesMax);
 }
 
 function fileLines({ node, path, time, difference }: FileLoss, chalk: ChalkInstance, width: number): string[] {

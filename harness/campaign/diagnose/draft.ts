@@ -28,6 +28,11 @@ export class Draft {
 		};
 	}
 
+	/** Replaces the steps, for a part that orders its own among them. */
+	arrange(order: (steps: Diagnosis['steps']) => Diagnosis['steps']): void {
+		this.#diagnosis = { ...this.#diagnosis, steps: order(this.#diagnosis.steps) };
+	}
+
 	/**
 	 * Runs a task. If it throws or no time is left, records a gap and returns undefined.
 	 *

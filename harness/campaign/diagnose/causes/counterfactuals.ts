@@ -1,8 +1,8 @@
 import { runTest } from '../../../controller/run-test.ts';
-import type { RunRecord } from '../../../model/index.ts';
-import type { DiskObserver } from '../../../runtimes/disk-observer.ts';
+import type { Anomaly, RunRecord } from '../../../model/index.ts';
+import type { DiskObserver, ObservedCrash } from '../../../runtimes/disk-observer.ts';
 import type { DiskRecords } from '../../../runtimes/simulation/os/files/snapshot.ts';
-import { isSameFailure } from '../../places/trial-result.ts';
+import { isOutage, isSameFailure } from '../../places/trial-result.ts';
 import { classifyAnomalies } from '../../shrink/trials/kind.ts';
 import type { Crash } from '../files/disk-log.ts';
 import type { Investigation } from '../investigation.ts';
@@ -19,6 +19,7 @@ const repetitionsMax = 16;
  */
 export class Counterfactuals {
 	readonly #investigation: Investigation;
+	readonly #later = new Map<Crash, Effect>();
 	#count = 0;
 
 	constructor(investigation: Investigation) {
@@ -26,16 +27,17 @@ export class Counterfactuals {
 	}
 
 	/** The crashes, which struck several nodes at once, leave these disks. */
-	withDisks(disks: ReadonlyMap<Crash, DiskRecords>): Promise<Effect> {
+	async withDisks(disks: ReadonlyMap<Crash, DiskRecords>): Promise<Effect> {
 		const byIndex = new Map([...disks].map(([{ index }, records]) => [index, records]));
-		const last = Math.max(...byIndex.keys());
+		const last = [...disks.keys()].reduce((a, b) => (a.index > b.index ? a : b));
 		let count = 0;
-		return this.#repeat({
-			crashed({ before, after }) {
+		const changed = await this.#repeat({
+			crashed(crash) {
 				const index = count++;
-				return byIndex.get(index) ?? (index > last && before !== after ? before : undefined);
+				return byIndex.get(index) ?? (index > last.index ? spared(crash) : undefined);
 			},
 		});
+		return this.#effectIn(changed, last, last.time);
 	}
 
 	withDisk(crash: Crash, records: DiskRecords): Promise<Effect> {
@@ -43,38 +45,69 @@ export class Counterfactuals {
 	}
 
 	/** The crash waits until the node has sent its next answer, and loses no unsynced writes. */
-	async withLaterCrash({ index }: Crash): Promise<Effect> {
-		let count = 0;
-		let isPostponed = false;
-		const effect = await this.#repeat({
-			postponesCrash() {
-				isPostponed ||= count === index;
-				return count === index;
-			},
-			crashed: ({ before, after }) => (count++ >= index && before !== after ? before : undefined),
-		});
-		return isPostponed && count > index ? effect : 'unclear';
+	async withLaterCrash(crash: Crash): Promise<Effect> {
+		const effect = this.#later.get(crash) ?? (await this.#postpone(crash));
+		this.#later.set(crash, effect);
+		return effect;
 	}
 
-	async #repeat(diskObserver: DiskObserver): Promise<Effect> {
-		if (++this.#count > repetitionsMax) throw new Error(`${repetitionsMax} repetitions did not single out a file`);
+	async #postpone(crash: Crash): Promise<Effect> {
+		const times: number[] = [];
+		let isPostponed = false;
+		const changed = await this.#repeat({
+			postponesCrash() {
+				isPostponed ||= times.length === crash.index;
+				return times.length === crash.index;
+			},
+			crashed: (one) => (times.push(one.time) > crash.index ? spared(one) : undefined),
+		});
+		const time = times[crash.index];
+		return isPostponed && time !== undefined ? this.#effectIn(changed, crash, time) : 'unclear';
+	}
+
+	/** Returns undefined for a run that cannot finish, for example because a later fault no longer finds its place. */
+	async #repeat(diskObserver: DiskObserver): Promise<RunRecord | undefined> {
+		if (++this.#count > repetitionsMax) throw new Error(`${repetitionsMax} repetitions did not single one out`);
 		const { run, environment } = this.#investigation;
 		try {
-			return this.#effectIn(await runTest(run.options, { ...environment, diskObserver }));
+			return await runTest(run.options, { ...environment, diskObserver });
 		} catch (error) {
 			if (environment.signal.aborted) throw error;
-			return 'unclear';
+			return undefined;
 		}
 	}
 
-	/** The anomaly is gone only if its checker could decide, and nothing new has taken its place. */
-	#effectIn(changed: RunRecord): Effect {
+	/**
+	 * The anomaly is gone only if its checker could decide, and nothing new has taken its place. An outage is also gone if
+	 * the system works after this crash, and a later one brings it down.
+	 *
+	 * @param time when the crash struck in the changed run
+	 */
+	#effectIn(changed: RunRecord | undefined, crash: Crash, time: number): Effect {
+		if (changed === undefined) return 'unclear';
 		const { run, kind } = this.#investigation;
+		const hasRecovered = isOutage(kind.type) && !worksAfter(run, crash.time) && worksAfter(changed, time);
 		const others = classifyAnomalies(run).filter((one) => !isSameFailure(kind.type, one.kind.type));
 		const isOld = (type: string): boolean => others.some((one) => one.kind.type === type);
+		const isHarmless = ({ type }: Anomaly): boolean =>
+			isOld(type) || (hasRecovered && isOutage(type) && crashesAfter(changed, time));
 		const failing = Object.values(changed.verdict.checkers).filter(({ valid }) => valid === false);
-		if (failing.some(({ anomalies }) => !anomalies.every(({ type }) => isOld(type)))) return 'stays';
+		if (!failing.every(({ anomalies }) => anomalies.every(isHarmless))) return 'stays';
 		const { [kind.checker]: own, recovery, programs } = changed.verdict.checkers;
 		return [own, recovery, programs].some((result) => result?.valid === 'unknown') ? 'unclear' : 'gone';
 	}
+}
+
+function spared({ before, after }: ObservedCrash): DiskRecords | undefined {
+	return before === after ? undefined : before;
+}
+
+function worksAfter({ history }: RunRecord, time: number): boolean {
+	return [...history.operations()].some(({ type, invokedAt }) => type === 'ok' && invokedAt > time);
+}
+
+function crashesAfter({ faults }: RunRecord, time: number): boolean {
+	return faults.some(
+		(event) => event.type === 'inject' && event.fault.kind === 'crash' && event.time > Math.max(0, time),
+	);
 }

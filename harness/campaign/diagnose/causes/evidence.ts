@@ -1,8 +1,11 @@
+import { posix } from 'node:path';
 import { changedValue } from '../../../model/client/change-pattern.ts';
 import type { Anomaly, History, NodeId, Operation } from '../../../model/index.ts';
 import { bytesOf, type ContentChange } from '../../../runtimes/simulation/os/files/changes.ts';
 import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
 import type { Call, Crash, DiskEvent, DiskHistory, FileChange, FileSync } from '../files/disk-log.ts';
+import { filesIn, shownPath } from '../files/disk-state.ts';
+import { isChange, proofOf } from '../story/proof.ts';
 
 /** An anomaly, and what happened to the disks in its run. */
 export interface Evidence extends DiskHistory {
@@ -22,8 +25,20 @@ export interface Promised {
 }
 
 export function evidenceOf(anomaly: Anomaly, history: History, disks: DiskHistory): Evidence {
-	const operation = anomaly.missed && history.operation(anomaly.missed.change);
+	const operation = missedChange(anomaly, history, disks);
 	return { ...disks, anomaly, history, promise: operation?.type === 'ok' ? promiseOf(operation, disks) : undefined };
+}
+
+/** The checkers of APIs do not name the change that a crash has undone. It is the last one of their proof before a crash. */
+function missedChange(anomaly: Anomaly, history: History, { crashes }: DiskHistory): Operation | undefined {
+	if (anomaly.missed !== undefined) return history.operation(anomaly.missed.change);
+	if (!/^(lost|deleted|missing)-/.test(anomaly.type)) return undefined;
+	const { operations, wrong } = proofOf(anomaly, history);
+	const last = crashes.findLast(({ time }) => time <= (wrong?.completedAt ?? 0));
+	return (
+		last &&
+		operations.findLast((one) => isChange(one) && one.type === 'ok' && one.invokedAt <= last.time && one !== wrong)
+	);
 }
 
 function promiseOf(operation: Operation, { calls }: DiskHistory): Promised | undefined {
@@ -37,9 +52,20 @@ function promiseOf(operation: Operation, { calls }: DiskHistory): Promised | und
 	return answer && { operation, answer, name };
 }
 
-function textOf(operation: Operation): string | undefined {
+/** The value that an operation writes, if it is a number or a text. */
+export function textOf(operation: Operation): string | undefined {
 	const value = changedValue(operation);
 	return typeof value === 'number' || (typeof value === 'string' && value !== '') ? String(value) : undefined;
+}
+
+/** A short number occurs by chance in binary data, and may be stored as a size or a count of files. */
+export function hasLongValue(operation: Operation): boolean {
+	return (textOf(operation)?.length ?? 0) >= 5;
+}
+
+/** Whether a crash came before the answer to the missed change. */
+export function isBeforePromise({ promise }: Evidence, crash: Crash): boolean {
+	return promise !== undefined && crash.order < promise.answer.order;
 }
 
 /** Whether an event lies between the request of the change and its answer. */
@@ -72,6 +98,14 @@ export function contentOf(records: readonly ContentChange[]): string {
 	return Buffer.concat([...fileOf(records).pages()].map(({ bytes }) => bytes)).toString('latin1');
 }
 
+/** The contents of all files at a crash, except logs, as Latin-1. */
+export function storedAt(evidence: Evidence, { node, before, workingFolder }: Crash): string {
+	const files = [...filesIn(before).values()].filter(
+		({ path }) => !isLog(evidence, node, shownPath(path, workingFolder)),
+	);
+	return files.map(({ records }) => contentOf(records)).join('\0');
+}
+
 export function isWrite({ record }: FileChange): boolean {
 	return 'at' in record;
 }
@@ -92,10 +126,15 @@ export function isLog({ calls }: Evidence, node: NodeId, path: string | undefine
 	return !calls.some((call) => call.node === node && call.path === path && (call.call === 'read' || call.syncs));
 }
 
-/** Whether the anomaly's message, which quotes the end of a node's log, names the file. */
-export function isNamed({ anomaly }: Evidence, path: string): boolean {
-	const words = anomaly.message.split(/[^\w.+-]+/).map((word) => word.replace(/\.+$/, ''));
-	return words.includes(path.slice(path.lastIndexOf('/') + 1));
+/** The lines of the node's log that name a file, as far as the anomaly quotes them. Its first line is Faultline's own. */
+export function linesNaming({ anomaly }: Evidence, path: string): readonly string[] {
+	const name = posix.basename(path);
+	const isName = (word: string): boolean => word.replace(/\.+$/, '') === name;
+	return anomaly.message.split('\n').filter((line, i) => i > 0 && line.split(/[^\w.+-]+/).some(isName));
+}
+
+export function isNamed(evidence: Evidence, path: string): boolean {
+	return linesNaming(evidence, path).length > 0;
 }
 
 /** The order of the node's last answer or crash before this crash. What it did after that was unfinished. */
@@ -113,4 +152,11 @@ export function changesBefore({ changes }: Evidence, crash: Crash): readonly Fil
 /** Whether a call returned an error, or wrote only a part of its bytes. */
 export function isFailed({ call, error, bytes, length }: Call): boolean {
 	return error !== undefined || (call === 'write' && bytes !== undefined && length !== undefined && bytes < length);
+}
+
+/** Whether the node of two events has sent an answer between them. */
+export function hasAnswerBetween({ calls }: Evidence, from: DiskEvent, to: DiskEvent): boolean {
+	return calls.some(
+		({ call, node, order }) => call === 'answer' && node === from.node && order > from.order && order < to.order,
+	);
 }

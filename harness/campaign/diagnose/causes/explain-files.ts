@@ -1,18 +1,20 @@
-import type { Diagnosis, FaultEvent, FileLoss } from '../../../model/index.ts';
+import type { FaultEvent, FileLoss } from '../../../model/index.ts';
 import { journal } from '../../../runtimes/simulation/os/files/file-store.ts';
 import { isOutage } from '../../places/trial-result.ts';
 import type { Draft } from '../draft.ts';
 import type { Crash, DiskHistory } from '../files/disk-log.ts';
 import { changedPaths, lossOf } from '../files/file-losses.ts';
 import type { Investigation } from '../investigation.ts';
+import { proofOf } from '../story/proof.ts';
 import { Counterfactuals } from './counterfactuals.ts';
 import { decisiveLoss, lossesIn } from './decisive-loss.ts';
-import { type Evidence, evidenceOf } from './evidence.ts';
-import { bytesText, type Finding, stepAt } from './finding.ts';
+import { type Evidence, evidenceOf, isBeforePromise } from './evidence.ts';
+import { explainFailedWrite } from './failed-write.ts';
+import { bytesText, type Finding, type Step, stepAt } from './finding.ts';
 import { explainInterruption } from './interruption.ts';
 import { explainLostContent } from './lost-content.ts';
 import { explainLostName } from './lost-name.ts';
-import { explainPartialWrite } from './partial-write.ts';
+import { mergeSteps } from './merge-steps.ts';
 import { explainUnwritten } from './unwritten-change.ts';
 
 /** The limits of a diagnosis: the faults that are examined, and the files of each. */
@@ -35,9 +37,20 @@ export async function explainFiles(
 	const { anomaly, run } = investigation;
 	const evidence = evidenceOf(anomaly, run.history, disks);
 	const strikes = suspectStrikes(evidence, run.faults, needed);
-	const files = (await draft.attempt('compare the files', () => filesLost(strikes))) ?? [];
+	const files = draft.attemptNow('compare the files', () => filesLost(strikes)) ?? [];
 	draft.add({ files });
-	draft.add(await draft.attempt('find the decisive file', () => explain(investigation, evidence, strikes, files)));
+	const finding = await draft.attempt('find the decisive file', () => explain(investigation, evidence, strikes));
+	if (finding === undefined) return;
+	const { cause, file, steps } = finding;
+	const frames = cause?.call?.frames;
+	if (cause !== undefined) draft.add({ likelyCause: { text: cause.text, ...(frames && { frames }) } });
+	if (file !== undefined)
+		draft.add({ files: [{ ...file, isDecisive: true }, ...files.filter((other) => !isSameFile(other, file))] });
+	draft.arrange((story) => mergeSteps(story, [...steps, ...stepOfLoss(file, evidence)], evidence));
+}
+
+function isSameFile(a: FileLoss, b: FileLoss): boolean {
+	return a.time === b.time && a.node === b.node && a.path === b.path;
 }
 
 function filesLost(strikes: readonly Strike[]): readonly FileLoss[] {
@@ -52,35 +65,34 @@ async function explain(
 	investigation: Investigation,
 	evidence: Evidence,
 	strikes: readonly Strike[],
-	files: readonly FileLoss[],
-): Promise<Partial<Diagnosis>> {
+): Promise<Finding | undefined> {
 	const repeat = new Counterfactuals(investigation);
 	for (const strike of strikes) {
-		const finding = await explainStrike(evidence, strike, repeat, faultOf(investigation.run.faults, strike[0]));
-		if (finding !== undefined) return diagnosisOf(finding, files, strike);
+		const finding = await explainStrike(evidence, strike, repeat, investigation.run.faults);
+		if (finding !== undefined) return finding;
 	}
-	const finding = explainPartialWrite(evidence);
-	return finding === undefined ? {} : diagnosisOf(finding, files);
+	return explainFailedWrite(evidence);
 }
 
-/** The crashes between a change and its miss, or since a node that no longer works has last answered. */
+/** The crashes between a change and its miss, then the one before. Or those since a node that no longer works has last answered. */
 function suspectStrikes(
-	{ crashes, calls, anomaly, history }: Evidence,
+	{ crashes, calls, anomaly, history, promise }: Evidence,
 	faults: readonly FaultEvent[],
 	needed: readonly FaultEvent[],
 ): readonly Strike[] {
-	const { missed, operations, type } = anomaly;
-	const from = missed === undefined ? Number.NEGATIVE_INFINITY : history.operation(missed.change).invokedAt;
-	const ends = (missed === undefined ? operations : [missed.by]).map((index) => history.operation(index).completedAt);
-	const until = ends.length === 0 || isOutage(type) ? Number.POSITIVE_INFINITY : Math.max(...ends);
+	const { type } = anomaly;
+	const until = isOutage(type) ? Number.POSITIVE_INFINITY : proofOf(anomaly, history).to;
 	const isNeeded = (crash: Crash): boolean => {
 		const fault = faultOf(faults, crash);
 		return fault === undefined || needed.some(({ id }) => id === fault.id);
 	};
-	const suspects = crashes.filter((crash) => crash.time >= from && crash.time <= until && isNeeded(crash));
+	const suspects = crashes.filter((crash) => crash.time <= until && isNeeded(crash));
 	const times = [...new Set(suspects.map(({ time }) => time))];
 	const strikes = times.map((time) => suspects.filter((crash) => crash.time === time) as [Crash, ...Crash[]]);
-	if (missed !== undefined) return strikes.slice(0, crashesMax);
+	if (promise !== undefined) {
+		const later = strikes.filter(([{ order }]) => order > promise.answer.order);
+		return [...later, ...strikes.filter((one) => !later.includes(one)).slice(-1)].slice(0, crashesMax);
+	}
 	const lastAnswer =
 		calls.findLast(({ call, node }) => call === 'answer' && node === (anomaly.at?.node ?? node))?.order ?? -1;
 	const fatal = isOutage(type) ? strikes.filter(([crash]) => crash.order > lastAnswer) : [];
@@ -98,16 +110,17 @@ async function explainStrike(
 	evidence: Evidence,
 	strike: Strike,
 	repeat: Counterfactuals,
-	fault: FaultEvent | undefined,
+	faults: readonly FaultEvent[],
 ): Promise<Finding | undefined> {
 	// A disk that lies about its syncs is not the program's mistake.
-	if (strike.some(({ before, after, fileSystems }) => before !== after && fileSystems === undefined)) return undefined;
-	const wasStopped = fault !== undefined && fault.fault.kind !== 'crash';
+	if (faults.some(({ time, fault }) => fault.kind === 'disk-lost-sync' && time <= strike[0].time)) return undefined;
+	const wasStopped = (faultOf(faults, strike[0])?.fault.kind ?? 'crash') !== 'crash';
 	const [unwritten] = strike.flatMap((crash) => explainUnwritten(evidence, crash, wasStopped) ?? []);
 	if (unwritten !== undefined) return unwritten;
 	const losses = lossesIn(evidence, strike);
 	const loss = losses.length === 0 ? 'none' : await decisiveLoss(losses, repeat);
 	if (loss === undefined) return undefined;
+	if (isBeforePromise(evidence, strike[0]) && (loss === 'none' || loss.file === journal)) return undefined;
 	if (loss === 'none') {
 		const { promise, anomaly } = evidence;
 		const crash = strike.find(({ node }) => node === (anomaly.at?.node ?? promise?.answer.node)) ?? strike[0];
@@ -125,19 +138,9 @@ async function staysWithoutLaterLosses(evidence: Evidence, strike: Strike, repea
 	return (await repeat.withDisk(last, last.after)) === 'stays';
 }
 
-function diagnosisOf({ cause, steps, file }: Finding, files: readonly FileLoss[], strike?: Strike): Partial<Diagnosis> {
-	const crash = strike?.find(({ node }) => node === file?.node);
-	const all = file && crash ? [...steps, stepAt(crash, describeLoss(file))] : steps;
-	const isOther = ({ time, node, path }: FileLoss): boolean =>
-		time !== file?.time || node !== file.node || path !== file.path;
-	const frames = cause?.call?.frames;
-	return {
-		steps: [...new Map(all.map((step) => [step.order, step])).values()]
-			.sort((a, b) => a.order - b.order)
-			.map(({ order: _, ...step }) => step),
-		files: file === undefined ? files : [{ ...file, isDecisive: true }, ...files.filter(isOther)],
-		...(cause && { likelyCause: { text: cause.text, ...(frames && { frames }) } }),
-	};
+function stepOfLoss(file: FileLoss | undefined, { crashes }: Evidence): readonly Step[] {
+	const crash = crashes.find(({ node, time }) => node === file?.node && time === file.time);
+	return file && crash ? [stepAt(crash, describeLoss(file))] : [];
 }
 
 /** `state.json had 547 bytes, and has 0` */

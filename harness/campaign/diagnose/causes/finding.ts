@@ -21,16 +21,12 @@ export function stepOf(call: Call | undefined, remark = ''): readonly Step[] {
 /** @param path the name of its file, for a change that no call has made */
 export function stepOfChange(change: FileChange, path: string, remark = ''): readonly Step[] {
 	if (change.call !== undefined) return stepOf(change.call, remark);
-	return [stepAt(change, `${change.node} changes ${path}${remark}`)];
-}
-
-export function stepOfAnswer(promise: Promised | undefined): readonly Step[] {
-	return promise === undefined ? [] : [stepAt(promise.answer, acknowledges(promise, 's'), promise.answer)];
+	return [stepAt(change, `${change.node} has changed ${path}${remark}`)];
 }
 
 /** `n1 acknowledged 41` */
-export function acknowledges({ answer, name }: Promised, ending: 's' | 'd' = 'd'): string {
-	return `${answer.node} acknowledge${ending} ${name}`;
+export function acknowledges({ answer, name }: Promised): string {
+	return `${answer.node} acknowledged ${name}`;
 }
 
 export function stepAt({ time, order, node }: DiskEvent, text: string, call?: Call): Step {
@@ -50,7 +46,7 @@ export function describeFailure(
 function describeCall(call: Call): string {
 	const { node, path, from, bytes, length, offset = 0, sizeBefore, error } = call;
 	if (error !== undefined || (call.call === 'write' && (bytes ?? 0) < (length ?? 0) && bytes !== undefined))
-		return `${node}: ${describeFailure(call, 'present')}`;
+		return `${describeFailure(call, 'present')} on ${node}`;
 	switch (call.call) {
 		case 'write': {
 			const size = bytesText(bytes ?? length ?? 0);

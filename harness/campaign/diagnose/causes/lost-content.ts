@@ -8,14 +8,17 @@ import { destructionsBefore, undoes } from './destructions.ts';
 import {
 	changesBefore,
 	type Evidence,
+	hasAnswerBetween,
+	hasLongValue,
 	hasSucceeded,
 	hasValue,
+	isBeforePromise,
 	isDuring,
 	isWrite,
 	syncsOf,
 	writtenBy,
 } from './evidence.ts';
-import { acknowledges, type Finding, stepOf, stepOfAnswer, stepOfChange } from './finding.ts';
+import { acknowledges, type Finding, stepOf, stepOfChange } from './finding.ts';
 import { leftoverFile } from './leftover-file.ts';
 
 /** A file whose lost content the anomaly depends on. */
@@ -35,26 +38,32 @@ const patterns: readonly Pattern[] = [
 	failedSync,
 	renamedEarly,
 	truncated,
-	answeredEarly,
 	torn,
+	answeredEarly,
 	destroyedEarly,
 	unfinishedFile,
 	neverSynced,
 ];
 
 /** Says why a power failure could take the content of a file. */
-export async function explainLostContent(evidence: Evidence, loss: Loss, repeat: Counterfactuals): Promise<Finding> {
+export async function explainLostContent(
+	evidence: Evidence,
+	loss: Loss,
+	repeat: Counterfactuals,
+): Promise<Finding | undefined> {
 	const { crash, file, changes } = loss;
 	const absolute = pathOf(crash.before, inodeOf(file)) ?? pathOf(crash.after, inodeOf(file));
 	const last = changes.at(-1)!;
 	const path = last.call?.path ?? shownPath(absolute ?? file, crash.workingFolder);
 	const lost = { ...loss, evidence, repeat, path, earlier: changesBefore(evidence, crash) };
 	const found = { file: absolute === undefined ? undefined : lossOf(crash, absolute) };
-	for (const pattern of patterns) {
+	// A changed crash changes all that follows. Only a pattern that is proven both ways can explain a later loss.
+	const isEarlier = isBeforePromise(evidence, crash);
+	for (const pattern of isEarlier ? [torn] : patterns) {
 		const finding = await pattern(lost);
 		if (finding !== undefined) return { ...finding, ...(found.file && found) };
 	}
-	return { ...found, steps: [...stepOfChange(last, path), ...stepOfAnswer(evidence.promise)] };
+	return isEarlier ? undefined : { ...found, steps: stepOfChange(last, path) };
 }
 
 /** Linux marks the pages of a failed sync as clean, so later syncs succeed without them. */
@@ -77,11 +86,7 @@ async function failedSync({ evidence, repeat, crash, changes, path }: LostFile):
 		: `${failed}, and ${crash.node} later relied on that data without writing it again. Linux keeps such data in memory, but no later sync stores it.`;
 	return {
 		cause: { text, call: sync.call },
-		steps: [
-			...(write.call === sync.call ? [] : stepOfChange(write, path)),
-			...stepOf(sync.call),
-			...stepOfAnswer(promise),
-		],
+		steps: [...(write.call === sync.call ? [] : stepOfChange(write, path)), ...stepOf(sync.call)],
 	};
 }
 
@@ -101,22 +106,15 @@ function renamedEarly({ evidence, crash, file, changes, earlier, path }: LostFil
 	const { from } = rename.call;
 	const written = earlier.filter((change) => change.file === file && isWrite(change) && change.order < rename.order);
 	const write = changes.findLast((change) => written.includes(change));
-	const answer = stepOfAnswer(evidence.promise);
 	if (write === undefined) {
 		// A file that is kept open, such as a new log, may be empty when it gets its name.
 		const replaces = destructionsBefore(evidence, crash).some(({ change }) => change === rename);
 		if (written.length > 0 || !replaces || changes[0]!.call?.thread !== rename.call.thread) return undefined;
-		if (
-			evidence.calls.some(
-				({ call, node, order }) =>
-					call === 'answer' && node === crash.node && order > rename.order && order < changes[0]!.order,
-			)
-		)
-			return undefined;
+		if (hasAnswerBetween(evidence, rename, changes[0]!)) return undefined;
 		const text = `${from} was renamed before its data was written. A buffer must be flushed and synced first.`;
 		return {
 			cause: { text, call: rename.call },
-			steps: [...stepOf(rename.call), ...stepOfChange(changes[0]!, path), ...answer],
+			steps: [...stepOf(rename.call), ...stepOfChange(changes[0]!, path)],
 		};
 	}
 	const early = evidence.syncs.findLast(
@@ -130,7 +128,7 @@ function renamedEarly({ evidence, crash, file, changes, earlier, path }: LostFil
 				: 'before its fsync had ended';
 	return {
 		cause: { text: `${from} was renamed ${how}.`, call: rename.call },
-		steps: [...stepOf(early?.call), ...stepOfChange(write, path), ...stepOf(rename.call), ...answer],
+		steps: [...stepOf(early?.call), ...stepOfChange(write, path), ...stepOf(rename.call)],
 	};
 }
 
@@ -138,7 +136,8 @@ function renamedEarly({ evidence, crash, file, changes, earlier, path }: LostFil
 async function truncated({ evidence, repeat, crash, file, changes, path }: LostFile): Promise<Finding | undefined> {
 	const kept = new Set(crash.after[file]);
 	const emptied = destructionsBefore(evidence, crash).find(
-		({ change }) => change.file === file && kept.has(change.record),
+		({ change }) =>
+			change.file === file && 'size' in change.record && change.record.size === 0 && kept.has(change.record),
 	);
 	const write = changes.find((change) => isWrite(change) && change.order > (emptied?.change.order ?? Infinity));
 	if (emptied === undefined || write === undefined) return undefined;
@@ -152,30 +151,12 @@ async function truncated({ evidence, repeat, crash, file, changes, path }: LostF
 	const text = `${path} was overwritten in place: it was truncated while it held the only durable copy of its data.`;
 	return {
 		cause: { text, call: emptied.change.call },
-		steps: [
-			...stepOfChange(emptied.change, path),
-			...stepOfChange(write, path),
-			...stepOf(sync?.call),
-			...stepOfAnswer(promise),
-		],
+		steps: [...stepOfChange(emptied.change, path), ...stepOfChange(write, path), ...stepOf(sync?.call)],
 	};
 }
 
-function hasAnswerBetween({ calls }: Evidence, from: FileChange, to: FileChange): boolean {
-	return calls.some(
-		({ call, node, order }) => call === 'answer' && node === from.node && order > from.order && order < to.order,
-	);
-}
-
 /** The lost write belongs to the acknowledged change, and the node had no durable copy of it. */
-export function answeredEarly({
-	evidence,
-	crash,
-	file,
-	changes,
-	earlier,
-	path,
-}: Omit<LostFile, 'repeat'>): Finding | undefined {
+function answeredEarly({ evidence, crash, file, changes, earlier, path }: LostFile): Finding | undefined {
 	const { promise } = evidence;
 	if (promise === undefined) return undefined;
 	const { operation, answer } = promise;
@@ -187,14 +168,18 @@ export function answeredEarly({
 	const withValue = lost.find((write) =>
 		hasValue(writtenBy(lost.filter(({ call }) => call === write.call)), operation),
 	);
-	if (withValue === undefined ? durable.length > 0 : hasValue(writtenBy(durable), operation)) return undefined;
+	const isRecognized = withValue !== undefined && ('text' in withValue.record || hasLongValue(operation));
+	if (isRecognized ? hasValue(writtenBy(durable), operation) : durable.length > 0) return undefined;
 	const during = lost.filter((change) => isDuring(promise, change));
 	const write = during.includes(withValue!) ? withValue : during.at(-1);
 	if (write === undefined) {
-		if (withValue === undefined || since.some((change) => change.file === file && isDuring(promise, change)))
-			return undefined;
-		const text = `${acknowledges(promise)} before it was written to ${path}.`;
-		return { cause: { text, call: answer }, steps: [...stepOfAnswer(promise), ...stepOfChange(withValue, path)] };
+		if (!isRecognized || since.some((change) => change.file === file && isDuring(promise, change))) return undefined;
+		// A store to mapped memory is noticed later than it is made.
+		const text =
+			withValue.call === undefined
+				? `${path} was not synced with that change before ${acknowledges(promise)}.`
+				: `${acknowledges(promise)} before it was written to ${path}.`;
+		return { cause: { text, call: answer }, steps: stepOfChange(withValue, path) };
 	}
 	const sync = syncsOf(evidence, write).find(({ order }) => order < crash.order);
 	const early = evidence.syncs.findLast(
@@ -206,7 +191,6 @@ export function answeredEarly({
 		steps: [
 			...stepOf(early?.call),
 			...stepOfChange(write, path, sync ? '' : ', and does not sync it'),
-			...stepOfAnswer(promise),
 			...stepOf(sync?.call),
 		],
 	};
@@ -233,12 +217,12 @@ async function torn({ evidence, repeat, crash, file, changes, earlier, path }: L
 	const write = overwrite ?? changes.find(isWrite) ?? changes[0]!;
 	const text =
 		overwrite === undefined
-			? `The power failure left a part of an unfinished write to ${path}, and the next start does not discard that part.`
+			? `The power failure left an incomplete write in ${path}, and the next start does not discard it.`
 			: `${path} was overwritten in place. The power failure left a mix of old and new bytes, which the next start does not repair.`;
 	const sync = syncsOf(evidence, write).find(({ order }) => order < crash.order);
 	return {
 		cause: { text, call: write.call },
-		steps: [...stepOfAnswer(evidence.promise), ...stepOfChange(write, path), ...stepOf(sync?.call)],
+		steps: [...stepOfChange(write, path), ...stepOf(sync?.call)],
 	};
 }
 
@@ -262,7 +246,7 @@ async function destroyedEarly({
 		const text = `${shownPath(destruction.path, crash.workingFolder)} was ${verb} before ${path} was synced.`;
 		return {
 			cause: { text, call: change.call },
-			steps: [...stepOfAnswer(evidence.promise), ...stepOfChange(write, path), ...stepOf(change.call)],
+			steps: [...stepOfChange(write, path), ...stepOf(change.call)],
 		};
 	}
 	return undefined;
@@ -281,6 +265,6 @@ function neverSynced({ evidence, crash, file, changes, path }: LostFile): Findin
 	const write = changes.findLast(isWrite) ?? changes[0]!;
 	return {
 		cause: { text: `${path} was never synced, and the next start does not recover from its loss.`, call: write.call },
-		steps: [...stepOfChange(write, path, ', and does not sync it'), ...stepOfAnswer(evidence.promise)],
+		steps: stepOfChange(write, path, ', and does not sync it'),
 	};
 }

@@ -4,7 +4,7 @@ import { inodeOf, pathOf, shownPath } from '../files/disk-state.ts';
 import { lossOf } from '../files/file-losses.ts';
 import type { Loss } from './decisive-loss.ts';
 import { type Evidence, isDuring, isWrite, syncsOf } from './evidence.ts';
-import { acknowledges, type Finding, stepOf, stepOfAnswer, stepOfChange } from './finding.ts';
+import { acknowledges, type Finding, stepOf, stepOfChange } from './finding.ts';
 
 /** Says why a power failure could undo a creation, a rename or a removal. @param losses all losses of the crash */
 export function explainLostName(evidence: Evidence, { crash, changes }: Loss, losses: readonly Loss[]): Finding {
@@ -33,12 +33,7 @@ export function explainLostName(evidence: Evidence, { crash, changes }: Loss, lo
 	const sync = syncsOf(evidence, change).find(({ order }) => order < crash.order);
 	const found = {
 		file: 'kind' in record && record.kind !== 'file' ? undefined : lossOf(crash, absolute),
-		steps: [
-			...(write ? stepOfChange(write, path) : []),
-			...stepOfChange(change, path),
-			...stepOf(sync?.call),
-			...stepOfAnswer(promise),
-		],
+		steps: [...(write ? stepOfChange(write, path) : []), ...stepOfChange(change, path), ...stepOf(sync?.call)],
 	};
 	const isPromised = promise !== undefined && change.order < promise.answer.order;
 	// A sync that was under way is not missing.

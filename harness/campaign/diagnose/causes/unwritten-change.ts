@@ -1,17 +1,21 @@
-import type { Crash, FileChange } from '../files/disk-log.ts';
-import { filesIn, shownPath } from '../files/disk-state.ts';
+import { isSameJson, type Operation } from '../../../model/index.ts';
+import { journal } from '../../../runtimes/simulation/os/files/file-store.ts';
+import type { Crash, DiskEvent } from '../files/disk-log.ts';
 import {
-	contentOf,
 	type Evidence,
+	hasLongValue,
 	hasValue,
+	isBeforePromise,
 	isDuring,
 	isFailed,
 	isLog,
 	isWrite,
 	type Promised,
+	storedAt,
+	textOf,
 	writtenBy,
 } from './evidence.ts';
-import { acknowledges, describeFailure, type Finding, stepOf, stepOfAnswer } from './finding.ts';
+import { acknowledges, describeFailure, type Finding, stepOf } from './finding.ts';
 
 /** The number of other changes that must show how the program stores its values. */
 const examplesMin = 2;
@@ -23,7 +27,8 @@ const examplesMin = 2;
  */
 export function explainUnwritten(evidence: Evidence, crash: Crash, wasStopped: boolean): Finding | undefined {
 	const { promise, calls } = evidence;
-	if (promise?.answer.node !== crash.node || !isUnwritten(evidence, promise, crash)) return undefined;
+	if (promise?.answer.node !== crash.node || isBeforePromise(evidence, crash) || !isUnwritten(evidence, promise, crash))
+		return undefined;
 	const failed = calls.filter(
 		(call) =>
 			call.thread === promise.answer.thread && call.node === crash.node && isDuring(promise, call) && isFailed(call),
@@ -31,44 +36,44 @@ export function explainUnwritten(evidence: Evidence, crash: Crash, wasStopped: b
 	const failure = failed.findLast(({ node, path }) => !isLog(evidence, node, path));
 	if (failure !== undefined) {
 		const text = `The ${describeFailure(failure, 'past')}, but ${acknowledges(promise)}.`;
-		return { cause: { text, call: failure }, steps: [...stepOf(failure), ...stepOfAnswer(promise)] };
+		return { cause: { text, call: failure }, steps: stepOf(failure) };
 	}
 	const text = wasStopped
 		? `${crash.node} had ${promise.name} only in memory, and did not write it to a file when it got SIGTERM.`
 		: `${acknowledges(promise)} before it had written it to a file.`;
-	return { cause: { text, call: wasStopped ? undefined : promise.answer }, steps: stepOfAnswer(promise) };
+	return { cause: { text, call: wasStopped ? undefined : promise.answer }, steps: [] };
 }
 
-function isUnwritten(evidence: Evidence, promise: Promised, crash: Crash): boolean {
-	const { operation } = promise;
-	const isSince = ({ time, order }: { time: number; order: number }): boolean =>
-		time >= operation.invokedAt && order < crash.order;
+function isUnwritten(evidence: Evidence, { operation }: Promised, crash: Crash): boolean {
+	const isSince = ({ node, time, order }: DiskEvent): boolean =>
+		node === crash.node && time >= operation.invokedAt && order < crash.order;
 	// Another node may have got the change.
-	if (evidence.calls.some((call) => call.call === 'request' && call.node === crash.node && isSince(call))) return false;
-	const changes = evidence.changes.filter(
-		(change) => change.node === crash.node && isSince(change) && !isLog(evidence, change.node, change.call?.path),
+	if (evidence.calls.some((call) => call.call === 'request' && isSince(call))) return false;
+	const others = [...evidence.history.operations()].filter(
+		({ f, invoked, invokedAt }) => f === operation.f && invoked !== operation.invoked && invokedAt < crash.time,
 	);
-	return changes.length === 0 || lacksValue(evidence, promise, crash, changes);
+	const earlier = others.filter(({ invoked }) => invoked < operation.invoked);
+	// A change that repeats an earlier one needs no write.
+	if (earlier.some(({ key, input }) => isSameJson([key ?? null, input], [operation.key ?? null, operation.input])))
+		return false;
+	const changes = evidence.changes.filter(
+		(change) => isSince(change) && !isLog(evidence, change.node, change.call?.path),
+	);
+	if (changes.length === 0) return true;
+	const names = changes.flatMap((change) =>
+		change.file === journal ? JSON.stringify([change.call?.path, Object(change.record).target]) : [],
+	);
+	if (textOf(operation) === undefined || hasValue(names.join(), operation)) return false;
+	const writes = changes.filter(isWrite);
+	if (writes.length === 0) return hasLongValue(operation);
+	const stored = `${storedAt(evidence, crash)}\0${writtenBy(writes)}`;
+	const isText = writes.every(({ record }) => 'text' in record);
+	return (isText || hasLongValue(operation)) && !hasValue(stored, operation) && showsValues(stored, others);
 }
 
-/** The absence of a value proves something only if the program stores values as text. */
-function lacksValue(
-	evidence: Evidence,
-	{ operation }: Promised,
-	crash: Crash,
-	changes: readonly FileChange[],
-): boolean {
-	const files = [...filesIn(crash.before).values()].filter(
-		({ path }) => !isLog(evidence, crash.node, shownPath(path, crash.workingFolder)),
-	);
-	const stored = [...files.map(({ records }) => contentOf(records)), writtenBy(changes)].join('\0');
-	const isText = changes.every((change) => !isWrite(change) || 'text' in change.record);
-	// A name may hold the value, and a short number occurs by chance in binary data.
-	if (hasValue([stored, ...files.map(({ path }) => path)].join('\0'), operation)) return false;
-	if (!isText && String(operation.input).length < 6) return false;
-	const earlier = [...evidence.history.operations()]
-		.filter(({ f, type, completedAt }) => f === operation.f && type === 'ok' && completedAt < operation.invokedAt)
-		.slice(-20);
-	const found = earlier.filter((one) => hasValue(stored, one)).length;
-	return found >= examplesMin && found > earlier.length / 2;
+/** The absence of a value proves something only if the program stores values as they are. */
+function showsValues(stored: string, others: readonly Operation[]): boolean {
+	const examples = others.filter(({ type }) => type === 'ok').slice(-20);
+	const found = examples.filter((one) => hasValue(stored, one));
+	return (found.length >= examplesMin || found.some(hasLongValue)) && found.length > examples.length / 2;
 }

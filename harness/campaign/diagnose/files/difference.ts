@@ -20,6 +20,8 @@ export function differenceOf(before: RegularFile, after: RegularFile): readonly 
 	const start = Math.max(0, at - windowBytes / 2);
 	const [old, left] = [read(before, start, windowBytes), read(after, start, windowBytes)];
 	const isText = looksLikeText(old) && looksLikeText(left);
+	// The first bytes of a binary file say nothing that its size does not.
+	if (!isText && (before.size === 0 || after.size === 0)) return [];
 	const lines = isText ? textDifference(old, left) : hexDifference(old, left, start, at - start);
 	return [`@@ from byte ${at} @@`, ...lines];
 }

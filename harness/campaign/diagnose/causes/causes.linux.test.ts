@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import { registry } from '../../../../registry.ts';
+import { resolveOptions } from '../../../controller/prepare/resolve-options.ts';
+import { runTest } from '../../../controller/run-test.ts';
+import { lacksLogStore, useLogStore } from '../../../controller/steps/fixtures/log-store.ts';
+import { versions } from '../../../controller/store/versions.ts';
+import { createRuntime } from '../../../runtimes/index.ts';
+import { diagnose } from '../diagnose.ts';
+
+const at = (place: string, count: number, action: string): string => {
+	const [call, file] = place.split(' ');
+	const target = call === 'answer' ? file : ['snapshot-store', file].filter(Boolean).join('/');
+	return `when n1 reaches "serving ${call} ${target}" ${count} times: ${action}`;
+};
+
+/** The mode of the store, a schedule that shows its bug, and the cause. */
+const bugs: readonly (readonly [string, string, RegExp])[] = [
+	['no-sync', at('answer put', 2, 'power-failure lost'), /^journal was not synced before n1 acknowledged the put of/],
+	[
+		'no-folder-sync',
+		at('answer put', 2, 'power-failure lost'),
+		/^The rename of snapshot.new to snapshot was not made durable/,
+	],
+	['in-place', at('create snapshot', 2, 'kill'), /^snapshot was overwritten in place/],
+	['in-place', at('sync snapshot', 2, 'power-failure names'), /^snapshot was overwritten in place/],
+	['removes-first', at('unlink journal', 1, 'kill'), /^journal was removed before its data was copied/],
+	['two-renames', at('rename snapshot.old', 2, 'kill'), /^snapshot was renamed to snapshot.old before its replacement/],
+	['ignores-sync', at('sync journal', 2, 'fail EIO'), /^fdatasync of journal failed with EIO, but n1 acknowledged/],
+	[
+		'ignores-write',
+		`${at('write journal', 1, 'fail ENOSPC')}; ${at('answer put', 2, 'kill')}`,
+		/^The write to journal failed with ENOSPC, but n1 acknowledged/,
+	],
+	[
+		'rejects-torn',
+		at('write journal', 2, 'power-failure zeros'),
+		/^The power failure left an incomplete write in journal/,
+	],
+	['buffers', at('answer put', 2, 'kill'), /^n1 acknowledged the put of \S+ before it had written it to a file/],
+	['two-steps', at('rename first', 1, 'kill'), /^The crash interrupted a change of several steps/],
+	['lock-file', at('answer put', 2, 'kill'), /^The crash left the empty file lock behind/],
+];
+
+describe.skipIf(lacksLogStore())('the likely cause', { timeout: 120_000 }, () => {
+	const commandOf = useLogStore(new URL('fixtures/snapshot-store.c', import.meta.url));
+	const environment = { registry, runtime: createRuntime({ runtime: 'sim' }), versions };
+	const run = (mode: string, schedule: string) => {
+		const given = { system: commandOf(mode), workload: 'store', nemeses: [], steps: 24, schedule };
+		return runTest(
+			resolveOptions(given, registry, () => '1'),
+			environment,
+		);
+	};
+
+	it.each(bugs)('names the mistake of %s: %s', async (mode, schedule, cause) => {
+		const diagnosis = await diagnose(await run(mode, schedule), environment);
+		expect(diagnosis?.likelyCause?.text.replaceAll('snapshot-store/', '')).toMatch(cause);
+	});
+
+	it('tells the calls in order, and what became of the file', async () => {
+		const failed = await run('renames-unsynced', at('answer compact', 1, 'power-failure names'));
+		const { steps, files, likelyCause } = (await diagnose(failed, environment))!;
+		expect(likelyCause?.text).toBe('snapshot-store/snapshot.new was renamed without an fsync.');
+		const texts = steps.map(({ text }) => text.replaceAll('snapshot-store/', ''));
+		expect(texts.join('\n')).toMatch(
+			/bytes to snapshot.new\nn1 renames snapshot.new to snapshot\nn1 loses power.*\nsnapshot had \d+ bytes, and has 0\n/,
+		);
+		expect(files.filter(({ isDecisive }) => isDecisive)).toMatchObject([
+			{ path: 'snapshot-store/snapshot', sizeAfter: 0, fileSystems: ['xfs', 'btrfs'] },
+		]);
+		expect(files[0]!.difference[1]).toMatch(/^-kept1 v1-/);
+		expect(files.map(({ path }) => path)).toContain('snapshot-store/server.log');
+	});
+
+	it.each([
+		['skips-journal', at('answer put', 2, 'power-failure lost')],
+		['skips-snapshot', at('unlink journal', 1, 'kill')],
+		['skips-snapshot', at('create snapshot.new', 2, 'power-failure names')],
+	])('is not guessed for a bug in the recovery: %s, %s', async (mode, schedule) => {
+		const diagnosis = await diagnose(await run(mode, schedule), environment);
+		expect(diagnosis?.headline).toMatch(/^(Lost write|Stale value)/);
+		expect(diagnosis?.likelyCause).toBeUndefined();
+		expect(diagnosis?.files.filter(({ isDecisive }) => isDecisive)).toEqual([]);
+	});
+});

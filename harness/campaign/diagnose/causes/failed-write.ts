@@ -1,0 +1,103 @@
+import { isOutage } from '../../places/trial-result.ts';
+import type { Call } from '../files/disk-log.ts';
+import {
+	type Evidence,
+	hasAnswerBetween,
+	hasValue,
+	isDuring,
+	isFailed,
+	isLog,
+	isWrite,
+	type Promised,
+	writtenBy,
+} from './evidence.ts';
+import { acknowledges, describeFailure, type Finding, stepOf } from './finding.ts';
+
+/** A full disk fails many writes. The first ones do the damage. */
+const writesMax = 1_000;
+
+/** A failed write to a file that the program reads later. */
+interface FailedWrite {
+	readonly evidence: Evidence;
+	readonly write: Call;
+	/** The earlier and the later successful changes of the file. */
+	readonly earlier: readonly Call[];
+	readonly later: readonly Call[];
+}
+
+/** Explains an anomaly by a write that failed or stored only a part of its bytes, and that the program neither finished nor undid. */
+export function explainFailedWrite(evidence: Evidence): Finding | undefined {
+	const { promise, calls, anomaly } = evidence;
+	for (const write of calls.filter((call) => call.call === 'write' && isFailed(call)).slice(0, writesMax)) {
+		const ofFile = calls.filter(({ node, path }) => node === write.node && path === write.path);
+		if (
+			isLog(evidence, write.node, write.path) ||
+			!ofFile.some(({ call, order }) => call === 'read' && order > write.order)
+		)
+			continue;
+		const changes = ofFile.filter(({ call, error }) => error === undefined && !['open', 'read', 'sync'].includes(call));
+		const earlier = changes.filter(({ order }) => order < write.order);
+		const failed = { evidence, write, earlier, later: changes.filter(({ order }) => order > write.order) };
+		const finding = promise ? lostChange(failed, promise) : isOutage(anomaly.type) ? unreadableFile(failed) : undefined;
+		if (finding !== undefined) return finding;
+	}
+	return undefined;
+}
+
+/** The failed write is that of the missed change, or has left a part right before it. */
+function lostChange({ evidence, write, later: [next] }: FailedWrite, promise: Promised): Finding | undefined {
+	const failure = describeFailure(write, 'past');
+	const ignored = { cause: { text: `A ${failure}, but ${acknowledges(promise)}.`, call: write }, steps: stepOf(write) };
+	if (write.error !== undefined) {
+		const isStored = evidence.changes.some(
+			(one) => isDuring(promise, one) && isWrite(one) && !isLog(evidence, one.node, one.call?.path),
+		);
+		return !isStored && isPartOf(evidence, promise, write) ? ignored : undefined;
+	}
+	if (next !== undefined && !isBehind(evidence, write, next)) return undefined;
+	if (next !== undefined && isPartOf(evidence, promise, next)) {
+		const text = `A ${failure}. That part stayed in the file, and the next record was appended behind it.`;
+		return { cause: { text, call: write }, steps: [...stepOf(write), ...stepOf(next)] };
+	}
+	return isPartOf(evidence, promise, write) ? ignored : undefined;
+}
+
+/** Whether the next change follows the part, and belongs to another request: an answer came in between. */
+function isBehind(evidence: Evidence, write: Call, next: Call): boolean {
+	if (next.call !== 'write' || next.offset !== write.offset! + write.bytes!) return false;
+	return hasAnswerBetween(evidence, write, next);
+}
+
+/** Whether a write has the value of the change, or the next answer of its thread acknowledges the change. */
+function isPartOf({ calls, changes }: Evidence, promise: Promised, write: Call): boolean {
+	if (!isDuring(promise, write)) return false;
+	const answer = calls.find(
+		({ call, node, thread, order }) =>
+			call === 'answer' && node === write.node && thread === write.thread && order > write.order,
+	);
+	return (
+		answer?.client === promise.answer.client ||
+		hasValue(writtenBy(changes.filter(({ call }) => call === write)), promise.operation)
+	);
+}
+
+/** The damaged file is the last one that the node reads before it fails. */
+function unreadableFile({ evidence, write, earlier, later }: FailedWrite): Finding | undefined {
+	const last = evidence.calls.findLast(({ call, node }) => call === 'read' && node === write.node);
+	if (last?.path !== write.path || later.some(({ call }) => call !== 'write')) return undefined;
+	const failure = describeFailure(write, 'past');
+	const emptied = earlier.findLast(({ call }) => call !== 'write');
+	if (
+		later.length === 0 &&
+		emptied?.call === 'create' &&
+		emptied.sizeBefore &&
+		emptied.thread === write.thread &&
+		!hasAnswerBetween(evidence, emptied, write)
+	) {
+		const text = `${write.path} was overwritten in place: it was truncated, and then a ${failure}.`;
+		return { cause: { text, call: emptied }, steps: [...stepOf(emptied), ...stepOf(write)] };
+	}
+	if (write.error !== undefined || (later.length > 0 && !isBehind(evidence, write, later[0]!))) return undefined;
+	const text = `A ${failure}. That part stayed in the file, and the next start does not discard it.`;
+	return { cause: { text, call: write }, steps: stepOf(write) };
+}
