@@ -9,6 +9,7 @@ import {
 	type InvariantReport,
 	maskError,
 	needsOf,
+	programTraitsOf,
 	type RefusedFault,
 	type Registry,
 	type RunRecord,
@@ -225,6 +226,7 @@ async function runOnce(
 	const { checkers: explained, story } = await explainRun({
 		...{ system, nodes, history, faults, checkers },
 		backends: nodes.filter((node) => !contactsOf(test.program, nodes).includes(node)),
+		omitsFiles: isDeterministic(cluster) && programTraitsOf(test.program).isLinuxProgram,
 		trace: () => cluster.trace(),
 		isScenario: options.scenario !== undefined,
 		// Each poll replays the run. In a system without a leader, a node's exact role at that moment explains nothing.

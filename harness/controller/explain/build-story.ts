@@ -94,7 +94,11 @@ interface ReadTrace {
 	readonly unsynced: UnsyncedWrites | undefined;
 }
 
-function readTrace({ system, history }: StorySource, { missed }: Anomaly, trace: Iterable<string>): ReadTrace {
+function readTrace(
+	{ system, history, omitsFiles }: StorySource,
+	{ missed }: Anomaly,
+	trace: Iterable<string>,
+): ReadTrace {
 	const steps: StoryStep[] = [];
 	const losses = new Losses();
 	const unsynced =
@@ -109,8 +113,10 @@ function readTrace({ system, history }: StorySource, { missed }: Anomaly, trace:
 			if (text !== undefined) steps.push({ time, kind: 'state', subject, text });
 		};
 		if (row.body) addStep(dest, requests.read(row as PacketRow));
-		losses.read(row);
-		unsynced?.read(row);
+		if (!omitsFiles) {
+			losses.read(row);
+			unsynced?.read(row);
+		}
 		replies.read(row, states);
 		const change = states.read(row);
 		if (kind === 'state' && change !== undefined) addStep(node, describeState(system, change));

@@ -14,7 +14,7 @@ describe('the losses of a power failure', () => {
 		]);
 	});
 
-	it('leave out a file of a Linux program that was removed for good', () => {
+	it('leave out a file of a WASI program that was removed for good', () => {
 		expect(told(['remove', 'epoch.tmp#9'], ['lost', 'epoch.tmp#9', 1])).toEqual([]);
 	});
 

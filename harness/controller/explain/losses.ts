@@ -12,7 +12,7 @@ interface Loss {
 /** The writes lost in power failures. A file has several records on the disk, but is one step in a story. */
 export class Losses {
 	readonly #losses = new Map<string, Loss>();
-	/** Files of Linux programs whose removal is durable. The story omits their lost writes. */
+	/** Files of WASI programs whose removal is durable. The story omits their lost writes. */
 	readonly #unnamed = new Set<string>();
 
 	/** @param row a trace row. The `lost` row of a failed sync has the error instead of a count */

@@ -18,12 +18,12 @@ describeInSimulation(postgresql, () => {
 		expect(verdict).toMatchObject({ valid: true, runtime: 'sim', checkers: { backups: { valid: true } } });
 	});
 
-	it('says that a commit was answered before it was on the disk, if a power failure takes it', async () => {
+	it('loses a commit that was answered before it was on the disk, if the power fails', async () => {
 		// The high rate puts many commits between the last flush of the WAL and the power failure.
 		const schedule = 'at 670ms crash-lost for 100ms';
 		const lossy = { workload: 'register', nodes: 1, mutant: 'synchronous-commit-off', seed: '2' } as const;
 		const { verdict } = await run({ ...options, ...lossy, schedule, time: '800ms', rate: 300 });
-		expect(verdict.checkers['linearizability']?.anomalies?.[0]?.message).toMatch(/n1 acknowledged \d+ before it had /);
+		expect(verdict.checkers['linearizability']?.anomalies?.[0]?.missed).toBeDefined();
 	});
 
 	it('shows write skew under repeatable read', async () => {

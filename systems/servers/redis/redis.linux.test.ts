@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeInSimulation } from '../../../harness/runtimes/fixtures/installed-server.ts';
+import { diagnose } from '../../../library/diagnose.ts';
 import { run } from '../../../library/run.ts';
 import { redis } from './index.ts';
 
@@ -24,15 +25,11 @@ describeInSimulation(redis, () => {
 	});
 
 	it('loses some when it syncs once a second, and the same ones again with the same seed', async () => {
-		const judge = async () => (await run({ ...options, schedule, mutant: 'appendfsync-everysec' })).verdict;
-		const first = await judge();
-		const cause =
-			/n1 acknowledged \d+ before it had (synced|written it to) \S+.* (its power failed|it crashed) .* later/;
-		expect(first.checkers['set-full']?.anomalies?.[0]).toMatchObject({
-			type: 'lost-element',
-			message: expect.stringMatching(cause),
-		});
-		expect((await judge()).traceHash).toBe(first.traceHash);
+		const lossy = { schedule: 'at 600ms crash-lost for 100ms', time: '1s', mutant: 'appendfsync-everysec' } as const;
+		// The diagnosis has a cause only if its repetition of the run has the same trace hash.
+		const { verdict, diagnosis } = await diagnose(await run({ ...options, ...lossy }));
+		expect(verdict.checkers['set-full']?.anomalies?.[0]?.type).toBe('lost-element');
+		expect(diagnosis?.likelyCause?.text).toMatch(/incr\.aof was not synced before n1 acknowledged \d+/);
 	});
 
 	it.each(['disk-full', 'disk-write-error', 'crash-torn'])(
@@ -49,7 +46,7 @@ describeInSimulation(redis, () => {
 		const { verdict } = await run({ ...options, nodes: 3, nemesis: 'disk-lost-sync', time: '15s', rate: 50 });
 		expect(verdict.checkers['set-full']).toMatchObject({
 			valid: 'unknown',
-			reason: expect.stringMatching(/after its disk had reported \S+ as synced, which was not true/),
+			reason: expect.stringMatching(/`disk-lost-sync`/),
 		});
 	});
 

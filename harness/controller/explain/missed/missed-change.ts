@@ -14,7 +14,7 @@ import { describePowerFailure, relevantFaults } from './relevant-faults.ts';
 import { UnsyncedWrites } from './unsynced-writes.ts';
 
 /** The run of an anomaly. */
-export type MissedSource = Pick<StorySource, 'system' | 'nodes' | 'backends' | 'history' | 'faults'>;
+export type MissedSource = Pick<StorySource, 'system' | 'nodes' | 'backends' | 'omitsFiles' | 'history' | 'faults'>;
 
 /**
  * The maximum number of steps between the change and the operation that missed it, unless more than that are decisive.
@@ -68,7 +68,7 @@ export class MissedChange {
 	/** @param states the states of all nodes before this row */
 	read(row: TraceRow, states: NodeStates): void {
 		this.#whereabouts.read(row);
-		this.#unsynced.read(row);
+		if (!this.#source.omitsFiles || row.dest !== undefined) this.#unsynced.read(row);
 		const { time, kind, src = '', dest } = row;
 		const { state, askedAt } = states.of(src);
 		const { lastApplied } = state;

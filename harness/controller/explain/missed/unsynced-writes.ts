@@ -8,14 +8,11 @@ interface Write {
 	readonly time: number;
 	/** Whether the written text contains the value of the change. False for binary files. */
 	readonly hasValue: boolean;
-	/** The directory change that it made, for files of Linux programs: `the removal of log`. */
+	/** The directory change that it made, for files of WASI programs: `the removal of log`. */
 	readonly renaming: string | undefined;
 	/** Whether the disk reported the write as synced. */
 	isReported: boolean;
 }
-
-/** The lost writes of the files that kept a later one, by age: 0 is the last write of the file. */
-type Gaps = Readonly<Record<string, readonly number[] | undefined>>;
 
 /** What a power failure lost, or a mere crash if the node had not written the change at all. */
 interface Loss {
@@ -38,7 +35,7 @@ interface FailedSync {
 /**
  * Detects whether a node acknowledged a change before its writes for that change were durable. Any runtime can record
  * the rows that this needs: writes (`append`, `replace`), `kill`, and writes lost in a power failure (`lost`), each
- * with node and file.
+ * with node and file. For Linux programs in the simulation, `campaign/diagnose/causes/` does this instead.
  */
 export class UnsyncedWrites {
 	readonly #change: Operation;
@@ -50,8 +47,6 @@ export class UnsyncedWrites {
 	readonly #writes = new Map<string, Write[]>();
 	/** What each sync in progress covers, by its node and its number. */
 	readonly #syncs = new Map<string, readonly Write[]>();
-	/** For each node whose honest file system lost power: see `gaps` in the trace. */
-	readonly #gaps = new Map<NodeId, Gaps>();
 	#reply: { readonly node: NodeId; readonly time: number } | undefined;
 	#loss: Loss | undefined;
 	readonly #failedSyncs: FailedSync[] = [];
@@ -79,7 +74,6 @@ export class UnsyncedWrites {
 		} else if (kind === 'sync') this.#syncs.set(`${node} ${detail}`, this.#coveredBy(node, file));
 		else if (kind === 'synced') for (const write of this.#syncs.get(`${node} ${detail}`) ?? []) write.isReported = true;
 		else if (kind === 'kill') this.#kill(time, node);
-		else if (kind === 'power-failure') this.#gaps.set(node, (detail as { readonly gaps: Gaps }).gaps);
 		else if (kind === 'lost' && typeof detail === 'string') this.#failSync(time, node, file);
 		else if (kind === 'lost') this.#lose(time, node, file, Number(detail));
 		// The first row of a reply is its sending. Outside the simulation only its arrival is recorded.
@@ -96,7 +90,6 @@ export class UnsyncedWrites {
 
 	/** A crash loses what the node had only in memory. */
 	#kill(time: number, node: NodeId): void {
-		this.#gaps.delete(node);
 		if (this.#reply?.node !== node || this.#writes.size > 0) return;
 		this.#loss ??= { node, acknowledgedAt: this.#reply.time, time };
 	}
@@ -119,19 +112,13 @@ export class UnsyncedWrites {
 		return this.#failedSyncs.findLast(({ node, time }) => node === reply.node && time <= reply.time);
 	}
 
-	/** A power failure loses the last writes to a file, or leaves gaps. */
+	/** A power failure loses the last writes to a file. */
 	#lose(time: number, node: NodeId, file: string, count: number): void {
 		const key = `${node} ${file}`;
 		const writes = this.#writes.get(key) ?? [];
-		const gaps = this.#gaps.get(node);
-		const ages = gaps?.[file] && new Set(gaps[file]);
-		const isLost = (_: Write, i: number): boolean => ages?.has(writes.length - 1 - i) ?? i >= writes.length - count;
-		// What an honest file system lost was not covered by a sync.
-		const lost = writes.filter(isLost).map((write) => (gaps === undefined ? write : { ...write, isReported: false }));
-		this.#writes.set(
-			key,
-			writes.filter((write, i) => !isLost(write, i)),
-		);
+		const kept = writes.slice(0, Math.max(0, writes.length - count));
+		const lost = writes.slice(kept.length);
+		this.#writes.set(key, kept);
 		const reply = this.#reply;
 		if (reply?.node !== node || time < reply.time) return;
 		const wasSynced = this.#wasSynced(node, reply.time);
@@ -227,7 +214,7 @@ function weightOf({ write, wasSynced = false, acknowledgedAt }: Loss): number {
 	return write.time > acknowledgedAt && wasSynced ? 2 : 4;
 }
 
-/** For Linux programs, file names are recorded in a journal: see `NameChange`. */
+/** For WASI programs, file names are recorded in a journal: see `NameChange`. */
 function renamingIn(detail: JsonValue | undefined): string | undefined {
 	const { rename, to, unlink, link } = (detail ?? {}) as Readonly<Record<string, JsonValue | undefined>>;
 	if (rename !== undefined) return `the rename of ${rename} to ${to}`;
@@ -241,7 +228,7 @@ function isAnswer(body: JsonValue | undefined): boolean {
 	return seq === undefined || kind === 'data';
 }
 
-/** For Linux and WASI programs, a stored file name includes the inode number: `appendonly.aof#3`. */
+/** For WASI programs, a stored file name includes the inode number: `appendonly.aof#3`. */
 export function nameOf(file: string): string {
 	return file.replace(/#\d+$/, '');
 }
