@@ -70,7 +70,7 @@ export class Counterfactuals {
 		if (++this.#count > repetitionsMax) throw new Error(`${repetitionsMax} repetitions did not single one out`);
 		const { run, environment } = this.#investigation;
 		try {
-			return await runTest(run.options, { ...environment, diskObserver });
+			return await runTest(run.options, { ...environment, diskObserver, givesUpEarly: true });
 		} catch (error) {
 			if (environment.signal.aborted) throw error;
 			return undefined;
