@@ -80,7 +80,8 @@ function executableSystem(commandLine: string, { workloads, services }: Registry
 /** The workload of a run that names none. Throws a `UsageError` if the system has no default. */
 export function defaultWorkloadOf({ name, defaultWorkload, workloads }: System): string {
 	if (defaultWorkload !== undefined) return defaultWorkload;
-	throw new UsageError(`Expected \`--workload\` with ${name}: ${namesOf(workloads)}`);
+	const hint = /\.[cm]?[jt]s$/.test(name) ? '. The name of a module that exports a system ends in `.faultline.ts`' : '';
+	throw new UsageError(`Expected \`--workload\` with ${name}: ${namesOf(workloads)}${hint}`);
 }
 
 function namesOf(workloads: readonly Workload[]): string {

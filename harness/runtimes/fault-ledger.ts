@@ -176,8 +176,8 @@ function nodeChanges(
 	const isKilled = restarts || (!before.down && after.down);
 	const isStarted = restarts || (before.down && !after.down);
 	const changes: Change[] = [];
-	// A paused node is killed without resuming it. Otherwise it would process the waiting messages first.
-	if (before.paused && !after.paused && !isKilled) changes.push({ kind: 'resume', node });
+	// A kill does not resume a paused node, which would process the waiting messages first. A stop does, as systemd sends SIGCONT.
+	if (before.paused && !after.paused && (!isKilled || fault.kind === 'stop')) changes.push({ kind: 'resume', node });
 	if (isKilled) changes.push(kill(node, fault));
 	if (!isSame(before.clock, after.clock)) changes.push({ kind: 'clock', node, condition: after.clock });
 	if (!isSame(before.disk, after.disk)) changes.push({ kind: 'disk', node, condition: after.disk });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run, type TestDefinition } from '../../../index.ts';
-import type { ActionContext, ReplicaData } from '../../model/index.ts';
+import type { ActionContext, ReplicaData, ReplicaState } from '../../model/index.ts';
 import { whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { ask, ledger } from '../faults/fixtures/ledger.ts';
 
@@ -21,6 +21,14 @@ describe.skipIf(whyNoPython !== undefined)('replicas', () => {
 			anomalies: [{ message: '60 s after the last operation, `3` is true on n1, but missing on n2.' }],
 		});
 	});
+
+	it.each([new Map(), { key: new Set() }, { key: [new Date(0)] }])(
+		'refuse data that cannot be compared: %o',
+		async (data) => {
+			const read = async () => ({ data: data as object as ReplicaState['data'] });
+			await expect(judge('correct', read)).rejects.toThrow(/to return plain objects.*`(Map|Set|Date)`/);
+		},
+	);
 
 	it('are invalid if they differ at one position, and unknown if one lags or does not answer', async () => {
 		const at = (positionOf: (node: string) => string) => async (context: ActionContext) => ({
@@ -48,10 +56,10 @@ describe.skipIf(whyNoPython !== undefined)('replicas', () => {
 });
 
 describe.skipIf(whyNoPython !== undefined)('a backup', () => {
-	const judge = async (mode: string) => {
+	const judge = async (mode: string, convert = (numbers: number[]): object => numbers) => {
 		const backup = {
 			run: (context: ActionContext) => ask(context, 'backup'),
-			restore: async (_: ActionContext, numbers: unknown) => numbers as number[],
+			restore: async (_: ActionContext, numbers: unknown) => convert(numbers as number[]) as number[],
 		};
 		return (await checkersOf(ledger(mode, { actions: { backup } }), { schedule: 'at 700ms backup' }))['backups'];
 	};
@@ -59,5 +67,10 @@ describe.skipIf(whyNoPython !== undefined)('a backup', () => {
 	it('must have what was acknowledged before it, but nothing later', async () => {
 		expect(await judge('correct')).toMatchObject({ valid: true });
 		expect(await judge('stale-backup')).toMatchObject({ valid: false, anomalies: [{ type: 'incomplete-backup' }] });
+	});
+
+	it('is not accused if `restore` returns other types', async () => {
+		await expect(judge('correct', (numbers) => new Set(numbers))).rejects.toThrow('got a `Set`');
+		await expect(judge('correct', (numbers) => numbers.map(String))).rejects.toThrow('got the string "0"');
 	});
 });

@@ -2,7 +2,7 @@ import { type Anomaly, actionOf, type CheckerResult, UsageError } from '../../mo
 import { runOnHost } from '../../runtimes/shared/host/run-on-host.ts';
 import { type Success, whyFailed } from '../faults/operator.ts';
 import { findMissingWrite, writesOf } from './missing-write.ts';
-import type { RecoveredRun } from './recovered-run.ts';
+import { assertComparable, type RecoveredRun } from './recovered-run.ts';
 
 /** Only the newest backups of a run are restored. */
 const restoredMax = 10;
@@ -33,15 +33,17 @@ async function restore(
 	const action = actionOf(system, name);
 	const { writes = 'add' } = action;
 	const which = `that \`${name}\` began on ${nodes[0]} at ${(beganAt / 1e9).toFixed(3)} s`;
+	const subject = `\`restore\` of the action \`${name}\``;
 	const result = await operator.call(
 		(context) => action.restore!({ ...context, runOnHost }, backup),
-		{ ...action, node: nodes[0]! },
+		{ ...action, node: nodes[0]!, subject },
 		signal,
 	);
 	if (result.type !== 'returned') return `the backup ${which} could not be restored: ${whyFailed(result, action)}`;
 	const restored = result.value;
 	if (typeof restored !== 'object' || restored === null)
-		throw new UsageError(`Expected \`restore\` of the action \`${name}\` to return a list of values, or values by key`);
+		throw new UsageError(`Expected ${subject} to return a list of values, or values by key`);
+	assertComparable(restored, subject);
 	const hasKeys = !Array.isArray(restored);
 	const written = [...history.operations()]
 		.filter(({ f }) => hasKeys || f === writes)
@@ -49,6 +51,8 @@ async function restore(
 	if (written.length === 0)
 		return hasKeys ? null : `no operation is \`${writes}\`: set \`writes\` of the action \`${name}\``;
 	const lost = findMissingWrite(written, restored, beganAt);
+	if (typeof lost?.value === 'number' && Object.values(restored).flat().includes(String(lost.value)))
+		throw new UsageError(`Expected ${subject} to return numbers as they were written, got the string "${lost.value}"`);
 	const where = lost?.key === undefined ? '' : ` in \`${lost.key}\``;
 	return (
 		lost && {

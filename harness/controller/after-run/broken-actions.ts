@@ -27,8 +27,9 @@ async function retry(
 ): Promise<string | undefined> {
 	const action = actionOf(system, name);
 	const deadline = cluster.clock.now() + retriesMs * 1e6;
+	const where = { ...action, node: nodes[0]!, subject: `The action \`${name}\`` };
 	for (;;) {
-		const result = await operator.call((context) => action.run(context), { ...action, node: nodes[0]! }, signal);
+		const result = await operator.call((context) => action.run(context), where, signal);
 		if (result.type === 'returned') return undefined;
 		if (cluster.clock.now() >= deadline) return whyFailed(result, action);
 		await operator.wait(pauseMs);

@@ -1,4 +1,5 @@
-import type { History, System } from '../../model/index.ts';
+import { type History, type System, UsageError } from '../../model/index.ts';
+import { typeOutsideJson } from '../../model/support/json.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Operator } from '../faults/operator.ts';
 
@@ -9,4 +10,11 @@ export interface RecoveredRun {
 	readonly operator: Operator;
 	readonly history: History;
 	readonly signal: AbortSignal | undefined;
+}
+
+/** Throws a `UsageError` for data that cannot be compared: all maps, sets and dates would count as equal. */
+export function assertComparable(data: unknown, subject: string): void {
+	const type = typeOutsideJson(data);
+	if (type === undefined) return;
+	throw new UsageError(`Expected ${subject} to return plain objects, lists, strings and numbers, got a \`${type}\``);
 }

@@ -13,11 +13,12 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import { whyFailed } from '../faults/operator.ts';
-import type { RecoveredRun } from './recovered-run.ts';
+import { assertComparable, type RecoveredRun } from './recovered-run.ts';
 
 /** The pauses between rounds, 60 s in total. */
 const backoffsMs = [500, 1500, 3000, 5000, 10_000, 10_000, 30_000] as const;
 const shownLengthMax = 200;
+const subject = '`read` of `replicaData`';
 
 type Answer = ReplicaState & { readonly node: NodeId };
 
@@ -53,12 +54,13 @@ async function readAll(replicas: ReplicaData, { cluster, operator, signal }: Rec
 	const answers: Answer[] = [];
 	let error: string | undefined;
 	for (const node of nodesOfAction(replicas, cluster.nodes)) {
-		const result = await operator.call((context) => replicas.read(context), { ...replicas, node }, signal);
+		const result = await operator.call((context) => replicas.read(context), { ...replicas, node, subject }, signal);
 		if (result.type !== 'returned') error ??= `the data of ${node} could not be read: ${whyFailed(result, {})}`;
 		else if (typeof result.value?.data === 'object' && result.value.data !== null)
 			answers.push({ ...result.value, node });
-		else throw new UsageError('Expected `read` of `replicaData` to return an object like `{ data: { key: value } }`');
+		else throw new UsageError(`Expected ${subject} to return an object like \`{ data: { key: value } }\``);
 	}
+	assertComparable(answers, subject);
 	return { answers, error };
 }
 

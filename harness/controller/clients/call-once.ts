@@ -8,6 +8,8 @@ export interface CallOptions {
 	/** The number of its client, which decides its address. It must differ from those of the history and of other calls. */
 	readonly process: number;
 	readonly home: NodeId;
+	/** See `ClientEnvironment`. */
+	readonly subject: string;
 	readonly timeoutMs: number;
 	/** Aborts the run, because the script cannot work: it has thrown a `UsageError`, or has left virtual time. */
 	failed(error: Error): void;
@@ -22,7 +24,7 @@ export type CallResult<Value> =
 /** Calls a script of the user as a client of its own, outside the history. Its connections are closed before `done` is called. */
 export function callOnce<Value>(
 	script: (context: ScriptContext) => Promise<Value>,
-	{ cluster, process, home, timeoutMs, failed }: CallOptions,
+	{ cluster, process, home, subject, timeoutMs, failed }: CallOptions,
 	done: (result: CallResult<Value>) => void,
 ): void {
 	let result: CallResult<Value> = { type: 'timed-out' };
@@ -38,7 +40,7 @@ export function callOnce<Value>(
 		},
 	}));
 	const load = new Load(cluster.random(`load:${process}`));
-	const environment = { cluster, create, operationTimeoutMs: timeoutMs, concurrency: 1, load, failed };
+	const environment = { cluster, create, operationTimeoutMs: timeoutMs, concurrency: 1, load, subject, failed };
 	const client = new ClientProcess(process, environment, home);
 	client.invoke({ f: 'call', value: null }, () => {
 		// Closing rejects whatever a script that timed out still waits for.

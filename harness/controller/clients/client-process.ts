@@ -15,7 +15,7 @@ import { ClientNetwork } from './client-network.ts';
 import type { Load } from './load.ts';
 
 const waitsForRealTime =
-	'A client waits for something that does not happen in the simulation: no reply, timer or Node.js task is pending. If it is outside the simulation, use `--runtime docker`';
+	'waits for something that does not happen in the simulation: no reply, timer or Node.js task is pending. If it is outside the simulation, use `--runtime docker`';
 
 export interface ClientEnvironment {
 	readonly cluster: Cluster;
@@ -23,6 +23,8 @@ export interface ClientEnvironment {
 	readonly operationTimeoutMs: number;
 	readonly concurrency: number;
 	readonly load: Load;
+	/** What an error calls the code: "The final check `orphans`". Default: "A client". */
+	readonly subject?: string;
 	/** The nodes that clients contact. Default: all. */
 	readonly contacts?: readonly NodeId[];
 	/** Aborts the run because the client itself is broken. */
@@ -109,7 +111,7 @@ export class ClientProcess {
 		if (create.needsRealTime === undefined || !isDeterministic(cluster)) return;
 		cluster.clientLoop.expect({
 			isMet: () => !open || hasAnswered || this.#closed || this.#network.isWaiting,
-			otherwise: waitsForRealTime,
+			otherwise: `${this.#environment.subject ?? 'A client'} ${waitsForRealTime}`,
 		});
 	}
 

@@ -15,7 +15,7 @@ export async function bootstrap(
 	signal: AbortSignal | undefined,
 ): Promise<void> {
 	const home = contactsOf(program, nodes)[0]!;
-	const options = { cluster, process, home, timeoutMs };
+	const options = { cluster, process, home, timeoutMs, subject: '`bootstrap`' };
 	const result = await driveCall(async (context) => system.bootstrap?.(context), options, signal);
 	if (result.type === 'returned') return;
 	const how = result.type === 'threw' ? `threw: ${result.error}` : `did not finish within ${timeoutMs / 1000} s`;

@@ -259,10 +259,10 @@ function withoutTarget(
 	const what = registeredNames.has(missed.name)
 		? `The nemesis \`${missed.name}\``
 		: `The statement \`${missed.name}\` of the schedule`;
-	throw new RuntimeError(
-		'fault-not-injected',
-		`${what} found no target within ${timeMs} ms. Increase --time, or omit it`,
-	);
+	const advice = /^(once )?when /.test(missed.name)
+		? 'Increase --time, or omit it. Events of the first start come before the run, and do not count'
+		: 'Increase --time, or omit it';
+	throw new RuntimeError('fault-not-injected', `${what} found no target within ${timeMs} ms. ${advice}`);
 }
 
 /**

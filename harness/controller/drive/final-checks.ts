@@ -28,7 +28,8 @@ export async function runFinalChecks(
 	let process = firstProcess;
 	const home = contactsOf(program, nodes)[0]!;
 	const attempt = (name: string, check: Check, afterMs: number) => {
-		const options = { cluster, process: process++, home, timeoutMs: afterMs + attemptTimeoutMs };
+		const subject = `The final check \`${name}\``;
+		const options = { cluster, process: process++, home, subject, timeoutMs: afterMs + attemptTimeoutMs };
 		return driveCall((context) => context.sleep(afterMs).then(() => listOf(name, check, context)), options, signal);
 	};
 	const anomalies: Anomaly[] = [];

@@ -11,6 +11,9 @@ afterAll(() => rmSync(out, { recursive: true }));
 
 const runWith = (schedule: string, bug = '') => run({ system: deployed(bug), seed: 1, schedule, out });
 
+const logOf = ({ directory }: { readonly directory?: string }): string =>
+	readFileSync(join(directory!, 'nodes/store.log'), 'utf8');
+
 describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the simulation)', () => {
 	describe('faults', () => {
 		const bugs = [
@@ -50,10 +53,30 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 		});
 	});
 
-	describe('triggers', () => {
-		const logOf = ({ directory }: { readonly directory?: string }): string =>
-			readFileSync(join(directory!, 'nodes/store.log'), 'utf8');
+	describe('a stop that takes time', () => {
+		it('does not delay other statements', async () => {
+			const result = await runWith('at 1s stop store for 100ms; at 1100ms crash store for 100ms', 'slow-stop');
+			expect(result.faults[0]).toMatchObject({ time: 1.1e9, fault: { kind: 'crash' } });
+			expect(logOf(result)).not.toContain('flushed');
+		});
 
+		it.each(['at 900ms pause store; at 1s stop store', 'at 1s stop store; at 1100ms pause store'])(
+			'gives the program its grace period in `%s`',
+			async (schedule) => expect(logOf(await runWith(schedule, 'slow-stop'))).toContain('flushed'),
+		);
+
+		it('does not delay the healing of other faults', async () => {
+			const { faults } = await runWith('at 0s pause api; at 2900ms stop store', 'slow-stop');
+			expect(faults.find(({ type }) => type === 'heal')).toMatchObject({ time: 3e9, fault: { kind: 'pause' } });
+		});
+	});
+
+	it('is invalid if a server crashes once without a fault', async () => {
+		const { verdict } = await runWith('at 2900ms pause api', 'segfaults');
+		expect(verdict.checkers['programs']?.anomalies[0]?.message).toContain('store exited with code 139 (SIGSEGV)');
+	});
+
+	describe('triggers', () => {
 		it('crash a node at each matching line, before it answers', async () => {
 			const result = await runWith('when store logs /saved [35]$/: crash it for 100ms');
 			expect(result.history.count().info).toBeGreaterThanOrEqual(2);

@@ -190,20 +190,21 @@ export class NemesisProcess {
 	}
 
 	/**
-	 * Heals all faults, except those of one nemesis if it is given. No further fault is injected afterwards. Waits
-	 * for injections by triggers that are in progress.
+	 * Heals all faults, except those of one nemesis if it is given. No further fault is injected afterwards. A fault
+	 * whose injection is in progress is healed last, and does not prolong the others.
 	 */
 	#healAll(done: (outcome: NemesisOutcome) => void, except?: string): void {
 		this.#ended = true;
 		this.#actions.endAll();
 		this.#strikes.end();
-		const healRest = (): void =>
-			this.#heal(
-				[...this.#active.keys()].filter((key) => key !== except),
-				(outcome) => done(outcome === 'nothing-to-do' ? 'done' : outcome),
-			);
-		if (this.#underWay.size === 0) healRest();
-		else this.#whenSettled = healRest;
+		const healRest = (outcome?: NemesisOutcome): void => {
+			const keys = [...this.#active.keys()].filter((key) => key !== except);
+			if (outcome instanceof Error) done(outcome);
+			else if (keys.length > 0) this.#heal(keys, healRest);
+			else if (this.#underWay.size > 0) this.#whenSettled = healRest;
+			else done('done');
+		};
+		healRest();
 	}
 
 	#settled(): void {

@@ -26,7 +26,8 @@ export interface Success {
 }
 
 /** Where a script runs, and for how long at most. */
-export type ScriptOptions = Pick<Action, 'role' | 'timeoutMs'> & { readonly node: NodeId };
+export type ScriptOptions = Pick<Action, 'role' | 'timeoutMs'> &
+	Pick<CallOptions, 'subject'> & { readonly node: NodeId };
 
 /** Runs the actions of a system, each as a client of its own, while clients and faults go on. */
 export class Operator {
@@ -50,7 +51,7 @@ export class Operator {
 	/** Starts an action. `ended` is called once, with the reason if it did not succeed. */
 	start(fault: ActionFault, ended: (error?: string) => void): void {
 		const action = actionOf(this.#system, fault.name);
-		const where = { ...action, node: fault.nodes[0]! };
+		const where = { ...action, node: fault.nodes[0]!, subject: `The action \`${fault.name}\`` };
 		const beganAt = this.#cluster.clock.now();
 		if (!this.tried.has(fault.name)) this.tried.set(fault.name, fault);
 		const options = { ...this.#optionsOf(where), failed: this.#failed };
@@ -79,9 +80,9 @@ export class Operator {
 		return this.#cluster.drive((finish) => void this.#cluster.clock.setTimer(ms * 1e6, finish));
 	}
 
-	#optionsOf({ node, timeoutMs = timeoutMsDefault }: ScriptOptions): Omit<CallOptions, 'failed'> {
+	#optionsOf({ node, subject, timeoutMs = timeoutMsDefault }: ScriptOptions): Omit<CallOptions, 'failed'> {
 		const process = processes.first + (this.#calls++ % processes.count);
-		return { cluster: this.#cluster, process, home: node, timeoutMs };
+		return { cluster: this.#cluster, process, home: node, subject, timeoutMs };
 	}
 
 	#contextOf(context: ScriptContext, where: ScriptOptions): ActionContext {

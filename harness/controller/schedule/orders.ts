@@ -21,12 +21,15 @@ type Waiting = Order & { readonly place: number };
 
 const retryNanos = 10e6;
 
-/** Starts every order at its time, or as soon as the nemesis is free. Orders with the same time keep their order. */
+/**
+ * Starts every order at its time. Orders with the same time keep their order. An order waits only for earlier ones of the
+ * same statement, because an injection can take long: a `stop` has a grace period.
+ */
 export function scheduleOrders(orders: readonly Order[]): Generator {
 	const waiting = orders.map((order, place) => ({ ...order, place }));
 	return from(
 		waiting.sort((a, b) => a.at - b.at),
-		undefined,
+		[],
 	);
 }
 
@@ -40,29 +43,43 @@ export function silenceUntilMs(ms: number): Generator {
 	return self;
 }
 
-function from(waiting: readonly Waiting[], underWay: Order | undefined): Generator {
+function from(waiting: readonly Waiting[], underWay: readonly Order[]): Generator {
+	const busy = new Set(underWay.flatMap(namesOf));
+	const freeNamesOf = (order: Order): readonly string[] => namesOf(order).filter((name) => !busy.has(name));
 	const self: Generator = {
 		next(context) {
-			const [order, ...later] = waiting;
-			if (order === undefined && underWay === undefined) return exhausted;
-			if (order === undefined || underWay !== undefined || !context.freeProcesses.includes('nemesis')) {
-				return pending(self);
-			}
+			if (waiting.length === 0 && underWay.length === 0) return exhausted;
+			const first = waiting.find((order) => freeNamesOf(order).length > 0 || order.value === '');
+			if (first === undefined || !context.freeProcesses.includes('nemesis')) return pending(self);
+			const order = { ...first, value: freeNamesOf(first).join('\n') };
+			// A `heal` of several faults does not wait for the one that is still being injected.
+			const postponed = namesOf(first).filter((name) => busy.has(name));
+			const later = waiting.flatMap((other) => {
+				if (other !== first) return [other];
+				return postponed.length === 0
+					? []
+					: [{ at: first.at, f: first.f, value: postponed.join('\n'), place: first.place }];
+			});
 			const { f, value } = order;
-			const time = Math.max(context.time, order.at);
 			return {
 				type: 'operation',
-				operation: { process: 'nemesis', time, invocation: { f, value } },
-				rest: from(insert(later, order.next?.(), order.place), order),
+				operation: { process: 'nemesis', time: Math.max(context.time, order.at), invocation: { f, value } },
+				rest: from(insert(later, first.next?.(), first.place), [...underWay, order]),
 			};
 		},
 		update(_, { process, type, f, value, time }) {
-			const isOurs = process === 'nemesis' && type !== 'invoke' && f === underWay?.f && value === underWay.value;
-			if (!isOurs || underWay === undefined) return self;
-			return from(insert(waiting, orderAfter(underWay, type === 'ok', time), Number.POSITIVE_INFINITY), undefined);
+			const isCompletion = process === 'nemesis' && type !== 'invoke';
+			const ended = isCompletion ? underWay.find((order) => order.f === f && order.value === value) : undefined;
+			if (ended === undefined) return self;
+			const others = underWay.filter((order) => order !== ended);
+			return from(insert(waiting, orderAfter(ended, type === 'ok', time), Number.POSITIVE_INFINITY), others);
 		},
 	};
 	return self;
+}
+
+function namesOf({ value }: Order): readonly string[] {
+	return value === '' ? [] : value.split('\n');
 }
 
 function orderAfter(order: Order, isDone: boolean, time: number): Order | undefined {

@@ -27,6 +27,18 @@ export function asJson<T>(value: T & JsonParts<T>): JsonValue {
 	return value;
 }
 
+/** The type of the first part of a value that JSON cannot hold, such as `Map`, `Date` or `bigint`; undefined if there is none. */
+export function typeOutsideJson(value: unknown): string | undefined {
+	if (typeof value !== 'object')
+		return ['bigint', 'function', 'symbol'].includes(typeof value) ? typeof value : undefined;
+	if (value === null) return undefined;
+	const tag = Object.prototype.toString.call(value).slice('[object '.length, -1);
+	if (tag !== 'Object' && tag !== 'Array') return tag;
+	return Object.values(value)
+		.map(typeOutsideJson)
+		.find((type) => type !== undefined);
+}
+
 /**
  * Whether two values are the same JSON data. The order of fields has no meaning, and an undefined field counts as missing.
  * Much faster than a comparison of texts: invariants compare every log entry of every node.

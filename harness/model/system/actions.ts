@@ -4,6 +4,7 @@ import { chosenNodes, nodesNamed } from '../fault/node-choice.ts';
 import type { NodeId } from '../node/message.ts';
 import { didYouMean, UsageError } from '../support/errors.ts';
 import type { JsonValue } from '../support/json.ts';
+import { countOf } from '../support/words.ts';
 
 /** What the code of an action can use. */
 export interface ActionContext extends ScriptContext {
@@ -112,6 +113,23 @@ export function assertActions(system: HasActions): void {
 		if (typeof actionOf(system, name)?.run !== 'function')
 			throw new UsageError(`Expected the action \`${name}\` to be a function, or an object with the function \`run\``);
 	}
+}
+
+/** Throws a `UsageError` for an action or a comparison of replicas that is never possible, because the nodes are fixed. */
+export function assertEnoughNodes(
+	system: HasActions & { readonly replicaData?: ReplicaData },
+	nodes: readonly NodeId[],
+): void {
+	for (const name of Object.keys(system.actions ?? {})) {
+		const action = actionOf(system, name);
+		const count = action && nodesOfAction(action, nodes).length;
+		if (count > 0 && !isPossibleWith(action, count))
+			throw new UsageError(
+				`Expected the action \`${name}\` to be possible with the ${countOf(count, 'node')} of its role`,
+			);
+	}
+	if (system.replicaData !== undefined && nodesOfAction(system.replicaData, nodes).length === 1)
+		throw new UsageError('Expected the role of `replicaData` to have at least two `replicas`');
 }
 
 /** The registered nemeses and those of the system's actions. Throws a `UsageError` if an action has a reserved name. */

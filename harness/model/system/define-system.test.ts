@@ -46,6 +46,10 @@ describe('defineSystem', () => {
 			'Expected a field of the mutant `m`, got `seen`. Did you mean `seenIn`?',
 		],
 		[{ mutants: [{ name: 'm', program: { command: ['a'], evn: {} } }] }, 'Expected a field of `program`, got `evn`'],
+		[{ actions: { backup: { run() {}, restor() {} } } }, 'the action `backup`, got `restor`. Did you mean `restore`?'],
+		[{ replicaData: { raed() {} } }, 'Expected a field of `replicaData`, got `raed`'],
+		[{ nodes: { a: { command: ['a'] } }, replicaData: { read() {} } }, 'to have at least two `replicas`'],
+		[{ nodes: { a: { command: ['a'] } }, actions: { b: { run() {}, nodeCountMin: 2 } } }, 'possible with the 1 node'],
 	])('rejects unknown fields: %j', (fields, message) => {
 		const definition = { name: 'c', operations, check, ...fields } as unknown as Parameters<typeof defineSystem>[0];
 		expect(() => defineSystem(definition)).toThrow(message);

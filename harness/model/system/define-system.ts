@@ -1,7 +1,7 @@
 import { createRpcClient } from '../client/rpc-client.ts';
 import type { CreateNode, NodeContext, NodeProgram } from '../node/node.ts';
 import { UsageError } from '../support/errors.ts';
-import { actionsOfRole, assertActions } from './actions.ts';
+import { actionsOfRole, assertActions, assertEnoughNodes } from './actions.ts';
 import { assertMutantFields, assertProgramFields, assertSystemFields } from './known-fields.ts';
 import { type HasProgram, programOf } from './program.ts';
 import { ownNodesOf } from './program-traits.ts';
@@ -79,6 +79,10 @@ function withRoles({ nodes, ...definition }: SystemDefinition & { readonly nodes
 	if (other !== undefined)
 		throw new UsageError(`Expected \`${definition.name}\` to have either \`nodes\` or \`${other}\`, got both`);
 	const program = readRoles(nodes);
+	assertEnoughNodes(
+		definition,
+		program.roles.flatMap((role) => role.nodes),
+	);
 	const inherited = [...knownServersOf(nodes)]
 		.filter(([role]) => program.roles.some(({ name, isExternal }) => name === role && !isExternal))
 		.map(([role, server]) => actionsOfRole(role, server));

@@ -1,5 +1,6 @@
 import { didYouMean, UsageError } from '../support/errors.ts';
-import { noWasmServers, type Program } from './program.ts';
+import type { Action, ReplicaData } from './actions.ts';
+import { noWasmServers, type Program, type Upgrade } from './program.ts';
 import type { CommandRole, ServerRole } from './role-definition.ts';
 import type { Mutant } from './system.ts';
 import type { SystemDefinition } from './system-definition.ts';
@@ -86,13 +87,29 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 	compose: { kind: true, compose: true, isOwnCopy: true, services: true, isReady: true, inspect: true },
 };
 
+const upgrade: Fields<Upgrade> = { command: true, executable: true, env: true };
+const replicaData: Fields<ReplicaData> = { role: true, read: true };
+const action: Fields<Action> = {
+	run: true,
+	role: true,
+	among: true,
+	nodeCountMin: true,
+	nodeCountMax: true,
+	timeoutMs: true,
+	restore: true,
+	writes: true,
+};
+
 const roleOptions = { replicas: true, dependsOn: true, external: true } as const;
 const serverRole: Fields<ServerRole> = { ...roleOptions, server: true };
 const commandRole: Fields<CommandRole> = { ...roleOptions, ...programs.server, sidecars: true };
 
 /** Throws a `UsageError` for a field that does not exist: many systems are written without a type checker. */
-export function assertSystemFields(definition: object): void {
+export function assertSystemFields(definition: Pick<SystemDefinition, 'actions' | 'replicaData'>): void {
 	assertFields(definition, system, 'a system');
+	assertFields(definition.replicaData ?? {}, replicaData, '`replicaData`');
+	for (const [name, given] of Object.entries(definition.actions ?? {}))
+		if (typeof given === 'object' && given !== null) assertFields(given, action, `the action \`${name}\``);
 }
 
 /** See `assertSystemFields`. */
@@ -105,11 +122,20 @@ export function assertProgramFields(program: Program): void {
 	if (program.kind === 'server' && ('wasi' in program || ('file' in program && String(program.file).endsWith('.wasm'))))
 		throw new UsageError(`A program with a \`port\` cannot be a .wasm file. ${noWasmServers}`);
 	assertFields(program, programs[program.kind], '`program`');
+	if (program.kind === 'server') assertUpgrade(program.upgrade, '`program`');
 }
 
 /** See `assertSystemFields`. */
 export function assertRoleFields(name: string, role: CommandRole | ServerRole): void {
 	assertFields(role, 'server' in role ? serverRole : commandRole, `the role \`${name}\``);
+	if (!('server' in role)) assertUpgrade(role.upgrade, `the role \`${name}\``);
+}
+
+function assertUpgrade(given: Upgrade | undefined, of: string): void {
+	if (given === undefined) return;
+	assertFields(given, upgrade, `\`upgrade\` of ${of}`);
+	if (Object.values(given).every((value) => value === undefined))
+		throw new UsageError(`Expected \`upgrade\` of ${of} to have \`command\`, \`executable\` or \`env\``);
 }
 
 function assertFields(given: object, known: object, of: string): void {

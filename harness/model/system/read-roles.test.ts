@@ -33,6 +33,8 @@ it.each<[unknown, string]>([
 	[{ api: { command: 'node api.js' } }, 'a list of strings'],
 	[{ api: { command, port: '80' } }, '`port` of the role `api`'],
 	[{ api: { command, replica: 2 } }, 'Did you mean `replicas`'],
+	[{ api: { command, upgrade: { comand: command } } }, 'Did you mean `command`'],
+	[{ api: { command, upgrade: {} } }, 'to have `command`, `executable` or `env`'],
 	[{ api: { command, replicas: 0 } }, 'from 1 to 64, got 0'],
 	[{ api: { command, dependsOn: ['bd'] }, db: postgresql }, 'to name a role, got `bd`'],
 	[{ a: { command, dependsOn: ['b'] }, b: { command, dependsOn: ['a'] } }, 'a → b → a'],

@@ -8,6 +8,15 @@ const quickEndMs = 10_000;
 /** After a fault, a server may have to wait for its peers. */
 const graceAfterFaultMs = 5_000;
 
+/** The signals of a crash, by the exit code that a shell reports for them. */
+const crashSignals: Readonly<Record<number, string>> = {
+	132: 'SIGILL',
+	134: 'SIGABRT',
+	135: 'SIGBUS',
+	136: 'SIGFPE',
+	139: 'SIGSEGV',
+};
+
 /** What a supervisor knows about time. All values are in milliseconds. */
 export interface SupervisorOptions {
 	now(): number;
@@ -63,6 +72,15 @@ export class Supervisor {
 	/** The server has answered a client. */
 	served(): void {
 		this.#failedStarts = 0;
+	}
+
+	/**
+	 * Describes a crash that no fault explains, after which the server is not restarted. Undefined for any other exit: a server
+	 * may abort on purpose after a fault.
+	 */
+	describeCrash(exitCode: number): string | undefined {
+		const signal = this.isAfterFault ? undefined : crashSignals[exitCode];
+		return signal && `exited with code ${exitCode} (${signal})`;
 	}
 
 	/** Returns whether to restart it, after `restartDelayMs`. */

@@ -180,6 +180,7 @@ export class ServerBackend implements NodeBackend {
 			logged: (line) => events.logged(id, line),
 			healthyFor: events.healthyFor,
 			exited: () => volume?.stopped(),
+			isReady: () => !this.#unready.has(id),
 			gaveUp: (how) => {
 				const unready = this.#unready.get(id);
 				if (unready !== undefined) unready(how);

@@ -165,6 +165,7 @@ export class LocalServers implements NodeBackend {
 			logged: (line) => events.logged(id, line),
 			healthyFor: events.healthyFor,
 			exited() {},
+			isReady: () => !this.#unready.has(id),
 			gaveUp: (how) => {
 				const unready = this.#unready.get(id);
 				if (unready !== undefined) unready(how);

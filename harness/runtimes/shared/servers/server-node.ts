@@ -28,9 +28,11 @@ export interface ServerNodeOptions {
 	begun(pid: number): Promise<void>;
 	/** How long no fault has been active, in milliseconds; `Infinity` if there never was one. */
 	healthyFor(): number;
+	/** Whether the cluster no longer waits for the server to become ready. */
+	isReady(): boolean;
 	/** Called if the server exited by itself. */
 	exited(): void;
-	/** Called after that if it keeps exiting, and does not start again. */
+	/** Called after that if it has crashed or keeps exiting, and does not start again. */
 	gaveUp(how: string): void;
 	engineFailed(error: unknown): void;
 }
@@ -64,7 +66,7 @@ export class ServerNode {
 		const death = exitCode.then((code) => `exited with code ${code}`);
 		this.#death = death;
 		this.#runsSince = performance.now();
-		death.then((how) => this.#exited(life, how), engineFailed);
+		Promise.all([death, exitCode]).then(([how, code]) => this.#exited(life, how, code), engineFailed);
 		const pid = await pod.nodePid();
 		if (pid !== undefined) {
 			death.finally(watchForStarvation(pid)).catch(() => {});
@@ -119,14 +121,15 @@ export class ServerNode {
 		this.#life++;
 	}
 
-	#exited(life: number, how: string): void {
+	#exited(life: number, how: string, exitCode: number): void {
 		if (life !== this.#life) return;
 		this.#runsSince = Number.POSITIVE_INFINITY;
 		this.#options.log.note(how);
 		this.#options.exited();
+		const crash = this.#options.isReady() ? this.#supervisor.describeCrash(exitCode) : undefined;
 		if (this.#supervisor.isAfterFault) this.#supervisor.startFailed();
-		else if (!this.#supervisor.ended()) {
-			this.#options.gaveUp(how);
+		else if (crash !== undefined || !this.#supervisor.ended()) {
+			this.#options.gaveUp(crash ?? how);
 			return;
 		}
 		this.#restart = this.#startAgain(life).catch(this.#options.engineFailed);

@@ -165,8 +165,9 @@ export class SimulatedNode {
 		return fileSystems;
 	}
 
-	/** Asks the program to shut down. Calls `ended` when it has exited, or has been killed. */
+	/** Asks the program to shut down, and resumes it if it is paused. Calls `ended` when it has exited, or has been killed. */
 	stop(ended: () => void): void {
+		if (this.#paused) this.resume();
 		this.#stops.push(ended);
 		if (this.#program?.stop === undefined) this.#stopped();
 		else this.run(this.#life, () => this.#program?.stop?.(() => this.#stopped()));
@@ -183,7 +184,9 @@ export class SimulatedNode {
 		if (paused) this.pause();
 	}
 
+	/** A node that is shutting down counts as down, as in the other runtimes: `FaultLedger` pauses it when it restarts. */
 	pause(): void {
+		if (this.#stops.length > 0) return;
 		this.#record('pause', '', null);
 		this.#paused = true;
 	}

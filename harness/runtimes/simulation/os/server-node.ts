@@ -307,6 +307,7 @@ class ServerNode implements NodeProgram {
 
 	#ended(end: ProgramEnd): void {
 		const { id, log, cancelTimer, setTimer } = this.#context;
+		const hasKeptRunning = this.#keepsRunning;
 		this.#running = undefined;
 		this.#readiness?.close();
 		const ofSimulation = endedBySimulation(id, end);
@@ -317,6 +318,10 @@ class ServerNode implements NodeProgram {
 			this.#exited();
 			return;
 		}
+		const hasStarted = this.#port === 0 ? hasKeptRunning : this.#options.firstStarts.listeners.has(id);
+		const crash = hasStarted && 'exitCode' in end ? this.#supervisor.describeCrash(end.exitCode) : undefined;
+		if (crash !== undefined)
+			throw new RuntimeError('program-failed', `${id} ${crash}. ${endOfLog(this.#logTail)}`, { node: id });
 		const delayMs = this.#restartDelay();
 		if (delayMs === undefined) throw this.#gaveUp(describeEnd(end));
 		log(`(${describeEnd(end)}, starts again in ${delayMs / 1000} s)`);
@@ -342,7 +347,8 @@ class ServerNode implements NodeProgram {
 		const { id } = this.#context;
 		const log = endOfLog(this.#logTail);
 		if (this.#options.firstStarts.haveFailed(id)) {
-			const message = `The server of ${id} does not start: it ${how} before it listened, on every attempt. ${log}`;
+			const when = this.#port === 0 ? 'right after its start' : 'before it listened';
+			const message = `The server of ${id} does not start: it ${how} ${when}, on every attempt. ${log}`;
 			return new RuntimeError('node-not-ready', message, { details: { exitsAtStart: id } });
 		}
 		return new RuntimeError('program-failed', `${id} ${how}, on every restart. ${log}`, { node: id });
