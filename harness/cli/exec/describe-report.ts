@@ -1,4 +1,5 @@
 import type { ChalkInstance } from 'chalk';
+import { describeStack } from '../../model/index.ts';
 import type { CrashTest } from '../../runtimes/simulation/exec/check/crash-test.ts';
 import type { CrashCoverage, CrashFinding, CrashReport } from '../../runtimes/simulation/exec/check/report.ts';
 
@@ -36,7 +37,9 @@ export function describeReport(
 function describeFinding(finding: CrashFinding, repeat: (fault: string) => string): readonly string[] {
 	const { message, output, threads, fileSystems, files, folder, hasOnlyChanges, others } = finding;
 	const places = [...new Set(others.map((fault) => fault.replace(/( #\d+)?: [^:]*$/, '')))];
+	const stack = describeStack(finding.frames, 2);
 	return [
+		...(stack === undefined ? [] : [`The call is in ${stack}.`]),
 		message,
 		...indent([...output, ...threads]),
 		...(fileSystems === undefined ? [] : [`The state is possible on ${fileSystems.join(', ')}.`]),

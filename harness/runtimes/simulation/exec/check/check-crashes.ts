@@ -1,6 +1,7 @@
 import { relative } from 'node:path';
 import { powerOutcomes } from '../../../../model/index.ts';
 import { runBaseline } from './baseline.ts';
+import { withStacks } from './call-stacks.ts';
 import type { CrashTest } from './crash-test.ts';
 import { changesIn, contentsOf, type FileChanges } from './file-changes.ts';
 import { findingsOf } from './findings.ts';
@@ -35,7 +36,7 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 		await trials.carryOut(trial);
 	}
 
-	const findings = findingsOf(trials.failures, baseline.final, test);
+	const findings = await withStacks(findingsOf(trials.failures, baseline.final, test), runs, baseline);
 	const places = survey.sites.map(({ place, calls, isTried }) => ({ place, calls, tried: isTried }));
 	return {
 		valid: reason === undefined ? findings.length === 0 : 'unknown',

@@ -1,4 +1,4 @@
-import type { FileSystemName, UnsimulatedCall } from '../../../../model/index.ts';
+import type { FileSystemName, SourceFrame, UnsimulatedCall } from '../../../../model/index.ts';
 
 /** Whether the files of a command pass a check after each crash and each failed syscall. */
 export interface CrashReport {
@@ -46,6 +46,8 @@ export interface CrashFinding {
 	readonly type: 'check-fails' | 'check-hangs' | 'command-hangs' | 'result-missing' | 'not-durable';
 	/** `write journal #3: power-failure last-page`. As the option `only`, it repeats just this state. */
 	readonly fault: string;
+	/** The stack of that call, the innermost frame first. Absent for a fault after the exit. */
+	readonly frames?: readonly SourceFrame[];
 	/** The other faults with this cause. */
 	readonly others: readonly string[];
 	/** One sentence. */
