@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { describeStack } from '../harness/model/index.ts';
+import { python, whyNoPython } from '../harness/runtimes/simulation/linux/fixtures/python.ts';
 import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
 import { type CrashReport, type ExecOptions, exec } from '../index.ts';
 
@@ -35,6 +37,12 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 			expect(summaryOf(await check(replace, { ...isOldOrNew, durable: true, only, result }))).toEqual([
 				`not-durable ${only}`,
 			]);
+	});
+
+	it.skipIf(whyNoPython)('names the line of the call of a finding', async () => {
+		writeFileSync('save.py', 'def save():\n    open("value", "w").write("new\\n")\nsave()\n');
+		const { findings } = await check(`exec ${python} -S save.py`, { ...isOldOrNew, only: 'create value #1: kill' });
+		expect(findings.map(({ frames }) => describeStack(frames))).toEqual(['save (save.py:2)']);
 	});
 
 	it('accepts a rename without a sync only on ext4', async () => {

@@ -64,7 +64,8 @@ export async function traceCalls(
 			visit(visit) {
 				const { time, uptime, node, place, client, result } = visit;
 				const call = { time, node, call: place.call, ...visit.arguments(), ...(client && { client }) };
-				const stack = wantsStack({ ...call, ...result() }) ? resolver.add(visit.capture()) : undefined;
+				const isSend = place.call === 'answer' || place.call === 'request';
+				const stack = wantsStack({ ...call, ...result() }) ? resolver.add(visit.capture(), isSend) : undefined;
 				observer?.visit(visit, visits.length);
 				recorder?.visit(visit);
 				visits.push({ call, uptime, result, stack });

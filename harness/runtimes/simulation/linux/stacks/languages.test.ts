@@ -105,6 +105,16 @@ describe.skipIf(whyNoPython)('the stack of a call', () => {
 		expect([shown(stack), stack!.gaps]).toEqual([undefined, [expect.stringContaining('asynchronous')]]);
 	});
 
+	it('has no line of a script that a loader has compiled from its file', async () => {
+		const code = `function save() { require('fs').writeFileSync('state', 'x') } save(); console.log('done'); setTimeout(save, 1e6)`;
+		const load = `require('vm').runInThisContext(process.argv[1], process.argv[2])`;
+		const [stack] = await stacksOf([process.execPath, '-e', load, code, fixture('store.mjs')]);
+		expect([describeStack(stack!.frames), stack!.gaps]).toEqual([
+			'save (store.mjs)',
+			[expect.stringMatching(/^Scripts that/)],
+		]);
+	});
+
 	it.skipIf(lacks('javac'))('has the lines of Java, interpreted and compiled', async () => {
 		await execa('javac', ['-d', folder, fixture('Store.java')]);
 		const stacks = await stacksOf([pathOf('java')!, '-Xbatch', '-cp', folder, 'Store']);

@@ -26,7 +26,8 @@ export function unreadLanguageOf(module: string): string | undefined {
 /** @param path of an executable or a shared library */
 export function originOfModule(path: string): Origin {
 	const name = path.slice(path.lastIndexOf('/') + 1);
-	const isOfLanguage = /^(node|nodejs|libnode\.so.*|lib(jvm|java|jli|nio|net|uv)\.so.*)$/.test(name);
+	const isOfLanguage =
+		/^(node|nodejs|libnode\.so.*|lib(m|rt|dl|resolv|jvm|java|jli|jimage|zip|nio|net|uv)\.so.*)$/.test(name);
 	if (isOfLanguage || systemLibrary.test(name) || unreadLanguageOf(name) || path.includes('/lib-dynload/'))
 		return 'runtime';
 	return /\/(lib|lib64|node_modules)\/.*\.(so[.\d]*|node)$/.test(path) ? 'dependency' : undefined;
@@ -55,7 +56,8 @@ export function originInGo(name: string, file: string, mainModule: string | unde
 }
 
 export function originInPython(file: string): Origin {
-	if (/\/(site|dist)-packages\//.test(file)) return 'dependency';
+	// An installed package starts from a script in `bin/`.
+	if (/\/(site|dist)-packages\/|\/bin\/[^/.]+$/.test(file)) return 'dependency';
 	return /\/lib(64)?\/python3\.\d+\/|^<frozen /.test(file) ? 'runtime' : undefined;
 }
 

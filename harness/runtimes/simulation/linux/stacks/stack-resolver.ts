@@ -35,7 +35,7 @@ interface Binary {
 export class StackResolver implements Disposable {
 	readonly #options: ResolverOptions;
 	readonly #ids = new Map<string, number>();
-	readonly #stacks: CapturedStack[] = [];
+	readonly #stacks: (CapturedStack & { readonly isSend: boolean })[] = [];
 	readonly #binaries = new Map<string, Binary>();
 	readonly #sources = new Map<string, readonly string[]>();
 	#folder: string | undefined;
@@ -44,11 +44,15 @@ export class StackResolver implements Disposable {
 		this.#options = options;
 	}
 
-	/** Call it while the thread is stopped. Returns the position of the stack in the result of `resolve`. */
-	add(stack: CapturedStack): number {
-		const key = [...stack.frames.map(keyOf), ...stack.gaps].join('\n');
+	/**
+	 * Call it while the thread is stopped. Returns the position of the stack in the result of `resolve`.
+	 *
+	 * @param isSend if set, the stack begins in the program's own code. The web server or driver below it only carries the bytes
+	 */
+	add(stack: CapturedStack, isSend = false): number {
+		const key = [isSend, ...stack.frames.map(keyOf), ...stack.gaps].join('\n');
 		if (!this.#ids.has(key)) {
-			this.#ids.set(key, this.#stacks.push(stack) - 1);
+			this.#ids.set(key, this.#stacks.push({ ...stack, isSend }) - 1);
 			for (const frame of stack.frames) this.#keepFilesOf(frame, stack.root);
 		}
 		return this.#ids.get(key)!;
@@ -60,7 +64,7 @@ export class StackResolver implements Disposable {
 			if (binary.path !== undefined)
 				binary.info = await readDebugInfo(binary.path, [...binary.addresses], this.#options.signal);
 		}
-		return this.#stacks.map((stack) => this.#resolve(stack));
+		return this.#stacks.map((stack) => this.#resolve(stack, stack.isSend));
 	}
 
 	[Symbol.dispose](): void {
@@ -91,16 +95,18 @@ export class StackResolver implements Disposable {
 		}
 	}
 
-	#resolve({ frames: captured, gaps }: CapturedStack): ResolvedStack {
-		const found = captured.flatMap(({ code, ...frame }) =>
+	#resolve({ frames: captured, gaps }: CapturedStack, isSend: boolean): ResolvedStack {
+		const all = captured.flatMap(({ code, ...frame }) =>
 			(code?.address === undefined ? [frame] : this.#framesAt(code.file, code.address)).map((one) => ({ one, code })),
 		);
+		const firstOwn = all.findIndex(({ one }) => one.origin === undefined);
+		const found = isSend ? all.slice(firstOwn === -1 ? all.length : firstOwn) : all;
 		const shown = framesToShow(
 			found.map(({ one }) => one),
 			sourcesMax,
 		);
 		const frames = found.map(({ one, code }) => (shown.includes(one) ? this.#withSource(one, code?.file) : one));
-		const hasLine = shown[0]?.line !== undefined && shown[0].origin === undefined;
+		const hasLine = shown.find(({ origin }) => origin === undefined)?.line !== undefined;
 		const bare = found.find(({ one, code }) => code?.address !== undefined && one.origin === undefined)?.code?.file;
 		return maskData({
 			frames,
