@@ -1,6 +1,7 @@
 import type {
 	ClientId,
 	ConnectionEffect,
+	ConnectionFault,
 	FaultPlace,
 	FileSystemName,
 	InjectedError,
@@ -24,8 +25,22 @@ export interface PlaceObserver {
 	visit(visit: PlaceVisit): void;
 	/** Called for each start, input, output and end of a program. `files` works only during this call. */
 	program?(event: ProgramEvent, context: ProgramContext): void;
+	/** Called when a fault of connections has changed what happens to a request. */
+	hit?(hit: RequestHit): void;
 	/** Called when a thread begins to stall. `capture` works only during this call. */
 	stalled?(stall: StallVisit, capture: () => CapturedStack): void;
+}
+
+/** A request that a fault of connections has hit. */
+export interface RequestHit {
+	/** Nanoseconds since the start of the run. */
+	readonly time: number;
+	readonly fault: ConnectionFault;
+	/** The node or the client that sent it. */
+	readonly from: string;
+	readonly to: string;
+	/** The method and path of an HTTP/1 request. Secrets are not masked. */
+	readonly request: string | undefined;
 }
 
 /** How a Linux program is started. Secrets are not masked. */

@@ -14,7 +14,7 @@ import { observeRun } from './observe-run.ts';
 import { overlapOf } from './overlap/overlap.ts';
 import { stackGapsOf } from './stack-gaps.ts';
 import { explainStalls } from './stalls.ts';
-import { type FaultSearchOptions, findNeededFaults } from './story/needed-faults.ts';
+import { findNeededFaults } from './story/needed-faults.ts';
 import { headlineOf, tellStory } from './story/tell-story.ts';
 
 export interface DiagnoseOptions {
@@ -28,10 +28,10 @@ export interface DiagnoseOptions {
 
 type DiagnoseEnvironment = Pick<RunEnvironment, 'registry' | 'versions' | 'signal'>;
 
-/** The least CPU time for the search for the needed faults. It gets as long as the run took, if that is more. */
-const faultSearchMsMin = 15_000;
-/** The CPU time of all parts together, as a multiple of that. */
-const budgetFactor = 4;
+/** The CPU time of all parts together: this much, or this many times as long as the run took. */
+const [budgetMsMin, budgetFactor] = [60_000, 5];
+/** The CPU time of a search for the needed faults or stalls: this much, or that of this many repetitions of the run. */
+const [searchMsMin, searchFactor] = [15_000, 2];
 
 /**
  * Finds out why a run of Linux programs in the simulation failed, by repeating it. Returns undefined for any other run.
@@ -45,24 +45,25 @@ export async function diagnose(
 	const found = run.verdict.valid === false ? firstWrongAnswer(run, kind) : undefined;
 	const { options, verdict } = run;
 	if (found === undefined || !traitsOf(options.runtime).deterministic || !hasSlowTrials(options, registry)) return;
-	const budgetMs = Math.max(faultSearchMsMin, verdict.millis);
-	using deadline = new Deadline(budgetFactor * budgetMs, measureProcess(), signal);
+	using deadline = new Deadline(Math.max(budgetMsMin, budgetFactor * verdict.millis), measureProcess(), signal);
 	const environment = { registry, versions, runtime: createSimulation(), signal: deadline.signal };
 	const draft = new Draft({ headline: headlineOf(found.anomaly), traceHash: verdict.traceHash }, deadline.signal);
-	await investigate({ run, ...found, environment, directory }, { budgetMs, needsAllFaults }, draft);
+	await investigate({ run, ...found, environment, directory }, needsAllFaults, draft);
 	return draft.diagnosis;
 }
 
-async function investigate(investigation: Investigation, search: FaultSearchOptions, draft: Draft): Promise<void> {
+async function investigate(investigation: Investigation, needsAllFaults: boolean, draft: Draft): Promise<void> {
 	const { run, anomaly } = investigation;
 	const recorder = recorderFor(run);
+	const usedMs = measureProcess();
 	const seen = await draft.attempt('record the syscalls', () => observeRun(investigation, recorder));
-	const faults = await findNeededFaults(investigation, search);
-	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, faults, seen?.calls ?? [])));
+	const budgetMs = Math.max(searchMsMin, searchFactor * usedMs());
+	const faults = await findNeededFaults(investigation, { budgetMs, needsAllFaults });
+	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, faults, seen)));
 	if (seen === undefined) return;
 	draft.add(draft.attemptNow('find the requests that overlapped', () => overlapOf(anomaly, seen, faults.events)));
 	await explainFiles(investigation, seen.disks, faults.events, draft);
-	const findStall = () => explainStalls(investigation, seen, search.budgetMs);
+	const findStall = () => explainStalls(investigation, seen, budgetMs);
 	if (faults.events.length === 0) draft.add(await draft.attempt('find the stall that matters', findStall));
 	draft.add({ gaps: stackGapsOf(draft.diagnosis, seen) });
 	draft.add({ calls: nearbyCalls(draft.diagnosis, seen.calls) });

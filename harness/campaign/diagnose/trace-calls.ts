@@ -7,7 +7,7 @@ import {
 	type TracedCall,
 	type TracedStall,
 } from '../../model/index.ts';
-import type { PlaceObserver, PlaceVisit, StallVisit, SyscallResult } from '../../runtimes/place-observer.ts';
+import type { PlaceObserver, PlaceVisit, StallVisit, SyscallResult, RequestHit } from '../../runtimes/place-observer.ts';
 import { StackResolver } from '../../runtimes/simulation/linux/stacks/stack-resolver.ts';
 
 export interface TraceOptions {
@@ -26,6 +26,7 @@ export interface TracedRun {
 	/** In order of time. */
 	readonly calls: readonly TracedCall[];
 	readonly stalls: readonly TracedStall[];
+	readonly hits: readonly RequestHit[];
 	/** What the stack of one of these calls or stalls lacks and why, one sentence each. */
 	gapsOf(frames: readonly SourceFrame[] | undefined): readonly string[];
 }
@@ -53,6 +54,7 @@ export async function traceCalls(
 	const visits: SeenCall[] = [];
 	const stalls: (StallVisit & Seen)[] = [];
 	let startNanos = 0;
+	const hits: RequestHit[] = [];
 	const record = await runTest(options, {
 		...environment,
 		onDeployed(cluster, recording) {
@@ -70,6 +72,7 @@ export async function traceCalls(
 				recorder?.visit(visit);
 				visits.push({ call, uptime, result, stack });
 			},
+			hit: (hit) => void hits.push(hit),
 			program: (event, context) => recorder?.program?.(event, context),
 			stalled: (stall, capture) => void stalls.push({ ...stall, stack: resolver.add(capture()) }),
 		},
@@ -81,6 +84,7 @@ export async function traceCalls(
 	});
 	return {
 		record,
+		hits: maskData(hits),
 		calls: visits.map((seen) => withResult({ ...maskData(seen.call), ...complete(seen) }, seen.result())),
 		stalls: stalls.map((seen) => ({ node: seen.node, thread: seen.thread, nanos: seen.nanos, ...complete(seen) })),
 		gapsOf: (frames) => stacks.find((stack) => stack.frames === frames)?.gaps ?? [],

@@ -167,7 +167,8 @@ async function replayOfRepro(file: string, registry: Registry, json: boolean, ou
 	const { valid, traceHash, story = [] } = run.verdict;
 	const reason = identical ? undefined : await whyDifferent(repro, registry);
 	const { id = null, state = null } = repro.finding ?? {};
-	const diagnosis = reproduced ? await diagnoseRun(run, { registry, output }, { kind: repro.found }) : undefined;
+	const about = { kind: repro.found, needsAllFaults: identical && repro.shrunk === undefined };
+	const diagnosis = reproduced ? await diagnoseRun(run, { registry, output }, about) : undefined;
 	const outcomes = [{ ...registry.reports.outcome({ ...run, ...(diagnosis && { diagnosis }) }), finding: id, state }];
 	if (json)
 		output.json({ reproduced, identical, valid, traceHash, recordedTraceHash: repro.traceHash, story, outcomes });

@@ -1,9 +1,10 @@
 import { type DiagnoseOptions, diagnose } from '../../campaign/diagnose/diagnose.ts';
 import { versions } from '../../controller/store/versions.ts';
 import type { Diagnosis, Registry, RunRecord } from '../../model/index.ts';
+import { formatDuration } from '../../model/support/words.ts';
 import { untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
-import { withProgress } from '../print/progress.ts';
+import { startProgress } from '../print/progress.ts';
 
 /** Diagnoses a failed run and shows the progress. The first Ctrl-C keeps what was found so far. */
 export async function diagnoseRun(
@@ -12,8 +13,10 @@ export async function diagnoseRun(
 	options?: DiagnoseOptions,
 ): Promise<Diagnosis | undefined> {
 	if (run.verdict.valid !== false) return undefined;
-	const { result } = await withProgress(output, 'The run has failed. Repeating it to find the cause.', () =>
-		untilInterrupted(output.note, (signal) => diagnose(run, { registry, versions, signal }, options), 'the diagnosis'),
-	);
+	const startedAt = performance.now();
+	const elapsed = (): string => formatDuration((performance.now() - startedAt) * 1e6, 1);
+	const progress = startProgress(output, () => `the run has failed: looking for the cause for ${elapsed()}`);
+	const task = (signal: AbortSignal) => diagnose(run, { registry, versions, signal }, options);
+	const { result } = await untilInterrupted(output.note, task, 'the diagnosis').finally(() => progress.stop());
 	return result;
 }

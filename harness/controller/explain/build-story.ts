@@ -73,12 +73,12 @@ function withExpected(decisive: Decisive, anomaly: Anomaly, history: History): D
 
 /** Faults between the decisive operations are decisive too, because they separate them. */
 function faultSteps(source: StorySource, decisive: Decisive, replies: Replies): WeighedStep[] {
-	const { faults, nodes } = source;
+	const { faults } = source;
 	const involved = [...decisive.values()].flatMap((operation) => replies.to(operation)?.node ?? []);
 	const since = Math.min(...[...decisive.values()].map(({ invokedAt }) => invokedAt));
 	const separating = new Set(separatingFaults(source, involved, [since, Number.POSITIVE_INFINITY]));
 	return faults.map((event) => ({
-		step: faultStep(event, nodes),
+		step: faultStep(event, source),
 		weight: separating.has(event) || (event.type === 'inject' && isAimed(event.fault)) ? 'decides' : 'explains',
 	}));
 }

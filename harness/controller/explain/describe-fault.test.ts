@@ -167,7 +167,7 @@ const told: readonly (readonly [Fault, string, string])[] = [
 	],
 	[
 		{ kind: 'connection-http-error', nodes, probability: 0.1, status: 429 },
-		'for the next request from or to n1, and 10% of the later ones, the request is refused with status 429',
+		'for the next request to an external node, and 10% of the later ones, the request is refused with status 429',
 		'later requests from and to n1 pass again',
 	],
 	[{ kind: 'client-crash', share: 0.25 }, '25% of the clients crash during an operation', 'clients stop crashing'],

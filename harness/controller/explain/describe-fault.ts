@@ -2,6 +2,7 @@ import { describeLinks } from '../../model/fault/describe-links.ts';
 import { describeStrike } from '../../model/fault/describe-strike.ts';
 import {
 	type Conduct,
+	type ConnectionFault,
 	type Distribution,
 	describeAction,
 	type Fault,
@@ -52,7 +53,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'connection-split':
 		case 'connection-http-error':
 			if (isAimed(fault)) return describeStrike(fault);
-			return `for the next request from or to ${listOf(fault.nodes)}, and ${percentOf(fault.probability)} of the later ones, ${describeAction(fault)}`;
+			return `for the next request ${describeEnds(fault)}, and ${percentOf(fault.probability)} of the later ones, ${describeAction(fault)}`;
 		case 'crash':
 			return isAimed(fault)
 				? describeStrike(fault)
@@ -176,6 +177,10 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'client-crash':
 			return 'clients stop crashing';
 	}
+}
+
+function describeEnds({ kind, nodes }: ConnectionFault): string {
+	return kind === 'connection-http-error' ? 'to an external node' : `from or to ${listOf(nodes)}`;
 }
 
 function describeUnsynced({ nodes, unsynced }: Extract<Fault, { readonly kind: 'crash' }>): string {

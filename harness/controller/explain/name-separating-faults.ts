@@ -21,13 +21,13 @@ export function nameSeparatingFaults(checkers: Verdict['checkers'], source: Stor
 }
 
 function withFaults(anomaly: Anomaly, source: StorySource): Anomaly {
-	const { nodes, history } = source;
+	const { history } = source;
 	const pair = anomaly.story === undefined ? pairOf(anomaly) : undefined;
 	if (pair === undefined) return anomaly;
 	const operations = pair.map((invoked) => history.operation(invoked));
 	const kinds = lastOfEachKind(faultsBetween(operations, anomaly, source));
 	if (kinds.length === 0) return anomaly;
-	const steps = kinds.map(({ last, earlier }) => ({ ...faultStep(last, nodes), earlier }));
+	const steps = kinds.map(({ last, earlier }) => ({ ...faultStep(last, source), earlier }));
 	if (anomaly.cycle !== undefined) {
 		const story = steps.toSorted((a, b) => a.time - b.time).map(({ earlier: _, ...step }) => step);
 		return { ...anomaly, story };
@@ -71,7 +71,7 @@ function lastOfEachKind(events: readonly FaultEvent[]): readonly FaultGroup[] {
 	for (const event of events) {
 		if (event.type !== 'inject') continue;
 		const { fault } = event;
-		const kind = `${fault.kind} ${'nodes' in fault ? fault.nodes.toSorted() : ''}`;
+		const kind = `${fault.kind} ${'status' in fault ? fault.status : ''} ${'nodes' in fault ? fault.nodes.toSorted() : ''}`;
 		kinds.set(kind, { last: event, earlier: (kinds.get(kind)?.earlier ?? -1) + 1 });
 	}
 	const rank = ({ last }: FaultGroup): number => Number(!losesState.test(last.fault.kind));

@@ -1,4 +1,6 @@
 import { type FaultEvent, familyOf, type NodeId, type StoryStep } from '../../model/index.ts';
+import { listOf } from '../../model/support/words.ts';
+import { stopGraceMs } from '../../runtimes/support.ts';
 import { describeFault } from './describe-fault.ts';
 import type { StorySource } from './story-source.ts';
 
@@ -12,6 +14,9 @@ const harmless: ReadonlySet<string> = new Set([
 	'connection-split',
 	'disk-slow',
 ]);
+
+/** Faults that keep nodes down until they are healed. */
+const stopping: ReadonlySet<string> = new Set(['crash', 'stop', 'new-address']);
 
 /**
  * The faults that separate two operations: what stopped, isolated or damaged these nodes in this time, or had begun
@@ -47,8 +52,28 @@ function concerns({ fault }: FaultEvent, involved: ReadonlySet<NodeId>): boolean
 }
 
 /** The start or end of a fault as a step of a story. */
-export function faultStep(event: FaultEvent, nodes: readonly NodeId[]): StoryStep {
-	const { time, fault } = event;
-	const subject = 'nodes' in fault ? [...fault.nodes] : null;
-	return { time, kind: 'fault', subject, text: describeFault(event, nodes) };
+export function faultStep(event: FaultEvent, { nodes, faults }: Pick<StorySource, 'nodes' | 'faults'>): StoryStep {
+	const { time, type, fault, orderedAt = time } = event;
+	const step = { time, kind: 'fault', subject: 'nodes' in fault ? [...fault.nodes] : null } as const;
+	const text = describeFault(event, nodes);
+	if (!stopping.has(fault.kind) || !('nodes' in fault)) return { ...step, text };
+	if (type === 'heal') {
+		const held = heldDown(event, faults).filter((node) => fault.nodes.includes(node));
+		const freed = fault.nodes.filter((node) => !held.includes(node));
+		if (held.length === 0) return { ...step, text };
+		const stays = `another fault keeps ${listOf(held)} down`;
+		if (freed.length === 0) return { ...step, text: `the \`${fault.kind}\` ends, but ${stays}` };
+		return { ...step, text: `${describeFault({ ...event, fault: { ...fault, nodes: freed } }, nodes)}, but ${stays}` };
+	}
+	if (fault.kind === 'crash') return { ...step, text };
+	// A shutdown is recorded when it is complete.
+	const kill = time - orderedAt >= stopGraceMs * 1e6 ? `, and SIGKILL after ${stopGraceMs / 1000} s` : '';
+	return { ...step, time: orderedAt, text: `${text} (SIGTERM${kill})` };
+}
+
+/** The nodes that other faults keep down when this one is healed. */
+function heldDown({ id, time }: FaultEvent, faults: readonly FaultEvent[]): readonly NodeId[] {
+	const over = new Set(faults.filter((one) => one.type === 'heal' && one.time <= time).map((one) => one.id));
+	const active = faults.filter((one) => one.type === 'inject' && one.id !== id && one.time <= time && !over.has(one.id));
+	return [...new Set(active.flatMap(({ fault }) => (stopping.has(fault.kind) && 'nodes' in fault ? fault.nodes : [])))];
 }

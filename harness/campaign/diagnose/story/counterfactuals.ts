@@ -6,7 +6,7 @@ import { RunObjects } from '../../shrink/trials/objects.ts';
 import { type Failure, failuresIn, judgeReduced, trialEnvironment } from '../../shrink/trials/trials.ts';
 import type { Investigation } from '../investigation.ts';
 import { eventsOf, type FaultPeriod } from './fault-periods.ts';
-import { endOf, type Proof, proofOf } from './proof.ts';
+import { endOf, heldUpBy, type Proof, proofOf } from './proof.ts';
 
 /**
  * Which operations a repetition has: those around the operations of the proof, all until the wrong answer, or all. The
@@ -45,7 +45,7 @@ export class Counterfactuals {
 	async fails(extent: Extent, faults: readonly FaultPeriod[]): Promise<boolean> {
 		const { run, kind } = this.#investigation;
 		const scenario = { faults: recordScenario({ ...run, faults: eventsOf(faults) }).faults };
-		const candidate = normalize(withScenario(this.#within(extent), scenario));
+		const candidate = normalize(withScenario(this.#within(extent, faults), scenario));
 		const key = JSON.stringify(candidate.scenario);
 		if (!this.#results.has(key)) {
 			this.#environment.signal?.throwIfAborted();
@@ -59,9 +59,10 @@ export class Counterfactuals {
 		return this.#results.get(key)!;
 	}
 
-	#within(extent: Extent): Candidate {
+	#within(extent: Extent, faults: readonly FaultPeriod[]): Candidate {
 		const { anomaly, run } = this.#investigation;
-		const { operations: named, retried, wrong, to } = this.#proof;
+		const { operations: named, wrong, to } = this.#proof;
+		const retried = heldUpBy(faults, this.#proof, run.history);
 		if (extent === 'all' || wrong === undefined) return this.#whole;
 		const { scenario, recoveryMs } = this.#whole;
 		const isNear = (ms: number): boolean =>

@@ -1,13 +1,17 @@
 import { faultStep } from '../../../controller/explain/separating-faults.ts';
 import {
 	type DiagnosisStep,
+	type Fault,
 	type FaultKind,
-	type History,
+	describeAction,
 	isAimed,
-	type NodeId,
+	nodesOf,
+	type RunRecord,
 	type TracedCall,
 } from '../../../model/index.ts';
 import { countOf } from '../../../model/support/words.ts';
+import type { RequestHit } from '../../../runtimes/place-observer.ts';
+import { forDisplay } from '../../../wire/redact.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import { endOf, type Proof } from './proof.ts';
 
@@ -21,29 +25,63 @@ const errorsOf: Partial<Record<FaultKind, readonly string[]>> = {
 
 /** The end of these faults changes nothing by itself. */
 const endsQuietly = /^(?:connection|syscall|client|burst|disk-(?!lost-sync))/;
-/** The maximum number of failed calls of one fault. */
+/** The maximum number of failed calls or requests of one fault. */
 const callsMax = 3;
 
 export interface FaultContext {
 	readonly proof: Proof;
-	readonly history: History;
-	readonly nodes: readonly NodeId[];
+	readonly run: RunRecord;
+	readonly hits: readonly RequestHit[];
 	readonly calls: readonly TracedCall[];
 }
 
-/** The start of a fault, the syscalls that it made fail, and its end. */
+/** The start of a fault, the syscalls and requests that it made fail, and its end. */
 export function faultSteps(period: FaultPeriod, context: FaultContext): readonly DiagnosisStep[] {
 	const { inject, heal } = period;
-	const { nodes, proof } = context;
-	const failed = failedCallSteps(period, context);
-	const isOneCall = inject.fault.kind === 'syscall-error' && failed.length > 0;
+	const { run, proof } = context;
+	const source = { nodes: nodesOf(run.options), faults: run.faults };
+	const [failed, hit] = [failedCallSteps(period, context), hitSteps(period, context)];
+	const isToldByEffect = hit.length > 0 || (inject.fault.kind === 'syscall-error' && failed.length > 0);
 	const showsEnd = heal !== undefined && heal.time <= proof.to && !endsQuietly.test(heal.fault.kind);
-	return [...(isOneCall ? [] : [faultStep(inject, nodes)]), ...failed, ...(showsEnd ? [faultStep(heal, nodes)] : [])];
+	return [
+		...(isToldByEffect ? [] : [faultStep(inject, source)]),
+		...failed,
+		...hit,
+		...(showsEnd ? [faultStep(heal, source)] : []),
+	];
+}
+
+/** The requests that a fault of connections has hit at random. Those that belong to the missed change come first. */
+function hitSteps({ inject, to }: FaultPeriod, { proof, run, hits }: FaultContext): readonly DiagnosisStep[] {
+	const { change } = proof;
+	const own = hits.filter(
+		({ time, fault }) => !isAimed(fault) && isSameFault(fault, inject.fault) && time >= inject.time && time <= Math.min(to, proof.to),
+	);
+	const ofChange = own.filter(({ time, from, request }) => {
+		if (change === undefined || time < change.invokedAt) return false;
+		if (from === `c${change.process}`) return time <= endOf(change, run.history);
+		return request?.split(/\W/).includes(String(change.input)) === true;
+	});
+	const shown = ofChange.length > 0 ? ofChange : own;
+	return shown.slice(0, callsMax).map(({ time, fault, from, to, request }, i) => {
+		const what = request === undefined ? 'a request' : `\`${forDisplay(request)}\``;
+		const text = `${from.replace(/^c(?=\d+$)/, 'client ')} sends ${what} to ${to}, and ${describeAction(fault)}`;
+		return { time, kind: 'fault', subject: from, text: text + othersAfter(i, shown.length, 'later request') };
+	});
+}
+
+function isSameFault(a: Fault, b: Fault): boolean {
+	return JSON.stringify(a) === JSON.stringify(b);
+}
+
+/** ` (also 7 later calls)`, after the last one that is shown. */
+function othersAfter(index: number, count: number, what: string): string {
+	return index === callsMax - 1 && count > callsMax ? ` (also ${countOf(count - callsMax, what)})` : '';
 }
 
 function failedCallSteps(
 	{ inject, to }: FaultPeriod,
-	{ proof, history, calls }: FaultContext,
+	{ proof, run: { history }, calls }: FaultContext,
 ): readonly DiagnosisStep[] {
 	const { fault, time: from } = inject;
 	const errors = errorsOf[fault.kind];
@@ -57,9 +95,9 @@ function failedCallSteps(
 	const { change } = proof;
 	const ofChange = failed.filter(({ time }) => change && time >= change.invokedAt && time <= endOf(change, history));
 	// A failure in another operation can matter only if the change had none itself.
-	const [shown, hidden] = ofChange.length > 0 && !isAimed(fault) ? [ofChange, 0] : [failed, failed.length - callsMax];
+	const shown = ofChange.length > 0 && !isAimed(fault) ? ofChange : failed;
 	return shown.slice(0, callsMax).map((call, i) => {
-		const others = hidden > 0 && i === callsMax - 1 ? `, and ${countOf(hidden, 'later call')} too` : '';
+		const others = othersAfter(i, shown.length, 'later call');
 		const { time, node, frames } = call;
 		return { time, kind: 'fault', subject: node, text: describeFailure(call) + others, ...(frames && { frames }) };
 	});

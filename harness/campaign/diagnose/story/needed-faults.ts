@@ -59,8 +59,9 @@ interface Search {
 }
 
 async function reduce(all: readonly FaultPeriod[], search: Search, runs: Counterfactuals): Promise<NeededFaults> {
+	const suspects = search.best;
 	const starts = [
-		['near', search.best],
+		['near', suspects],
 		['near', all],
 		['until', all],
 		['all', all],
@@ -72,10 +73,11 @@ async function reduce(all: readonly FaultPeriod[], search: Search, runs: Counter
 			return isEnough;
 		};
 		if (!(await fails(faults))) continue;
-		const needed = (await fails([])) ? [] : await minimize(faults, fails);
-		return needed.length > 0
-			? exactly(needed)
-			: { ...exactly([]), gaps: ['Such an anomaly also occurs without any fault.'] };
+		if (!(await runs.fails(extent, []))) return exactly(await minimize(faults, fails));
+		// Some workloads fail merely because operations are missing.
+		if (extent !== 'near' || (await runs.fails('until', [])))
+			return { ...exactly([]), gaps: ['Such an anomaly also occurs without any fault.'] };
+		Object.assign(search, { best: suspects, isEnough: false });
 	}
 	return roughly(search.best, 'These faults are only suspected: the anomaly did not recur when they were repeated.');
 }

@@ -11,8 +11,8 @@ import {
 import { countOf, formatDuration } from '../../../model/support/words.ts';
 import { endOf, isChange } from './proof.ts';
 
-/** A longer result says nothing at a glance. In characters. */
-const resultMax = 100;
+/** A longer argument or result says nothing at a glance. In characters. */
+const [argumentMax, resultMax] = [20, 100];
 
 /** Describes the operations of an anomaly as steps. */
 export class OperationSteps {
@@ -38,7 +38,7 @@ export class OperationSteps {
 		}
 		const { time, node } = this.#answerTo(operation);
 		if (!isChange(operation)) return [step(time, this.#describe(operation, node))];
-		const answer = `${node ?? 'the system'} acknowledges the ${f} of client ${process}${resultOf(operation)}`;
+		const answer = `${node ?? 'the system'} acknowledges client ${process}'s ${f}${argumentOf(operation)}${resultOf(operation)}`;
 		return [step(invokedAt, describeRequest(operation)), step(time, answer)];
 	}
 
@@ -70,6 +70,12 @@ export class OperationSteps {
 			return `client ${process} reads the effects of ${formatValue(id)}: ${effects.join(', ') || 'none'}`;
 		return describeOperation(operation, node);
 	}
+}
+
+/** ` of 41`, unless the argument is long. */
+function argumentOf({ input }: Operation): string {
+	const text = formatValue(input);
+	return typeof input === 'object' || text.length > argumentMax ? '' : ` of ${text}`;
 }
 
 function resultOf({ input, output, f }: Operation): string {

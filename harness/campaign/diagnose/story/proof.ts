@@ -1,5 +1,6 @@
 import { decisiveOperations } from '../../../controller/explain/decisive-operations.ts';
 import { type Anomaly, type History, learn, type Operation, wrongAnswerOf } from '../../../model/index.ts';
+import type { FaultPeriod } from './fault-periods.ts';
 
 /** The operations of an anomaly. Times are nanoseconds since the start of the run. */
 export interface Proof {
@@ -31,6 +32,12 @@ export function proofOf(anomaly: Anomaly, history: History): Proof {
 	const to = ends.length === 0 ? Number.POSITIVE_INFINITY : Math.max(...ends);
 	const isMissed = missed !== undefined || /^lost-(?:update|write)$/.test(kind ?? type);
 	return { operations, wrong, change, isMissed, retried: isTotal ? slowChangesBefore(wrong, history) : [], to };
+}
+
+/** The changes that may have been retried because of these faults. Without faults, all that may have been retried. */
+export function heldUpBy(faults: readonly FaultPeriod[], { retried }: Proof, history: History): readonly Operation[] {
+	if (faults.length === 0) return retried;
+	return retried.filter((one) => faults.some(({ from, to }) => one.invokedAt <= to && endOf(one, history) >= from));
 }
 
 /** When the client got an answer, or gave up. */

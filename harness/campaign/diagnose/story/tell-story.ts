@@ -4,22 +4,21 @@ import {
 	type DiagnosisStep,
 	type History,
 	isSameJson,
-	nodesOf,
 	type Operation,
-	type TracedCall,
 	titledAnomaly,
 } from '../../../model/index.ts';
 import { withoutTime } from '../../../model/support/log-excerpt.ts';
 import { countOf } from '../../../model/support/words.ts';
 import type { Investigation } from '../investigation.ts';
+import type { TracedRun } from '../trace-calls.ts';
 import { type FaultPeriod, periodsOf } from './fault-periods.ts';
 import { faultSteps } from './fault-steps.ts';
 import type { NeededFaults } from './needed-faults.ts';
 import { OperationSteps } from './operation-steps.ts';
-import { endOf, isChange, type Proof, proofOf } from './proof.ts';
+import { endOf, heldUpBy, isChange, type Proof, proofOf } from './proof.ts';
 
-/** The maximum numbers of operations of the proof, of other operations, and of faults that may not be needed. */
-const [operationsMax, othersMax, suspectsMax] = [10, 3, 6];
+/** The maximum numbers of operations of the proof, of those that a fault held up, and of faults that may not be needed. */
+const [operationsMax, heldMax, suspectsMax] = [10, 3, 6];
 
 /** The anomaly's message, without the guesses that the steps replace. */
 export function headlineOf(anomaly: Anomaly): string {
@@ -29,18 +28,20 @@ export function headlineOf(anomaly: Anomaly): string {
 
 /** The operations of the proof, those that overlapped, the needed faults, and the syscalls that these made fail. */
 export function tellStory(
-	{ run: { history, options }, anomaly }: Investigation,
+	{ run, anomaly }: Investigation,
 	faults: NeededFaults,
-	calls: readonly TracedCall[],
+	{ calls, hits }: Pick<TracedRun, 'calls' | 'hits'> = { calls: [], hits: [] },
 ): Pick<Diagnosis, 'steps' | 'gaps'> {
+	const { history } = run;
 	const proof = proofOf(anomaly, history);
 	const all = periodsOf(faults.events);
 	const periods = faults.isExact ? all : all.slice(0, suspectsMax);
-	const shown = [...proof.operations.slice(-operationsMax), ...otherOperations(proof, periods, history)];
+	const held = heldUpBy(periods, proof, history);
+	const shown = [...proof.operations.slice(-operationsMax), ...held.slice(0, heldMax), ...rivalOf(proof, periods, history)];
 	const operations = new OperationSteps(anomaly, history, calls);
 	const steps = [
 		...shown.flatMap((one) => (one === proof.wrong ? operations.ofWrong(one) : operations.of(one))),
-		...periods.flatMap((period) => faultSteps(period, { proof, history, calls, nodes: nodesOf(options) })),
+		...periods.flatMap((period) => faultSteps(period, { proof, run, calls, hits })),
 		...(anomaly.story ?? []).filter(({ kind }) => kind === 'state').filter(isAboutRole),
 		...nodeFailureStep(anomaly),
 	];
@@ -48,28 +49,23 @@ export function tellStory(
 		...faults.gaps,
 		...leftOut(all.length - periods.length, 'later fault'),
 		...leftOut(proof.operations.length - operationsMax, 'earlier operation'),
+		...leftOut(held.length - heldMax, 'other slow or unanswered operation'),
 	];
 	return { steps, gaps };
 }
 
-/** Changes that the checker does not name: those that a fault has held up, or those that raced with the missed one. */
-function otherOperations(proof: Proof, faults: readonly FaultPeriod[], history: History): readonly Operation[] {
-	const { change, retried, operations, wrong } = proof;
-	const isDuring = (one: Operation, from: number, to: number) => one.invokedAt <= to && endOf(one, history) >= from;
-	const held = retried.filter((one) => faults.length === 0 || faults.some(({ from, to }) => isDuring(one, from, to)));
+/** The change that raced with the missed one, if the checker names none, and no fault explains the loss. */
+function rivalOf(proof: Proof, faults: readonly FaultPeriod[], history: History): readonly Operation[] {
+	const { change, operations, isMissed } = proof;
 	const explainsLoss = faults.some(({ inject }) => /^(?:crash|disk|stop|syscall)/.test(inject.fault.kind));
-	if (change === undefined || explainsLoss || operations.filter(isChange).length > 1) return held.slice(0, othersMax);
-	const racing = [...history.operations()].filter(
-		(other) =>
-			isChange(other) &&
-			other.invoked !== change.invoked &&
-			other.invoked !== wrong?.invoked &&
-			isSameJson(other.key, change.key) &&
-			isDuring(other, change.invokedAt, endOf(change, history)),
-	);
+	if (change === undefined || !isMissed || explainsLoss || operations.filter(isChange).length > 1) return [];
+	const racing = [...history.operations()]
+		.filter((other) => isChange(other) && other.invoked !== change.invoked && isSameJson(other.key, change.key))
+		.filter((other) => other.invoked < change.completed && endOf(other, history) >= change.invokedAt)
+		.sort((a, b) => endOf(a, history) - endOf(b, history));
 	// The change that ends next may have overwritten it.
-	const distanceOf = (other: Operation): number => Math.abs(endOf(other, history) - endOf(change, history));
-	return proof.isMissed ? racing.sort((a, b) => distanceOf(a) - distanceOf(b)).slice(0, othersMax) : [];
+	const rival = racing.find((other) => endOf(other, history) > change.completedAt) ?? racing.at(-1);
+	return rival === undefined ? [] : [rival];
 }
 
 /** The story of the verdict has the changes of leaders. What it says about files is a guess. */

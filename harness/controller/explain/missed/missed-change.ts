@@ -108,7 +108,7 @@ export class MissedChange {
 		const faults = this.#relevantFaults(Math.min(since, ...leaders.map(({ time }) => time)), until);
 		const [separating, harmless] = [true, false].map((isWanted) =>
 			chooseFaults(faults.filter((event) => separates(event) === isWanted)).map((event) =>
-				faultStep(event, this.#source.nodes),
+				faultStep(event, this.#source),
 			),
 		) as [StoryStep[], StoryStep[]];
 		const losses = this.#whereabouts.losses.map((loss): StoryStep => {

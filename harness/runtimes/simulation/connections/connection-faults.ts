@@ -7,6 +7,7 @@ import type {
 	NodeId,
 	Random,
 } from '../../../model/index.ts';
+import type { RequestHit } from '../../place-observer.ts';
 import { isPacket, type Packet } from '../os/network/packet.ts';
 import type { OutgoingRequest, SentBytes } from '../os/program-places.ts';
 import { Flow, type InsertPacket } from './flow.ts';
@@ -17,6 +18,7 @@ export interface ConnectionFaultsEnvironment {
 	readonly externalNodes: readonly NodeId[];
 	readonly random: Random;
 	readonly insert: InsertPacket;
+	onHit?(hit: Omit<RequestHit, 'time'>): void;
 }
 
 interface Tracked {
@@ -154,7 +156,10 @@ export class ConnectionFaults {
 	}
 
 	#treat(flow: Flow, fault: ConnectionFault, request: Packet): void {
+		let isReported = false;
 		const hit = (next?: Treatment): void => {
+			if (!isReported) this.#environment.onHit?.(hitOf(flow, fault, request));
+			isReported = true;
 			this.#hasHit.set(fault.kind, true);
 			if (next === undefined) this.#treated.delete(flow);
 			else this.#treated.set(flow, { fault, treatment: next, ...(next.isHalfOpen && { watch: new ServiceWatch() }) });
@@ -177,4 +182,9 @@ export class ConnectionFaults {
 		this.#treated.delete(flow);
 		treatment.release();
 	}
+}
+
+function hitOf({ client, server }: Flow, fault: ConnectionFault, { text, base64 = '' }: Packet): Omit<RequestHit, 'time'> {
+	const request = httpRequestLine.exec(text ?? atob(base64))?.[0].replace(/ HTTP\/1\.$/, '');
+	return { fault, from: client.machine, to: server.machine, request };
 }
