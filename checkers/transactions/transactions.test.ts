@@ -177,6 +177,12 @@ describe('transactions', () => {
 		expect((await check(back, { level: 'causal' })).valid).toBe(false);
 	});
 
+	it('does not call a missed own write a read skew', async () => {
+		const history = inTurn({ steps: [append('x', 1)], process: 7 }, { steps: [read('x', [])], process: 7 });
+		const { anomalies } = await check(history, { level: 'strong-session-serializable' });
+		expect(anomalies[0]?.message).toMatch(/^Missed own write: /);
+	});
+
 	it('accepts aliases, and says where their meaning differs', async () => {
 		const history = inTurn([append('x', 1)], [read('x', [1])]);
 		expect(await check(history, { level: 'PL-SI' })).toMatchObject({ valid: true });

@@ -110,6 +110,8 @@ describe('the description of a violation', () => {
 			message:
 				'Stale read: client 1 read 1, but the counter was 2 at least: 2 additions had been acknowledged before the read began.',
 		});
+		expect(diagnosisOf(3)?.kind).toBe('doubled-effect');
+		expect(diagnosisOf(100)?.kind).toBe('invented-value');
 		// The last read is stale too, but an earlier read was not.
 		expect(diagnosisOf(1, 2, add, 2)?.kind).toBe('stale-read');
 	});

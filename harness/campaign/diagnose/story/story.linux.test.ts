@@ -1,0 +1,67 @@
+import { describe, expect, it } from 'vitest';
+import { registry } from '../../../../registry.ts';
+import { resolveOptions } from '../../../controller/prepare/resolve-options.ts';
+import { runTest } from '../../../controller/run-test.ts';
+import { lacksLogStore, useLogStore } from '../../../controller/steps/fixtures/log-store.ts';
+import { versions } from '../../../controller/store/versions.ts';
+import type { Fault, RunRecord, Scenario } from '../../../model/index.ts';
+import { createRuntime } from '../../../runtimes/index.ts';
+import { diagnose } from '../diagnose.ts';
+import { findNeededFaults } from './needed-faults.ts';
+
+const nodes = ['n1'];
+const during = (atMs: number, fault: Fault) => ({ atMs, untilMs: atMs + 40, fault });
+const put = (atMs: number, value: string) => ({ atMs, client: 0, f: 'put', key: 'a', value });
+const get = (atMs: number) => ({ atMs, client: 0, f: 'get', key: 'a', value: null });
+
+/** Only the failed sync and the power failure lose `two`. */
+const scenario: Scenario = {
+	operations: [put(100, 'one'), put(520, 'two'), get(1200), get(1600)],
+	finalOperations: [],
+	faults: [
+		during(200, { kind: 'crash', nodes }),
+		during(500, { kind: 'disk-write-error', nodes, probability: 1 }),
+		during(600, { kind: 'pause', nodes }),
+		during(700, { kind: 'crash', nodes, unsynced: 'lost' }),
+		during(900, { kind: 'clock-step', nodes, offsetMs: 50 }),
+		during(1300, { kind: 'crash', nodes }),
+	],
+	endMs: 1700,
+};
+
+describe.skipIf(lacksLogStore())('the story of a diagnosis', { timeout: 120_000 }, () => {
+	const commandOf = useLogStore(new URL('../causes/fixtures/snapshot-store.c', import.meta.url));
+	const environment = { registry, runtime: createRuntime({ runtime: 'sim' }), versions };
+	let failed: Promise<RunRecord> | undefined;
+	const failedRun = (): Promise<RunRecord> => {
+		const options = resolveOptions({ system: commandOf('ignores-sync'), workload: 'store', nemeses: [] }, registry, () => '1');
+		failed ??= runTest({ ...options, scenario, timeMs: scenario.endMs }, environment);
+		return failed;
+	};
+
+	it('has the first wrong answer, the faults and the failed call that it needs, and no other fault', async () => {
+		const { steps, gaps } = (await diagnose(await failedRun(), environment))!;
+		const textsOf = (wanted: string) => steps.filter(({ kind }) => kind === wanted).map(({ text }) => text);
+		expect(textsOf('fault')).toEqual([
+			'100% of the syncs of n1 fail',
+			expect.stringMatching(/fdatasync of \S*journal fails with EIO/),
+			expect.stringMatching(/^n1 crashes and loses its unsynced writes/),
+			'n1 restarts',
+		]);
+		expect(steps.at(-1)).toMatchObject({ kind: 'anomaly', time: expect.closeTo(1.2e9, -8) });
+		expect(gaps.join()).not.toMatch(/faults/);
+	});
+
+	it('says so if time runs out before the needed faults are known', async () => {
+		const run = await failedRun();
+		const [checker, { anomalies }] = Object.entries(run.verdict.checkers).find(([, { valid }]) => valid === false)!;
+		const anomaly = anomalies[0]!;
+		const kind = { checker, type: anomaly.type, f: null };
+		const { signal } = new AbortController();
+		const investigation = { run, anomaly, kind, environment: { ...environment, signal }, directory: undefined };
+		expect(await findNeededFaults(investigation, { budgetMs: 0, needsAllFaults: false })).toMatchObject({
+			isExact: false,
+			gaps: [expect.stringMatching(/only suspected: the search for the needed ones ended early/)],
+		});
+	});
+});
