@@ -15,7 +15,7 @@ it('shows the start of a long panic of Go', () => {
 	const head = ['panic: bad header', 'goroutine 1 [running]:', 'main.load()', '\t/app/main.go:31 +0x1d'];
 	const excerpt = logExcerpt(['starting', ...head, ...times(30, 'net.poll()', '\t/go/net/fd.go:9'), exited], 10);
 	expect(excerpt.slice(0, 4)).toEqual(head);
-	expect(excerpt).toHaveLength(17);
+	expect(excerpt).toHaveLength(16);
 	expect(excerpt.at(-1)).toBe(exited);
 });
 

@@ -7,12 +7,13 @@ import { Counterfactuals } from './counterfactuals.ts';
 import { eventsOf, type FaultPeriod, periodsOf } from './fault-periods.ts';
 import { type Proof, proofOf } from './proof.ts';
 
-/** The faults that a story names. */
+/** The faults that an anomaly needs, or may need. */
 export interface NeededFaults {
 	/** Their injections and healings, in order. */
 	readonly events: readonly FaultEvent[];
-	/** Whether the anomaly occurs with only these faults, and goes away without any one of them. */
-	readonly isExact: boolean;
+	/** All of them, or the most suspected ones if the search has not ended. */
+	readonly shown: readonly FaultPeriod[];
+	/** Empty if the anomaly occurs with only these faults, and goes away without any one of them. */
 	readonly gaps: readonly string[];
 }
 
@@ -23,6 +24,8 @@ export interface FaultSearchOptions {
 	readonly needsAllFaults: boolean;
 }
 
+/** The maximum number of faults in a story that may not be needed. */
+const suspectsMax = 4;
 /** The recovery check has already shown that these anomalies need a fault. */
 const afterFaults: readonly string[] = ['failed-start'];
 
@@ -60,11 +63,13 @@ interface Search {
 
 async function reduce(all: readonly FaultPeriod[], search: Search, runs: Counterfactuals): Promise<NeededFaults> {
 	const suspects = search.best;
+	// The last faults of a list are removed first.
+	const ranked = [...suspects, ...all.filter((one) => !suspects.includes(one)).reverse()];
 	const starts = [
 		['near', suspects],
-		['near', all],
-		['until', all],
-		['all', all],
+		['near', ranked],
+		['until', ranked],
+		['all', ranked],
 	] as const;
 	for (const [extent, faults] of starts) {
 		const fails = async (kept: readonly FaultPeriod[]): Promise<boolean> => {
@@ -90,9 +95,9 @@ function suspectsOf(all: readonly FaultPeriod[], { operations, retried, wrong }:
 }
 
 function exactly(faults: readonly FaultPeriod[]): NeededFaults {
-	return { events: eventsOf(faults), isExact: true, gaps: [] };
+	return { events: eventsOf(faults), shown: faults, gaps: [] };
 }
 
 function roughly(faults: readonly FaultPeriod[], gap: string): NeededFaults {
-	return { events: eventsOf(faults), isExact: false, gaps: [gap] };
+	return { events: eventsOf(faults), shown: faults.slice(0, suspectsMax), gaps: [gap] };
 }

@@ -14,9 +14,9 @@ const during = (atMs: number, fault: Fault) => ({ atMs, untilMs: atMs + 40, faul
 const put = (atMs: number, value: string) => ({ atMs, client: 0, f: 'put', key: 'a', value });
 const get = (atMs: number) => ({ atMs, client: 0, f: 'get', key: 'a', value: null });
 
-/** Only the failed sync and the power failure lose `two`. */
+/** Only the failed sync and the power failure lose the second value. */
 const scenario: Scenario = {
-	operations: [put(100, 'one'), put(520, 'two'), get(1200), get(1600)],
+	operations: [put(100, 'v1-20'), put(520, 'v2-20'), get(1200), get(1600)],
 	finalOperations: [],
 	faults: [
 		during(200, { kind: 'crash', nodes }),
@@ -60,7 +60,6 @@ describe.skipIf(lacksLogStore())('the story of a diagnosis', { timeout: 120_000 
 		const { signal } = new AbortController();
 		const investigation = { run, anomaly, kind, environment: { ...environment, signal }, directory: undefined };
 		expect(await findNeededFaults(investigation, { budgetMs: 0, needsAllFaults: false })).toMatchObject({
-			isExact: false,
 			gaps: [expect.stringMatching(/only suspected: the search for the needed ones ended early/)],
 		});
 	});

@@ -17,8 +17,8 @@ import type { NeededFaults } from './needed-faults.ts';
 import { OperationSteps } from './operation-steps.ts';
 import { endOf, heldUpBy, isChange, type Proof, proofOf } from './proof.ts';
 
-/** The maximum numbers of operations of the proof, of those that a fault held up, and of faults that may not be needed. */
-const [operationsMax, heldMax, suspectsMax] = [10, 3, 6];
+/** The maximum numbers of operations of the proof, and of those that a fault held up. */
+const [operationsMax, heldMax] = [10, 3];
 
 /** The anomaly's message, without the guesses that the steps replace. */
 export function headlineOf(anomaly: Anomaly): string {
@@ -34,8 +34,7 @@ export function tellStory(
 ): Pick<Diagnosis, 'steps' | 'gaps'> {
 	const { history } = run;
 	const proof = proofOf(anomaly, history);
-	const all = periodsOf(faults.events);
-	const periods = faults.isExact ? all : all.slice(0, suspectsMax);
+	const periods = faults.shown;
 	const held = heldUpBy(periods, proof, history);
 	const shown = [...proof.operations.slice(-operationsMax), ...held.slice(0, heldMax), ...rivalOf(proof, periods, history)];
 	const operations = new OperationSteps(anomaly, history, calls);
@@ -47,7 +46,7 @@ export function tellStory(
 	];
 	const gaps = [
 		...faults.gaps,
-		...leftOut(all.length - periods.length, 'later fault'),
+		...leftOut(periodsOf(faults.events).length - periods.length, 'other fault'),
 		...leftOut(proof.operations.length - operationsMax, 'earlier operation'),
 		...leftOut(held.length - heldMax, 'other slow or unanswered operation'),
 	];
