@@ -81,11 +81,13 @@ export class Counterfactuals {
 		return withScenario(this.#whole, { operations, endMs: Math.min(scenario.endMs, to / 1e6 + settleMs) });
 	}
 
-	/** Another fault may cause an anomaly of the same kind for another change. */
+	/** Another fault may cause an anomaly of the same kind, so the two changes must have met the same faults. */
 	#isSame({ anomaly, record }: Failure): boolean {
 		const [change, other] = [this.#proof.change, proofOf(anomaly, record.history).change];
 		if (change === undefined || other === undefined) return true;
-		return Math.abs(change.invokedAt - other.invokedAt) <= closeNanos || isSameChange(change, other);
+		const [from, to] = [Math.min(change.invokedAt, other.invokedAt), Math.max(change.invokedAt, other.invokedAt)];
+		const isFaultBetween = this.#investigation.run.faults.some(({ time }) => time > from && time < to);
+		return !isFaultBetween || to - from <= closeNanos || isSameChange(change, other);
 	}
 }
 

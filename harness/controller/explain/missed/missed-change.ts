@@ -131,9 +131,9 @@ export class MissedChange {
 		const isTraced = atAcknowledgement !== undefined;
 		const author = this.#lacking ?? this.#narrator.nodeOf(this.#change);
 		const reader = this.#reader;
-		// Faults do not explain why a node did not use what it had.
-		if (isTraced && reader !== undefined && holders.includes(reader)) return [];
 		const { faults, backends = [] } = this.#source;
+		// Faults do not explain why a node did not use what it had, unless it only passed the change on.
+		if (isTraced && backends.length === 0 && reader !== undefined && holders.includes(reader)) return [];
 		return relevantFaults({ faults, backends, author, reader }, [since, until], isTraced);
 	}
 
