@@ -7,7 +7,13 @@ import {
 	type TracedCall,
 	type TracedStall,
 } from '../../model/index.ts';
-import type { PlaceObserver, PlaceVisit, StallVisit, SyscallResult, RequestHit } from '../../runtimes/place-observer.ts';
+import type {
+	PlaceObserver,
+	PlaceVisit,
+	RequestHit,
+	StallVisit,
+	SyscallResult,
+} from '../../runtimes/place-observer.ts';
 import { StackResolver } from '../../runtimes/simulation/linux/stacks/stack-resolver.ts';
 
 export interface TraceOptions {

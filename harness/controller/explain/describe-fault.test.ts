@@ -48,7 +48,11 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'n1 restarts and stays up',
 	],
 	[{ kind: 'pause', nodes }, 'n1 is paused', 'n1 resumes'],
-	[{ kind: 'clock-step', nodes, offsetMs: -70 }, 'the clock of n1 jumps by -70 ms', 'the clock of n1 jumps by 70 ms, to the correct time'],
+	[
+		{ kind: 'clock-step', nodes, offsetMs: -70 },
+		'the clock of n1 jumps by -70 ms',
+		'the clock of n1 jumps by 70 ms, to the correct time',
+	],
 	[
 		{ kind: 'clock-skew', nodes: ['n1', 'n3'], offsetsMs: [5, -9] },
 		'clocks jump: that of n1 by 5 ms, that of n3 by -9 ms',

@@ -74,6 +74,8 @@ export function faultStep(event: FaultEvent, { nodes, faults }: Pick<StorySource
 /** The nodes that other faults keep down when this one is healed. */
 function heldDown({ id, time }: FaultEvent, faults: readonly FaultEvent[]): readonly NodeId[] {
 	const over = new Set(faults.filter((one) => one.type === 'heal' && one.time <= time).map((one) => one.id));
-	const active = faults.filter((one) => one.type === 'inject' && one.id !== id && one.time <= time && !over.has(one.id));
+	const active = faults.filter(
+		(one) => one.type === 'inject' && one.id !== id && one.time <= time && !over.has(one.id),
+	);
 	return [...new Set(active.flatMap(({ fault }) => (stopping.has(fault.kind) && 'nodes' in fault ? fault.nodes : [])))];
 }

@@ -6,7 +6,12 @@ const times = (count: number, ...lines: readonly string[]): string[] => Array(co
 
 it("shows the program's own frame of a Python traceback, once", () => {
 	const own = ['Traceback (most recent call last):', '  File "/app/store.py", line 6, in load', '    json.load(file)'];
-	const runtime = times(9, '  File "/usr/lib/python3.11/json/decoder.py", line 337, in decode', '    scan()', '    ^^^^');
+	const runtime = times(
+		9,
+		'  File "/usr/lib/python3.11/json/decoder.py", line 337, in decode',
+		'    scan()',
+		'    ^^^^',
+	);
 	const log = times(3, ...own, ...runtime, 'ValueError: empty', exited).map((line) => `12.5 ms ${line}`);
 	expect(logExcerpt(log, 10)).toEqual([...own, 'ValueError: empty', exited].map((line) => `12.5 ms ${line}`));
 });

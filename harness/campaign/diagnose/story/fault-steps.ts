@@ -1,9 +1,9 @@
 import { faultStep } from '../../../controller/explain/separating-faults.ts';
 import {
 	type DiagnosisStep,
+	describeAction,
 	type Fault,
 	type FaultKind,
-	describeAction,
 	isAimed,
 	nodesOf,
 	type RunRecord,
@@ -55,7 +55,8 @@ export function faultSteps(period: FaultPeriod, context: FaultContext): readonly
 function hitSteps({ inject, to }: FaultPeriod, { proof, run, hits }: FaultContext): readonly DiagnosisStep[] {
 	const { change } = proof;
 	const own = hits.filter(
-		({ time, fault }) => !isAimed(fault) && isSameFault(fault, inject.fault) && time >= inject.time && time <= Math.min(to, proof.to),
+		({ time, fault }) =>
+			!isAimed(fault) && isSameFault(fault, inject.fault) && time >= inject.time && time <= Math.min(to, proof.to),
 	);
 	const ofChange = own.filter(({ time, from, request }) => {
 		if (change === undefined || time < change.invokedAt) return false;

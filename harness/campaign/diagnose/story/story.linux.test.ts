@@ -34,7 +34,11 @@ describe.skipIf(lacksLogStore())('the story of a diagnosis', { timeout: 120_000 
 	const environment = { registry, runtime: createRuntime({ runtime: 'sim' }), versions };
 	let failed: Promise<RunRecord> | undefined;
 	const failedRun = (): Promise<RunRecord> => {
-		const options = resolveOptions({ system: commandOf('ignores-sync'), workload: 'store', nemeses: [] }, registry, () => '1');
+		const options = resolveOptions(
+			{ system: commandOf('ignores-sync'), workload: 'store', nemeses: [] },
+			registry,
+			() => '1',
+		);
 		failed ??= runTest({ ...options, scenario, timeMs: scenario.endMs }, environment);
 		return failed;
 	};

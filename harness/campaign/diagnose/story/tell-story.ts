@@ -36,7 +36,11 @@ export function tellStory(
 	const proof = proofOf(anomaly, history);
 	const periods = faults.shown;
 	const held = heldUpBy(periods, proof, history);
-	const shown = [...proof.operations.slice(-operationsMax), ...held.slice(0, heldMax), ...rivalOf(proof, periods, history)];
+	const shown = [
+		...proof.operations.slice(-operationsMax),
+		...held.slice(0, heldMax),
+		...rivalOf(proof, periods, history),
+	];
 	const operations = new OperationSteps(anomaly, history, calls);
 	const steps = [
 		...shown.flatMap((one) => (one === proof.wrong ? operations.ofWrong(one) : operations.of(one))),

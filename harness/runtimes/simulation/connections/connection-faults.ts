@@ -184,7 +184,11 @@ export class ConnectionFaults {
 	}
 }
 
-function hitOf({ client, server }: Flow, fault: ConnectionFault, { text, base64 = '' }: Packet): Omit<RequestHit, 'time'> {
+function hitOf(
+	{ client, server }: Flow,
+	fault: ConnectionFault,
+	{ text, base64 = '' }: Packet,
+): Omit<RequestHit, 'time'> {
 	const request = httpRequestLine.exec(text ?? atob(base64))?.[0].replace(/ HTTP\/1\.$/, '');
 	return { fault, from: client.machine, to: server.machine, request };
 }
