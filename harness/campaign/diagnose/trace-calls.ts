@@ -21,7 +21,7 @@ export interface TraceOptions {
 	readonly observer?: { visit(visit: PlaceVisit, index: number): void };
 	/** Also sees the starts, input, output and exits of the programs. Nothing that it sees is masked. */
 	readonly recorder?: PlaceObserver | undefined;
-	/** Whether the stack of a call is taken, which costs about 0.2 ms. Default: for all calls except reads before the run. */
+	/** Whether the stack of a call is taken, which costs about 0.6 ms. Default: for all calls except reads before the run. */
 	readonly wantsStack?: (call: TracedCall) => boolean;
 }
 
