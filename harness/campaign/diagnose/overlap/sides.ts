@@ -81,11 +81,11 @@ function fileSteps(calls: readonly TracedCall[]): readonly OverlapStep[] {
 	for (const call of calls) {
 		if (verbs[call.call] === undefined || call.path === undefined || call.error !== undefined) continue;
 		const last = groups.at(-1);
-		if (last !== undefined && describeStack(last[0]!.frames, 4) === describeStack(call.frames, 4)) last.push(call);
+		if (last !== undefined && codeOf(last[0]!) === codeOf(call)) last.push(call);
 		else groups.push([call]);
 	}
 	return groups.map((group) => {
-		const { time, frames } = group[0]!;
+		const [{ time }, { frames }] = [group[0]!, group.at(-1)!];
 		const paths = [...new Set(group.map(({ path }) => path))];
 		const parts = paths.map((path) => {
 			const done = group.filter((call) => call.path === path).map(({ call }) => verbs[call]!);
@@ -93,6 +93,12 @@ function fileSteps(calls: readonly TracedCall[]): readonly OverlapStep[] {
 		});
 		return { time, text: parts.join(', '), ...(frames && { frames }) };
 	});
+}
+
+/** Reads from one function belong together, whatever their lines. */
+function codeOf({ call, frames }: TracedCall): string | undefined {
+	const stack = describeStack(frames, 4);
+	return call === 'read' ? stack?.replace(/:\d+/, '') : stack;
 }
 
 /** A stall matters only if it is known where the thread stood. */
