@@ -56,8 +56,9 @@ export function collectDiagnosis(run: RunRecord): DiagnosisData | null {
 	};
 }
 
+/** The label has the callers too, because the innermost function is often a helper. */
 function stackOf(frames: readonly SourceFrame[] = []): StackData | null {
-	const label = describeStack(frames);
+	const label = describeStack(frames, 3);
 	if (label === undefined) return null;
 	// The frames of libraries may be many, and must not displace those of the program.
 	const start = Math.max(0, frames.findIndex(({ origin }) => origin === undefined) - framesMax / 4);

@@ -13,37 +13,34 @@ const [rowsMax, textMax, resultMax] = [24, 200, 90];
 /** Formats two transactions or requests in two columns, with time going down. `*` marks the decisive steps. */
 export function sideBySide(overlap: Overlap, chalk: ChalkInstance, width: number): string[] {
 	const column = Math.max(20, Math.floor((width - timeWidth - 2) / 2));
-	const line = (time: string, side: number, text: string, paint = (one: string): string => one): string =>
-		`${time.padStart(timeWidth - 2)}  ${side === 0 ? paint(text) + ' '.repeat(Math.max(0, column - text.length)) : ' '.repeat(column)}│ ${side === 0 ? '' : paint(text)}`.trimEnd();
-	const linesOf = ({ time, side, text, result, isDecisive, frames }: OverlapRow): string[] => {
-		const whole = shorten(text, textMax) + (result === undefined ? '' : ` → ${shorten(result, resultMax)}`);
-		const stack = stackLabel(frames, 3);
-		return [
-			...linesIn(whole, column - 3).map((part, i) =>
-				line(
-					i === 0 ? formatMoment(time) : '',
-					side,
-					`${isDecisive && i === 0 ? '*' : ' '} ${part}`,
-					isDecisive && chalk.bold,
-				),
-			),
-			...(stack === '' ? [] : linesIn(stack, column - 5).map((part) => line('', side, `    ${part}`, chalk.cyan))),
-		];
-	};
 	const rows = overlapRows(overlap);
 	const shown = essentialRows(rows);
 	const [left, right] = overlap.sides.map(({ title }) => `  ${shorten(escapeControl(title), column - 3)}`);
 	return [
 		...wrap(escapeControl(overlap.summary), width),
 		chalk.dim(`${' '.repeat(timeWidth)}${left?.padEnd(column)}│ ${right}`),
-		...shown.flatMap(linesOf),
+		...shown.flatMap((row) => rowLines(row, chalk, column)),
 		...(shown.length < rows.length ? [chalk.dim(`  The report shows all ${rows.length} steps.`)] : []),
 	];
 }
 
-/** Wraps a text, and also breaks words that are longer than a line. */
+/** Each frame of the stack has its own line. */
+function rowLines({ time, side, text, result, isDecisive, frames }: OverlapRow, chalk: ChalkInstance, column: number): string[] {
+	const whole = shorten(text, textMax) + (result === undefined ? '' : ` → ${shorten(result, resultMax)}`);
+	const textLines = linesIn(whole, column - 3).map((part, i) => `${isDecisive && i === 0 ? '*' : ' '} ${part}`);
+	const stack = stackLabel(frames, 3);
+	const frameLines = stack === '' ? [] : stack.split(/ (?=←)/).flatMap((frame) => linesIn(frame, column - 5));
+	return [...textLines, ...frameLines.map((part) => `    ${part}`)].map((cell, i) => {
+		const painted = i >= textLines.length ? chalk.cyan(cell) : isDecisive ? chalk.bold(cell) : cell;
+		const cells = side === 0 ? `${painted}${' '.repeat(Math.max(0, column - cell.length))}│` : `${' '.repeat(column)}│ ${painted}`;
+		return `${(i === 0 ? formatMoment(time) : '').padStart(timeWidth - 2)}  ${cells}`;
+	});
+}
+
+/** Wraps a text. A word that is longer than a line is broken, after a comma if it has one. */
 function linesIn(text: string, width: number): string[] {
-	return wrap(escapeControl(text), width).flatMap((line) => line.match(new RegExp(`.{1,${width}}`, 'gu')) ?? []);
+	const piece = new RegExp(`.{1,${width}}$|.{1,${width - 1}},|.{1,${width}}`, 'gu');
+	return wrap(escapeControl(text), width).flatMap((line) => line.match(piece) ?? []);
 }
 
 /** Keeps the decisive steps, the ends of each side, and then the steps that are nearest to the middle. */

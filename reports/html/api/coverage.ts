@@ -6,15 +6,24 @@ const textMax = 400;
 /** Reads the remark of the checker `api-objects` as a table. Returns `null` for any other remark. */
 export function coverageIn(remark: string | undefined): CoverageData | null {
 	const [head = '', ...lines] = remark?.split('\n') ?? [];
-	if (!/^Tested \d+ of \d+ operations of the API.*:$/.test(head)) return null;
-	const rows = lines
-		.flatMap((line) => rowsOf(line.trim()))
+	const [, total] = /^Tested \d+ of (\d+) operations of the API.*:$/.exec(head) ?? [];
+	if (total === undefined) return null;
+	const named = lines.flatMap((line) => rowsOf(line.trim()));
+	const rows = withOthers(named, Number(total))
 		.map(({ subject, result, details }) => ({
 			subject: legible(subject, textMax),
 			result,
 			details: legible(details, textMax),
 		}));
 	return { title: legible(head.slice(0, -1), textMax), rows };
+}
+
+/** Adds a row for the operations that no line names, unless a line explains the rest. */
+function withOthers(rows: readonly CoverageRow[], total: number): readonly CoverageRow[] {
+	const isComplete = rows.some(({ subject }) => subject === 'the rest');
+	if (isComplete || rows.filter(({ subject }) => /^[A-Z]+ \//.test(subject)).length >= total) return rows;
+	const details = 'no rule was learned for them, or none of their requests succeeded';
+	return [...rows, { subject: 'the rest', result: 'not tested', details }];
 }
 
 function rowsOf(line: string): readonly CoverageRow[] {

@@ -24,7 +24,7 @@ export function SideBySide({ overlap: { summary, titles, rows }, isOwn }: { over
 								<span class="spoken">{side === 0 ? 'Left: ' : 'Right: '}</span>
 								<WithStack stack={stack}>
 									<code>
-										{text}
+										{text.split(/(?<=,)/).flatMap((part, i) => [part, <wbr key={i} />])}
 										{result !== null && <span class="result"> → {result}</span>}
 									</code>
 								</WithStack>

@@ -165,7 +165,7 @@ export function SequencePanel({
 				<ToggleGroup
 					label="Types of messages"
 					toggles={typesIn(trace).map(([type, count]) => ({
-						text: `${type} ${formatCount(count)}`,
+						text: `${type} (${formatCount(count)})`,
 						on: !hiddenTypes.has(type),
 						toggle: () => setHiddenTypes(toggled(hiddenTypes, type)),
 					}))}
