@@ -61,8 +61,10 @@ function stackOf(frames: readonly SourceFrame[] = []): StackData | null {
 	const label = describeStack(frames, 3);
 	if (label === undefined) return null;
 	// The frames of libraries may be many, and must not displace those of the program.
-	const start = Math.max(0, frames.findIndex(({ origin }) => origin === undefined) - framesMax / 4);
-	return { label: oneLine(label), frames: frames.slice(start, start + framesMax).map(frameOf) };
+	const [half, own] = [framesMax / 2, frames.findIndex(({ origin }) => origin === undefined)];
+	const omitted: SourceFrame = { function: '…', origin: 'dependency' };
+	const shown = own > half + 1 ? [...frames.slice(0, half), omitted, ...frames.slice(own)] : frames;
+	return { label: oneLine(label), frames: shown.slice(0, framesMax).map(frameOf) };
 }
 
 function frameOf({ function: name = '', file, line, address = '', origin, source }: SourceFrame): FrameData {
@@ -95,7 +97,8 @@ function fileOf({ node, time, path, sizeBefore, sizeAfter, fileSystems, differen
 	const [before, after] = [sizeBefore, sizeAfter].map((size) =>
 		size === null ? 'missing' : `${formatCount(size)} bytes`,
 	);
-	const possible = fileSystems.length === 0 ? '' : ` Possible on ${listOf(fileSystems)}.`;
+	const possible =
+		fileSystems.length === 0 ? '' : ` Possible on ${listOf(fileSystems.map((name) => name.replace('xfs', 'XFS')))}.`;
 	return {
 		path: oneLine(path),
 		summary: oneLine(`${before} before the crash of ${node} at ${formatSeconds(time)}, ${after} after it.${possible}`),

@@ -8,7 +8,10 @@ it('puts two sides in columns, in order of time, with the lines of code', () => 
 		{ function: 'change', file: '/srv/items.py', line: 74 },
 	];
 	const left = { title: 'client 0 → n1', steps: [{ time: 2e6, text: 'SET k 5', isDecisive: true, frames } as const] };
-	const right = { title: 'client 1 → n1', steps: [{ time: 1e6, text: 'GET k', result: '{"color":"red","stock":4,"name":"a\u001b"}' }] };
+	const right = {
+		title: 'client 1 → n1',
+		steps: [{ time: 1e6, text: 'GET k', result: '{"color":"red","stock":4,"name":"a\u001b"}' }],
+	};
 	expect(sideBySide({ summary: 'They overlapped.', sides: [left, right] }, new Chalk({ level: 0 }), 80)).toEqual([
 		'They overlapped.',
 		'                client 0 → n1                 │   client 1 → n1',

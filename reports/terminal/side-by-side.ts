@@ -25,14 +25,19 @@ export function sideBySide(overlap: Overlap, chalk: ChalkInstance, width: number
 }
 
 /** Each frame of the stack has its own line. */
-function rowLines({ time, side, text, result, isDecisive, frames }: OverlapRow, chalk: ChalkInstance, column: number): string[] {
+function rowLines(
+	{ time, side, text, result, isDecisive, frames }: OverlapRow,
+	chalk: ChalkInstance,
+	column: number,
+): string[] {
 	const whole = shorten(text, textMax) + (result === undefined ? '' : ` → ${shorten(result, resultMax)}`);
 	const textLines = linesIn(whole, column - 3).map((part, i) => `${isDecisive && i === 0 ? '*' : ' '} ${part}`);
 	const stack = stackLabel(frames, 3);
 	const frameLines = stack === '' ? [] : stack.split(/ (?=←)/).flatMap((frame) => linesIn(frame, column - 5));
 	return [...textLines, ...frameLines.map((part) => `    ${part}`)].map((cell, i) => {
 		const painted = i >= textLines.length ? chalk.cyan(cell) : isDecisive ? chalk.bold(cell) : cell;
-		const cells = side === 0 ? `${painted}${' '.repeat(Math.max(0, column - cell.length))}│` : `${' '.repeat(column)}│ ${painted}`;
+		const cells =
+			side === 0 ? `${painted}${' '.repeat(Math.max(0, column - cell.length))}│` : `${' '.repeat(column)}│ ${painted}`;
 		return `${(i === 0 ? formatMoment(time) : '').padStart(timeWidth - 2)}  ${cells}`;
 	});
 }

@@ -2,12 +2,14 @@ import { type CallNote, type Diagnosis, describeStack, type TracedCall } from '.
 
 const callsMax = 200;
 
-/** The calls on files that are nearest in time to the steps of a diagnosis, in order. Sends are in the trace. */
+/** The changes of files and the failed calls that are nearest in time to the steps of a diagnosis, in order. Sends are in the trace. */
 export function nearbyCalls({ steps, overlapping }: Diagnosis, calls: readonly TracedCall[]): readonly CallNote[] {
 	const times = [...steps, ...(overlapping?.sides.flatMap((side) => side.steps) ?? [])].map(({ time }) => time);
 	if (times.length === 0) return [];
 	return calls
-		.filter(({ path }) => path !== undefined)
+		.filter(
+			({ call, path, error }) => path !== undefined && (error !== undefined || (call !== 'read' && call !== 'open')),
+		)
 		.map((call, index) => ({ call, index, distance: Math.min(...times.map((time) => Math.abs(time - call.time))) }))
 		.sort((a, b) => a.distance - b.distance)
 		.slice(0, callsMax)

@@ -9,12 +9,11 @@ export function coverageIn(remark: string | undefined): CoverageData | null {
 	const [, total] = /^Tested \d+ of (\d+) operations of the API.*:$/.exec(head) ?? [];
 	if (total === undefined) return null;
 	const named = lines.flatMap((line) => rowsOf(line.trim()));
-	const rows = withOthers(named, Number(total))
-		.map(({ subject, result, details }) => ({
-			subject: legible(subject, textMax),
-			result,
-			details: legible(details, textMax),
-		}));
+	const rows = withOthers(named, Number(total)).map(({ subject, result, details }) => ({
+		subject: legible(subject, textMax),
+		result,
+		details: legible(details, textMax),
+	}));
 	return { title: legible(head.slice(0, -1), textMax), rows };
 }
 

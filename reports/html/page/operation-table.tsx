@@ -1,6 +1,7 @@
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount, formatDuration, formatMoment } from '../../text/format.ts';
 import { type OperationRow, outcomes } from '../report-data.ts';
+import { Breakable } from './elements/breakable.tsx';
 import { Choice, Field } from './elements/filter-fields.tsx';
 import { Pager } from './elements/pager.tsx';
 import { Operations } from './use-operations.ts';
@@ -87,7 +88,9 @@ function Row({ row }: { row: OperationRow }) {
 			</td>
 			<td class="number">{process}</td>
 			<td>
-				<code>{label}</code>
+				<code>
+					<Breakable text={label} />
+				</code>
 			</td>
 			<td>
 				{outcomes[outcome]}

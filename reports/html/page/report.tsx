@@ -5,7 +5,6 @@ import type { ReportData } from '../report-data.ts';
 import { Checkers } from './anomalies/checkers.tsx';
 import { Story } from './anomalies/story.tsx';
 import { Coverage, ServerErrors } from './api-tables.tsx';
-import { RunOverTime } from './charts/run-over-time.tsx';
 import { Conclusions } from './diagnosis/conclusions.tsx';
 import { Diagnosis } from './diagnosis/diagnosis.tsx';
 import { CopyCommand } from './elements/copy-command.tsx';
@@ -16,6 +15,7 @@ import { SequencePanel } from './messages/sequence-panel.tsx';
 import { OperationTable } from './operation-table.tsx';
 import { mainAnomaly, usePlace } from './place.ts';
 import { Player } from './player/player.tsx';
+import { RunOverTime } from './timeline/run-over-time.tsx';
 import { Operations, useOperations } from './use-operations.ts';
 
 /** The whole page, from the verdict to the details. */

@@ -127,6 +127,21 @@ describe('a race', () => {
 		expect(sidesOf(racing, [], { calls })?.map((side) => side[2])).toEqual(['writes file0', 'writes file1']);
 	});
 
+	it('has the commit that an event loop has finished right before the answer', () => {
+		const commit = (path: string, ms: number, endMs: number): TracedCall[] => {
+			const common = { node: 'api', thread: 1, syscall: '', path, time: ms * 1e6 };
+			return [
+				{ ...common, call: 'write' },
+				{ ...common, call: 'sync', syncs: true, endTime: Math.round(endMs * 1e6) },
+			];
+		};
+		const calls = () => [...commit('other', 10.2, 11), ...commit('first', 11, 12.3), ...commit('second', 12.3, 12.4)];
+		expect(sidesOf(racing, [], { calls })?.map((side) => side.slice(2, -1))).toEqual([
+			['writes and syncs first'],
+			['writes and syncs second'],
+		]);
+	});
+
 	it.each<readonly [string, readonly Request[], Options]>([
 		[
 			'requests in sequence',

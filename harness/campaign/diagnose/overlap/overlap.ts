@@ -3,6 +3,7 @@ import type {
 	Diagnosis,
 	FaultEvent,
 	FaultKind,
+	Overlap,
 	RunRecord,
 	TracedCall,
 	TracedStall,
@@ -60,11 +61,18 @@ export function overlapOf(
 		: raceOf(tasks, suspects, isOnlyTiming);
 	if (pair === undefined) return {};
 	const sideFor = (task: Task) => sideOf(task, pair.decisive, { threads, calls, stalls });
-	const gap = `The connections to ${undecoded.join(', ')} are encrypted or use an unknown protocol, so their requests are missing.`;
-	return {
-		overlapping: { summary: pair.summary, sides: [sideFor(pair.tasks[0]), sideFor(pair.tasks[1])] },
-		gaps: undecoded.length === 0 ? [] : [gap],
-	};
+	const overlapping = { summary: pair.summary, sides: [sideFor(pair.tasks[0]), sideFor(pair.tasks[1])] } as const;
+	return { overlapping, gaps: gapsOf(overlapping, undecoded) };
+}
+
+function gapsOf({ sides }: Overlap, undecoded: readonly string[]): readonly string[] {
+	const hasCode = sides.some(({ steps }) =>
+		steps.some(({ frames }) => frames?.some(({ origin }) => origin === undefined)),
+	);
+	const unknown = `The connections to ${undecoded.join(', ')} are encrypted or use an unknown protocol, so their requests are missing.`;
+	const withoutCode =
+		"The two sides have no line of the program's own code: no call from that code is known to belong to one of them.";
+	return [...(undecoded.length === 0 ? [] : [unknown]), ...(hasCode ? [] : [withoutCode])];
 }
 
 /** If a fault can explain the anomaly, an overlap needs statements that show the race, and an operation of the proof. */

@@ -35,16 +35,25 @@ export function sideOf(task: Task, decisive: readonly Exchange[], record: Thread
 	const title = `${request.from.replace(/^c(?=\d+$)/, 'client ')} → ${node}`;
 	if (request.protocol !== 'http') return { title, steps: stepsOf(request) };
 	const [from, to] = serviceOf(request);
+	const commit = record.threads.commitOf(request);
+	const { frames } = record.threads.answerOf(request) ?? {};
+	const isInOwnCode = frames?.some(({ origin, line }) => origin === undefined && line !== undefined);
 	const isOwn = (event: TracedCall | TracedStall): boolean =>
 		event.node === node && event.time >= from && event.time <= to && record.threads.requestOf(event) === request;
-	const steps = [...own, ...fileSteps(record.calls.filter(isOwn)), ...record.stalls.filter(isOwn).flatMap(stallStep)];
+	const steps = [
+		...own,
+		...fileSteps(record.calls.filter((call) => commit.includes(call) || isOwn(call))),
+		...record.stalls.filter(isOwn).flatMap(stallStep),
+	];
 	const { request: asked, response } = request.exchanges[0]!;
 	return {
 		title,
 		steps: [
 			{ time: from, text: asked.text },
 			...steps.sort((a, b) => a.time - b.time),
-			...(response === undefined ? [] : [{ time: to, text: `answers ${response.text}` }]),
+			...(response === undefined
+				? []
+				: [{ time: to, text: `answers ${response.text}`, ...(frames && isInOwnCode && { frames }) }]),
 		],
 	};
 }

@@ -5,6 +5,9 @@ import { serviceOf } from './tasks.ts';
 /** A call or a stall of a thread. */
 type ThreadEvent = Pick<TracedCall | TracedStall, 'time' | 'node' | 'thread' | 'frames'>;
 
+/** A thread that continues after a sync sends its answer within this time, in nanoseconds. */
+const instantNanos = 50_000;
+
 /** Connects the calls of threads to messages, and to the requests that the threads were serving. */
 export class Threads {
 	/** By the two ends of their connection. */
@@ -13,8 +16,10 @@ export class Threads {
 	readonly #served = new Map<string, { readonly request: Conversation; readonly thread: number | undefined }[]>();
 	/** Goroutines move between threads. */
 	readonly #goNodes: ReadonlySet<string>;
+	readonly #calls: readonly TracedCall[];
 
 	constructor(conversations: readonly Conversation[], calls: readonly TracedCall[]) {
+		this.#calls = calls;
 		for (const call of calls) if (call.sent) append(this.#sends, `${call.sent.from} ${call.sent.to}`, call);
 		for (const request of conversations) {
 			const { to, serverAddress, clientAddress, exchanges } = request;
@@ -29,6 +34,28 @@ export class Threads {
 	/** The call that sent a request of a conversation. */
 	callOf({ clientAddress, serverAddress }: Conversation, request: Message): TracedCall | undefined {
 		return this.#send(clientAddress, serverAddress, request);
+	}
+
+	/** The call that sent the response to a request. */
+	answerOf({ clientAddress, serverAddress, exchanges }: Conversation): TracedCall | undefined {
+		const { response } = exchanges.at(-1)!;
+		return response && this.#send(serverAddress, clientAddress, response);
+	}
+
+	/**
+	 * The sync that a request has waited for, and the writes before it. The evidence is that its answer, and no other, follows the end
+	 * of the sync at once. This also holds for event loops and goroutines.
+	 */
+	commitOf(request: Conversation): readonly TracedCall[] {
+		const [from, to] = serviceOf(request);
+		const own = this.#calls.filter(({ node, time }) => node === request.to && time >= from && time <= to);
+		const isAtAnswer = (time = Infinity): boolean => time <= to && to - time <= instantNanos;
+		const [sync, ...others] = own.filter(({ syncs, endTime }) => syncs && isAtAnswer(endTime));
+		const answers = (this.#served.get(request.to) ?? []).filter((served) => isAtAnswer(serviceOf(served.request)[1]));
+		if (sync === undefined || others.length > 0 || answers.length > 1) return [];
+		const before = own.slice(0, own.indexOf(sync)).filter(({ thread }) => thread === sync.thread);
+		const start = before.findLastIndex(({ call, time }) => call !== 'write' || sync.time - time > instantNanos);
+		return [...before.slice(start + 1), sync];
 	}
 
 	/** The request that the thread answered later, if it had no other one in progress. */

@@ -1,5 +1,6 @@
 import { formatMoment } from '../../../text/format.ts';
 import type { OverlapData } from '../../diagnosis-data.ts';
+import { Breakable } from '../elements/breakable.tsx';
 import { TimelineLink } from '../elements/moment-link.tsx';
 import { WithStack } from './stack.tsx';
 
@@ -24,7 +25,7 @@ export function SideBySide({ overlap: { summary, titles, rows }, isOwn }: { over
 								<span class="spoken">{side === 0 ? 'Left: ' : 'Right: '}</span>
 								<WithStack stack={stack}>
 									<code>
-										{text.split(/(?<=,)/).flatMap((part, i) => [part, <wbr key={i} />])}
+										<Breakable text={text} />
 										{result !== null && <span class="result"> → {result}</span>}
 									</code>
 								</WithStack>

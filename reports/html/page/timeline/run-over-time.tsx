@@ -1,17 +1,17 @@
 import { useContext, useEffect, useMemo, useState } from 'preact/hooks';
 import { formatCount } from '../../../text/format.ts';
 import type { ReportData } from '../../report-data.ts';
-import { Timeline } from '../timeline/timeline.tsx';
+import { latencyChart, operationAtPointer } from '../charts/chart-latency.ts';
+import { rateChart } from '../charts/chart-rate.ts';
+import { ClockOffsets } from '../charts/clock-offsets.tsx';
+import { FaultLanes } from '../charts/fault-lanes.tsx';
+import { NodeLanes } from '../charts/node-lanes.tsx';
+import type { Range } from '../charts/time-axis.ts';
+import { TimeChart } from '../charts/time-chart.tsx';
+import { useScheme } from '../charts/use-scheme.ts';
+import { ZoomControls } from '../charts/zoom-controls.tsx';
 import { Operations } from '../use-operations.ts';
-import { latencyChart, operationAtPointer } from './chart-latency.ts';
-import { rateChart } from './chart-rate.ts';
-import { ClockOffsets } from './clock-offsets.tsx';
-import { FaultLanes } from './fault-lanes.tsx';
-import { NodeLanes } from './node-lanes.tsx';
-import type { Range } from './time-axis.ts';
-import { TimeChart } from './time-chart.tsx';
-import { useScheme } from './use-scheme.ts';
-import { ZoomControls } from './zoom-controls.tsx';
+import { Timeline } from './timeline.tsx';
 
 /** Faults, nodes, events, latency, rate and clocks over the whole run, on one time axis with a common zoom. */
 export function RunOverTime({ data, moment }: { data: ReportData; moment: number | null }) {
