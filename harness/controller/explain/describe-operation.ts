@@ -29,7 +29,7 @@ export function describeOperation(operation: Operation, node: NodeId | undefined
 	const what = `client ${process} ${actionWords(operation)}`;
 	if (type === 'fail') return `${what}: refused${node === undefined ? '' : ` by ${node}`}`;
 	if (type === 'info') return `${what}: unknown outcome${error === undefined ? '' : ` (${error})`}`;
-	if (isRead(operation)) return node === undefined ? what : `${what} from ${node}`;
+	if (isRead(operation) || isGet(operation)) return node === undefined ? what : `${what} from ${node}`;
 	const returned = returnedByWrite(operation);
 	if (returned !== undefined)
 		return `${what}: ${node === undefined ? 'returned' : `${node} returns`} ${formatValue(returned)}`;
@@ -70,6 +70,10 @@ function actionWords(operation: Operation): string {
 	if (isRequest(f, key)) return `sends ${requestWords(operation, key)}`;
 	if (f === learn) return `learns ${excerpt(formatValue(output))}`;
 	if (isRead(operation)) return type === 'ok' ? `reads ${name}${formatValue(output)}` : `reads ${nameOf(key)}`;
+	if (isGet(operation) && type !== 'ok') return `gets ${nameOf(key)}`;
+	if (isGet(operation)) return `gets ${nameOf(key)} → ${excerpt(formatValue(output ?? 'nothing'))}`;
+	if (f === 'put') return `puts ${name}${formatValue(input)}`;
+	if (f === 'delete' && input === null) return `deletes ${nameOf(key)}`;
 	if (f === 'write') return `writes ${name}${formatValue(input)}`;
 	if (f === 'cas' && Array.isArray(input))
 		return `changes ${nameOf(key)} from ${formatValue(input[0])} to ${formatValue(input[1])}`;
@@ -80,6 +84,10 @@ function actionWords(operation: Operation): string {
 	);
 	const result = type === 'ok' && output !== null && !isSameJson(output, input) ? ` → ${formatValue(output)}` : '';
 	return `does ${words.join(' ')}${result}`;
+}
+
+function isGet({ f, input }: Operation): boolean {
+	return f === 'get' && input === null;
 }
 
 /** `PATCH /items/3 {"color":"red"}`. An answer that repeats the request is left out. */
