@@ -44,22 +44,20 @@ const bugs: readonly (readonly [string, string, RegExp])[] = [
 describe.skipIf(lacksLogStore())('the likely cause', { timeout: 120_000 }, () => {
 	const commandOf = useLogStore(new URL('fixtures/snapshot-store.c', import.meta.url));
 	const environment = { registry, runtime: createRuntime({ runtime: 'sim' }), versions };
-	const run = (mode: string, schedule: string) => {
+	const diagnosisOf = async (mode: string, schedule: string) => {
 		const given = { system: commandOf(mode), workload: 'store', nemeses: [], steps: 24, schedule };
-		return runTest(
-			resolveOptions(given, registry, () => '1'),
-			environment,
-		);
+		const options = resolveOptions(given, registry, () => '1');
+		return diagnose(await runTest(options, environment), environment, { needsAllFaults: true });
 	};
 
 	it.each(bugs)('names the mistake of %s: %s', async (mode, schedule, cause) => {
-		const diagnosis = await diagnose(await run(mode, schedule), environment);
+		const diagnosis = await diagnosisOf(mode, schedule);
 		expect(diagnosis?.likelyCause?.text.replaceAll('snapshot-store/', '')).toMatch(cause);
 	});
 
 	it('tells the calls in order, and what became of the file', async () => {
-		const failed = await run('renames-unsynced', at('answer compact', 1, 'power-failure names'));
-		const { steps, files, likelyCause } = (await diagnose(failed, environment))!;
+		const diagnosis = await diagnosisOf('renames-unsynced', at('answer compact', 1, 'power-failure names'));
+		const { steps, files, likelyCause } = diagnosis!;
 		expect(likelyCause?.text).toBe('snapshot-store/snapshot.new was renamed without an fsync.');
 		const texts = steps.map(({ text }) => text.replaceAll('snapshot-store/', ''));
 		expect(texts.join('\n')).toMatch(
@@ -77,7 +75,7 @@ describe.skipIf(lacksLogStore())('the likely cause', { timeout: 120_000 }, () =>
 		['skips-snapshot', at('unlink journal', 1, 'kill')],
 		['skips-snapshot', at('create snapshot.new', 2, 'power-failure names')],
 	])('is not guessed for a bug in the recovery: %s, %s', async (mode, schedule) => {
-		const diagnosis = await diagnose(await run(mode, schedule), environment);
+		const diagnosis = await diagnosisOf(mode, schedule);
 		expect(diagnosis?.headline).toMatch(/^(Lost write|Stale value)/);
 		expect(diagnosis?.likelyCause).toBeUndefined();
 		expect(diagnosis?.files.filter(({ isDecisive }) => isDecisive)).toEqual([]);

@@ -59,6 +59,8 @@ function describeCall(call: Call): string {
 			return `${node} truncates ${path} to ${bytesText(length ?? 0)}`;
 		case 'sync':
 			return `${node} ${call.endTime === undefined ? 'begins to sync' : 'syncs'} ${path === '.' ? 'its folder' : path}`;
+		case 'read':
+			return `${node} reads ${path}`;
 		case 'rename':
 			return `${node} renames ${from} to ${path}`;
 		case 'unlink':

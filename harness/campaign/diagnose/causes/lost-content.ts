@@ -218,11 +218,15 @@ async function torn({ evidence, repeat, crash, file, changes, earlier, path }: L
 	const text =
 		overwrite === undefined
 			? `The power failure left an incomplete write in ${path}, and the next start does not discard it.`
-			: `${path} was overwritten in place. The power failure left a mix of old and new bytes, which the next start does not repair.`;
+			: `${path} was overwritten in place. The power failure left a mix of old and new bytes, which the next start does not detect or repair.`;
 	const sync = syncsOf(evidence, write).find(({ order }) => order < crash.order);
+	const read = evidence.calls.find(
+		(call) => call.call === 'read' && call.node === crash.node && call.path === path && call.order > crash.order,
+	);
+	// An append may always be torn, so the mistake is in the code that reads it.
 	return {
-		cause: { text, call: write.call },
-		steps: [...stepOfChange(write, path), ...stepOf(sync?.call)],
+		cause: { text, call: overwrite === undefined ? (read ?? write.call) : write.call },
+		steps: [...stepOfChange(write, path), ...stepOf(sync?.call), ...stepOf(read)],
 	};
 }
 
