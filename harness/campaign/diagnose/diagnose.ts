@@ -61,10 +61,12 @@ async function investigate(investigation: Investigation, needsAllFaults: boolean
 	const faults = await findNeededFaults(investigation, { budgetMs, needsAllFaults });
 	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, faults, seen)));
 	if (seen === undefined) return;
-	draft.add(draft.attemptNow('find the requests that overlapped', () => overlapOf(anomaly, seen, faults.events)));
 	await explainFiles(investigation, seen.disks, faults.events, draft);
 	const findStall = () => explainStalls(investigation, seen, budgetMs);
-	if (faults.events.length === 0) draft.add(await draft.attempt('find the stall that matters', findStall));
+	const race = faults.events.length === 0 ? await draft.attempt('find the stall that matters', findStall) : undefined;
+	draft.add(race);
+	const raced = { ...seen, neededStall: race?.steps?.[0] };
+	draft.add(draft.attemptNow('find the requests that overlapped', () => overlapOf(anomaly, raced, faults.events)));
 	draft.add({ gaps: stackGapsOf(draft.diagnosis, seen) });
 	draft.add({ calls: nearbyCalls(draft.diagnosis, seen.calls) });
 	if (recorder === undefined) return;

@@ -22,6 +22,8 @@ export interface ObservedRun {
 	readonly record: Pick<RunRecord, 'history' | 'faults' | 'trace'>;
 	readonly calls: readonly TracedCall[];
 	readonly stalls: readonly TracedStall[];
+	/** The stall that causes the anomaly. The lines of all others would mislead, so they are not shown. */
+	readonly neededStall?: Pick<TracedStall, 'time' | 'frames'> | undefined;
 }
 
 const doubledKinds = /^doubled-|^(invented|impossible)-value$/;
@@ -44,7 +46,7 @@ const timingFaults: ReadonlySet<FaultKind> = new Set([
  */
 export function overlapOf(
 	anomaly: Anomaly,
-	{ record, calls, stalls }: ObservedRun,
+	{ record, calls, stalls, neededStall }: ObservedRun,
 	faults: readonly FaultEvent[] = record.faults,
 ): Partial<Diagnosis> {
 	const kind = anomaly.kind ?? anomaly.type;
@@ -60,7 +62,8 @@ export function overlapOf(
 		? repeatedEffect(tasks, suspects, anomaly)
 		: raceOf(tasks, suspects, isOnlyTiming);
 	if (pair === undefined) return {};
-	const sideFor = (task: Task) => sideOf(task, pair.decisive, { threads, calls, stalls });
+	const needed = stalls.filter(({ time, frames }) => time === neededStall?.time && frames === neededStall.frames);
+	const sideFor = (task: Task) => sideOf(task, pair.decisive, { threads, calls, stalls: needed });
 	const overlapping = { summary: pair.summary, sides: [sideFor(pair.tasks[0]), sideFor(pair.tasks[1])] } as const;
 	return { overlapping, gaps: gapsOf(overlapping, undecoded) };
 }
