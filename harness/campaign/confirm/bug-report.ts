@@ -6,7 +6,7 @@ import type { Plan } from './plan.ts';
 import { exitCodes } from './python/trials-module.ts';
 import type { ScriptResult } from './run-script.ts';
 import { archiveNames } from './script.ts';
-import { isInjection, type Step } from './step.ts';
+import { isInjection } from './step.ts';
 
 export interface BugReportOptions {
 	readonly run: RunRecord;
@@ -31,7 +31,7 @@ export function bugReportOf({ run, diagnosis, plan, result, secrets }: BugReport
 		`A simulation of Linux (Faultline ${run.versions.faultline}) found this failure. ${results[result.outcome]} on Linux ${release()}.`,
 		...['## Version', code(versionLines(run, plan))],
 		...['## Steps to reproduce', code(['python3 reproduce.py [EXECUTABLE | COMMAND ...]']), usageOf(plan, secrets)],
-		summarize(plan.steps, plan.damage !== undefined),
+		summarize(plan),
 		...(plan.damage ? [limitOf(plan.damage)] : []),
 		...['## Expected', expectationOf(plan)],
 		...['## Actual', code(result.output === '' ? [result.text] : result.output.split('\n'))],
@@ -55,8 +55,8 @@ function usageOf({ steps }: Plan, secrets: readonly string[]): string {
 }
 
 /** A numbered list, in which consecutive requests are one item. */
-function summarize(steps: readonly Step[], hasDamage: boolean): string {
-	const items = hasDamage ? [`Unpack \`${archiveNames.start}\`.`] : [];
+function summarize({ steps, damage }: Plan): string {
+	const items = damage ? [`Unpack \`${archiveNames.start}\`.`] : [];
 	let requests = 0;
 	let isArmed = false;
 	const add = (...more: readonly string[]): void => {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { type Anomaly, type Confirmation, clientPortOf, type Diagnosis, type RunRecord } from '../../model/index.ts';
+import { type Anomaly, type Confirmation, clientPortOf, type Diagnosis, type FaultEvent, type RunRecord } from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';
 import { addressOf } from '../../runtimes/simulation/os/network/addresses.ts';
 import { bugReportOf } from './bug-report.ts';
@@ -20,6 +20,8 @@ import { symptomOf } from './symptom.ts';
 export interface Finding {
 	readonly run: RunRecord;
 	readonly anomaly: Anomaly;
+	/** The faults that the anomaly needs. */
+	readonly faults: readonly FaultEvent[];
 	readonly environment: Pick<RunEnvironment, 'registry' | 'runtime'> & { readonly signal: AbortSignal };
 	/** The folder in which the script is stored. Without it, nothing is kept. */
 	readonly directory: string | undefined;
@@ -43,7 +45,7 @@ export async function confirm(finding: Finding, lives: readonly Life[], diagnosi
 	try {
 		const endpoint = endpointOf(finding);
 		let confirmation: Confirmation | undefined;
-		for (const plan of plansFor(symptomOf(anomaly, run.history, lives), lives, run.faults)) {
+		for (const plan of plansFor(symptomOf(anomaly, run.history, lives), lives, finding.faults)) {
 			confirmation = await tryPlan(plan, endpoint, finding, diagnosis);
 			if (confirmation.result !== 'not-confirmed') break;
 		}

@@ -1,9 +1,11 @@
 import { type FaultEvent, familyOf, type Operation } from '../../model/index.ts';
+import { listOf } from '../../model/support/words.ts';
 import type { CrashState, Launch } from '../../runtimes/place-observer.ts';
+import { beginningsFor, type Damage } from './beginnings.ts';
 import { CannotTry } from './cannot-try.ts';
 import { stepsOf } from './life-steps.ts';
 import type { Life } from './lives.ts';
-import { isInjection, type Step } from './step.ts';
+import { type Injection, isInjection, type Step } from './step.ts';
 import type { Symptom } from './symptom.ts';
 
 /** What a control leaves out: see `Program` in `program.py`. */
@@ -14,8 +16,8 @@ export interface Plan {
 	readonly launch: Launch;
 	/** The files on which the program starts. */
 	readonly files: CrashState;
-	/** Set if `files` are what a simulated fault has left: the name of that fault, and the files before it. */
-	readonly damage?: { readonly fault: 'power failure' | 'disk fault'; readonly before: CrashState };
+	/** Set if `files` are what a simulated fault has left. */
+	readonly damage?: Damage;
 	readonly steps: readonly Step[];
 	/** The wrong behavior: `the program gives the same wrong answer to get a after a kill`. */
 	readonly bug: string;
@@ -30,54 +32,51 @@ const stepsMax = 5_000;
 /**
  * Returns the experiments that may show the symptom on Linux, the most likely one first. Throws `CannotTry` if there is none.
  *
- * No script can cut the power. So the experiment begins after a power failure, on the files that it has left in the simulation.
+ * @param needed the faults without which the anomaly goes away
  */
-export function plansFor(symptom: Symptom, lives: readonly Life[], faults: readonly FaultEvent[]): readonly Plan[] {
-	const last = symptom.kind === 'answer' ? symptom.lastLife : symptom.firstLife;
-	const damaged = lives.flatMap((life, index) => {
-		const before = lives[index - 1]?.end?.files;
-		return index <= last && before !== undefined && before.hash !== life.files.hash ? [index] : [];
-	});
-	const firstSuspect = damaged.find((index) => index > symptom.firstLife);
-	const beginnings = new Set([damaged.at(-1) ?? 0, ...(firstSuspect === undefined ? [] : [firstSuspect])]);
+export function plansFor(symptom: Symptom, lives: readonly Life[], needed: readonly FaultEvent[]): readonly Plan[] {
 	const plans = [false, true].flatMap((isAlternative) =>
-		[...beginnings].map((first) => planFrom({ first, isAlternative }, symptom, lives, faults)),
+		beginningsFor(symptom, lives, needed).map(({ first, damage }): Plan => {
+			const repeated = lives.slice(first, symptom.lastLife + 1);
+			const steps = repeated.map((life, index) => stepsOf(life, first + index, symptom, isAlternative));
+			assertRepeatable(repeated, steps.flat());
+			const { launch, files, events } = lives[first]!;
+			const omitted = omittedFaults(needed, first === 0 ? Number.NEGATIVE_INFINITY : events[0]!.time);
+			const hasFault = damage !== undefined || (needed.length > 0 && steps.flat().some(isFault));
+			const trial = hasFault ? withFaults(symptom, steps.flat(), damage) : asRace(symptom, steps, omitted);
+			return { launch, files, ...(damage && { damage }), omitted, ...trial };
+		}),
 	);
 	return [...new Map(plans.map((plan) => [JSON.stringify([plan.files.hash, plan.steps]), plan])).values()];
 }
 
-/** @param first the index of the life with which the plan begins */
-function planFrom(
-	{ first, isAlternative }: { readonly first: number; readonly isAlternative: boolean },
-	symptom: Symptom,
-	lives: readonly Life[],
-	faults: readonly FaultEvent[],
-): Plan {
-	const repeated = lives.slice(first, symptom.lastLife + 1);
-	const { files, events } = lives[first]!;
-	const given = repeated.flatMap((life, index) => stepsOf(life, first + index, symptom, isAlternative));
-	assertRepeatable(repeated, given);
-	const before = lives[first - 1]?.end;
-	const damage = before && { fault: damageAt(before.time, faults), before: before.files };
-	const injections = given.filter(isInjection).map(describeFault);
-	const hasRestart = given.some((step) => step.do === 'kill' || step.do === 'terminate');
-	const isRace = damage === undefined && injections.length === 0 && !hasRestart;
-	const steps = isRace ? withOverlap(given) : given;
-	const cause = injections.at(-1) ?? (given.some((step) => step.do === 'kill') ? 'a kill' : 'a restart');
-	const circumstances = damage
-		? `when it starts on the files that the simulated ${damage.fault} left`
-		: isRace
-			? 'when the requests overlap'
-			: `after ${cause}`;
+type Trial = Pick<Plan, 'steps' | 'bug' | 'controls'>;
+
+function isFault(step: Step): boolean {
+	return isInjection(step) || step.do === 'kill' || step.do === 'terminate';
+}
+
+/** A program that fails to start must also start again in the control, so its first control keeps the restarts. */
+function withFaults(symptom: Symptom, steps: readonly Step[], damage: Damage | undefined): Trial {
+	const injection = steps.findLast(isInjection);
+	const cause = injection ? describeFault(injection) : steps.some((step) => step.do === 'terminate') ? 'a restart' : 'a kill';
+	const circumstances = damage ? `when it starts on the files that the simulated ${damage.fault} left` : `after ${cause}`;
 	const controls = {
 		...(damage && { files: `on the files before the ${damage.fault}` }),
-		...(injections.length > 0 && symptom.kind !== 'answer' && { calls: 'without the fault at that call' }),
-		...((injections.length > 0 || hasRestart) && { faults: damage ? 'without the later faults' : 'without faults' }),
-		...(isRace && { overlap: 'with one request at a time' }),
+		...(injection && symptom.kind !== 'answer' && { calls: 'without the fault at that call' }),
+		...(steps.some(isFault) && { faults: damage ? 'without the later faults' : 'without faults' }),
 	};
-	const omitted = omittedFaults(faults, first === 0 ? Number.NEGATIVE_INFINITY : events[0]!.time, repeated.at(-1)!);
-	const bug = `the program ${describeSymptom(symptom)} ${circumstances}`;
-	return { launch: repeated.at(-1)!.launch, files, ...(damage && { damage }), steps, bug, controls, omitted };
+	return { steps, controls, bug: `the program ${describeSymptom(symptom)} ${circumstances}` };
+}
+
+/** @param lives the steps of each life */
+function asRace(symptom: Symptom, lives: readonly (readonly Step[])[], omitted: readonly string[]): Trial {
+	const steps = lives.flatMap(withOverlap);
+	if (omitted.length > 0) throw new CannotTry(`the script cannot inject ${listOf(omitted)}`);
+	if (!steps.some((step) => step.do === 'overlap'))
+		throw new CannotTry('the anomaly needs no kill, failed call or overlap of requests, so there is no control');
+	const bug = `the program ${describeSymptom(symptom)} when the requests overlap`;
+	return { steps, bug, controls: { overlap: 'with one request at a time' } };
 }
 
 function assertRepeatable(lives: readonly Life[], steps: readonly Step[]): void {
@@ -89,12 +88,6 @@ function assertRepeatable(lives: readonly Life[], steps: readonly Step[]): void 
 		throw new CannotTry('the clients use TLS or HTTP/2, whose bytes cannot be sent a second time');
 }
 
-function damageAt(time: number, faults: readonly FaultEvent[]): 'power failure' | 'disk fault' {
-	const cutsPower = ({ type, fault, time: at }: FaultEvent): boolean =>
-		type === 'inject' && fault.kind === 'crash' && at === time;
-	return faults.some(cutsPower) ? 'power failure' : 'disk fault';
-}
-
 /** Marks the first request that another one overlaps. */
 function withOverlap(steps: readonly Step[]): readonly Step[] {
 	let pending: { readonly index: number; readonly connection: number } | undefined;
@@ -104,10 +97,10 @@ function withOverlap(steps: readonly Step[]): readonly Step[] {
 		if (step.do === 'send') pending ??= { index, connection: step.connection };
 		else if ('connection' in step && step.connection === pending?.connection) pending = undefined;
 	}
-	throw new CannotTry('the anomaly needs no kill, failed call or overlap of requests, so there is no control');
+	return steps;
 }
 
-function describeFault({ error, description }: Extract<Step, { readonly syscall: string }>): string {
+function describeFault({ error, description }: Injection): string {
 	return error === undefined ? `a kill at its ${description}` : `${error.name} from its ${description}`;
 }
 
@@ -121,10 +114,9 @@ function describeOperation({ f, key }: Operation): string {
 }
 
 /** Links between nodes do not matter for one node, and pauses and slow disks only change the timing. */
-function omittedFaults(faults: readonly FaultEvent[], from: number, last: Life): readonly string[] {
+function omittedFaults(faults: readonly FaultEvent[], from: number): readonly string[] {
 	const healedBefore = new Set(faults.filter(({ type, time }) => type === 'heal' && time <= from).map(({ id }) => id));
-	const until = last.end?.time ?? Number.POSITIVE_INFINITY;
-	const active = faults.filter(({ type, id, time }) => type === 'inject' && time <= until && !healedBefore.has(id));
+	const active = faults.filter(({ type, id }) => type === 'inject' && !healedBefore.has(id));
 	const names = active.flatMap(({ fault }) => {
 		if (fault.kind === 'syscall-error') return fault.error === 'short-write' ? [fault.error] : [];
 		const isOmitted = ['clock', 'connection'].includes(familyOf(fault.kind)) || fault.kind === 'new-address';

@@ -70,7 +70,7 @@ async function investigate(investigation: Investigation, needsAllFaults: boolean
 	draft.add({ gaps: stackGapsOf(draft.diagnosis, seen) });
 	draft.add({ calls: nearbyCalls(draft.diagnosis, seen.calls) });
 	if (recorder === undefined) return;
-	const tryOnLinux = () => confirm(investigation, recorder.lives, draft.diagnosis);
+	const tryOnLinux = () => confirm({ ...investigation, faults: faults.events }, recorder.lives, draft.diagnosis);
 	const confirmation = await draft.attempt('try it on Linux', tryOnLinux);
 	draft.add(confirmation && { confirmation });
 }
