@@ -50,7 +50,8 @@ function usageOf({ steps }: Plan, secrets: readonly string[]): string {
 	return [
 		`The script needs ${listOf(tools)}, and either root or user namespaces. The program is not in this folder: pass its command if it differs on your host.`,
 		...(secrets.length > 0 ? [`Set ${listOf(secrets.map((name) => `\`${name}\``))} in the environment.`] : []),
-		`The exit code is ${exitCodes.bug} if the bug shows, and ${exitCodes.noBug} if it does not. The script does this:`,
+		`The exit code is ${exitCodes.bug} if the bug shows, and ${exitCodes.noBug} if it does not. Only the recorded answers or exit count as the bug.`,
+		'The script does this:',
 	].join('\n');
 }
 

@@ -28,6 +28,7 @@ export interface Finding {
 }
 
 const folderName = 'reproduce';
+const fewRequests = 20;
 
 /** Returns the observer for a repetition of the run that `confirm` needs, or undefined if the user has turned confirmation off. */
 export function recorderFor({ options }: RunRecord): LifeRecorder | undefined {
@@ -83,7 +84,7 @@ async function tryPlan(plan: Plan, endpoint: Endpoint, finding: Finding, diagnos
 			modeOf() === 'script'
 				? { outcome: 'cannotTell', text: 'FAULTLINE_CONFIRM is `script`.', output: '' }
 				: await runScript(temporary, variables, environment.signal);
-		const confirmation = confirmationOf(result, plan);
+		const confirmation = confirmationOf(result, plan, run);
 		if (directory === undefined) return confirmation;
 		const folder = join(directory, folderName);
 		removeScript(folder);
@@ -101,10 +102,13 @@ async function tryPlan(plan: Plan, endpoint: Endpoint, finding: Finding, diagnos
 	}
 }
 
-function confirmationOf({ outcome, text }: ScriptResult, { omitted, damage }: Plan): Confirmation {
+function confirmationOf({ outcome, text }: ScriptResult, { omitted, damage, steps }: Plan, { options }: RunRecord): Confirmation {
 	if (outcome === 'bug')
 		return { result: 'confirmed', text: damage ? `${text} This does not show that Linux leaves such files.` : text };
 	if (outcome === 'noBug' && omitted.length > 0)
 		return { result: 'not-tried', text: `the script cannot inject ${listOf(omitted)}. With the other steps, ${text}` };
-	return { result: outcome === 'cannotTell' ? 'not-tried' : 'not-confirmed', text };
+	if (outcome === 'cannotTell') return { result: 'not-tried', text };
+	const mayShrink = options.scenario === undefined && steps.filter((step) => step.do === 'send').length > fewRequests;
+	const advice = mayShrink ? ' `faultline shrink` tries a shorter run, which depends less on timing.' : '';
+	return { result: 'not-confirmed', text: text + advice };
 }

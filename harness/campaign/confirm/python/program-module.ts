@@ -72,7 +72,7 @@ class Program:
         if proof:
             self.signs.append(is_same)
             self.works &= actual != ''
-            say('answer: %s%s' % (excerpt(actual), '' if is_same else ', and not ' + excerpt(answer)))
+            say('answer: %s' % excerpt(actual) if is_same else 'answer: %s, and not the recorded %s' % (excerpt(actual, answer), excerpt(answer, actual)))
 
     def close(self, connection):
         if self.sockets.get(connection):

@@ -65,7 +65,7 @@ def judge(run, bug, controls, tries):
         return ${exitCodes.unclear}, 'UNCLEAR: the program does not make the call that should fail.'
     if not all(program.signs) and program.works:
         count = ' in %d tries' % number if tries > 1 else ''
-        return ${exitCodes.noBug}, 'NO BUG: the program does not show the wrong behavior%s.%s' % (count, remark)
+        return ${exitCodes.noBug}, 'NO BUG: the program does not repeat the recorded failure%s.%s' % (count, remark)
     if not all(program.signs):
         return ${exitCodes.unclear}, 'UNCLEAR: the program fails in another way.'
     if program.slow:
