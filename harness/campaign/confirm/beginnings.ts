@@ -24,7 +24,11 @@ export interface Beginning {
  *
  * @param needed the faults without which the anomaly goes away
  */
-export function beginningsFor(symptom: Symptom, lives: readonly Life[], needed: readonly FaultEvent[]): readonly Beginning[] {
+export function beginningsFor(
+	symptom: Symptom,
+	lives: readonly Life[],
+	needed: readonly FaultEvent[],
+): readonly Beginning[] {
 	const injections = needed.filter(({ type }) => type === 'inject');
 	if (injections.length === 0) return [{ first: symptom.firstLife }];
 	const last = symptom.kind === 'answer' ? symptom.lastLife : symptom.firstLife;
@@ -35,7 +39,8 @@ export function beginningsFor(symptom: Symptom, lives: readonly Life[], needed: 
 		return [{ first, ...(fault && { damage: { fault, before: end.files } }) }];
 	});
 	const suspects = changed.filter(({ damage }) => damage !== undefined);
-	if (suspects.length > 0) return [suspects.at(-1)!, ...suspects.filter(({ first }) => first > symptom.firstLife).slice(0, 1)];
+	if (suspects.length > 0)
+		return [suspects.at(-1)!, ...suspects.filter(({ first }) => first > symptom.firstLife).slice(0, 1)];
 	return [changed.findLast(({ first }) => lives[first]!.events[0]!.time <= injections[0]!.time) ?? { first: 0 }];
 }
 

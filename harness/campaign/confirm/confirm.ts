@@ -3,7 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { type Anomaly, type Confirmation, clientPortOf, type Diagnosis, type FaultEvent, type RunRecord } from '../../model/index.ts';
+import {
+	type Anomaly,
+	type Confirmation,
+	clientPortOf,
+	type Diagnosis,
+	type FaultEvent,
+	type RunRecord,
+} from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';
 import { addressOf } from '../../runtimes/simulation/os/network/addresses.ts';
 import { bugReportOf } from './bug-report.ts';
@@ -102,7 +109,11 @@ async function tryPlan(plan: Plan, endpoint: Endpoint, finding: Finding, diagnos
 	}
 }
 
-function confirmationOf({ outcome, text }: ScriptResult, { omitted, damage, steps }: Plan, { options }: RunRecord): Confirmation {
+function confirmationOf(
+	{ outcome, text }: ScriptResult,
+	{ omitted, damage, steps }: Plan,
+	{ options }: RunRecord,
+): Confirmation {
 	if (outcome === 'bug')
 		return { result: 'confirmed', text: damage ? `${text} This does not show that Linux leaves such files.` : text };
 	if (outcome === 'noBug' && omitted.length > 0)

@@ -28,6 +28,8 @@ export interface Plan {
 }
 
 const stepsMax = 5_000;
+/** With more, Linux orders the other requests differently, and the answers cannot be the same. */
+const raceRequestsMax = 50;
 
 /**
  * Returns the experiments that may show the symptom on Linux, the most likely one first. Throws `CannotTry` if there is none.
@@ -59,8 +61,14 @@ function isFault(step: Step): boolean {
 /** A program that fails to start must also start again in the control, so its first control keeps the restarts. */
 function withFaults(symptom: Symptom, steps: readonly Step[], damage: Damage | undefined): Trial {
 	const injection = steps.findLast(isInjection);
-	const cause = injection ? describeFault(injection) : steps.some((step) => step.do === 'terminate') ? 'a restart' : 'a kill';
-	const circumstances = damage ? `when it starts on the files that the simulated ${damage.fault} left` : `after ${cause}`;
+	const cause = injection
+		? describeFault(injection)
+		: steps.some((step) => step.do === 'terminate')
+			? 'a restart'
+			: 'a kill';
+	const circumstances = damage
+		? `when it starts on the files that the simulated ${damage.fault} left`
+		: `after ${cause}`;
 	const controls = {
 		...(damage && { files: `on the files before the ${damage.fault}` }),
 		...(injection && symptom.kind !== 'answer' && { calls: 'without the fault at that call' }),
@@ -75,6 +83,9 @@ function asRace(symptom: Symptom, lives: readonly (readonly Step[])[], omitted: 
 	if (omitted.length > 0) throw new CannotTry(`the script cannot inject ${listOf(omitted)}`);
 	if (!steps.some((step) => step.do === 'overlap'))
 		throw new CannotTry('the anomaly needs no kill, failed call or overlap of requests, so there is no control');
+	const requests = steps.filter((step) => step.do === 'send').length;
+	if (requests > raceRequestsMax)
+		throw new CannotTry(`a race among ${requests} requests cannot be repeated. \`faultline shrink\` tries a shorter run`);
 	const bug = `the program ${describeSymptom(symptom)} when the requests overlap`;
 	return { steps, bug, controls: { overlap: 'with one request at a time' } };
 }

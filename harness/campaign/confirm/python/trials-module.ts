@@ -58,7 +58,7 @@ def judge(run, bug, controls, tries):
     began = time.monotonic()
     for number in range(1, tries + 1):
         program = run('Try %d:' % number if tries > 1 else 'With the fault:', slow=number % 2 == 0)
-        if all(program.signs) or time.monotonic() > began + RACE_SECONDS:
+        if all(program.signs) or (number >= 4 and time.monotonic() > began + RACE_SECONDS):
             break
     remark = ''.join(' It never made the %s at which it should be killed.' % call for call, fault in program.missed[:1] if fault == 'kill')
     if not all(program.signs) and any(fault == 'error' for _, fault in program.missed):
@@ -69,7 +69,7 @@ def judge(run, bug, controls, tries):
     if not all(program.signs):
         return ${exitCodes.unclear}, 'UNCLEAR: the program fails in another way.'
     if program.slow:
-        remark += ' Its file operations were slowed down.'
+        remark += ' To widen the race, strace delayed its opens and syncs.'
     for name, condition in controls.items():
         control = run('Control, %s:' % condition, control=name)
         if control.works and not all(control.signs):
