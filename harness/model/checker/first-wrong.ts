@@ -7,19 +7,22 @@ export function wrongAnswerOf({ witness, missed, operations }: Anomaly): number 
 
 /**
  * Sorts anomalies so that the first wrong answer comes first, because later ones may only follow from it. Of the
- * anomalies in one answer, the simplest comes first. Stalls follow, and then anomalies without operations.
+ * anomalies in one answer, the simplest comes first. Only an anomaly that names the missed change can have a story, so
+ * the others of its type follow. Stalls come next, and then anomalies without operations.
  */
 export function inOrderOfAnswers(anomalies: readonly Anomaly[]): readonly Anomaly[] {
-	const ranked = anomalies.map((anomaly) => ({ anomaly, ranks: ranksOf(anomaly) }));
+	const traceable = new Set(anomalies.filter(({ missed }) => missed !== undefined).map(({ type }) => type));
+	const ranked = anomalies.map((anomaly) => ({ anomaly, ranks: ranksOf(anomaly, traceable) }));
 	ranked.sort((a, b) => a.ranks.map((rank, i) => rank - b.ranks[i]!).find((difference) => difference !== 0) ?? 0);
 	return ranked.map(({ anomaly }) => anomaly);
 }
 
-function ranksOf(anomaly: Anomaly): readonly number[] {
-	const { type, at, operations } = anomaly;
+function ranksOf(anomaly: Anomaly, traceable: ReadonlySet<string>): readonly number[] {
+	const { type, at, operations, missed } = anomaly;
 	const answer = wrongAnswerOf(anomaly);
-	if (answer === undefined) return [2, 0, 0, 0, 0];
+	if (answer === undefined) return [3, 0, 0, 0, 0];
 	// Contradictions that need real-time or session order are harder to understand.
 	const needsTime = /-(?:realtime|process)$/.test(type);
-	return [Number(at !== undefined), answer, operations.length, Number(needsTime), operations[0] ?? 0];
+	const group = at !== undefined ? 2 : Number(missed === undefined && traceable.has(type));
+	return [group, answer, operations.length, Number(needsTime), operations[0] ?? 0];
 }
