@@ -426,6 +426,8 @@ export async function deploy(
 			diskObserver,
 			changeStall,
 			...(options.steps !== undefined && { pollsEachStart: true, recoveryBusyMsMax }),
+			// Only shrinking makes delays constant.
+			isShort: options.steps !== undefined || options.delays?.kind === 'constant',
 			// A benchmark has its own schedule, and stalls would distort its figures.
 			withoutStalls: options.steps !== undefined || schedule !== undefined,
 			beforeFirstStart: (cluster) => plan.strikes?.beforeFirstStart(cluster),

@@ -34,7 +34,7 @@ const services: Readonly<Record<string, Service>> = {
 		bugs: {
 			race: { ...short, nemesis: 'crash-one' },
 			unsynced: { ...short, nemesis: 'crash-lost' },
-			'in-place': { ...short, schedule: 'when n1 reaches "serving write set.json" 20 times: kill' },
+			'in-place': { ...short, schedule: 'when n1 reaches "serving truncate set.json" 20 times: kill' },
 		},
 	},
 	items: {
@@ -111,7 +111,7 @@ function smallServer(bug: string): System {
 				return { type: 'ok', value: f === 'add' ? value : JSON.parse(text) };
 			},
 		})),
-		defaults: { rate: 200 },
+		defaults: { rate: 100 },
 		operations: () =>
 			fromFunction((_, index) => (index % 5 === 4 ? { f: 'read', value: null } : { f: 'add', value: index })),
 		finalOperations: () => once({ f: 'read', value: null }),

@@ -68,8 +68,8 @@ function simulatedRoleOf({ nodes, server, after }: Role, deployment: Deployment<
 const volatileCaches = { PYTHONPYCACHEPREFIX: '/dev/shm/python' } as const;
 
 /**
- * That folder is empty on each new machine, so Python compiles every module again. A search at places starts hundreds of
- * machines for short runs, which read the installed bytecode instead.
+ * That folder is empty on each new machine, so Python compiles every module again. A search at places and shrinking start
+ * many machines for short runs, which read the installed bytecode instead.
  */
 const readOnlyCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 
@@ -77,7 +77,7 @@ function envOf(program: ServerProgram, { simulation }: Deployment): Readonly<Rec
 	const own = ownFolders(program);
 	const path = own.length > 0 && { PATH: [...own, ...simulatedPath].join(':') };
 	// Built-in servers name their executables, and none is written in Python.
-	const caches = simulation?.pollsEachStart ? readOnlyCaches : volatileCaches;
+	const caches = simulation?.isShort ? readOnlyCaches : volatileCaches;
 	return { ...(program.executables === undefined && caches), ...path, ...program.env };
 }
 
