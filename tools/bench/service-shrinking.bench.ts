@@ -34,7 +34,7 @@ const services: Readonly<Record<string, Service>> = {
 		bugs: {
 			race: { ...short, nemesis: 'crash-one' },
 			unsynced: { ...short, nemesis: 'crash-lost' },
-			'in-place': { ...short, schedule: 'when n1 reaches "serving truncate set.json" 20 times: kill' },
+			'in-place': { ...short, schedule: 'when n1 reaches "serving create set.json" 20 times: kill' },
 		},
 	},
 	items: {
