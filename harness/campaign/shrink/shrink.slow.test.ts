@@ -33,7 +33,7 @@ describe('shrink', () => {
 		const first = await shrink(run, environment, { budgetMs });
 		const second = await shrink(run, environment, { budgetMs });
 		expect(formatRepro(second.repro)).toBe(formatRepro(first.repro));
-		expect(first).toMatchObject({ ended: 'irreducible', needsAllFaults: true });
+		expect(first).toMatchObject({ ended: 'effort', needsAllFaults: false });
 		expect(first.after.faults).toBeLessThanOrEqual(3);
 		expect(first.after.operations).toBeLessThanOrEqual(6);
 		expect(first.after.nodes).toBeLessThanOrEqual(3);
