@@ -85,7 +85,9 @@ function asRace(symptom: Symptom, lives: readonly (readonly Step[])[], omitted: 
 		throw new CannotTry('the anomaly needs no kill, failed call or overlap of requests, so there is no control');
 	const requests = steps.filter((step) => step.do === 'send').length;
 	if (requests > raceRequestsMax)
-		throw new CannotTry(`a race among ${requests} requests cannot be repeated. \`faultline shrink\` tries a shorter run`);
+		throw new CannotTry(
+			`a race among ${requests} requests cannot be repeated. \`faultline shrink\` tries a shorter run`,
+		);
 	const bug = `the program ${describeSymptom(symptom)} when the requests overlap`;
 	return { steps, bug, controls: { overlap: 'with one request at a time' } };
 }

@@ -23,7 +23,11 @@ interface Mapping {
 
 /** See proc_pid_maps(5). */
 const codeLine = /^(\w+)-(\w+) ..x. (\w+) \S+ \d+ *(.*)$/gm;
-const runtimeModules: Readonly<Record<'python' | 'node' | 'java', RegExp>> = { python: /python3\.[^/]*$/, node: /\/(node|nodejs|libnode\.so[.\d]*)$/, java: /\/libjvm\.so$/ };
+const runtimeModules: Readonly<Record<'python' | 'node' | 'java', RegExp>> = {
+	python: /python3\.[^/]*$/,
+	node: /\/(node|nodejs|libnode\.so[.\d]*)$/,
+	java: /\/libjvm\.so$/,
+};
 /** By `Process.sites`, which is replaced when the process executes another program. */
 const maps = new WeakMap<object, CodeMap>();
 
