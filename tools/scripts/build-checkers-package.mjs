@@ -27,8 +27,7 @@ await build({
 	platform: 'node',
 	format: 'esm',
 	target: 'node20',
-	minifyWhitespace: true,
-	minifySyntax: true,
+	minify: true,
 	logLevel: 'warning',
 });
 await writeDeclarations();

@@ -78,6 +78,8 @@ export async function bundlePrograms(outdir, { minify = false, forCoverage = fal
 			'piscina',
 			'playwright-core',
 			...clientLibraries,
+			// These are large, and the library needs them installed anyway.
+			...(minify ? ['execa', 'zod'] : []),
 		],
 	});
 	if (libraryHash) await linkToLibrary(resolve(root, outdir), join(root, 'dist'));

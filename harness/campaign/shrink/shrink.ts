@@ -15,7 +15,7 @@ export type { ShrinkOptions, ShrinkProgress, Shrunk } from './shrunk.ts';
  *
  * Throws a `UsageError` for a run that did not fail, or that does not fail again.
  */
-export function shrink(run: RunRecord, environment: RunEnvironment, options: ShrinkOptions): Promise<Shrunk> {
+export async function shrink(run: RunRecord, environment: RunEnvironment, options: ShrinkOptions): Promise<Shrunk> {
 	if (!traitsOf(run.options.runtime).deterministic) return shrinkRepeated(run, environment, options);
 	const shrinkInSimulation = hasSlowTrials(run.options, environment.registry) ? shrinkPrograms : shrinkSimulation;
 	return shrinkInSimulation(run, environment, options);

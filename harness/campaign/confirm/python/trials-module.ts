@@ -2,7 +2,7 @@
 export const exitCodes = { noBug: 0, bug: 1, unclear: 125, cannotTell: 125 } as const;
 
 /** The text of `trials.py`, which runs the steps with and without the fault, and prints the result. */
-export const trialsModule: string = String.raw`"""Runs the steps of reproduce.py with the fault, and then without it as a control."""
+export const trialsModule: string = `"""Runs the steps of reproduce.py with the fault, and then without it as a control."""
 import json, os, shutil, sys, time, traceback, types
 from .program import Program
 from .sandbox import CannotTell, isolate
