@@ -79,7 +79,7 @@ describe('docs/schemas/verdict.schema.json', () => {
 		const { verdict } = await run(wrong);
 		const found = asJson(verdict.checkers['linearizability']);
 		expect(found['anomalies']).not.toHaveLength(0);
-		const optional = ['kind', 'witness', 'missed', 'story', 'details', 'answeredBy', 'statistics', 'remark'];
+		const optional = ['kind', 'summary', 'witness', 'missed', 'story', 'details', 'answeredBy', 'statistics', 'remark'];
 		for (const [what, wrong] of spoiled(found, optional)) {
 			if (/^(.* )?(statistics|details|key|subject) of another type$/.test(what)) continue;
 			const changed = { ...asJson(verdict), checkers: { linearizability: wrong } };
