@@ -48,6 +48,7 @@ describe('html', () => {
 		}
 		const page = html({ ...validRun(), history });
 		expect(page.length).toBeLessThan(450_000);
+		expect(JSON.stringify(embedded(page)).length).toBeLessThan(235_000);
 		expect(embedded(page).latency.total).toBe(100_000);
 	});
 });

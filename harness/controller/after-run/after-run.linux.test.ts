@@ -73,4 +73,9 @@ describe.skipIf(whyNoPython !== undefined)('a backup', () => {
 		await expect(judge('correct', (numbers) => new Set(numbers))).rejects.toThrow('got a `Set`');
 		await expect(judge('correct', (numbers) => numbers.map(String))).rejects.toThrow('got the string "0"');
 	});
+
+	it('is accused of a missing number although it has a string with the same digits', async () => {
+		const result = await judge('correct', ([first, ...others]) => [String(first), ...others]);
+		expect(result).toMatchObject({ valid: false, anomalies: [{ type: 'incomplete-backup' }] });
+	});
 });

@@ -51,7 +51,9 @@ async function restore(
 	if (written.length === 0)
 		return hasKeys ? null : `no operation is \`${writes}\`: set \`writes\` of the action \`${name}\``;
 	const lost = findMissingWrite(written, restored, beganAt);
-	if (typeof lost?.value === 'number' && Object.values(restored).flat().includes(String(lost.value)))
+	const values = Object.values(restored).flat();
+	const hasNumbers = values.some((value) => typeof value === 'number');
+	if (typeof lost?.value === 'number' && !hasNumbers && values.includes(String(lost.value)))
 		throw new UsageError(`Expected ${subject} to return numbers as they were written, got the string "${lost.value}"`);
 	const where = lost?.key === undefined ? '' : ` in \`${lost.key}\``;
 	return (

@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { run } from '../../../index.ts';
+import { diagnose, run } from '../../../index.ts';
 import { fromFunction, limit, repeat } from '../../generator/index.ts';
 import { asyncClient, defineSystem, type System, type Verdict } from '../../model/index.ts';
 import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
@@ -10,7 +10,7 @@ const script = fileURLToPath(new URL('fixtures/journal.py', import.meta.url));
 type Promises = Pick<System, 'tolerates' | 'hasChecksums'>;
 
 /** Runs `journal.py` with one of its bugs. */
-async function verdictOf(bug: string, schedule: string, promises: Promises = {}): Promise<Verdict> {
+function runOf(bug: string, schedule: string, promises: Promises = {}): ReturnType<typeof run> {
 	const system = defineSystem({
 		name: 'journal',
 		nodeCount: 1,
@@ -29,8 +29,10 @@ async function verdictOf(bug: string, schedule: string, promises: Promises = {})
 		defaults: { timeMs: 3_000, recoveryMs: 2_000, rate: 20, concurrency: 2, operationTimeoutMs: 1_000 },
 		...promises,
 	});
-	return (await run({ system, runtime: 'sim', seed: 1, schedule })).verdict;
+	return run({ system, runtime: 'sim', seed: 1, schedule });
 }
+
+const verdictOf = async (...given: Parameters<typeof runOf>): Promise<Verdict> => (await runOf(...given)).verdict;
 
 const found = (type: string, message = /./) => ({
 	valid: false,
@@ -62,8 +64,10 @@ describe.skipIf(whyNoPython !== undefined)('a full disk', () => {
 describe.skipIf(whyNoPython !== undefined)('a failed sync', () => {
 	const schedule = 'at 500ms disk-write-error n1 for 2s; at 2800ms crash-lost n1 for 100ms';
 
-	it('finds a journal that ignores it', async () => {
-		expect(await verdictOf('ignores-fsync', schedule)).toMatchObject(found('lost-element'));
+	it('finds a journal that ignores it, and names the syscall', async () => {
+		const { verdict, diagnosis } = await diagnose(await runOf('ignores-fsync', schedule));
+		expect(verdict).toMatchObject(found('lost-element'));
+		expect(diagnosis?.likelyCause?.text).toMatch(/fsync of journal failed with EIO, but n1 acknowledged \d+/);
 	});
 
 	it('does not accuse one that exits, and makes the pages dirty again when it starts', async () => {

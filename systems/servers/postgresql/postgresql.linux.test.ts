@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { describeInSimulation } from '../../../harness/runtimes/fixtures/installed-server.ts';
+import { diagnose } from '../../../library/diagnose.ts';
 import { run } from '../../../library/run.ts';
 import { postgresql } from './index.ts';
 
@@ -18,12 +19,15 @@ describeInSimulation(postgresql, () => {
 		expect(verdict).toMatchObject({ valid: true, runtime: 'sim', checkers: { backups: { valid: true } } });
 	});
 
-	it('loses a commit that was answered before it was on the disk, if the power fails', async () => {
+	it('says that a commit was answered before it was on the disk, if a power failure takes it', async () => {
 		// The high rate puts many commits between the last flush of the WAL and the power failure.
 		const schedule = 'at 670ms crash-lost for 100ms';
 		const lossy = { workload: 'register', nodes: 1, mutant: 'synchronous-commit-off', seed: '2' } as const;
-		const { verdict } = await run({ ...options, ...lossy, schedule, time: '800ms', rate: 300 });
+		const { verdict, diagnosis } = await diagnose(
+			await run({ ...options, ...lossy, schedule, time: '800ms', rate: 300 }),
+		);
 		expect(verdict.checkers['linearizability']?.anomalies?.[0]?.missed).toBeDefined();
+		expect(diagnosis?.likelyCause?.text).toMatch(/before n1 acknowledged|n1 acknowledged .* before/);
 	});
 
 	it('shows write skew under repeatable read', async () => {

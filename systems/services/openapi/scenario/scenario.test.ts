@@ -3,6 +3,7 @@ import { items } from '../../../../checkers/api-objects/testing/api-history.ts';
 import { asJson, type Invocation, type JsonValue, learn } from '../../../../harness/model/index.ts';
 import { Numbers } from '../learn/objects.ts';
 import type { LearnedResource } from '../learned.ts';
+import { learnedLessonsIn } from '../read-lessons.ts';
 import { scenarioObjects } from './index.ts';
 import { Recall } from './recall.ts';
 
@@ -34,7 +35,10 @@ async function recallCards() {
 	const resolver = scenarioObjects.resolver(needed);
 	const complete = (sent: Invocation, value: JsonValue, creates?: string): void =>
 		resolver.completed(sent, { ...sent, value, type: 'ok', process: 0, time: 0 }, creates);
-	for (const one of needed) complete(one, asJson(await recall.apply(one.value as never)));
+	for (const one of needed) {
+		const [lesson] = learnedLessonsIn([{ ...one, type: 'ok', process: 0, time: 0 }]);
+		complete(one, asJson(await recall.apply(lesson!)));
+	}
 	return { created, resolver, complete };
 }
 
