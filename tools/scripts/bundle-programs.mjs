@@ -6,16 +6,7 @@ import { linkToLibrary, sharedFoldersOfLibrary } from './share-folders.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
-/** The package has the report page once. Several programs use it, so the import ends up in `dist/bin/chunks`. */
-const reportPageOfLibrary = {
-	name: 'report-page-of-library',
-	setup(bundler) {
-		const external = { path: '../../reports/html/page.generated.js', external: true };
-		bundler.onResolve({ filter: /\/page\.generated\.ts$/ }, () => external);
-	},
-};
-
-/** The same for the checkers. */
+/** The package has the checkers once. Several programs use them, so the import ends up in `dist/bin/chunks`. */
 const checkersOfLibrary = {
 	name: 'checkers-of-library',
 	setup(bundler) {
@@ -61,10 +52,7 @@ export async function bundlePrograms(outdir, { minify = false, forCoverage = fal
 			...(libraryHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
 		],
 		splitting: true,
-		plugins: [
-			...(minify ? [reportPageOfLibrary] : []),
-			...(libraryHash ? [checkersOfLibrary, sharedFoldersOfLibrary(root)] : []),
-		],
+		plugins: libraryHash ? [checkersOfLibrary, sharedFoldersOfLibrary(root)] : [],
 		chunkNames: 'chunks/[name]-[hash]',
 		// Packages with native parts, packages that load files next to them, and those that users install are not bundled.
 		external: [

@@ -1,11 +1,20 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { build } from 'esbuild';
 
 /** The command line imports these folders from the library, so that the package has them once. */
-const sharedFolders = ['systems/reference', 'systems/maelstrom', 'systems/workloads', 'nemeses', 'harness/histories'];
+const sharedFolders = [
+	...['reference', 'maelstrom', 'workloads', 'services'].map((name) => `systems/${name}`),
+	// Each is a bundle of its own, because the simulation in the report includes only `servers/shared`.
+	...readdirSync(new URL('../../systems/servers', import.meta.url), { withFileTypes: true })
+		.filter((entry) => entry.isDirectory())
+		.map(({ name }) => `systems/servers/${name}`),
+	'nemeses',
+	'reports',
+	'harness/histories',
+];
 
 /** Stands for the library's folder in an import, until it is known which file contains the import. */
 const library = 'faultline-library:';

@@ -1,3 +1,4 @@
+import { shareAcrossCopies } from '../support/copies.ts';
 import { UsageError } from '../support/errors.ts';
 import { addSecret, variableNamed } from './known-secrets.ts';
 import { isSecretName } from './rules.ts';
@@ -37,6 +38,7 @@ export function expandSecrets(word: string, own: Readonly<Record<string, string>
 
 /** A test refers to an environment variable that is not set. */
 export class MissingVariableError extends UsageError {}
+shareAcrossCopies(MissingVariableError, 'MissingVariableError');
 
 function readVariable(name: string, user: string): string {
 	const value = variableNamed(name);

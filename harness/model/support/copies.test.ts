@@ -27,6 +27,8 @@ it('recognises classes of another copy of the package', async () => {
 	const script = `
 		import * as checkers from './checkers.mjs';
 		import { History, HistoryError, UsageError } from './model.mjs';
+		import * as model from './model.mjs';
+		import * as otherModel from './model.mjs?again';
 		import { RuntimeError } from './runtime.mjs';
 		import { RuntimeError as Other } from './runtime.mjs?again';
 		const history = new History();
@@ -42,8 +44,9 @@ it('recognises classes of another copy of the package', async () => {
 			mistake instanceof UsageError, ownModel instanceof UsageError, malformed instanceof HistoryError,
 			new Other('no-engine', '') instanceof RuntimeError,
 			mistake instanceof checkers.ModelError, new Error('') instanceof UsageError, null instanceof UsageError,
+			Object.keys(model).filter((name) => model[name].prototype instanceof Error && !(Object.create(otherModel[name].prototype) instanceof model[name])),
 		]));`;
 	writeFileSync(join(folder, 'script.mjs'), script);
 	const printed = execFileSync(process.execPath, ['script.mjs'], { cwd: folder, encoding: 'utf8' });
-	expect(JSON.parse(printed)).toEqual([false, true, true, true, true, false, false, false]);
+	expect(JSON.parse(printed)).toEqual([false, true, true, true, true, false, false, false, []]);
 });

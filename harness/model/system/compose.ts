@@ -1,3 +1,4 @@
+import { shareAcrossCopies } from '../support/copies.ts';
 import { UsageError } from '../support/errors.ts';
 import type { System } from './system.ts';
 
@@ -35,6 +36,7 @@ export class OtherProtocolError extends UsageError {
 		this.server = server;
 	}
 }
+shareAcrossCopies(OtherProtocolError, 'OtherProtocolError');
 
 /** The nodes of a service: `api`, or `api-1`, `api-2`, … for replicas. */
 export function nodesOfService({ name, replicas }: Pick<ComposeService, 'name' | 'replicas'>): readonly string[] {

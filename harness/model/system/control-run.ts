@@ -1,5 +1,6 @@
 import type { FaultEvent } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
+import { shareAcrossCopies } from '../support/copies.ts';
 
 /** A run whose checker has returned `unconfirmed` anomalies. */
 export interface SuspectedRun {
@@ -11,3 +12,4 @@ export interface SuspectedRun {
 export class ControlRunError extends Error {
 	override readonly name = 'ControlRunError';
 }
+shareAcrossCopies(ControlRunError, 'ControlRunError');
