@@ -14,10 +14,10 @@ import {
 
 /** A crash after one of these leaves the same files as a crash before it. */
 const ignoredCalls: readonly PlaceCall[] = ['open', 'read', 'request'];
-/** Until it has seen this many calls, a nemesis cannot tell rare places from frequent ones. */
-const warmUpCalls = 20;
-/** The probability of a strike at the first call of a place. A low one gets further into a sequence of rare calls. */
-const firstChances = [1 / 2, 1 / 6, 1 / 20] as const;
+/** The probability of a strike at a place that has never been struck. It is below 1, so that seeds differ. */
+const untriedChance = 3 / 4;
+/** A place counts as busy after this many calls. Further calls do not make a strike at one of them less likely. */
+const busyCalls = 16;
 
 /** Kills a node at a rarely reached place. */
 export const placeKill: Nemesis = atRarePlaces(
@@ -45,27 +45,38 @@ export const placePowerFailure: Nemesis = atRarePlaces(
 export const placeError: Nemesis = atRarePlaces(
 	{ name: 'place-error', description: 'makes a rarely reached syscall fail', kinds: ['syscall-error'] },
 	({ node, at, errors }, { random }) =>
-		errors.length === 0 || (at.call !== 'sync' && random.chance(3 / 4))
-			? undefined
-			: { kind: 'syscall-error', nodes: [node], error: random.pick(errors), at },
+		errors.length === 0 ? undefined : { kind: 'syscall-error', nodes: [node], error: random.pick(errors), at },
+	({ at }) => (at.call === 'sync' ? 1 : 1 / 4),
 );
 
 export const places: readonly Nemesis[] = [placeKill, placePowerFailure, placeError];
 
+/**
+ * Strikes first at a place that no fault has struck. Among the others it prefers rare ones, and those that have not had this kind of
+ * fault in this situation.
+ *
+ * @param weightOf from 0 to 1
+ */
 function atRarePlaces(
 	traits: Pick<Nemesis, 'name' | 'description' | 'kinds' | 'cutsPower'>,
 	faultAt: (call: ReachedCall, view: ClusterView) => AimedFault | undefined,
+	weightOf: (call: ReachedCall) => number = () => 1,
 ): Nemesis {
 	return {
 		...traits,
 		description: `${traits.description}; only for simulated Linux programs`,
 		choose: () => undefined,
-		waitForCall(view) {
-			const firstChance = view.random.pick(firstChances);
+		waitForCall(view, noveltyOf) {
+			// A nemesis that is less eager gets further into a sequence of rare calls.
+			const eagerness = 1 / (2 << view.random.integer(0, 4));
 			return (call) => {
 				if (ignoredCalls.includes(call.at.call) || !view.nodes.includes(call.node)) return undefined;
-				const [calls, callsHere] = [count(view, 'calls'), count(view, describePlace(call.at))];
-				return calls > warmUpCalls && view.random.chance(firstChance / callsHere) ? faultAt(call, view) : undefined;
+				const fault = faultAt(call, view);
+				if (fault === undefined) return undefined;
+				const rarity = 1 / Math.min(count(view, describePlace(call.at)), busyCalls);
+				const chance = eagerness * rarity * weightOf(call);
+				const chances = { place: untriedChance, combination: chance, nothing: chance / 4 };
+				return view.random.chance(chances[noveltyOf(fault)]) ? fault : undefined;
 			};
 		},
 	};

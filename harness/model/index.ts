@@ -184,6 +184,7 @@ export {
 	powerOutcomes,
 	statementOf,
 } from './fault/place.ts';
+export { encodeStruck, type Novelty, Struck, struckIn } from './fault/struck.ts';
 export { defaultWorkloadOf, findSystem, systemOf } from './find-system.ts';
 export type { Generator, GeneratorContext, GeneratorEvent, Next, ProcessId, Scheduled } from './generator.ts';
 export { eventTypes } from './history/event-columns.ts';

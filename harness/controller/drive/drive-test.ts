@@ -9,6 +9,7 @@ import {
 	isConnectionKind,
 	type Nemesis,
 	type RefusedFault,
+	Struck,
 	type TestOptions,
 	targetsOf,
 	type Usage,
@@ -65,6 +66,7 @@ export async function driveTest(
 		generator,
 		triggers,
 		waiting,
+		pace,
 		tour,
 		silence,
 		firstProcess,
@@ -86,12 +88,18 @@ export async function driveTest(
 		new MembershipChanges({ cluster, create: createClient, operations: system.membership, load, failed });
 	const injector = new FaultInjector({ cluster, load, membership, failed });
 	const traitorsMax = Math.max(1, system.traitorsMax?.(cluster.nodes.length) ?? 0);
-	const recovery = new Recovery({ nemeses: waiting, timeMs: options.timeMs, random: cluster.random('recovery') });
+	const recovery = new Recovery({
+		nemeses: pace === undefined ? waiting : [],
+		timeMs: options.timeMs,
+		random: cluster.random('recovery'),
+	});
+	const struck = new Struck(options);
 	const failover = new Failover({
 		nemeses: waiting,
 		nodeCount: cluster.nodes.length,
 		timeMs: options.timeMs,
 		operationTimeoutMs,
+		hasLongFaults: pace !== undefined,
 		random: cluster.random('failover'),
 	});
 	const contacts = [...contactsOf(program, nodes)];
@@ -99,7 +107,11 @@ export async function driveTest(
 	// A tour and a scenario have their own restarts.
 	const refusals =
 		tour === undefined && options.scenario === undefined
-			? new RefusalWatch(workload, (refusing) => cluster.clock.setTimer(0, () => strikes.restart(refusing)))
+			? new RefusalWatch(
+					workload,
+					(refusing) => cluster.clock.setTimer(0, () => strikes.restart(refusing)),
+					pace && { clock: cluster.clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.span / 4 },
+				)
 			: undefined;
 	const record = (event: FaultEvent | RefusedFault): void => {
 		if (event.type !== 'refused') {
@@ -107,6 +119,8 @@ export async function driveTest(
 			injected.add(event.fault.kind);
 			recovery.changed(event.fault, event.time);
 			refusals?.hearFault(event);
+			struck.hear(event);
+			pace?.hearFault(event);
 		}
 		recordFault(event);
 		tour?.strikes.hearFault(event);
@@ -123,6 +137,7 @@ export async function driveTest(
 		recovery,
 		failover,
 		strikes,
+		struck,
 		new RunningActions(operator, cluster.clock, record),
 		record,
 	);
@@ -163,12 +178,14 @@ export async function driveTest(
 					quorumHealedAt ??= cluster.clock.now();
 					usage.begin();
 					refusals?.healed();
+					pace?.healed();
 					if (endsWhenHealed) driver.stop();
 				},
 				record(event) {
 					recovery.hear(event);
 					failover.hear(event);
 					refusals?.hear(event);
+					pace?.hear(event);
 					recordEvent(event);
 				},
 			},

@@ -126,8 +126,8 @@ function withoutFaults(plan: RunPlan, names: readonly FaultName[]): RunPlan {
 			return fault && milder(fault);
 		},
 		...(nemesis.waitForCall && {
-			waitForCall(view) {
-				const choose = nemesis.waitForCall!(view);
+			waitForCall(view, noveltyOf) {
+				const choose = nemesis.waitForCall!(view, noveltyOf);
 				return (call) => milderStrike(choose(call));
 			},
 		}),

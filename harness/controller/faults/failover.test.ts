@@ -53,15 +53,15 @@ it('an answer to an earlier question is no sign of a failover', () => {
 });
 
 it('a statement of a schedule does not wait', () => {
-	expect(paused().permits(nemesis('at 2s cut n1 from others', 'cut'))).toBe(true);
+	expect(paused().permits(nemesis('at 2s cut n1 from others', 'cut'), 0)).toBe(true);
 });
 
 it('other faults that stop nodes wait for the end of the pause', () => {
 	const failover = paused();
-	const allowed = (['crash', 'cut', 'delay'] as const).map((kind) => failover.permits(nemesis(kind, kind)));
+	const allowed = (['crash', 'cut', 'delay'] as const).map((kind) => failover.permits(nemesis(kind, kind), 0));
 	expect(allowed).toEqual([false, false, true]);
 	expect(failover.permitsHealing('pause', 11_000 * ms)).toBe(true);
-	expect(failover.permits(nemesis('crash', 'crash'))).toBe(true);
+	expect(failover.permits(nemesis('crash', 'crash'), 0)).toBe(true);
 });
 
 it('a system without a failover is waited for once', () => {

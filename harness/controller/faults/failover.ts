@@ -18,6 +18,8 @@ export interface FailoverOptions {
 	/** The duration of the fault phase. */
 	readonly timeMs: number;
 	readonly operationTimeoutMs: number;
+	/** Whether a fault may last for most of the run. Other faults then wait only for the failover, and not for its end. */
+	readonly hasLongFaults?: boolean;
 	readonly random: Random;
 }
 
@@ -51,8 +53,9 @@ export class Failover {
 	}
 
 	/** Whether a nemesis may inject a fault now. A statement of a schedule has its own time, and never waits. */
-	permits({ name, kinds }: Nemesis): boolean {
+	permits({ name, kinds }: Nemesis, time: number): boolean {
 		if (this.#current === undefined || !kinds.some(stopsNodes)) return true;
+		if (this.#options.hasLongFaults && time >= (this.#current.endsAt ?? Number.POSITIVE_INFINITY)) return true;
 		return !this.#options.nemeses.some((nemesis) => nemesis.name === name);
 	}
 

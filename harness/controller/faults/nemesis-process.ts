@@ -9,6 +9,7 @@ import {
 	type NodeId,
 	type Random,
 	type RefusedFault,
+	type Struck,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Failover } from './failover.ts';
@@ -43,6 +44,7 @@ export class NemesisProcess {
 	readonly #recovery: Recovery;
 	readonly #failover: Failover;
 	readonly #strikes: Strikes;
+	readonly #struck: Struck;
 	readonly #actions: RunningActions;
 	#traitors: readonly NodeId[] | undefined;
 	readonly #record: (event: FaultEvent | RefusedFault) => void;
@@ -67,6 +69,7 @@ export class NemesisProcess {
 		recovery: Recovery,
 		failover: Failover,
 		strikes: Strikes,
+		struck: Struck,
 		actions: RunningActions,
 		record: (event: FaultEvent | RefusedFault) => void,
 	) {
@@ -79,6 +82,7 @@ export class NemesisProcess {
 		this.#recovery = recovery;
 		this.#failover = failover;
 		this.#strikes = strikes;
+		this.#struck = struck;
 		this.#actions = actions;
 		this.#record = record;
 	}
@@ -106,11 +110,12 @@ export class NemesisProcess {
 	#inject(name: string, key: string, done: (outcome: NemesisOutcome) => void): void {
 		const nemesis = findByName(this.#nemeses, name, 'nemesis of this run');
 		const isFree = !this.#ended && !this.#active.has(key) && !this.#underWay.has(key) && !this.#actions.has(key);
-		const mayStrike =
-			isFree && this.#failover.permits(nemesis) && this.#recovery.permits(nemesis, this.#cluster.clock.now());
+		const now = this.#cluster.clock.now();
+		const mayStrike = isFree && this.#failover.permits(nemesis, now) && this.#recovery.permits(nemesis, now);
 		const view = this.#viewFor(nemesis);
 		if (mayStrike && nemesis.waitForCall !== undefined) {
-			this.#strikes.waitForCall(name, nemesis.waitForCall(view), () => this.#recovery.struck(name));
+			const choose = nemesis.waitForCall(view, (fault) => this.#struck.noveltyOf(fault));
+			this.#strikes.waitForCall(name, choose, () => this.#recovery.struck(name));
 			done('done');
 			return;
 		}

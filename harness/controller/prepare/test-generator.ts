@@ -23,6 +23,7 @@ import {
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { healing } from '../faults/heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from '../faults/idle-crashes.ts';
+import type { Pace } from '../pace/pace.ts';
 import { silenceUntilMs } from '../schedule/orders.ts';
 import type { PlannedSchedule } from '../schedule/plan-schedule.ts';
 import { untilRecovered } from './recovery-time.ts';
@@ -40,13 +41,14 @@ export function testGenerator(
 	planned: PlannedSchedule | undefined,
 	given?: Generator,
 	beforeFinal?: Generator,
+	pace?: Pace,
 ): Generator {
 	const main = (events: readonly GeneratorEvent[], beganMs: number, timed = options): Generator => {
-		const schedule = given ?? wholeSchedule(timed, nemeses, planned, beganMs);
+		const schedule = given ?? wholeSchedule(timed, nemeses, planned, beganMs, pace);
 		const hasFaults = nemeses.length > 0 || planned !== undefined || options.heal !== undefined;
 		const operations = generatorOf('operations', workload.operations(options, events));
 		const lasting = workload.hasNoClients ? silenceUntilMs(timed.timeMs + timed.recoveryMs) : operations;
-		return mainPhase(timed, lasting, hasFaults ? schedule : undefined, beganMs);
+		return mainPhase(timed, lasting, hasFaults ? schedule : undefined, beganMs, pace);
 	};
 	const final = (events: readonly GeneratorEvent[]): Generator | undefined => {
 		const operations = workload.finalOperations?.(options, events);
@@ -69,9 +71,13 @@ function preparationPhase(options: TestOptions, preparation: Preparation, crashe
 	return followedBy(written, (events) => idleCrashes(crashes, () => preparation.afterCrash(options, events)));
 }
 
-/** A long preparation, such as one that waits for a slow restart, extends the run: the test itself keeps half of `timeMs`. */
+/**
+ * A long preparation, such as one that waits for a slow restart, extends the run: the test itself keeps half of `timeMs`.
+ * With `--pace progress` it keeps all of it, because the time decides how many faults and operations it has.
+ */
 function extendedFor(preparedMs: number, options: TestOptions): TestOptions {
-	return { ...options, timeMs: Math.max(options.timeMs, Math.ceil(preparedMs + options.timeMs / 2)) };
+	const keptMs = options.pace === undefined ? options.timeMs / 2 : options.timeMs;
+	return { ...options, timeMs: Math.max(options.timeMs, Math.ceil(preparedMs + keptMs)) };
 }
 
 function mainPhase(
@@ -79,12 +85,14 @@ function mainPhase(
 	given: Generator,
 	schedule: Generator | undefined,
 	beganMs: number,
+	pace: Pace | undefined,
 ): Generator {
 	const { timeMs, recoveryMs, rate } = options;
 	const endMs = timeMs + recoveryMs;
 	// The cluster gets its time to recover even if the workload has only a few operations.
 	const lasting = schedule === undefined ? given : sequence([given, silenceUntilMs(endMs)]);
-	const paced = staggerMs(1000 / rate, lasting);
+	const staggered = staggerMs(1000 / rate, lasting);
+	const paced = pace?.operations(staggered, schedule === undefined ? timeMs : undefined) ?? staggered;
 	const until = (ms: number): Generator => timeLimitMs(Math.max(0, ms - beganMs), paced);
 	const operations = clients(isQuiet(options) ? sequence([until(timeMs), silenceUntilMs(endMs)]) : until(endMs));
 	if (schedule === undefined) return operations;
@@ -106,20 +114,27 @@ function wholeSchedule(
 	nemeses: readonly Nemesis[],
 	planned: PlannedSchedule | undefined,
 	beganMs: number,
+	pace: Pace | undefined,
 ): Generator {
 	if (nemeses.length === 0 && planned === undefined) return silenceUntilMs(options.timeMs);
-	const parts = nemeses.length === 0 ? [] : [drawnSchedule(options, nemeses, beganMs)];
+	const parts = nemeses.length === 0 ? [] : [drawnSchedule(options, nemeses, beganMs, pace)];
 	if (planned?.schedule !== undefined) parts.push(planned.schedule);
 	// Faults that wait for an event may start until the end of this phase, and are healed then.
 	return planned === undefined ? any(...parts) : any(...parts, silenceUntilMs(options.timeMs));
 }
 
 /**
- * Each nemesis has its own schedule, so that faults of different kinds overlap. Each also draws its own pace from the
+ * By the clock, each nemesis has its own schedule, so that faults of different kinds overlap. Each also draws its own pace from the
  * seed: some bugs need a long fault, others a second fault before the cluster has recovered.
  */
-function drawnSchedule({ timeMs, seed }: TestOptions, nemeses: readonly Nemesis[], beganMs: number): Generator {
+function drawnSchedule(
+	{ timeMs, seed }: TestOptions,
+	nemeses: readonly Nemesis[],
+	beganMs: number,
+	pace: Pace | undefined,
+): Generator {
 	const leftMs = Math.max(0, timeMs - beganMs);
+	if (pace !== undefined) return timeLimitMs(leftMs, pace.faults(nemeses, beganMs, timeMs));
 	const schedules = nemeses.map(({ name, retryMs }) => {
 		const random = createRandom(seed, `pace:${name}`);
 		return nemesisSchedule({

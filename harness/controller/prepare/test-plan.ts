@@ -1,8 +1,9 @@
 import { nothing } from '../../generator/index.ts';
-import { type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
+import { contactsOf, type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import { minority } from '../faults/heal-quorum.ts';
 import { idleCrashesOf } from '../faults/idle-crashes.ts';
 import { Strikes } from '../faults/strikes.ts';
+import { Pace } from '../pace/pace.ts';
 import { scenarioGenerator, scenarioNemeses, scenarioStrikes } from '../recorded-run/scenario-generator.ts';
 import type { FaultTrigger } from '../schedule/plan-schedule.ts';
 import type { Patience } from '../steps/step.ts';
@@ -23,6 +24,8 @@ export interface TestPlan {
 	 * until a failover.
 	 */
 	readonly waiting: readonly Nemesis[];
+	/** Set in a run with `--pace progress`. It must hear all events. */
+	readonly pace?: Pace | undefined;
 	/** The generator, in a run with `--steps`. */
 	readonly tour?: Tour;
 	/** Part of the generator, in a quiet run with final checks. */
@@ -66,13 +69,15 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
 	// A program written against `NodeContext` starts at once. A given schedule has its own times. Only clients see a recovery.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
+	const pace = options.pace && new Pace(options, workload, contactsOf(program, test.nodes));
 	return {
 		nemeses: [
 			...chosen,
 			...(options.heal === 'quorum' ? [minority] : []),
 			...(workload.preparation === undefined ? [] : idleCrashesOf(chosen)),
 		],
-		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal),
+		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace),
+		pace,
 		triggers: planned?.triggers ?? [],
 		strikes: new Strikes(planned?.strikes),
 		waiting: areWaiting ? nemeses : [],

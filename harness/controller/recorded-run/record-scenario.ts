@@ -36,11 +36,15 @@ function endsInSilence({ options: { scenario, steps, recoveryLoad }, history, ve
 }
 
 /** In nanoseconds. If a long preparation has extended the run, its faults show by how much. */
-function finalPhaseFrom({ options: { timeMs, recoveryMs, steps }, faults }: RunRecord): number {
+function finalPhaseFrom({ options: { timeMs, recoveryMs, steps, pace, nemeses }, faults }: RunRecord): number {
 	// Such a run has no recovery time before its last reads.
 	if (steps !== undefined) return Number.POSITIVE_INFINITY;
 	const planned = (timeMs + recoveryMs) * 1e6;
-	const isExtended = faults.some(({ type, time, orderedAt = time }) => type === 'inject' && orderedAt > planned);
+	const limitOf = (nemesis: string): number =>
+		pace !== undefined && nemeses.includes(nemesis) ? timeMs * 1e6 : planned;
+	const isExtended = faults.some(
+		({ type, nemesis, time, orderedAt = time }) => type === 'inject' && orderedAt > limitOf(nemesis),
+	);
 	return isExtended ? (faults.at(-1)?.time ?? 0) + recoveryMs * 1e6 : planned;
 }
 

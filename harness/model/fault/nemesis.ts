@@ -4,6 +4,7 @@ import type { Random } from '../random.ts';
 import type { JsonValue } from '../support/json.ts';
 import type { AimedFault, Fault, FaultKind } from './fault.ts';
 import type { ReachedCall } from './place.ts';
+import type { Novelty } from './struck.ts';
 
 /** The nodes that a nemesis hits: a number of random nodes, or a list. `primary` is the current leader. */
 export type NodeChoice = 'one' | 'minority' | 'majority' | 'primary' | 'all' | readonly NodeId[];
@@ -24,9 +25,12 @@ export interface Nemesis {
 	choose(view: ClusterView): Fault | undefined;
 	/**
 	 * Replaces `choose` if the fault waits for a call of a simulated Linux program. The returned function hears each call at a
-	 * place, until it returns a fault or the schedule heals the nemesis.
+	 * place, until it returns a fault or the schedule heals the nemesis. `noveltyOf` tells what has not been tried about a fault.
 	 */
-	waitForCall?(view: ClusterView): (call: ReachedCall) => AimedFault | undefined;
+	waitForCall?(
+		view: ClusterView,
+		noveltyOf: (fault: AimedFault) => Novelty,
+	): (call: ReachedCall) => AimedFault | undefined;
 	/** The same nemesis for explicitly chosen nodes; absent if the nemesis does not target nodes. */
 	aimedAt?(choice: NodeChoice): Nemesis;
 	/** Its crashes are power failures, which lose unsynced writes. */

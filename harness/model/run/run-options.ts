@@ -85,6 +85,17 @@ export const runOptions = {
 		help: 'Duration of operations and faults, virtual in sim',
 	},
 	/**
+	 * What decides when faults and operations come. With `progress`, a fault comes when the system has acknowledged something new, and
+	 * clients work in bursts around the faults, which costs less CPU time for each fault.
+	 */
+	pace: {
+		type: 'choice',
+		choices: ['clock', 'progress'],
+		help: 'When faults come: by the clock, or after progress, with operations in bursts around them [default: clock]',
+	},
+	/** The strikes at places that earlier runs have tried. A campaign sets it. */
+	struck: { type: 'text', help: 'The strikes at places that earlier runs have tried; a campaign sets it' },
+	/**
 	 * Runs this many operations instead of running for `time`, then kills and restarts a node, and then stops and restarts it. After a
 	 * fault at a place, the run only checks the recovery. For Linux programs in the simulation.
 	 */

@@ -107,6 +107,8 @@ const notKept: readonly RunOptionName[] = [
 	'schedule',
 	'nodes',
 	'time',
+	'pace',
+	'struck',
 	'heal',
 	'checkTimeout',
 	'successMin',

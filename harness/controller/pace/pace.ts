@@ -1,0 +1,91 @@
+/**
+ * `--pace progress`. Operations and restarts cost CPU time, and idle virtual time costs little. So a fault comes when the system has
+ * acknowledged something new (`FaultTurns`), clients work in bursts around the faults (`Bursts`), and they slow down when they have
+ * seen the recovery (`Evidence`).
+ */
+import { pending, rewrap, updateInner } from '../../generator/next.ts';
+import {
+	type FaultEvent,
+	type Generator,
+	homeOf,
+	type Nemesis,
+	type NodeId,
+	type TestOptions,
+	type Workload,
+} from '../../model/index.ts';
+import { createRandom } from '../../model/support/seeded-random.ts';
+import { Bursts } from './bursts.ts';
+import { Evidence } from './evidence.ts';
+import { FaultTurns } from './fault-turns.ts';
+import { type ClientEvent, Progress } from './progress.ts';
+import { type Scale, scaleOf } from './scale.ts';
+
+/** The pace of one run. It hears all events, and its generators decide by them. Times are in nanoseconds. */
+export class Pace {
+	readonly scale: Scale;
+	readonly #options: TestOptions;
+	readonly #progress: Progress;
+	readonly #bursts: Bursts;
+	readonly #evidence: Evidence;
+	#turns: FaultTurns | undefined;
+	#rateFactor = 1;
+
+	/** @param contacts the nodes that clients contact */
+	constructor(options: TestOptions, workload: Workload, contacts: readonly NodeId[]) {
+		this.scale = scaleOf(options);
+		this.#options = options;
+		this.#progress = new Progress((process) => homeOf(process, options.concurrency, contacts));
+		this.#bursts = new Bursts(this.scale, this.#progress, createRandom(options.seed, 'bursts'));
+		this.#evidence = new Evidence(options, this.scale, workload);
+	}
+
+	hear(event: ClientEvent): void {
+		this.#progress.hear(event);
+		this.#evidence.hear(event);
+		if (event.type === 'invoke') this.#bursts.invoked(event.time, this.#rateFactor);
+		else if (event.type === 'ok' && this.#turns?.becomesDue(event.time)) this.#bursts.surroundFault();
+	}
+
+	hearFault(event: FaultEvent): void {
+		this.#progress.hearFault(event);
+		this.#turns?.hearFault(event);
+		this.#bursts.surroundFault();
+	}
+
+	/** Call it when the faults have been healed. */
+	healed(): void {
+		this.#evidence.begin();
+	}
+
+	/** The operations of the nemeses between these times. The generator does not end by itself. */
+	faults(nemeses: readonly Nemesis[], fromMs: number, untilMs: number): Generator {
+		const period = { from: Math.round(fromMs * 1e6), until: Math.round(untilMs * 1e6) };
+		const random = createRandom(this.#options.seed, 'turns');
+		this.#turns = new FaultTurns(nemeses, period, this.scale, this.#progress, random);
+		return this.#turns;
+	}
+
+	/**
+	 * Holds back the operations of clients while they rest.
+	 *
+	 * @param recoveryFromMs when the recovery time begins, in a run that has nothing to heal
+	 */
+	operations(generator: Generator, recoveryFromMs = Number.POSITIVE_INFINITY): Generator {
+		const wrap = (rest: Generator): Generator => this.operations(rest, recoveryFromMs);
+		const self: Generator = {
+			next: (context) => {
+				this.#rateFactor = context.rateFactor ?? 1;
+				if (context.time >= recoveryFromMs * 1e6) this.#evidence.begin();
+				const until = this.#restsUntil(context.time);
+				return until > context.time ? pending(self, Math.ceil(until)) : rewrap(generator.next(context), wrap);
+			},
+			update: (context, event) => updateInner(self, generator, wrap, context, event),
+		};
+		return self;
+	}
+
+	#restsUntil(now: number): number {
+		if (this.#evidence.hasBegun) return this.#evidence.restsUntil();
+		return this.#bursts.restUntil(this.#turns?.awaitsProgressFrom(now) ?? Number.POSITIVE_INFINITY);
+	}
+}

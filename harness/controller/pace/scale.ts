@@ -1,0 +1,27 @@
+import type { TestOptions } from '../../model/index.ts';
+
+/** The sizes from which `--pace progress` derives all others. Times are in nanoseconds. */
+export interface Scale {
+	/** A time that outlasts the system's own timeouts. Each span of a run has about the same number of faults and operations. */
+	readonly span: number;
+	/** The usual time between two faults. */
+	readonly beat: number;
+	/** The number of operations in a usual burst: one for each client. */
+	readonly burst: number;
+	/** The time between two operations of a burst. */
+	readonly burstGap: number;
+	/** The mean time between two operations, rests included. */
+	readonly meanGap: number;
+}
+
+const spanMinMs = 1000;
+const beatsPerSpan = 25;
+/** A few clients need as many operations to build a state as many do. */
+const burstMin = 10;
+
+export function scaleOf({ timeMs, recoveryMs, rate, concurrency }: TestOptions): Scale {
+	const span = Math.min(timeMs, Math.max(recoveryMs, spanMinMs)) * 1e6;
+	const beat = span / beatsPerSpan;
+	const burst = Math.max(concurrency, burstMin);
+	return { span, beat, burst, burstGap: 1e9 / rate, meanGap: beat / burst };
+}
