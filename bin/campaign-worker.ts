@@ -1,11 +1,12 @@
-import { parentPort } from 'node:worker_threads';
 import { type Repetition, type RepetitionResult, runRepetition } from '../harness/campaign/benchmark/run-repetition.ts';
-import { linkThread, noteFailure } from '../harness/campaign/workers/run-limit.ts';
+import { type ShrinkTask, shrinkOne } from '../harness/campaign/shrink-failures.ts';
+import { type ShrinkMessage, toMessage } from '../harness/campaign/workers/executor.ts';
+import { linkThread, withInterruption } from '../harness/campaign/workers/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/workers/run-planned.ts';
 import type { WorkerTask } from '../harness/campaign/workers/worker-pool.ts';
 import { RunCache } from '../harness/controller/execute/run-cache.ts';
 import { versions } from '../harness/controller/store/versions.ts';
-import type { FoundFailure, Registry } from '../harness/model/index.ts';
+import type { Registry } from '../harness/model/index.ts';
 import { withConfig } from '../harness/options/config.ts';
 import { createSimulation, simulation } from '../harness/runtimes/index.ts';
 import { registry as builtIn } from '../registry.ts';
@@ -14,11 +15,15 @@ const cache = new RunCache();
 
 /** Executes one simulated run of a campaign in its own thread. */
 export default async function work(task: WorkerTask): Promise<ExecutedRun> {
-	const onFound = (failure: FoundFailure): void => {
-		noteFailure(task.thread);
-		parentPort?.postMessage(failure);
-	};
-	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, onFound, cache });
+	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, cache });
+}
+
+/** Shrinks and diagnoses a failure. */
+export async function shrink(
+	call: Omit<WorkerTask, 'planned'> & { readonly task: ShrinkTask },
+): Promise<ShrinkMessage> {
+	const environment = await environmentOf(call);
+	return toMessage(await withInterruption(call.thread, (signal) => shrinkOne(call.task, { ...environment, signal })));
 }
 
 /** Executes one repetition of a benchmark. */

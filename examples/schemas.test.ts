@@ -95,7 +95,7 @@ describe('docs/schemas/campaign.schema.json', () => {
 		const own = { ...registry, systems: [lazyRegister, ...registry.systems] };
 		const given = { system, nemeses: ['partition'], timeMs: 3_000, seed: '1' };
 		const options = resolveOptions(given, own, () => '1');
-		const planned = { options, project, mix: 'partition', repeat: false };
+		const planned = { options, project, mix: 'partition' };
 		return runPlanned(planned, { registry: own, runtime: simulation, versions });
 	}
 

@@ -5,10 +5,10 @@ import { checkPlaces } from '../harness/campaign/places/place-tests.ts';
 import { checkPlan, planFrom } from '../harness/campaign/plan/campaign-plan.ts';
 import type { ResolvedCampaign } from '../harness/campaign/plan/resolved-campaign.ts';
 import { openSession } from '../harness/campaign/session.ts';
-import { failuresToShrink, type ShrunkFailure, shrinkFailures } from '../harness/campaign/shrink-failures.ts';
+import { Shrinker, type ShrunkFailure } from '../harness/campaign/shrink-failures.ts';
 import { createLocalExecutor } from '../harness/campaign/workers/executor.ts';
 import { versions } from '../harness/controller/store/versions.ts';
-import { type CampaignSummary, campaignExitCode, type TestOptions } from '../harness/model/index.ts';
+import { type CampaignSummary, campaignExitCode, optionWords, type TestOptions } from '../harness/model/index.ts';
 import { checkConfig } from '../harness/options/check-config.ts';
 import { assertSystemsNamed, joinConfig, type LoadedConfig, withConfig } from '../harness/options/config.ts';
 import type { FaultlineConfig } from '../harness/options/define-config.ts';
@@ -60,17 +60,17 @@ export async function campaign(
 		note: () => {},
 	});
 	const { out } = resolved;
-	const callOf = hasOwnParts(loaded) ? ({ seed }: TestOptions) => `campaign({ …, seeds: '${seed}' })` : undefined;
+	const callOf = hasOwnParts(loaded) ? runCallOf : undefined;
+	const shrinker = new Shrinker({ budgetMs: parseDurationMs('shrinkBudget', loaded.config.shrinkBudget ?? '60s') });
 	const summary = await executeCampaign(resolved, session, {
 		registry,
 		reporters,
 		signal,
 		note: () => {},
+		shrinker,
 		createExecutor: () => createLocalExecutor({ registry, versions, out, signal, callOf }),
 	});
-	const budgetMs = parseDurationMs('shrinkBudget', loaded.config.shrinkBudget ?? '60s');
-	const failures = budgetMs === 0 ? [] : failuresToShrink(summary.runs);
-	const shrunk = await shrinkFailures(failures, { budgetMs, registry, signal });
+	const shrunk = await shrinker.shrinkRest(summary.runs, { registry, signal });
 	const folder = loaded.config.findings;
 	if (folder !== undefined) {
 		const createExecutor = () => createLocalExecutor({ registry, versions, signal });
@@ -83,6 +83,18 @@ export async function campaign(
 async function load(config: FaultlineConfig | string): Promise<LoadedConfig> {
 	if (typeof config === 'string') return withConfig(builtIn, config);
 	return joinConfig(builtIn, checkConfig(config, 'the config'), null);
+}
+
+/** The options that a campaign may choose for each run. */
+const variedOptions =
+	/^(workload|nemesis|idle-nemeses|mutant|schedule|steps|restarts|nodes|concurrency|rate|time|pace|struck|recovery-load|setting|initial-sync|delays|seed)$/;
+
+/** The call of `run` that repeats a run of the campaign. */
+function runCallOf(options: TestOptions): string {
+	const fields = optionWords(options)
+		.filter(([name]) => variedOptions.test(name))
+		.map(([name, value]) => `${name.replace(/-./g, (part) => part[1]!.toUpperCase())}: '${value}'`);
+	return `run({ …, ${fields.join(', ')} })`;
 }
 
 /** Whether the campaign uses a system, nemesis or checker that exists only in this process. */

@@ -1,5 +1,6 @@
 import {
 	type CampaignReporter,
+	type CampaignRun,
 	type CampaignSummary,
 	closingLine,
 	type PlannedRun,
@@ -12,12 +13,14 @@ import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { PlaceSearch } from './places/place-search.ts';
 import { placeTestsOf } from './places/place-tests.ts';
-import { countRuns, planSeries, runtimesOf } from './plan/plan.ts';
+import { countRuns, planRuns, runKey, runtimesOf } from './plan/plan.ts';
 import { jobsOf, type ResolvedCampaign } from './plan/resolved-campaign.ts';
 import { ProgramFiles } from './program-files.ts';
-import { type CampaignPhase, runCampaign } from './run-campaign.ts';
+import { type RuntimeWork, runCampaign } from './scheduler/run-campaign.ts';
 import type { CampaignSession } from './session.ts';
-import type { Executor } from './workers/executor.ts';
+import { kindOfFailure, mainAnomaly, type Shrinker } from './shrink-failures.ts';
+import type { Executor, JobExecutor } from './workers/executor.ts';
+import { reportedPart } from './workers/run-planned.ts';
 
 export interface ExecutionEnvironment {
 	readonly registry: Registry;
@@ -25,8 +28,12 @@ export interface ExecutionEnvironment {
 	readonly signal: AbortSignal;
 	/** Prints a note for the user. */
 	readonly note: (text: string) => void;
-	/** Called when the first run of a runtime begins. */
-	createExecutor(runtime: RuntimeName): Executor;
+	/** Shrinks failures while the campaign goes on. The caller shrinks the rest. */
+	readonly shrinker: Shrinker;
+	/** Executes the runs on other hosts. Failures are still shrunk on this one. */
+	readonly queue?: Executor | undefined;
+	/** Called when a runtime has its first job on this host. */
+	createExecutor(runtime: RuntimeName): JobExecutor;
 }
 
 /** Executes the planned runs that the session does not have yet, and writes each to the journal when it ends. */
@@ -35,56 +42,51 @@ export async function executeCampaign(
 	{ header, journal, earlier }: CampaignSession,
 	environment: ExecutionEnvironment,
 ): Promise<CampaignSummary> {
-	const { reporters, signal, note } = environment;
+	const { reporters, signal, note, queue } = environment;
 	const executors = new Executors(environment);
-	const phases = phasesOf(campaign, header.only, environment, executors);
+	const work = workOf(campaign, header.only, environment, executors);
+	const places = work.flatMap((one) => one.places);
 	const runs = countPlanned(campaign, header.only);
-	if (runs === 0 && !phases.some(({ searches }) => searches.some(({ test }) => test.mode === 'all')))
-		note(whyNoRuns(campaign));
+	if (runs === 0 && !places.some(({ test }) => test.mode === 'all')) note(whyNoRuns(campaign));
 	const files = journal && new ProgramFiles(header.builds ?? {}, journal);
-	const startedAt = performance.now() - earlier.millis;
-	const ended = [...earlier.runs.values()];
+	const ended = new Map(earlier.runs);
 	let stopped = 0;
 	try {
 		const thresholds = shardThresholds(header.thresholds, campaign.shard);
-		const { budgetMs, bail } = campaign;
-		for (const reporter of reporters) reporter.onBegin?.({ runs, jobs: phases[0]?.jobs ?? 1, budgetMs, header });
+		const { budgetMs, bail, runTimeoutMs } = campaign;
+		for (const reporter of reporters) reporter.onBegin?.({ runs, jobs: work[0]?.jobs ?? 1, budgetMs, header });
 		const summary = await runCampaign(
-			phases,
-			{ budgetMs, bail, thresholds },
+			work,
+			{ budgetMs, bail, thresholds, runTimeoutMs },
 			{
 				reporters,
 				signal,
 				earlier,
 				async run(planned, leftMs) {
-					const executed = await executors.of(planned.options.runtime).run(planned, leftMs);
-					if (executed === undefined) {
-						if (planned.slice === undefined) stopped++;
-						return undefined;
-					}
-					if (executed.placeReport !== undefined) {
-						journal?.places(executed.placeReport, performance.now() - startedAt);
-						return executed;
-					}
-					const { usedFiles = [], ...run } = executed;
-					await files?.add(run, usedFiles);
-					journal?.append(run, performance.now() - startedAt);
-					ended.push(run);
-					return run;
+					const executed = await (queue ?? executors.of(planned.options.runtime)).run(planned, leftMs);
+					if (executed === undefined && (planned.slice ?? planned.repeats) === undefined) stopped++;
+					return executed;
+				},
+				async keep(executed, elapsedMs) {
+					if (executed.placeReport !== undefined) return journal?.places(executed.placeReport, elapsedMs);
+					const run = reportedPart(executed);
+					ended.set(runKey(run), run);
+					await files?.add(run, executed.usedFiles ?? []);
+					journal?.append(run, elapsedMs);
 				},
 			},
 		);
 		journal?.end(summary.millis);
+		const hasStarted = summary.runs.some(({ result }) => result !== 'error');
+		if (!hasStarted && summary.runs.length > 0 && summary.runs.length < (runs ?? Number.POSITIVE_INFINITY))
+			note('The campaign ended early, because no test could run.');
 		const tried = new Set((summary.placeReports ?? []).map(placeTestOf));
-		for (const { name } of phases.flatMap(({ searches }) => searches))
-			if (!tried.has(name) && campaign.shard === null)
-				note(`The campaign ended before it had tried a place of ${name}.`);
+		for (const { name } of hasStarted && campaign.shard === null ? places : [])
+			if (!tried.has(name)) note(`The campaign ended before it had tried a place of ${name}.`);
 		if (stopped > 0) note(`The budget ran out: stopped ${countOf(stopped, 'simulation')} without a verdict.`);
 		return summary;
 	} catch (error) {
-		if (signal.aborted && journal !== undefined) {
-			note(`So far: ${closingLine(ended)}. Rerun the command to resume the campaign.`);
-		}
+		if (signal.aborted && journal !== undefined) note(describeInterrupted([...ended.values()]));
 		throw error;
 	} finally {
 		journal?.close();
@@ -92,24 +94,39 @@ export async function executeCampaign(
 	}
 }
 
-/** One phase per runtime: simulations use all cores, which would disturb the timeouts of real nodes. */
-function phasesOf(
+/** The counts, and one run for each kind of failure. */
+function describeInterrupted(runs: readonly CampaignRun[]): string {
+	const failed = runs.filter(({ result, toReview }) => result === 'invalid' || toReview !== undefined);
+	const kinds = new Map(failed.toReversed().map((run) => [kindOfFailure(run), run]));
+	const lines = [...kinds.values()].toReversed().map((run) => {
+		const anomaly = run.result === 'invalid' ? mainAnomaly(run) : undefined;
+		const what = anomaly === undefined ? run.reason : `invalid: ${anomaly.behavior ?? anomaly.kind ?? anomaly.type}`;
+		return `  ${what}\n    replay  ${run.replay}`;
+	});
+	return [`So far: ${closingLine(runs)}. Rerun the command to resume the campaign.`, ...lines].join('\n');
+}
+
+function workOf(
 	campaign: ResolvedCampaign,
 	only: readonly PlannedRun[] | null,
-	{ registry }: ExecutionEnvironment,
+	{ registry, shrinker, queue }: ExecutionEnvironment,
 	executors: Executors,
-): readonly CampaignPhase[] {
+): readonly RuntimeWork[] {
 	const { matrices, shard } = campaign;
 	const tests = placeTestsOf(matrices, registry);
 	const runtimeOf = (name: RuntimeName) => createRuntime({ runtime: name });
 	return runtimesOf(matrices, only).map((runtime) => ({
-		series:
+		plan: (experienceOf) =>
 			only === null
-				? planSeries(matrices, runtime, { registry, runtimeOf, shard })
-				: [{ runs: ofShard(only, shard).filter(({ options }) => options.runtime === runtime) }],
-		searches: tests.filter(({ options }) => options.runtime === runtime).map((test) => new PlaceSearch(test, shard)),
+				? planRuns(matrices, runtime, { registry, runtimeOf, shard, experienceOf })
+				: ofShard(only, shard).filter(({ options }) => options.runtime === runtime),
+		places: tests.filter(({ options }) => options.runtime === runtime).map((test) => new PlaceSearch(test, shard)),
+		shrinker: {
+			wants: (run) => shrinker.wants({ run }),
+			shrink: (run) => shrinker.shrink({ run }, 1, (task) => executors.of(runtime).shrink(task)),
+		},
 		jobs: jobsOf(campaign, runtime),
-		capacity: () => executors.of(runtime).capacity?.(),
+		capacity: () => queue?.capacity?.(),
 	}));
 }
 
@@ -133,13 +150,13 @@ function ofShard(runs: readonly PlannedRun[], shard: ResolvedCampaign['shard']):
 
 class Executors {
 	readonly #environment: ExecutionEnvironment;
-	readonly #executors = new Map<RuntimeName, Executor>();
+	readonly #executors = new Map<RuntimeName, JobExecutor>();
 
 	constructor(environment: ExecutionEnvironment) {
 		this.#environment = environment;
 	}
 
-	of(runtime: RuntimeName): Executor {
+	of(runtime: RuntimeName): JobExecutor {
 		const executor = this.#executors.get(runtime) ?? this.#environment.createExecutor(runtime);
 		this.#executors.set(runtime, executor);
 		return executor;

@@ -14,7 +14,7 @@ import { codeIdentity } from './plan/code-identity.ts';
 import { runKey } from './plan/plan.ts';
 import { planIdentity } from './plan/plan-identity.ts';
 import type { ResolvedCampaign } from './plan/resolved-campaign.ts';
-import type { EarlierRuns } from './run-campaign.ts';
+import type { EarlierRuns } from './scheduler/campaign-state.ts';
 
 /** A new or resumed campaign. */
 export interface CampaignSession {

@@ -1,19 +1,12 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { RunEnvironment } from '../controller/run-test.ts';
 import { loadRun } from '../controller/store/load-run.ts';
 import { makeFolder } from '../controller/store/output-folder.ts';
 import { versions } from '../controller/store/versions.ts';
-import {
-	behaviorsToReview,
-	type CampaignRun,
-	describeSystem,
-	failureKey,
-	groupOf,
-	type Registry,
-	traitsOf,
-} from '../model/index.ts';
+import { behaviorsToReview, type CampaignRun, describeSystem, failureKey, groupOf, traitsOf } from '../model/index.ts';
 import { createRuntime } from '../runtimes/index.ts';
-import { measureProcess, measureTime } from '../runtimes/shared/host/cpu-time.ts';
+import { measureSimulation, measureTime } from '../runtimes/shared/host/cpu-time.ts';
 import { diagnose, isDiagnosisOn } from './diagnose/diagnose.ts';
 import { writeDiagnosis } from './diagnose/store-diagnosis.ts';
 import { runKey } from './plan/plan.ts';
@@ -36,12 +29,22 @@ export interface ShrunkFailure extends CampaignFailure {
 	readonly file: string;
 }
 
-export interface ShrinkFailuresOptions {
+/** One failure to shrink, as plain data. */
+export interface ShrinkTask extends CampaignFailure {
+	/** The folder for its repro, diagnosis and report. */
+	readonly directory: string;
+	/** See `ShrinkOptions`. */
+	readonly budgetMs: number;
+}
+
+export interface ShrinkResult extends Pick<ShrunkFailure, 'shrunk' | 'file'> {
+	/** The time of shrinking and diagnosis, as `budgetMs` counts it. */
+	readonly usedMs: number;
+}
+
+export interface ShrinkerOptions {
 	/** The total time budget for all failures, as in `ShrinkOptions`; 0 disables shrinking. */
 	readonly budgetMs: number;
-	readonly registry: Registry;
-	/** If it aborts, the smallest run so far is the result. */
-	readonly signal: AbortSignal;
 	onShrunk?(failure: ShrunkFailure): void;
 	/** Called for a failure that cannot be shrunk. The run still counts as failed. */
 	onError?(failure: CampaignFailure, error: Error): void;
@@ -49,38 +52,76 @@ export interface ShrinkFailuresOptions {
 	onLeftOut?(failures: readonly CampaignFailure[]): void;
 }
 
-/** Shrinks and diagnoses the first failure of each kind, and writes its repro, diagnosis and report into the folder of the run. Further behaviors of the same run get subfolders. */
-export async function shrinkFailures(
-	failures: readonly CampaignFailure[],
-	options: ShrinkFailuresOptions,
-): Promise<readonly ShrunkFailure[]> {
-	let leftMs = options.budgetMs;
-	const found: ShrunkFailure[] = [];
-	for (const [index, failure] of failures.entries()) {
-		const { run } = failure;
-		if (leftMs <= 0 || options.signal.aborted) {
-			options.onLeftOut?.(failures.slice(index));
-			break;
-		}
-		// A failure at a place is short already, so it leaves time for the others.
-		const shareMs = run.fault === undefined ? leftMs : leftMs / (failures.length - index);
-		const usedMs = traitsOf(run.runtime).deterministic ? measureProcess() : measureTime();
-		try {
-			const earlier = failures.slice(0, index).filter((other) => other.run === run).length;
-			const directory = earlier === 0 ? run.directory! : join(run.directory!, `review-${earlier}`);
-			const shrunk = await shrinkOne(failure, directory, shareMs, options);
-			found.push(shrunk);
-			options.onShrunk?.(shrunk);
-		} catch (error) {
-			options.onError?.(failure, error as Error);
-		}
-		leftMs -= usedMs();
+/** Shrinks and diagnoses one failure of each kind, within one budget. */
+export class Shrinker {
+	readonly shrunk: ShrunkFailure[] = [];
+	readonly #options: ShrinkerOptions;
+	readonly #tried = new Map<string, CampaignFailure>();
+	#leftMs: number;
+
+	constructor(options: ShrinkerOptions) {
+		this.#options = options;
+		this.#leftMs = options.budgetMs;
 	}
-	return found;
+
+	/** Whether the failure is of a new kind, and the budget has time left. */
+	wants(failure: CampaignFailure): boolean {
+		return this.#leftMs > 0 && !this.#tried.has(keyOf(failure));
+	}
+
+	/**
+	 * Writes the repro, the diagnosis and the report into the folder of the run. Further behaviors of the same run get subfolders.
+	 * Returns the time that it took, in milliseconds.
+	 *
+	 * @param waiting the number of failures that may come after it
+	 */
+	async shrink(
+		failure: CampaignFailure,
+		waiting: number,
+		execute: (task: ShrinkTask) => Promise<ShrinkResult>,
+	): Promise<number> {
+		const { run } = failure;
+		const earlier = [...this.#tried.values()].filter((other) => other.run === run).length;
+		const directory = earlier === 0 ? run.directory! : join(run.directory!, `review-${earlier}`);
+		// A failure at a place is short already, so it leaves time for the others.
+		const budgetMs = run.fault === undefined ? this.#leftMs : this.#leftMs / (1 + waiting);
+		this.#tried.set(keyOf(failure), failure);
+		const elapsedMs = measureTime();
+		const result = await execute({ ...failure, directory, budgetMs }).catch((error) => {
+			if (!['AbortError', 'AbortedError'].includes(error.name)) this.#options.onError?.(failure, error);
+		});
+		if (result) {
+			this.shrunk.push({ ...failure, shrunk: result.shrunk, file: result.file });
+			this.#options.onShrunk?.(this.shrunk.at(-1)!);
+		}
+		const usedMs = result ? result.usedMs : elapsedMs();
+		this.#leftMs -= usedMs;
+		return usedMs;
+	}
+
+	/** Shrinks the kinds that are left, in this thread. If the signal aborts, the smallest run so far is the result. */
+	async shrinkRest(runs: readonly CampaignRun[], environment: ShrinkEnvironment): Promise<readonly ShrunkFailure[]> {
+		const rest =
+			this.#options.budgetMs === 0 ? [] : failuresToShrink(runs).filter((one) => !this.#tried.has(keyOf(one)));
+		for (const [index, failure] of rest.entries()) {
+			if (this.#leftMs <= 0 || environment.signal?.aborted) {
+				this.#options.onLeftOut?.(rest.slice(index));
+				break;
+			}
+			await this.shrink(failure, rest.length - index - 1, (task) => shrinkOne(task, environment));
+		}
+		return this.shrunk;
+	}
+}
+
+type ShrinkEnvironment = Pick<RunEnvironment, 'registry' | 'signal'>;
+
+function keyOf({ run, toReview }: CampaignFailure): string {
+	return toReview === undefined ? kindOfFailure(run) : JSON.stringify([run.system, toReview]);
 }
 
 /** The first failure of each kind, and then each behavior to review. */
-export function failuresToShrink(runs: readonly CampaignRun[]): readonly CampaignFailure[] {
+function failuresToShrink(runs: readonly CampaignRun[]): readonly CampaignFailure[] {
 	const stored = runs.filter(({ directory }) => directory !== null && existsSync(directory));
 	return [
 		...firstOfEachKind(runs).map((run) => ({ run })),
@@ -88,27 +129,25 @@ export function failuresToShrink(runs: readonly CampaignRun[]): readonly Campaig
 	];
 }
 
-/** Kinds differ in system, mutant, runtime, checker, type of anomaly or place. Runs without a folder cannot be shrunk. */
+/** Runs without a folder cannot be shrunk. */
 export function firstOfEachKind(runs: readonly CampaignRun[]): readonly CampaignRun[] {
 	const firsts = new Map<string, CampaignRun>();
 	for (const run of runs.filter(({ result }) => result === 'invalid').sort(comparePlanOrder)) {
-		const { options, mutant, runtime, directory, fault } = run;
-		if (directory === null || !existsSync(directory)) continue;
-		const place = fault && groupOf({ fault, type: '' });
-		const kind = JSON.stringify([
-			describeSystem(options),
-			mutant,
-			runtime,
-			failureKey(mainAnomaly(run), 'type'),
-			place,
-		]);
-		if (!firsts.has(kind)) firsts.set(kind, run);
+		const isStored = run.directory !== null && existsSync(run.directory);
+		if (isStored && !firsts.has(kindOfFailure(run))) firsts.set(kindOfFailure(run), run);
 	}
 	return [...firsts.values()];
 }
 
+/** Kinds differ in system, mutant, runtime, checker, type of anomaly or place. An unknown run is of the kind of its behaviors to review. */
+export function kindOfFailure(run: CampaignRun): string {
+	const { options, mutant, runtime, result, toReview = [], fault } = run;
+	const what = result === 'invalid' ? failureKey(mainAnomaly(run), 'type') : toReview.map(({ behavior }) => behavior);
+	return JSON.stringify([describeSystem(options), mutant, runtime, what, fault && groupOf({ fault, type: '' })]);
+}
+
 /** The order of completion depends on the number of cores and workers. The findings must not. */
-function comparePlanOrder(a: CampaignRun, b: CampaignRun): number {
+export function comparePlanOrder(a: CampaignRun, b: CampaignRun): number {
 	return Number(BigInt(a.seed) - BigInt(b.seed)) || (runKey(a) < runKey(b) ? -1 : 1);
 }
 
@@ -119,22 +158,21 @@ export function mainAnomaly({
 	return anomalies.find(({ checker }) => checker === 'invariants') ?? anomalies[0];
 }
 
-async function shrinkOne(
-	failure: CampaignFailure,
-	directory: string,
-	budgetMs: number,
-	{ registry, signal }: ShrinkFailuresOptions,
-): Promise<ShrunkFailure> {
-	const { run, toReview } = failure;
+/** Shrinks and diagnoses a failure, and stores the results. */
+export async function shrinkOne(
+	{ run, toReview, directory, budgetMs }: ShrinkTask,
+	{ registry, signal }: ShrinkEnvironment,
+): Promise<ShrinkResult> {
+	const usedMs = traitsOf(run.runtime).deterministic ? measureSimulation() : measureTime();
 	const recorded = loadRun(run.directory!);
-	const environment = { registry, runtime: createRuntime(recorded.options), versions, signal };
+	const environment = { registry, runtime: createRuntime(recorded.options), versions, ...(signal && { signal }) };
 	const main = mainAnomaly(run);
 	const shrunk = await shrink(recorded, environment, { budgetMs, anomaly: toReview ?? main?.behavior ?? main?.type });
 	const { repro } = shrunk;
 	const file = join(directory, 'repro.json');
 	writeFileOf('the repro', file, formatRepro(repro), () => makeFolder(directory));
 	const diagnosis =
-		signal.aborted || !isDiagnosisOn()
+		signal?.aborted || !isDiagnosisOn()
 			? undefined
 			: await diagnose(shrunk.run, environment, {
 					signature: repro.found,
@@ -145,5 +183,5 @@ async function shrinkOne(
 	writeDiagnosis(diagnosis, directory);
 	const page = await reportWithRepro({ ...recorded, ...diagnosed }, { repro, file }, registry);
 	writeFileOf('the report', join(directory, 'report.html'), page);
-	return { ...failure, shrunk: { ...shrunk, run: { ...shrunk.run, ...diagnosed } }, file };
+	return { shrunk: { ...shrunk, run: { ...shrunk.run, ...diagnosed } }, file, usedMs: usedMs() };
 }

@@ -217,6 +217,7 @@ export type {
 	CampaignAnomaly,
 	CampaignBaseline,
 	CampaignHeader,
+	CampaignJob,
 	CampaignOrigin,
 	CampaignPlan,
 	CampaignReporter,
@@ -224,12 +225,12 @@ export type {
 	CampaignResult,
 	CampaignRun,
 	CampaignSummary,
-	FoundFailure,
 	PlannedRun,
 	ReporterOutput,
 	Shard,
 	Thresholds,
 } from './run/campaign.ts';
+export { defaultMix } from './run/campaign.ts';
 export type { BehaviorToReview, Shortfall } from './run/campaign-outcome.ts';
 export {
 	behaviorsToReview,

@@ -34,7 +34,7 @@ export interface MatrixConfig extends Omit<TestSettings, 'allow' | 'forbid'> {
 	readonly runtimes?: readonly RuntimeName[];
 	/** `'1..200'`, `7`, or `'1..'` for as many as the budget allows. */
 	readonly seeds?: string | number;
-	/** The exploration strategy: `random`, `swarm`, `pct` or `coverage`. */
+	/** The exploration strategy: `swarm`, `pct` or `adversary`. */
 	readonly strategy?: string;
 	/**
 	 * Faults at the file calls of simulated Linux programs. `'on'` shares the budget with random faults, and `'all'` goes on until every

@@ -7,7 +7,7 @@ import { execa } from 'execa';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { campaign, run } from '../../index.ts';
 import { registry } from '../../registry.ts';
-import { servedNemeses } from '../controller/exploration/swarm.ts';
+import { servedNemeses } from '../controller/exploration/promised-nemeses.ts';
 import { prepareTest } from '../controller/prepare/prepare-test.ts';
 import { resolveOptions } from '../controller/prepare/resolve-options.ts';
 import { serverWith } from '../controller/recovery/fixtures/systems.ts';

@@ -5,7 +5,6 @@ import {
 	type Delays,
 	type FileSystemName,
 	type HasProgram,
-	type Inspection,
 	type Invariant,
 	type MessageBody,
 	type Mutant,
@@ -65,7 +64,6 @@ export interface SimulationSettings {
 	readonly syncsFirstStart?: boolean;
 	/** Invariants to check after every event. */
 	readonly invariants?: readonly Invariant[] | undefined;
-	readonly stateObserver?: StateObserver | undefined;
 	readonly placeObserver?: PlaceObserver | undefined;
 	/**
 	 * Returns how many nanoseconds a thread stalls in place of those that the seed has chosen. `index` counts the stalls of
@@ -98,12 +96,6 @@ export interface SimulationSettings {
 	readonly sampledEvent?: number;
 	/** The `eventRealMs` of an earlier run's `EventStarvedError`. */
 	readonly eventRealMs?: number;
-}
-
-/** Receives every change of a node's reported state. */
-export interface StateObserver {
-	/** @param inspect returns the last state of a node, or undefined if it is down */
-	changed(time: number, nodes: readonly NodeId[], inspect: (node: NodeId) => Inspection | undefined): void;
 }
 
 export type DeployedProgram = DeployedNode | Exclude<Program, ContextProgram>;

@@ -1,4 +1,4 @@
-import { type CampaignRun, describeFaultAtPlace, describeSystem } from '../../harness/model/index.ts';
+import { type CampaignRun, defaultMix, describeFaultAtPlace, describeSystem } from '../../harness/model/index.ts';
 import { escapeControl } from '../text/format-value.ts';
 
 /**
@@ -13,7 +13,8 @@ export function describeTest({
 	runtime,
 	project,
 }: Pick<CampaignRun, 'options' | 'workload' | 'mix' | 'mutant' | 'runtime' | 'project'>): string {
-	const words = [`${describeSystem(options)}/${workload} with ${mix === 'none' ? 'no nemesis' : mix}`];
+	const faults = mix === defaultMix ? '' : ` with ${mix === 'none' ? 'no nemesis' : mix}`;
+	const words = [`${describeSystem(options)}/${workload}${faults}`];
 	if (project !== null) words.unshift(project);
 	if (mutant !== null) words.push(`mutant ${mutant}`);
 	if (runtime !== 'sim') words.push(runtime);

@@ -6,7 +6,6 @@ import {
 	type CampaignRun,
 	countPlaces,
 	describeUnsimulated,
-	type FoundFailure,
 	mergeUnsimulated,
 	type PlaceCount,
 	placeCoverageOf,
@@ -18,7 +17,7 @@ import { describePlaceCoverage } from './describe-places.ts';
 import { describeResult, describeTest, isToReview } from './describe-run.ts';
 
 /** For campaigns up to this size, valid runs are listed too. */
-const namedMax = 50;
+const namedMax = 100;
 /** The maximum number of failures with a witness. A campaign over mutants has hundreds. */
 const detailedMax = 10;
 
@@ -34,17 +33,24 @@ export const list: CampaignReporterChoice = {
 		let failures = 0;
 		const reviewReasons = new Set<string | null>();
 		const completed = new Set<string>();
+		const announced = new Set<string>();
+		// The end of the campaign explains each behavior once.
+		const writeToReview = (run: CampaignRun): void => {
+			if (named || !reviewReasons.has(run.reason)) write(describeLine(run, chalk));
+			reviewReasons.add(run.reason);
+		};
 		return {
 			onBegin: ({ runs }) => {
 				named = runs !== null && runs <= namedMax;
 			},
-			// Recording a failure may take longer than finding it.
-			onFound: (failure) => write(describeFound(failure)),
+			onFound(run) {
+				if (isToReview(run)) writeToReview(run);
+				else write(`${describeLine(run, chalk)}  (recording it)`);
+				announced.add(run.replay);
+			},
 			onRunEnd(run) {
 				if (isToReview(run)) {
-					// The end of the campaign explains each behavior once.
-					if (named || !reviewReasons.has(run.reason)) write(describeLine(run, chalk));
-					reviewReasons.add(run.reason);
+					if (!announced.has(run.replay)) writeToReview(run);
 				} else if (run.result !== 'valid')
 					write(describeFailure(run, !isDiagnosedLater?.(run) && failures++ < detailedMax, chalk));
 				else if (named) write(describeLine(run, chalk));
@@ -75,20 +81,6 @@ function describePlaces(places: readonly PlaceCount[], chalk: ChalkInstance): st
 	const head = `Places reached: ${places.length - missed.length} of ${places.length}${missed.length === 0 ? '' : '. No run reached:'}`;
 	const lines = missed.map(({ system, place }) => `  ${chalk.yellow('○')} ${escapeControl(`${system}: ${place}`)}`);
 	return [head, ...lines].join('\n');
-}
-
-function describeFound({ planned: { options, mix, project, fault }, anomalies }: FoundFailure): string {
-	const run = {
-		...options,
-		options,
-		mix,
-		project,
-		result: 'invalid',
-		reason: null,
-		anomalies,
-		...(fault && { fault }),
-	} as const;
-	return `${marks.invalid} ${describeTest(run)}, seed ${escapeControl(options.seed)}  ${describeResult(run)}  (recording it)`;
 }
 
 function describeLine(run: CampaignRun, chalk: ChalkInstance): string {

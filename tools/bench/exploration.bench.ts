@@ -9,6 +9,7 @@ const baseSeeds = Number(process.env['FAULTLINE_BENCH_BASE_SEEDS'] ?? 20);
 /** Names, separated by commas. Default: all mutants. */
 const wantedSystems = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',');
 const wantedMutants = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',');
+/** `default` is the default campaign. */
 const wantedStrategies = process.env['FAULTLINE_BENCH_STRATEGIES']?.split(',');
 
 /**
@@ -18,7 +19,7 @@ const wantedStrategies = process.env['FAULTLINE_BENCH_STRATEGIES']?.split(',');
 export async function* bench(): AsyncGenerator<Measurement> {
 	const totals = new Map<string, Hunted[]>();
 	for (const [system, mutant] of wantedPairs()) {
-		for (const { name } of strategies) {
+		for (const name of ['default', ...strategies.map((strategy) => strategy.name)]) {
 			if (!(wantedStrategies?.includes(name) ?? true)) continue;
 			const hunted = await hunt(system, mutant, name);
 			totals.set(name, [...(totals.get(name) ?? []), hunted]);
@@ -45,7 +46,7 @@ interface Hunted {
 }
 
 async function hunt(system: System, mutant: Mutant, strategy: string): Promise<Hunted> {
-	const hunter = new Hunt(system, mutant, strategy);
+	const hunter = new Hunt(system, mutant, strategy === 'default' ? undefined : strategy);
 	const finds: (Find | undefined)[] = [];
 	for (let base = 1; base <= baseSeeds; base++) {
 		// The first finding ends the hunt, by history or by invariant.

@@ -1,9 +1,7 @@
 import { planTests } from '../../harness/campaign/plan/plan.ts';
-import { explore } from '../../harness/controller/exploration/explore.ts';
-import { type Strategy, strategies } from '../../harness/controller/exploration/strategies.ts';
 import { runTest } from '../../harness/controller/run-test.ts';
 import { versions } from '../../harness/controller/store/versions.ts';
-import { findByName, type Mutant, type System, type TestOptions, type Verdict } from '../../harness/model/index.ts';
+import type { Mutant, System, TestOptions, Verdict } from '../../harness/model/index.ts';
 import { createSimulation } from '../../harness/runtimes/index.ts';
 import { RuntimeError } from '../../harness/runtimes/runtime-error.ts';
 import { registry } from '../../registry.ts';
@@ -43,17 +41,16 @@ interface Run {
 	readonly verdict: Verdict | undefined;
 }
 
-/** Hunts one mutant in runs of one minute. */
+/** Hunts one mutant with the runs of the default campaign, or with a strategy in runs of one minute. */
 export class Hunt {
 	readonly #system: System;
 	readonly #mutant: Mutant;
+	readonly #strategy: string | undefined;
 
-	readonly #strategy: Strategy;
-
-	constructor(system: System, mutant: Mutant, strategy = 'swarm') {
+	constructor(system: System, mutant: Mutant, strategy?: string) {
 		this.#system = system;
 		this.#mutant = mutant;
-		this.#strategy = findByName(strategies, strategy, 'strategy');
+		this.#strategy = strategy;
 	}
 
 	/** Continues until both detectors (history and invariants) have found it, except for one that is known to fail. */
@@ -87,23 +84,21 @@ export class Hunt {
 		const matrix = {
 			systems: [this.#system.name],
 			workloads: [null],
-			nemeses: [null],
-			strategy: this.#strategy.name,
 			mutants: [this.#mutant.name],
 			seeds: [{ first, last: first + BigInt(runsMax - 1) }],
-			common: { timeMs: 60_000 },
+			...(this.#strategy === undefined
+				? { nemeses: [['swarm']], isDefault: true as const, common: {} }
+				: { nemeses: [null], strategy: this.#strategy, common: { timeMs: 60_000 } }),
 		};
 		return planTests(matrix, registry, runtime);
 	}
 
-	/** Seed by seed. An exploring strategy has several runs for each seed. */
 	async *#runs(base: number): AsyncGenerator<Run> {
 		const environment = { registry, runtime, versions };
 		for (const options of this.#plan(base)) {
 			const { seed } = options;
 			try {
-				if (!this.#strategy.explores) yield { seed, verdict: (await runTest(options, environment)).verdict };
-				else for await (const { verdict } of explore(options, environment)) yield { seed, verdict };
+				yield { seed, verdict: (await runTest(options, environment)).verdict };
 			} catch (error) {
 				if (!(error instanceof RuntimeError && ownFailures.has(error.reason))) throw error;
 				yield { seed, verdict: undefined };

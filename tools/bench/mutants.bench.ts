@@ -13,7 +13,7 @@ const wantedSystems = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',');
 const wantedMutants = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',');
 
 /**
- * Hunts every mutant under a swarm of all faults, seed by seed, until the history shows it (black box) and an invariant shows it
+ * Hunts every mutant with the runs of the default campaign, seed by seed, until the history shows it (black box) and an invariant shows it
  * (white box). Both count separately, because third-party systems have only a history.
  */
 export async function* bench(): AsyncGenerator<Measurement> {

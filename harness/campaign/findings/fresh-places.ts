@@ -10,7 +10,7 @@ import {
 	placeCoverageOf,
 } from '../../model/index.ts';
 import { PlaceSearch } from '../places/place-search.ts';
-import { runCampaign } from '../run-campaign.ts';
+import { runCampaign } from '../scheduler/run-campaign.ts';
 import type { Finding } from './finding-files.ts';
 import type { PlantedEnvironment } from './planted.ts';
 
@@ -36,7 +36,7 @@ export async function tryFreshPlaces(
 	const onPlaces = (reports: readonly PlaceReport[]): void =>
 		onProgress(`new seeds: ${placeCoverageOf(reports).map(describeCoverage).join()}`);
 	const { runs, placeReports = [] } = await runCampaign(
-		[{ series: [], searches: [new PlaceSearch(test, null)], jobs }],
+		[{ plan: () => [], places: [new PlaceSearch(test, null)], jobs }],
 		{ budgetMs, bail: null, thresholds: defaultThresholds },
 		{ reporters: [{ onPlaces }], signal, run: (planned, leftMs) => executor.run(planned, leftMs) },
 	);

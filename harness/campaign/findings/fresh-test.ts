@@ -14,8 +14,7 @@ export function freshTest(test: FindingTest, seed: string, registry: Registry): 
 	const { mix } = test;
 	const { given, strategy } = givenOf(test, registry);
 	const { options } = draw({ ...given, seed }, strategy, registry);
-	const explores = strategies.find(({ name }) => name === strategy)?.explores === true;
-	return { options, project: null, mix, ...(explores && { explore: true as const }), repeat: false };
+	return { options, project: null, mix };
 }
 
 interface Given {
@@ -25,7 +24,7 @@ interface Given {
 
 /** The options that the user fixed for every seed. */
 function givenOf({ mix, options }: FindingTest, registry: Registry): Given {
-	const { scenario: _, branches: __, choosesSimulation: ___, idleNemeses, ...rest } = options;
+	const { scenario: _, branches: __, choosesSimulation: ___, struck: ____, idleNemeses, ...rest } = options;
 	const isDrawn = strategies.some(({ name }) => name === mix);
 	if (!isDrawn) return { given: { ...rest, ...(idleNemeses && { idleNemeses }) }, strategy: null };
 	const strategy = mix === swarmName ? null : mix;

@@ -36,15 +36,8 @@ export async function reliablyFound(
 	const usual = new Set(usable.flatMap(({ anomalies }) => anomalies.map((one) => failureKey(one, 'type'))));
 	const bugs = bugsOf(first, environment.registry);
 	const found = await mapConcurrently(bugs, environment.jobs, async (mutant) => {
-		for (const { options, mix, explore } of usable.slice(0, reliableRuns)) {
-			const planned = {
-				options: { ...options, mutant },
-				project: null,
-				mix,
-				...(explore && { explore }),
-				repeat: false,
-			};
-			const run = await environment.executor.run(planned);
+		for (const { options, mix } of usable.slice(0, reliableRuns)) {
+			const run = await environment.executor.run({ options: { ...options, mutant }, project: null, mix });
 			if (run === undefined || run.anomalies.every((anomaly) => usual.has(failureKey(anomaly, 'type')))) return false;
 		}
 		return true;

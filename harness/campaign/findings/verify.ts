@@ -14,6 +14,7 @@ import { createRuntime } from '../../runtimes/index.ts';
 import { assertRunnable, optionsOf } from '../shrink/repro/repro.ts';
 import { repeat, reproductionRateOf } from '../shrink/trials/repeat.ts';
 import { type ReproductionRate, runsUntilShown } from '../shrink/trials/reproduction-rate.ts';
+import { awaitsRecording, repetitionOf } from '../workers/run-planned.ts';
 import { chanceOfNone, cleanRunsNeeded, errorMax } from './clean-runs.ts';
 import { hasInvariant, rejects } from './evidence.ts';
 import type { Finding } from './finding-files.ts';
@@ -182,7 +183,8 @@ async function runFresh(finding: Finding, environment: VerifyEnvironment): Promi
 			signal.throwIfAborted();
 			const isOver = budgetMs !== null && performance.now() - startedAt > budgetMs;
 			if (isOver || runs.some(isShown)) return;
-			const run = await executor.run(freshTest(test, String(firstSeed + BigInt(i)), registry));
+			const judged = await executor.run(freshTest(test, String(firstSeed + BigInt(i)), registry));
+			const run = judged && awaitsRecording(judged) ? await executor.run(repetitionOf(judged)) : judged;
 			if (run !== undefined) runs.push(run);
 			environment.onProgress(`new seeds: ${runs.length} of ${needed}`);
 		}

@@ -23,12 +23,5 @@ function failedRuns({ ended, header, runs }: CampaignRecord): readonly PlannedRu
 	if (!ended && header.only !== null) return header.only;
 	return runs
 		.filter(({ result }) => result !== 'valid')
-		.map(({ options, project, mix, explore, fault }) => ({
-			options,
-			project,
-			mix,
-			...(explore && { explore }),
-			...(fault && { fault }),
-			repeat: true,
-		}));
+		.map(({ options, project, mix, fault }) => ({ options, project, mix, ...(fault && { fault }) }));
 }

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { type CampaignHeader, type CampaignRun, type PlaceReport, UsageError } from '../../model/index.ts';
 import { noBuild } from '../plan/builds.ts';
+import { runKey } from '../plan/plan.ts';
 import { type CampaignLine, type Controller, parseLine } from './records.ts';
 
 /** The contents of a journal or a blob. */
@@ -29,7 +30,7 @@ export function readRecord(file: string): CampaignRecord {
 			`${file}:1: expected the header of a campaign, got ${first === undefined ? 'nothing' : `a line of type \`${first.type}\``}`,
 		);
 	}
-	const runs: CampaignRun[] = [];
+	const runs = new Map<string, CampaignRun>();
 	const placeReports: PlaceReport[] = [];
 	const builds = { ...first.header.builds };
 	let millis = 0;
@@ -38,7 +39,7 @@ export function readRecord(file: string): CampaignRecord {
 		if (ended || line.type === 'campaign')
 			throw new UsageError(`${file}:${index + 2}: expected no line of type \`${line.type}\` here`);
 		if (line.type === 'run') {
-			runs.push(line.run);
+			runs.set(runKey(line.run), line.run);
 			millis = line.elapsedMs;
 		} else if (line.type === 'places') {
 			placeReports.push(line.report);
@@ -51,7 +52,7 @@ export function readRecord(file: string): CampaignRecord {
 		}
 	}
 	const header = Object.keys(builds).length === 0 ? first.header : { ...first.header, builds };
-	return { file, header, controller: first.controller, runs, placeReports, millis, ended };
+	return { file, header, controller: first.controller, runs: [...runs.values()], placeReports, millis, ended };
 }
 
 function readText(file: string): string {

@@ -10,8 +10,8 @@ import {
 import { runOptionsSchema } from '../shrink/repro/finding-record.ts';
 
 /**
- * The lines of a campaign's journal (`journal.jsonl`) and of a blob: a header, a line for each finished run, and a
- * last line at the end of the campaign. An interrupted campaign lacks the last line.
+ * The lines of a campaign's journal (`journal.jsonl`) and of a blob: a header, a line for each result, and a
+ * last line at the end of the campaign. An interrupted campaign lacks the last line. A later result of a run replaces the earlier one.
  */
 export type CampaignLine =
 	| { readonly type: 'campaign'; readonly header: CampaignHeader; readonly controller: Controller }
@@ -39,9 +39,7 @@ const planned = z.object({
 	options: runOptionsSchema,
 	project: z.string().nullable(),
 	mix: z.string(),
-	explore: z.literal(true).optional(),
 	fault: fault.optional(),
-	repeat: z.boolean(),
 });
 
 const share = z.number().min(0).max(1);
@@ -65,7 +63,7 @@ const header = z.object({
 	only: z.array(planned).nullable(),
 });
 
-const run = planned.omit({ repeat: true }).extend({
+const run = planned.extend({
 	system: z.string(),
 	workload: z.string(),
 	nemeses: z.array(z.string()),
@@ -77,6 +75,8 @@ const run = planned.omit({ repeat: true }).extend({
 	reason: z.string().nullable(),
 	operations: z.object({ ok: z.number(), fail: z.number(), info: z.number() }),
 	millis: z.number(),
+	cpuMs: z.number().optional(),
+	struck: strings.optional(),
 	traceHash: z.string().nullable(),
 	anomalies: z.array(
 		z.object({ checker: z.string(), type: z.string(), kind: z.string().optional(), message: z.string() }),

@@ -7,8 +7,6 @@ export class PlaceSearch {
 	readonly name: string;
 	/** The number of slices that were handed out. */
 	begun = 0;
-	/** The number of recoveries and whole runs in the slices that have ended. Each slice also has up to two runs of its recording. */
-	trialCount = 0;
 	/** Whether there are no more trials, or a slice could not finish. */
 	isExhausted = false;
 	readonly #shard: Shard;
@@ -28,17 +26,15 @@ export class PlaceSearch {
 	}
 
 	nextSlice(): PlannedRun {
-		const { options, project, kinds, mode, isOfVariant } = this.test;
+		const { options, project, kinds, mode } = this.test;
 		return {
 			options,
 			project,
 			mix: placesMix,
-			repeat: false,
 			slice: {
 				index: this.#indexOf(this.begun++),
 				kinds,
 				mode,
-				...(isOfVariant && { isOfVariant }),
 				...(this.#shard.of > 1 && { isInShard: true as const }),
 			},
 		};
@@ -51,21 +47,19 @@ export class PlaceSearch {
 	 */
 	ended(index: number, report: PlaceReport | undefined): readonly PlannedRun[] {
 		this.#arrived.set(index, report);
-		this.trialCount += report === undefined ? 0 : report.states.length + report.runs + 2;
 		this.isExhausted ||= report?.isLast ?? true;
 		const runs: PlannedRun[] = [];
 		for (; this.#arrived.has(this.#indexOf(this.#evaluated)); this.#evaluated++) {
 			for (const failure of this.#arrived.get(this.#indexOf(this.#evaluated))?.failures ?? []) {
 				if (this.#groups.has(groupOf(failure))) continue;
 				this.#groups.add(groupOf(failure));
-				const { options, fault, traceHash } = failure;
+				const { options, fault, traceHash, toReview } = failure;
 				runs.push({
 					options,
 					project: this.test.project,
 					mix: placesMix,
-					repeat: false,
 					...(fault && { fault }),
-					...(traceHash && { failedWith: traceHash }),
+					...(traceHash && { repeats: { result: toReview === undefined ? 'invalid' : 'unknown', traceHash } }),
 				});
 			}
 		}

@@ -1,6 +1,6 @@
 import { effectKindsOf } from '../../controller/exploration/effect-kinds.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
-import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
+import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import {
 	type EffectKind,
 	type PlacesMode,
@@ -8,8 +8,10 @@ import {
 	type Registry,
 	type TestOptions,
 	UsageError,
+	type Workload,
 } from '../../model/index.ts';
 import { type CampaignMatrix, type Combination, combinationsOf } from '../plan/plan.ts';
+import { furtherWorkloads, mixOf } from '../plan/vary-runs.ts';
 
 /** A test whose places a campaign tries. */
 export interface PlaceTest {
@@ -18,8 +20,6 @@ export interface PlaceTest {
 	readonly project: string | null;
 	readonly kinds: readonly EffectKind[];
 	readonly mode: PlacesMode;
-	/** See `PlaceSlice`. */
-	readonly isOfVariant?: true;
 }
 
 /** The operations before the first restart of a recording: enough to fill a few pages and to compact. */
@@ -28,7 +28,7 @@ const stepsDefault = 60;
 /** The simulated Linux programs of a campaign that must survive crashes or faults of connections. */
 export function placeTestsOf(matrices: readonly CampaignMatrix[], registry: Registry): readonly PlaceTest[] {
 	const tests = new Map<string, PlaceTest>();
-	for (const row of combinationsOf(matrices)) {
+	for (const row of combinationsOf(matrices).flatMap((one) => withFurtherPlaces(one, registry))) {
 		const test = placeTestOfRow(row, registry);
 		if (test === undefined) continue;
 		const kinds = [...new Set([...(tests.get(placeTestOf(test))?.kinds ?? []), ...test.kinds])];
@@ -47,25 +47,48 @@ export function checkPlaces(matrices: readonly CampaignMatrix[], registry: Regis
 	);
 }
 
-function placeTestOfRow(row: Combination, registry: Registry): PlaceTest | undefined {
-	const { matrix, system, workload, mutant, runtime } = row;
-	if (runtime !== 'sim' || matrix.places === undefined) return undefined;
-	const { image: _, schedule: __, delays: ___, ...common } = matrix.common;
+/** The default mix also tries the smallest cluster, where a trial is only a recovery, and the workloads that have their own places. */
+function withFurtherPlaces(row: Combination, registry: Registry): readonly Combination[] {
+	const { matrix } = row;
+	if (!matrix.isDefault || matrix.places === undefined || row.runtime !== 'sim') return [row];
+	const options = optionsOf(row, registry);
+	const { system, workload } = partsOf(options, registry);
+	const isOpen = row.workload === null && row.mutant === null && matrix.common.workloadOptions === undefined;
+	const further = isOpen
+		? furtherWorkloads(system, workload, matrix.common.nodeCount).filter((one) => one.hasOwnPlaces)
+		: [];
+	const hasSize = (matrix.common.nodeCount ?? workload.nodeCount ?? options.nodeNames) !== undefined;
+	const nodeCount = Math.min(options.nodeCount, ...(system.swarmNodeCounts ?? []));
+	const smallest = hasSize ? [] : [{ ...matrix, common: { ...matrix.common, nodeCount } }];
+	const rowOf = (one: Workload): Combination => ({
+		...row,
+		workload: one.name,
+		nemeses: mixOf({ nemeses: row.nemeses ?? undefined }, system, one),
+	});
+	return [...further.map(rowOf), ...smallest.map((small) => ({ ...rowOf(workload), matrix: small })), rowOf(workload)];
+}
+
+/** The test of a row with its first seed, and without faults. */
+function optionsOf(
+	{ matrix, system, workload, mutant, runtime }: Combination,
+	registry: Registry,
+	own: Partial<PartialTestOptions> = {},
+): TestOptions {
+	const { image: _, schedule: __, delays: ___, pace: ____, ...common } = matrix.common;
 	const seed = String(matrix.seeds[0]!.first);
-	// With one client, the history shows exactly what was acknowledged at each call.
-	const own = { nemeses: [], steps: common.steps ?? stepsDefault, concurrency: common.concurrency ?? 1 };
-	const plain = { ...common, system, workload: workload ?? undefined, mutant, runtime, seed, nemeses: [] };
-	const resolved = resolveOptions(plain, registry, () => seed);
-	const kinds = effectKindsOf(resolved, row.nemeses, registry);
+	const given = { ...common, workload: workload ?? undefined, mutant, runtime, seed, nemeses: [], ...own, system };
+	return resolveOptions(given, registry, () => seed);
+}
+
+function placeTestOfRow(row: Combination, registry: Registry): PlaceTest | undefined {
+	const { project, places, common } = row.matrix;
+	if (row.runtime !== 'sim' || places === undefined) return undefined;
+	const plain = optionsOf(row, registry);
+	const kinds = effectKindsOf(plain, row.nemeses, registry);
 	// A recording is a series of operations.
-	if (kinds.length === 0 || partsOf(resolved, registry).workload.hasNoClients) return undefined;
+	if (kinds.length === 0 || partsOf(plain, registry).workload.hasNoClients) return undefined;
+	// With one client, the history shows exactly what was acknowledged at each call.
+	const own = { steps: common.steps ?? stepsDefault, concurrency: common.concurrency ?? 1 };
 	const restarts = !kinds.includes('kill') && { restarts: 'off' as const };
-	const options = resolveOptions({ ...plain, ...own, ...restarts }, registry, () => seed);
-	return {
-		options,
-		project: matrix.project,
-		kinds,
-		mode: matrix.places,
-		...(matrix.variant && { isOfVariant: true as const }),
-	};
+	return { options: optionsOf(row, registry, { ...own, ...restarts }), project, kinds, mode: places };
 }

@@ -34,9 +34,9 @@ import { commonTestOptions, refuseImageWithout } from '../../options/test-option
 import { createRuntime } from '../../runtimes/index.ts';
 import { type CampaignMatrix, planRuns, runtimesOf, type SeedRange } from './plan.ts';
 import { jobsMax, type ResolvedCampaign, runTimeoutMsDefault } from './resolved-campaign.ts';
-import { variantsOf } from './variants.ts';
 
-const seedCountDefault = 20n;
+/** Without `--seeds` and `--budget`. Most runs of the default mix are short, and the last of these is 32 times as long. */
+const seedCounts = { ofChosenFaults: 20n, ofDefaultMix: 63n };
 
 /** The command line overrides the config, option by option. Only `allow` and `forbid` add up. */
 export function planFrom(args: CampaignArguments, loaded: LoadedConfig, named?: string): ResolvedCampaign {
@@ -82,6 +82,7 @@ export function replayPlanFrom(args: CampaignArguments, { config }: LoadedConfig
  */
 export function checkPlan({ matrices }: ResolvedCampaign, loaded: LoadedConfig): void {
 	const { registry } = loaded;
+	// A single seed has faults, also in the default mix.
 	const firstSeeds = matrices.map((matrix) => ({ ...matrix, seeds: matrix.seeds.slice(0, 1).map(firstOf) }));
 	const runtimeOf = (name: RuntimeName) => createRuntime({ runtime: name });
 	for (const name of runtimesOf(matrices)) checkRuns(planRuns(firstSeeds, name, { registry, runtimeOf }), loaded);
@@ -130,6 +131,7 @@ function matricesOf(
 		{ ...words, runtime: undefined, nemesis: undefined },
 		nodeCountOf(group, words, registry),
 	);
+	const isDefault = [words.nemesis, words.schedule, words.strategy, words.steps].every((word) => word === undefined);
 	const shared = {
 		project: project?.name ?? null,
 		workloads: words.workload === undefined ? [null] : parseList('--workload', words.workload),
@@ -137,7 +139,7 @@ function matricesOf(
 		strategy: strategyOf(words),
 		...placesOf(words),
 		mutants: mutantsOf(words.mutant),
-		seeds: seedsOf(words.seeds, budgetMs),
+		seeds: seedsOf(words.seeds, budgetMs, isDefault ? seedCounts.ofDefaultMix : seedCounts.ofChosenFaults),
 		common: {
 			...common,
 			...decisionsFor(group.systems[0]!, [loaded.config, project, common]),
@@ -146,8 +148,7 @@ function matricesOf(
 		},
 	};
 	const matrices = byRuntimes(group, words, registry).map((part) => ({ ...shared, ...part }));
-	const isOpen = [words.nemesis, words.schedule, words.strategy].every((word) => word === undefined);
-	const all = isOpen ? matrices.flatMap((matrix) => withDefaultMixes(matrix, loaded)) : matrices;
+	const all = isDefault ? matrices.flatMap((matrix) => withDefaultMixes(matrix, loaded)) : matrices;
 	if (words.mutant !== 'all') return all;
 	return all.flatMap((one) =>
 		one.systems.map((system) => ({ ...one, systems: [system], mutants: allMutants({ system, server }, registry) })),
@@ -155,43 +156,21 @@ function matricesOf(
 }
 
 /**
- * Without `--nemesis`, each seed draws its own mix from all faults that the system tolerates. Executables, and
- * systems of the config that define `nemeses`, keep their own mix.
+ * Without `--nemesis`, the runs draw from all faults that a system promises to survive. A system of the user that has chosen its
+ * `nemeses` keeps them, and so does a server of a Compose project, whose configuration decides what it survives.
  */
-function withDefaultMixes(
-	matrix: CampaignMatrix,
-	{ config, registry, parts }: LoadedConfig,
-): readonly CampaignMatrix[] {
-	const own = new Map([config, ...(config.projects ?? [])].flatMap(ownSystems).map((system) => [system.name, system]));
-	const builtIn = (known: readonly System[]): readonly System[] =>
-		matrix.systems.flatMap((name) =>
-			matrix.common.server || own.has(name) ? [] : known.filter((system) => system.name === name),
-		);
-	const systems = builtIn(registry.systems).map(({ name }) => name);
-	// In a Compose project, the servers of the registry include the project's own services.
-	const servers = builtIn(parts === undefined ? (registry.servers ?? []) : []);
-	const ownVariants = [...own.values()]
-		.filter(({ name }) => !matrix.common.server && matrix.systems.includes(name))
-		.flatMap((system) => variantsOf(matrix, system) ?? []);
-	const named = [...systems, ...servers.map(({ name }) => name), ...ownVariants.flatMap(({ systems }) => systems)];
-	const groups = [
-		{ ...matrix, systems: matrix.systems.filter((name) => !named.includes(name)) },
-		{ ...matrix, systems, nemeses: [[swarmName]] },
-		...ownVariants,
-		...servers.flatMap((server) =>
-			(variantsOf(matrix, server) ?? [matrix]).flatMap((one) => mixesOfServer(one, server)),
-		),
+function withDefaultMixes(matrix: CampaignMatrix, { config, parts }: LoadedConfig): readonly CampaignMatrix[] {
+	const defined = [
+		...[config, ...(config.projects ?? [])].flatMap(ownSystems),
+		...(parts ?? []).flatMap(({ system }) => system ?? []),
 	];
-	return groups.filter(({ systems }) => systems.length > 0);
-}
-
-/** A workload of a built-in server keeps its own `nemeses`, because the server may not promise it under other faults. */
-function mixesOfServer(matrix: CampaignMatrix, server: System): readonly CampaignMatrix[] {
-	return matrix.workloads.map((workload) => {
-		const own = server.workloads.find(({ name }) => name === (workload ?? server.defaultWorkload));
-		const nemeses = own?.nemeses ?? own?.usualNemeses;
-		return { ...matrix, systems: [server.name], workloads: [workload], nemeses: [nemeses ? null : [swarmName]] };
-	});
+	const hasChosen = ({ nemeses, usualNemeses = [swarmName] }: System): boolean =>
+		String(nemeses) !== String(usualNemeses);
+	const chosen = matrix.common.server ? [] : defined.filter(hasChosen).map(({ name }) => name);
+	return [
+		{ ...matrix, systems: matrix.systems.filter((name) => chosen.includes(name)) },
+		{ ...matrix, systems: matrix.systems.filter((name) => !chosen.includes(name)), nemeses: [[swarmName]] },
+	].flatMap((group) => (group.systems.length === 0 ? [] : { ...group, isDefault: true }));
 }
 
 /** Groups systems by their runtimes: the named ones, or each system's default. */
@@ -293,9 +272,8 @@ function runtimesIn(given: string): readonly RuntimeName[] {
 	return parseList('--runtime', given).map((name) => parseChoice('--runtime', name, runtimeNames));
 }
 
-function seedsOf(given: string | undefined, budgetMs: number | null): readonly SeedRange[] {
-	const seeds =
-		given === undefined ? [{ first: 1n, last: budgetMs === null ? seedCountDefault : null }] : parseSeeds(given);
+function seedsOf(given: string | undefined, budgetMs: number | null, count: bigint): readonly SeedRange[] {
+	const seeds = given === undefined ? [{ first: 1n, last: budgetMs === null ? count : null }] : parseSeeds(given);
 	if (seeds.at(-1)?.last === null && budgetMs === null) {
 		throw new UsageError(`Expected \`--budget\` with the open-ended \`--seeds ${given}\`, got none`);
 	}

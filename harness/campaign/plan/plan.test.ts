@@ -22,15 +22,15 @@ const planned = (matrices: readonly CampaignMatrix[], shard?: { index: number; o
 ];
 
 describe('planRuns', () => {
-	it('goes through every combination seed by seed, and repeats the first run of each', () => {
-		const runs = planned([matrix]).map(({ options, mix, repeat }) => [options.seed, mix, repeat]);
+	it('goes through every combination seed by seed', () => {
+		const runs = planned([matrix]).map(({ options, mix }) => [options.seed, mix]);
 		expect(runs).toEqual([
-			['1', 'none', true],
-			['1', 'crash-n1', true],
-			['2', 'none', false],
-			['2', 'crash-n1', false],
-			['3', 'none', false],
-			['3', 'crash-n1', false],
+			['1', 'none'],
+			['1', 'crash-n1'],
+			['2', 'none'],
+			['2', 'crash-n1'],
+			['3', 'none'],
+			['3', 'crash-n1'],
 		]);
 	});
 

@@ -1,7 +1,7 @@
-import { varied } from '../../controller/exploration/draw-variant.ts';
 import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import {
+	defaultMix,
 	type PlacesMode,
 	type PlannedRun,
 	type Registry,
@@ -11,6 +11,7 @@ import {
 	type TestOptions,
 } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
+import { type Experience, RunVariation } from './vary-runs.ts';
 
 /** A matrix of tests. Every list is one dimension; a run is one choice from each. */
 export interface CampaignMatrix {
@@ -31,29 +32,8 @@ export interface CampaignMatrix {
 	readonly seeds: readonly SeedRange[];
 	/** Options that are the same in every run. */
 	readonly common: Omit<PartialTestOptions, 'system' | 'workload' | 'nemeses' | 'mutant' | 'runtime' | 'seed'>;
-	/** Set if the matrix is one of several into which a default campaign has spread a system. */
-	readonly variant?: Variant;
-}
-
-/** One workload of a system with one cluster size. */
-export interface Variant {
-	/** Its position among the variants of its system. */
-	readonly index: number;
-	/** The duration of its runs in virtual time. */
-	readonly timeMs: number;
-	readonly nodeCount: number;
-	/** Its share of the budget, relative to the other variants. */
-	readonly weight: number;
-	/** Whether some of its random runs have their crashes at places. */
-	readonly drawsPlaces: boolean;
-	/** Whether some of its runs have no faults. One size of the cluster is enough for those. */
-	readonly hasFaultFreeRuns: boolean;
-}
-
-/** Runs that are executed in their order. Several series share the budget. */
-export interface RunSeries {
-	readonly runs: Iterable<PlannedRun>;
-	readonly variant?: Variant;
+	/** Set if the user has left the choice of faults to Faultline. Its runs then vary: see `vary-runs.ts`. */
+	readonly isDefault?: true;
 }
 
 /** The first and the last seed, inclusive. Without a last seed, only the budget ends the campaign. */
@@ -68,7 +48,11 @@ export interface PlanEnvironment {
 	readonly runtimeOf: (name: RuntimeName) => Runtime;
 	/** Selects a shard of the plan; all runs by default. */
 	readonly shard?: Shard | null;
+	/** Called before each run with its `testKey`. By default, planning knows nothing of earlier runs. */
+	readonly experienceOf?: (test: string) => Experience;
 }
+
+const noExperience: Experience = { struck: new Set(), timeMsMax: Number.POSITIVE_INFINITY, cannotStart: false };
 
 /**
  * Yields every run of the matrices in one runtime. The order is seed by seed, so that even a short campaign covers
@@ -79,39 +63,16 @@ export function* planRuns(
 	runtime: RuntimeName,
 	environment: PlanEnvironment,
 ): Generator<PlannedRun> {
-	const rows = combinationsOf(matrices).filter((combination) => combination.runtime === runtime);
-	const seeds = new Map(matrices.map((matrix) => [matrix, eachSeed(matrix.seeds)]));
-	for (let round = 0; ; round++) {
-		const drawn = new Map<CampaignMatrix, bigint>();
-		for (const [matrix, each] of seeds) {
-			const next = each.next();
-			if (!next.done) drawn.set(matrix, next.value);
-		}
-		if (drawn.size === 0) return;
+	let rows = combinationsOf(matrices)
+		.filter((combination) => combination.runtime === runtime)
+		.map((combination) => new RowPlanner(combination, environment));
+	for (let round = 0; rows.length > 0; round++) {
 		for (const row of rows) {
-			const seed = drawn.get(row.matrix);
-			if (seed === undefined || !isInShard(round + row.position, environment.shard)) continue;
-			// Repeats the first run of each combination in each shard, to detect nondeterminism early.
-			const repeat = round < (environment.shard?.of ?? 1) && (row.matrix.variant?.index ?? 0) === 0;
-			yield { ...planRun(row, String(seed), round, environment), repeat };
+			const planned = row.next(isInShard(round + row.position, environment.shard));
+			if (planned !== undefined) yield planned;
 		}
+		rows = rows.filter(({ hasEnded }) => !hasEnded);
 	}
-}
-
-/** The runs of `planRuns`: a series for each variant, and one for all other matrices. */
-export function planSeries(
-	matrices: readonly CampaignMatrix[],
-	runtime: RuntimeName,
-	environment: PlanEnvironment,
-): readonly RunSeries[] {
-	const plain = matrices.filter(({ variant }) => variant === undefined);
-	const variants = matrices.flatMap((matrix) =>
-		matrix.variant && matrix.runtimes.includes(runtime)
-			? [{ runs: planRuns([matrix], runtime, environment), variant: matrix.variant }]
-			: [],
-	);
-	const hasPlain = plain.some(({ runtimes }) => runtimes.includes(runtime));
-	return [...(hasPlain ? [{ runs: planRuns(plain, runtime, environment) }] : []), ...variants];
 }
 
 /** The tests of one matrix in one runtime, for callers without a campaign. */
@@ -151,7 +112,14 @@ export function runtimesOf(
  * mix.
  */
 export function runKey({ options, project, mix }: Pick<PlannedRun, 'options' | 'project' | 'mix'>): string {
-	return JSON.stringify([project, mix, options]);
+	// A resumed campaign has other experience.
+	const { timeMs: _, delays: __, struck: ___, ...chosen } = options;
+	return JSON.stringify([project, mix, mix === defaultMix ? chosen : options]);
+}
+
+/** Identifies the runs of a campaign that test the same program with the same mix. */
+export function testKey({ options, project, mix }: Pick<PlannedRun, 'options' | 'project' | 'mix'>): string {
+	return JSON.stringify([project, mix, options.system, options.server, options.mutant, options.runtime]);
 }
 
 /**
@@ -208,25 +176,53 @@ export function combinationsOf(matrices: readonly CampaignMatrix[]): readonly Co
 		.map((combination, position) => ({ ...combination, position }));
 }
 
-function planRun(
-	row: Combination,
-	seed: string,
-	round: number,
-	environment: PlanEnvironment,
-): Omit<PlannedRun, 'repeat'> {
-	const { registry, runtimeOf } = environment;
-	const { matrix, system, workload, mutant, runtime } = row;
-	const nemeses = row.nemeses ?? undefined;
-	const image = runtime === 'docker' ? matrix.common.image : undefined;
-	const given = { ...matrix.common, image, system, workload: workload ?? undefined, nemeses, mutant, runtime, seed };
-	const drawSeed = (): string => seed;
-	const drawn = resolveDrawn(given, { registry, runtimeOf, drawSeed, strategy: matrix.strategy ?? null });
-	const { strategy, drewNemeses } = drawn;
-	const { variant } = matrix;
-	const options = variant ? varied(given, drawn, { ...variant, round }, registry) : drawn.options;
-	// `verify` repeats a mix with new seeds. A swarm alone would never draw the nemeses that a variant has added.
-	const isOfStrategy = drewNemeses && String(options.nemeses) === String(drawn.options.nemeses);
-	const withoutNemeses = options.schedule === undefined ? 'none' : 'a schedule';
-	const mix = strategy !== undefined && isOfStrategy ? strategy.name : options.nemeses.join(',') || withoutNemeses;
-	return { options, project: matrix.project, mix, ...(strategy?.explores && { explore: true as const }) };
+/** Plans the runs of one combination, seed by seed. */
+class RowPlanner {
+	readonly position: number;
+	hasEnded = false;
+	readonly #row: Combination;
+	readonly #environment: PlanEnvironment;
+	readonly #given: PartialTestOptions;
+	readonly #seeds: Iterator<bigint, undefined>;
+	readonly #variation: RunVariation | undefined;
+	/** Known from the first run on. */
+	#testKey: string | undefined;
+
+	constructor(row: Combination, environment: PlanEnvironment) {
+		const { matrix, system, workload, nemeses, mutant, runtime } = row;
+		const image = runtime === 'docker' ? matrix.common.image : undefined;
+		const named = { system, workload: workload ?? undefined, nemeses: nemeses ?? undefined, mutant, runtime };
+		const traits = { usesPlaces: matrix.places !== undefined, hasOneSeed: countSeeds(matrix.seeds) === 1 };
+		this.position = row.position;
+		this.#row = row;
+		this.#environment = environment;
+		this.#given = { ...matrix.common, image, ...named };
+		this.#seeds = eachSeed(matrix.seeds);
+		this.#variation = matrix.isDefault && new RunVariation(this.#given, traits, environment);
+	}
+
+	/** Goes on to the next seed. Returns its run, if there is one and it is wanted. */
+	next(isWanted: boolean): PlannedRun | undefined {
+		const experience = (this.#testKey && this.#environment.experienceOf?.(this.#testKey)) || noExperience;
+		const { value: seed } = this.#seeds.next();
+		this.hasEnded = seed === undefined || experience.cannotStart;
+		if (this.hasEnded) return undefined;
+		const varied = this.#variation?.next(String(seed), experience);
+		if (!isWanted) return undefined;
+		const run = varied === undefined ? this.#draw(String(seed)) : { options: varied, mix: defaultMix };
+		const planned = { ...run, project: this.#row.matrix.project };
+		this.#testKey = testKey(planned);
+		return planned;
+	}
+
+	#draw(seed: string): Pick<PlannedRun, 'options' | 'mix'> {
+		const { registry, runtimeOf } = this.#environment;
+		const environment = { registry, runtimeOf, drawSeed: () => seed, strategy: this.#row.matrix.strategy ?? null };
+		const { options, strategy, drewNemeses } = resolveDrawn({ ...this.#given, seed }, environment);
+		const withoutNemeses = options.schedule === undefined ? 'none' : 'a schedule';
+		return {
+			options,
+			mix: strategy !== undefined && drewNemeses ? strategy.name : options.nemeses.join(',') || withoutNemeses,
+		};
+	}
 }

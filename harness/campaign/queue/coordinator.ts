@@ -3,9 +3,8 @@ import { hostname, networkInterfaces } from 'node:os';
 import { resolve } from 'node:path';
 import type { Queue } from 'bullmq';
 import type { Redis } from 'ioredis';
-import { type FoundFailure, movedVariables, type PlannedRun, textOfError, traitsOf } from '../../model/index.ts';
+import { movedVariables, type PlannedRun, textOfError, traitsOf } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
-import { runKey } from '../plan/plan.ts';
 import type { Executor } from '../workers/executor.ts';
 import type { ExecutedRun } from '../workers/run-planned.ts';
 import { type BundleParts, createBundle } from './bundle.ts';
@@ -43,7 +42,6 @@ export interface CoordinatorOptions extends BundleParts {
 	readonly workerFile: string;
 	readonly signal: AbortSignal;
 	note(text: string): void;
-	onFound(failure: FoundFailure): void;
 }
 
 /**
@@ -61,7 +59,6 @@ export class Coordinator implements Executor {
 	readonly #budgetTimer = setInterval(() => this.#endLateSimulations(), 100);
 	/** Jobs that Redis did not have at the last heartbeat. Their results may still be in flight. */
 	#missingJobs = new Set<string>();
-	readonly #shownFailures = new Set<string>();
 	readonly #refusedWorkers = new Set<string>();
 	#sending: NodeJS.Timeout | undefined;
 	/** The sum of the workers' `--jobs`; undefined before the first heartbeat. */
@@ -166,11 +163,7 @@ export class Coordinator implements Executor {
 	}
 
 	#handle(report: Report): void {
-		if (report.type === 'found') {
-			const key = runKey(report.failure.planned);
-			if (!this.#shownFailures.has(key)) this.#options.onFound(report.failure);
-			this.#shownFailures.add(key);
-		} else if (report.type === 'results') {
+		if (report.type === 'results') {
 			for (const result of report.results.filter(({ number }) => this.#open.has(number))) {
 				const { millis } = result.run;
 				this.#runMs = 0.8 * (this.#runMs ?? millis) + 0.2 * millis;

@@ -42,7 +42,7 @@ it('unpacks nothing outside its folder', () => {
 
 it('gives a run up after three failed attempts, but never because workers left', async () => {
 	const open = new OpenRuns();
-	const result = open.add({ ...endedRun(1), repeat: false }, 1_000);
+	const result = open.add(endedRun(1), 1_000);
 	for (let i = 0; i < 10; i++) open.retry(1);
 	for (let i = 0; i < 2; i++) open.retry(1, 'killed');
 	expect(open.has(1)).toBe(true);

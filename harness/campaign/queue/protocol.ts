@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { versions } from '../../controller/store/versions.ts';
-import type { FoundFailure, PlannedRun } from '../../model/index.ts';
+import type { PlannedRun } from '../../model/index.ts';
 import type { Builds } from '../plan/builds.ts';
 import { codeIdentity } from '../plan/code-identity.ts';
 import type { ExecutedRun } from '../workers/run-planned.ts';
@@ -64,7 +64,6 @@ export interface RunResult {
 
 /** A worker's message to the coordinator. */
 export type Report =
-	| { readonly type: 'found'; readonly failure: FoundFailure }
 	| { readonly type: 'results'; readonly results: readonly RunResult[] }
 	/** The worker cannot run these, or their process died. */
 	| { readonly type: 'failed'; readonly numbers: readonly number[]; readonly reason: string }

@@ -101,13 +101,12 @@ export class BatchRunner {
 
 	#executorOf(runtime: RuntimeName, registry: Registry): Executor {
 		const { campaign, root, jobs, workerFile } = this.#setup;
-		const { signal, report } = this.#environment;
+		const { signal } = this.#environment;
 		const executor =
 			this.#executors.get(runtime) ??
 			createExecutor(runtime, {
 				...{ registry, versions, signal, workerFile, jobs, runTimeoutMs: campaign.runTimeoutMs },
 				...{ out: join(root, campaign.out), configFile: this.#configFile },
-				onFound: (failure) => report({ type: 'found', failure }),
 			});
 		this.#executors.set(runtime, executor);
 		return executor;

@@ -142,7 +142,6 @@ export class Runner {
 }
 
 function numbersIn(report: Report): readonly number[] {
-	if (report.type === 'found') return [];
 	return report.type === 'results' ? report.results.map(({ number }) => number) : report.numbers;
 }
 

@@ -15,7 +15,6 @@ export function plannedRun(seed: number): PlannedRun {
 		options: { ...defaultTestOptions, ...common, seed: String(seed) },
 		project: null,
 		mix: 'none',
-		repeat: false,
 	};
 }
 

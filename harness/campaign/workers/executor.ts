@@ -1,8 +1,17 @@
 import { RunCache } from '../../controller/execute/run-cache.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { type FoundFailure, type PlannedRun, type RuntimeName, type TestOptions, traitsOf } from '../../model/index.ts';
+import {
+	History,
+	type HistoryEvent,
+	type PlannedRun,
+	type RunRecord,
+	type RuntimeName,
+	type TestOptions,
+	traitsOf,
+} from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
+import { type ShrinkResult, type ShrinkTask, shrinkOne } from '../shrink-failures.ts';
 import { type ExecutedRun, runPlanned } from './run-planned.ts';
 import { createWorkerPool } from './worker-pool.ts';
 
@@ -30,6 +39,8 @@ export interface Job<Task extends { readonly options: TestOptions }, Result> {
 export interface JobExecutor extends Executor {
 	/** Rejects with the error of the job. */
 	call<Task extends { readonly options: TestOptions }, Result>(job: Job<Task, Result>, task: Task): Promise<Result>;
+	/** Shrinks and diagnoses a failure. If the signal aborts, the smallest run so far is the result. */
+	shrink(task: ShrinkTask): Promise<ShrinkResult>;
 }
 
 export interface ExecutorOptions extends Omit<RunEnvironment, 'runtime' | 'onFolder'> {
@@ -43,19 +54,18 @@ export interface ExecutorOptions extends Omit<RunEnvironment, 'runtime' | 'onFol
 	/** The number of simulations at a time. */
 	readonly jobs: number;
 	readonly runTimeoutMs: number;
-	/** Called as soon as a simulation has failed, before it is repeated and stored. */
-	onFound?(failure: FoundFailure): void;
 }
 
 /** Simulations are CPU-bound and run in worker threads. Runs in other runtimes mostly wait, so they run in this thread. */
 export function createExecutor(runtime: RuntimeName, options: ExecutorOptions): JobExecutor {
-	const { workerFile, configFile, jobs, runTimeoutMs, onFound, ...environment } = options;
+	const { workerFile, configFile, jobs, runTimeoutMs, ...environment } = options;
 	const { out, signal } = environment;
 	if (traitsOf(runtime).deterministic) {
-		const pool = createWorkerPool(workerFile, jobs, runTimeoutMs, onFound);
+		const pool = createWorkerPool(workerFile, jobs, runTimeoutMs);
 		return {
 			run: (planned, budgetMs) => pool.run({ planned, out: out ?? null, configFile }, signal, budgetMs),
 			call: ({ name }, task) => pool.call(name, { task, out: out ?? null, configFile }, signal),
+			shrink: async (task) => fromMessage(await pool.callUnlimited('shrink', { task, out: null, configFile }, signal)),
 			close: () => pool.close(),
 		};
 	}
@@ -74,6 +84,23 @@ export function createLocalExecutor(environment: Omit<RunEnvironment, 'runtime' 
 	return {
 		run: (planned) => runPlanned(planned, { ...environmentOf(planned.options), cache }),
 		call: (job, task) => job.run(task, environmentOf(task.options)),
+		shrink: (task) => shrinkOne(task, environment),
 		close: async () => {},
 	};
+}
+
+/** A `ShrinkResult` as plain data, which a thread can send. Its run has no trace. */
+export interface ShrinkMessage extends Omit<ShrinkResult, 'shrunk'> {
+	readonly shrunk: Omit<ShrinkResult['shrunk'], 'run'>;
+	readonly run: Omit<RunRecord, 'history' | 'trace'>;
+	readonly events: readonly HistoryEvent[];
+}
+
+export function toMessage({ shrunk: { run: record, ...shrunk }, ...rest }: ShrinkResult): ShrinkMessage {
+	const { history, trace: _, ...run } = record;
+	return { ...rest, shrunk, run, events: [...history.events()] };
+}
+
+function fromMessage({ shrunk, run, events, ...rest }: ShrinkMessage): ShrinkResult {
+	return { ...rest, shrunk: { ...shrunk, run: { ...run, history: History.of(events) } } };
 }

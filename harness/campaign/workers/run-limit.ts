@@ -1,3 +1,4 @@
+import { AbortedError } from '../../runtimes/runtime-error.ts';
 import { measureProcess, measureThread, nameThread, type Stopwatch } from '../../runtimes/shared/host/cpu-time.ts';
 import {
 	createTerminationLock,
@@ -10,8 +11,8 @@ import {
 export interface ThreadLink {
 	readonly name: Uint8Array;
 	readonly lock: TerminationLock;
-	/** Its only element is 1 once the run has found an anomaly. */
-	readonly hasFailed: Uint8Array;
+	/** Its only element is 1 once the campaign is interrupted. */
+	readonly isInterrupted: Uint8Array;
 }
 
 /** Enough for names like `4711/task/4712`. */
@@ -25,9 +26,21 @@ export function linkThread(thread: ThreadLink | undefined): void {
 	thread?.name.set(new TextEncoder().encode(nameThread() ?? ''));
 }
 
-/** Called by a worker whose run has found an anomaly. The budget then no longer ends the run, because the finding would be lost. */
-export function noteFailure(thread: ThreadLink | undefined): void {
-	if (thread !== undefined) Atomics.store(thread.hasFailed, 0, 1);
+/** Runs a task of a worker with a signal that aborts when the campaign is interrupted. */
+export async function withInterruption<Result>(
+	thread: ThreadLink | undefined,
+	task: (signal: AbortSignal) => Promise<Result>,
+): Promise<Result> {
+	const controller = new AbortController();
+	const timer = setInterval(() => {
+		if (thread !== undefined && Atomics.load(thread.isInterrupted, 0) === 1)
+			controller.abort(new AbortedError('Interrupted'));
+	}, checkMs);
+	try {
+		return await task(controller.signal);
+	} finally {
+		clearInterval(timer);
+	}
 }
 
 /** Aborts a run after some CPU time, at the end of the campaign's budget of real time, and when the campaign is interrupted. */
@@ -35,7 +48,7 @@ export class RunLimit implements Disposable {
 	readonly thread: ThreadLink = {
 		name: new Uint8Array(new SharedArrayBuffer(nameLengthMax)),
 		lock: createTerminationLock(),
-		hasFailed: new Uint8Array(new SharedArrayBuffer(1)),
+		isInterrupted: new Uint8Array(new SharedArrayBuffer(1)),
 	};
 	/** Undefined while the run may continue, and after an interruption. */
 	reached: 'budget' | 'cpu' | undefined;
@@ -44,12 +57,20 @@ export class RunLimit implements Disposable {
 	readonly #source: AbortSignal;
 	readonly #ofProcess = measureProcess();
 	#ofThread: Stopwatch | undefined;
-	readonly #abort = (): void => this.#terminate(this.#source.reason);
+	readonly #graceMs: number;
+	#graceTimer: NodeJS.Timeout | undefined;
+	readonly #abort = (): void => {
+		Atomics.store(this.thread.isInterrupted, 0, 1);
+		if (this.#graceMs === 0) this.#terminate(this.#source.reason);
+		else this.#graceTimer = setTimeout(() => this.#terminate(this.#source.reason), this.#graceMs);
+	};
 
-	constructor(cpuMs: number, realMs: number, signal: AbortSignal) {
+	/** @param graceMs the time in which an interrupted task may still return what it has */
+	constructor(cpuMs: number, realMs: number, signal: AbortSignal, graceMs = 0) {
+		this.#graceMs = graceMs;
 		const startedAt = performance.now();
 		this.#timer = setInterval(() => {
-			if (performance.now() - startedAt > realMs && Atomics.load(this.thread.hasFailed, 0) === 0) this.#end('budget');
+			if (performance.now() - startedAt > realMs) this.#end('budget');
 			else if (this.#usedMs() > cpuMs) this.#end('cpu');
 		}, checkMs);
 		this.#source = signal;
@@ -64,6 +85,7 @@ export class RunLimit implements Disposable {
 
 	[Symbol.dispose](): void {
 		clearInterval(this.#timer);
+		clearTimeout(this.#graceTimer);
 		this.#source.removeEventListener('abort', this.#abort);
 	}
 

@@ -6,7 +6,7 @@ import { PrimaryNode, primary, registry } from '../../controller/fixtures/primar
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import type { Checker, NodeContext, PlannedRun, Registry, System, Validity } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
-import { runPlanned } from './run-planned.ts';
+import { awaitsRecording, repetitionOf, runPlanned } from './run-planned.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'faultline-run-planned-'));
 afterAll(() => rmSync(out, { recursive: true }));
@@ -37,16 +37,19 @@ function forgetfulOfRuns(): System {
 	};
 }
 
-function runOf(change: Partial<Registry>, repeat: boolean) {
+/** Executes a run, and then its repetition if it has failed, or if `repeat` is set. */
+async function runOf(change: Partial<Registry>, repeat: boolean) {
 	const changed = { ...registry, ...change };
 	const options = resolveOptions(
 		{ system: 'primary', nemeses: [], timeMs: 500, recoveryMs: 0, seed: '1' },
 		changed,
 		() => '1',
 	);
-	const planned: PlannedRun = { options, project: 'p', mix: 'none', repeat };
+	const planned: PlannedRun = { options, project: 'p', mix: 'none' };
 	const versions = { faultline: '0.1.0', node: 'v20' };
-	return runPlanned(planned, { registry: changed, runtime: simulation, versions, out });
+	const environment = { registry: changed, runtime: simulation, versions, out };
+	const run = await runPlanned(planned, environment);
+	return repeat || awaitsRecording(run) ? runPlanned(repetitionOf(run), environment) : run;
 }
 
 describe('runPlanned', () => {
@@ -93,7 +96,7 @@ describe('runPlanned', () => {
 			},
 		};
 		const run = await runOf({ systems: [broken] }, false);
-		expect(run).toMatchObject({ result: 'error', traceHash: null });
+		expect(run).toMatchObject({ result: 'error', traceHash: null, hasNotStarted: true });
 		expect(run.nondeterministic).toBeUndefined();
 		expect(run.reason).toContain('no luck');
 	});

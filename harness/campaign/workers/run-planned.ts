@@ -1,8 +1,6 @@
-import { explore } from '../../controller/exploration/explore.ts';
-import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
+import { type RecordedEvents, type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import {
 	type CampaignRun,
-	type FoundFailure,
 	forbiddenBehaviorOf,
 	type PlaceReport,
 	type PlaceSlice,
@@ -12,12 +10,15 @@ import {
 	resultOf,
 	reviewItemsOf,
 	reviewReason,
+	struckIn,
 	testedIn,
 	textOfError,
 	traitsOf,
+	UsageError,
 	type Verdict,
 } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
+import { measureSimulation } from '../../runtimes/shared/host/cpu-time.ts';
 import { runSlice } from '../places/run-slice.ts';
 
 const untraced = createSimulation({ keepTrace: false });
@@ -31,129 +32,105 @@ class NondeterminismError extends Error {
 export interface ExecutedRun extends CampaignRun {
 	/** See `RunRecord`. */
 	readonly usedFiles?: readonly string[];
+	/** Set for an error that other seeds would have too: a wrong option, or an error before the first fault and the first success. */
+	readonly hasNotStarted?: true;
 	/** The result of a slice that has finished. The other fields then mean nothing. */
 	readonly placeReport?: PlaceReport;
 }
 
-/** The environment of a campaign's run. */
-export interface PlannedEnvironment extends RunEnvironment {
-	/** Called as soon as a simulation has failed, before it is repeated. */
-	onFound?(failure: FoundFailure): void;
+/** A run without the fields that only the campaign needs. */
+export function reportedPart({ usedFiles: _, hasNotStarted: __, ...run }: ExecutedRun): CampaignRun {
+	return run;
+}
+
+/** Whether a run has a verdict other than valid, but no folder yet. Its `repetitionOf` stores it. */
+export function awaitsRecording({ result, directory, runtime }: CampaignRun): boolean {
+	return (result === 'invalid' || result === 'unknown') && directory === null && traitsOf(runtime).deterministic;
+}
+
+/** Plans the same run again. */
+export function repetitionOf({ options, project, mix, fault, result, traceHash }: CampaignRun): PlannedRun {
+	return { options, project, mix, ...(fault && { fault }), repeats: { result, traceHash } };
 }
 
 /**
- * Executes one run of a campaign. In the simulation a valid run is not stored. Any other run is executed a second
- * time, to record its trace and its folder, and both runs are compared. If they differ, the result is a nondeterminism error
- * instead of an anomaly. Without a folder for runs, there is nothing to record, and no second run.
+ * Executes one run or slice of a campaign. A simulation keeps no trace and is not stored, unless it ends with an error or `repeats` a
+ * failure. If a repetition differs, the result is a nondeterminism error instead of an anomaly.
  */
-export async function runPlanned(planned: PlannedRun, environment: PlannedEnvironment): Promise<ExecutedRun> {
-	const startedAt = performance.now();
-	const millis = (): number => Math.round(performance.now() - startedAt);
+export async function runPlanned(planned: PlannedRun, environment: RunEnvironment): Promise<ExecutedRun> {
+	const [startedAt, cpuMs] = [performance.now(), measureSimulation()];
+	const costs = () => ({ millis: Math.round(performance.now() - startedAt), cpuMs: Math.round(cpuMs()) });
 	let directory: string | null = null;
-	const onFolder = (path: string): void => {
-		directory = path;
+	let recorded: RecordedEvents | undefined;
+	// An observed run never comes from the cache, but the further runs that it needs may.
+	const observers = {
+		onFolder(path: string): void {
+			directory = path;
+		},
+		onDeployed(_: unknown, recording: RecordedEvents): void {
+			recorded = recording;
+		},
 	};
 	try {
 		if (planned.slice !== undefined) {
 			const placeReport = await reportOn(planned, planned.slice, environment);
-			return { ...describe(planned), ...withoutVerdict, result: 'valid', millis: millis(), placeReport };
+			return { ...describe(planned), ...withoutVerdict, result: 'valid', ...costs(), placeReport };
 		}
-		// A repetition checks that the run is deterministic, so it must not come from the cache.
-		const run = await execute(planned, { ...environment, cache: undefined, onFolder });
+		const run = await execute(planned, { ...environment, ...observers });
 		const replay = run.call ?? replayCommand(run.options);
 		const used = run.usedFiles && { usedFiles: run.usedFiles };
-		return { ...describe(planned), replay, ...judge(run, environment), millis: millis(), ...used };
+		return { ...describe(planned), replay, ...judge(run, environment), ...costs(), ...used };
 	} catch (error) {
 		if (environment.signal?.aborted) throw error;
 		const call = environment.callOf && { replay: environment.callOf(planned.options) };
-		return { ...describe(planned), ...call, ...failed(error, directory), millis: millis() };
+		const hasStarted = recorded !== undefined && recorded.faults.length + recorded.history.count().ok > 0;
+		const start = (!hasStarted || error instanceof UsageError) && { hasNotStarted: true as const };
+		return { ...describe(planned), ...call, ...failed(error, directory), ...start, ...costs() };
 	}
 }
 
 /** The record of a run that could not finish because of an error in its environment. */
 export function failedRun(planned: PlannedRun, error: unknown, millis: number): CampaignRun {
-	return { ...describe(planned), ...failed(error, null), millis };
+	return { ...describe(planned), ...failed(error, null), millis, cpuMs: millis };
 }
 
 async function reportOn(
 	{ options, project }: PlannedRun,
 	slice: PlaceSlice,
-	{ out: _, onFound: __, ...quiet }: PlannedEnvironment,
+	{ out: _, ...quiet }: RunEnvironment,
 ): Promise<PlaceReport> {
 	return { options, project, ...slice, ...(await runSlice(options, slice, { ...quiet, runtime: untraced })) };
 }
 
-function execute(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
-	const { options } = planned;
-	if (planned.explore)
-		return exploreSeed(planned, environment).catch((error) => recordFailure(error, planned, environment));
-	return traitsOf(options.runtime).deterministic ? simulate(planned, environment) : runTest(options, environment);
-}
-
-async function simulate(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
-	const { options, repeat, failedWith } = planned;
-	const { out, onFolder, onFound, ...quiet } = environment;
-	if (failedWith !== undefined) {
-		const run = await runTest(options, { ...environment, runtime: createSimulation() });
-		compare({ verdict: { valid: false, traceHash: failedWith } }, run);
-		return run;
-	}
-	const first = await runTest(options, { ...quiet, runtime: untraced }).catch((error) =>
-		recordFailure(error, planned, environment),
-	);
-	if (first.verdict.valid === true) {
-		if (repeat) compare(first, await runTest(options, { ...quiet, runtime: untraced }));
-		return first;
-	}
-	if (out === undefined) return first;
-	if (first.verdict.valid === false) onFound?.({ planned, anomalies: anomaliesOf(first.verdict) });
-	const second = await runTest(options, { ...environment, runtime: createSimulation() });
-	compare(first, second);
-	return second;
-}
-
-/** Repeats a run that ended with an error, to keep the logs of its nodes. Always rejects. */
-async function recordFailure(error: unknown, { options }: PlannedRun, environment: PlannedEnvironment): Promise<never> {
-	if (environment.out !== undefined && !environment.signal?.aborted)
-		await runTest(options, { ...environment, runtime: createSimulation() });
-	throw error;
-}
-
-/** Explores one seed. Returns the first run that is not valid, or else the last run, with the places of all runs. */
-async function exploreSeed(planned: PlannedRun, environment: PlannedEnvironment): Promise<RunRecord> {
-	const { out: _, onFolder: __, ...quiet } = environment;
-	let last: RunRecord | undefined;
-	const places = new Map<string, boolean>();
-	for await (const run of explore(planned.options, { ...quiet, runtime: untraced })) {
-		last = run;
-		for (const [place, isReached] of Object.entries(run.places ?? {}))
-			places.set(place, isReached || places.get(place) === true);
-	}
-	const found = last!;
-	const result =
-		found.verdict.valid === true
-			? found
-			: await simulate({ ...planned, options: found.options, repeat: false }, environment);
-	return places.size === 0 ? result : { ...result, places: Object.fromEntries(places) };
+async function execute({ options, repeats }: PlannedRun, environment: RunEnvironment): Promise<RunRecord> {
+	if (!traitsOf(options.runtime).deterministic) return runTest(options, environment);
+	const { out, ...quiet } = environment;
+	const record = (): Promise<RunRecord> => runTest(options, { ...environment, runtime: createSimulation() });
+	const run =
+		repeats !== undefined && repeats.result !== 'valid'
+			? await record()
+			: await runTest(options, { ...quiet, runtime: untraced }).catch(async (error) => {
+					// The logs of the nodes explain the error.
+					if (out !== undefined && !environment.signal?.aborted) await record();
+					throw error;
+				});
+	if (repeats !== undefined) compare(repeats, run);
+	return run;
 }
 
 /**
  * Throws a `NondeterminismError` unless both runs and their verdicts are equal. A checker that timed out in one of
  * them is not compared.
  */
-function compare(
-	{ verdict: first }: { readonly verdict: Pick<Verdict, 'valid' | 'traceHash'> },
-	{ verdict: second }: RunRecord,
-): void {
+function compare(first: NonNullable<PlannedRun['repeats']>, { verdict: second }: RunRecord): void {
 	if (first.traceHash !== second.traceHash) {
 		throw new NondeterminismError(
 			`The run is not deterministic: the same seed gave the trace hash ${first.traceHash}, then ${second.traceHash}. ` +
 				'Does the system keep state outside its nodes, read the real clock, or search a folder that contains `--out`?',
 		);
 	}
-	const decided = first.valid !== 'unknown' && second.valid !== 'unknown';
-	if (decided && first.valid !== second.valid) {
-		const [before, after] = [first, second].map(({ valid }) => resultOf(valid));
+	const [before, after] = [first.result, resultOf(second.valid)];
+	if (before !== 'unknown' && after !== 'unknown' && before !== after) {
 		throw new NondeterminismError(
 			`The same history (trace hash ${first.traceHash}) got the verdict ${before}, then ${after}. ` +
 				'Does a checker keep state between runs, or depend on anything except the history?',
@@ -163,27 +140,15 @@ function compare(
 
 type Description = Pick<
 	CampaignRun,
-	| 'project'
-	| 'mix'
-	| 'explore'
-	| 'fault'
-	| 'options'
-	| 'system'
-	| 'workload'
-	| 'nemeses'
-	| 'mutant'
-	| 'runtime'
-	| 'seed'
-	| 'replay'
+	'project' | 'mix' | 'fault' | 'options' | 'system' | 'workload' | 'nemeses' | 'mutant' | 'runtime' | 'seed' | 'replay'
 >;
 
-function describe({ options, project, mix, explore, fault }: PlannedRun): Description {
+function describe({ options, project, mix, fault }: PlannedRun): Description {
 	const { system, workload, nemeses, mutant, runtime, seed } = options;
 	const replay = replayCommand(options);
 	return {
 		project,
 		mix,
-		...(explore && { explore }),
 		...(fault && { fault }),
 		system,
 		workload,
@@ -196,7 +161,7 @@ function describe({ options, project, mix, explore, fault }: PlannedRun): Descri
 	};
 }
 
-type Judgement = Omit<CampaignRun, keyof Description | 'millis'>;
+type Judgement = Omit<CampaignRun, keyof Description | 'millis' | 'cpuMs'>;
 
 function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 	const { verdict } = run;
@@ -205,6 +170,7 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 		verdict.checkers['recovery'] ?? Object.values(verdict.checkers).find(({ valid }) => valid === 'unknown');
 	const toReview = reviewItemsOf(verdict);
 	const reason = toReview.length > 0 ? reviewReason(toReview) : undecided?.reason;
+	const struck = struckIn(run);
 	return {
 		result: resultOf(verdict.valid),
 		reason: verdict.valid === 'unknown' ? (reason ?? null) : null,
@@ -215,6 +181,7 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 		...(toReview.length > 0 && { toReview }),
 		...(verdict.unsimulated && { unsimulated: verdict.unsimulated }),
 		...(run.places && { places: run.places }),
+		...(struck.length > 0 && { struck }),
 		directory: run.directory ?? null,
 		text: verdict.valid === true ? null : registry.reports.terminal(run, { color: false }),
 	};

@@ -10,15 +10,14 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const source = (path: string): string => JSON.stringify(new URL(path, import.meta.url).href);
 const worker = `
-	import { parentPort } from 'node:worker_threads';
 	await import(${source('../../../tools/scripts/load-sources/register.mjs')});
 	const { linkThread } = await import(${source('run-limit.ts')});
 	const { allocate, loadLibC } = await import(${source('../../runtimes/shared/linux-abi/libc.ts')});
 	export default () => {};
-	export function spin({ thread }) {
+	export function spin({ thread, spinning }) {
 		linkThread(thread);
 		loadLibC();
-		parentPort.postMessage('spinning');
+		Atomics.store(spinning, 0, 1);
 		for (;;) allocate(8);
 	}
 `;
@@ -27,11 +26,14 @@ const worker = `
 it.skipIf(whyNoLinuxSimulation() !== undefined)('terminates a thread that is calling into native code', async () => {
 	const file = join(folder, 'spin.mjs');
 	writeFileSync(file, worker);
-	let controller = new AbortController();
-	const pool = createWorkerPool(file, 1, 60_000, () => controller.abort());
+	const pool = createWorkerPool(file, 1, 60_000);
 	for (let attempt = 0; attempt < 20; attempt++) {
-		controller = new AbortController();
-		await expect(pool.call('spin', {}, controller.signal)).rejects.toMatchObject({ name: 'AbortError' });
+		const controller = new AbortController();
+		const spinning = new Uint8Array(new SharedArrayBuffer(1));
+		const call = pool.call('spin', { spinning }, controller.signal);
+		await expect.poll(() => Atomics.load(spinning, 0), { interval: 5 }).toBe(1);
+		controller.abort();
+		await expect(call).rejects.toMatchObject({ name: 'AbortError' });
 	}
 	await pool.close();
 });

@@ -25,14 +25,28 @@ it('gives no result of a run that the budget ended', async () => {
 	await pool.close();
 });
 
-it('lets a run that has found an anomaly end after the budget', async () => {
-	const file = join(folder, 'failing.mjs');
-	const recording = "new Promise((resolve) => setTimeout(resolve, 1_500, 'recorded'))";
-	writeFileSync(file, `export default ({ thread, out }) => out && (thread.hasFailed[0] = 1) && ${recording};`);
+it('lets an interrupted task return what it has, and terminates one that does not', async () => {
+	const file = join(folder, 'shrinking.mjs');
+	const marker = join(folder, 'shrinking');
+	writeFileSync(
+		file,
+		`import { writeFileSync } from 'node:fs';
+		export default ({ thread, isDeaf }) => {
+			writeFileSync(${JSON.stringify(marker)} + isDeaf, '');
+			while (isDeaf || Atomics.load(thread.isInterrupted, 0) === 0);
+			return 'so far';
+		};`,
+	);
 	const pool = createWorkerPool(file, 1, 60_000);
-	// The start of the thread must not use up the grace period.
-	await pool.run({ ...task, out: null }, signal);
-	expect(await pool.run(task, signal, 0)).toBe('recorded');
+	const interrupt = async (isDeaf: boolean) => {
+		const abort = new AbortController();
+		const call = pool.callUnlimited('default', { isDeaf }, abort.signal);
+		await expect.poll(() => existsSync(marker + isDeaf)).toBe(true);
+		abort.abort();
+		return call;
+	};
+	expect(await interrupt(false)).toBe('so far');
+	await expect(interrupt(true)).rejects.toMatchObject({ name: 'AbortError' });
 	await pool.close();
 });
 

@@ -1,9 +1,9 @@
 import type { Piscina } from 'piscina';
-import type { FoundFailure, PlannedRun } from '../../model/index.ts';
+import type { PlannedRun } from '../../model/index.ts';
 import { RunLimit, type ThreadLink } from './run-limit.ts';
 import { type ExecutedRun, failedRun } from './run-planned.ts';
 
-/** The grace period for a simulation after the campaign's budget runs out. Most need less. */
+/** The grace period for a simulation after the campaign's budget runs out, and for shrinking after an interruption. Most need less. */
 const graceMs = 1_000;
 
 /** A task whose CPU time is limited. */
@@ -29,6 +29,8 @@ export interface WorkerPool {
 	run(task: WorkerTask, signal: AbortSignal, budgetMs?: number): Promise<ExecutedRun | undefined>;
 	/** Calls a function that the worker exports under this name. Rejects with its error. */
 	call<Result>(name: string, task: object, signal: AbortSignal): Promise<Result>;
+	/** The same for a function that limits its own time, and returns what it has if the signal aborts. See `withInterruption`. */
+	callUnlimited<Result>(name: string, task: object, signal: AbortSignal): Promise<Result>;
 	close(): Promise<void>;
 }
 
@@ -37,16 +39,10 @@ export interface WorkerPool {
  * more than `runTimeoutMs` of CPU time, because a program with an infinite loop would never end.
  *
  * @param file the worker's module: `bin/campaign-worker`
- * @param onFound called for each message that a worker sends during its run
  */
-export function createWorkerPool(
-	file: string,
-	jobs: number,
-	runTimeoutMs: number,
-	onFound?: (failure: FoundFailure) => void,
-): WorkerPool {
+export function createWorkerPool(file: string, jobs: number, runTimeoutMs: number): WorkerPool {
 	let pool: Promise<Piscina> | undefined;
-	const getPool = () => (pool ??= startPool(file, jobs, onFound));
+	const getPool = () => (pool ??= startPool(file, jobs));
 	return {
 		async run(task, signal, budgetMs = Number.POSITIVE_INFINITY) {
 			const startedAt = performance.now();
@@ -70,6 +66,11 @@ export function createWorkerPool(
 				throw limit.reached === 'cpu' ? timeoutMessage(runTimeoutMs) : error;
 			}
 		},
+		async callUnlimited(name, task, signal) {
+			using limit = new RunLimit(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, signal, graceMs);
+			const threads = await getPool();
+			return await threads.run({ ...task, thread: limit.thread }, { name, signal: limit.signal });
+		},
 		async close() {
 			const threads = await pool;
 			if (threads === undefined) return;
@@ -82,9 +83,9 @@ export function createWorkerPool(
 }
 
 /** The package takes a tenth of a second to load, which only campaigns need. */
-async function startPool(file: string, jobs: number, onFound?: (failure: FoundFailure) => void): Promise<Piscina> {
+async function startPool(file: string, jobs: number): Promise<Piscina> {
 	const { Piscina } = await import('piscina');
-	const pool = new Piscina({
+	return new Piscina({
 		filename: file,
 		minThreads: 1,
 		maxThreads: jobs,
@@ -95,8 +96,6 @@ async function startPool(file: string, jobs: number, onFound?: (failure: FoundFa
 		// collection.
 		resourceLimits: { maxYoungGenerationSizeMb: 192, stackSizeMb: 64 },
 	});
-	if (onFound !== undefined) pool.on('message', onFound);
-	return pool;
 }
 
 function timeoutMessage(runTimeoutMs: number): Error {

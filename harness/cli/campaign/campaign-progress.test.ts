@@ -13,10 +13,9 @@ function after(seconds: number, runs = 800): CampaignView {
 	const view = new CampaignView(0, () => now);
 	const [first, second] = [planned('1', 'swarm'), planned('1', 'none')];
 	view.reporter.onBegin?.({ runs, budgetMs: null } as CampaignPlan);
-	view.reporter.onRunBegin?.(first);
 	now = (seconds - 2) * 1_000;
 	view.reporter.onRunEnd?.(ended(first, 'invalid'));
-	view.reporter.onRunBegin?.(second);
+	view.reporter.onJobBegin?.({ phase: 'running', planned: second });
 	now = seconds * 1_000;
 	return view;
 }
@@ -25,7 +24,7 @@ test('the window shows progress, pace, current runs and the last failure', () =>
 	expect(after(4, 5).window(100).split('\n')).toEqual([
 		'████░░░░░░░░░░░░░░░░░░░░  1 of 5 runs  0.3 runs/s, 4 s, about 16 s left',
 		'0 valid, 1 invalid, 0 unknown',
-		'  raft/kv, none, seed 1  2.0 s',
+		'  running: raft/kv, none, seed 1  2.0 s',
 		'last failure: raft/kv, swarm, seed 1, invalid',
 	]);
 });
@@ -45,4 +44,19 @@ test('one run is in the singular', () => {
 	view.reporter.onRunEnd?.(ended(planned('1', 'swarm'), 'valid'));
 	now = 10_000;
 	expect(view.line()).toBe('1 run: 1 valid, 0 invalid, 0 unknown; 10 s');
+});
+
+test('the line counts a failure once, from its verdict on, and names the coverage and the phase', () => {
+	const view = new CampaignView(0, () => 0);
+	const tested = { faults: { crash: 3, pause: 1 }, nanos: 1, isVirtual: true };
+	const struck = ['serving sync log\nkill', 'serving sync log\nEIO', 'recovery rename state\nkill'];
+	const run = { ...ended(planned('1', 'default'), 'invalid'), tested, struck };
+	const job = { phase: 'recording', planned: run } as const;
+	const results = '1 run: 0 valid, 1 invalid, 0 unknown; 2 kinds of faults, at 2 places';
+	view.reporter.onFound?.(run);
+	view.reporter.onJobBegin?.(job);
+	expect(view.results()).toBe(`${results}; now recording`);
+	view.reporter.onJobEnd?.(job);
+	view.reporter.onRunEnd?.(run);
+	expect(view.results()).toBe(results);
 });

@@ -1,15 +1,17 @@
 import { runKey } from '../../campaign/plan/plan.ts';
 import {
+	type CampaignJob,
 	type CampaignReporter,
 	type CampaignRun,
 	closingLine,
+	defaultMix,
 	describeCoverage,
-	type PlannedRun,
+	type PlaceReport,
 	placeCoverageOf,
 	placesMix,
 	truncate,
 } from '../../model/index.ts';
-import { formatDuration } from '../../model/support/words.ts';
+import { countOf, formatDuration } from '../../model/support/words.ts';
 import type { Output } from '../print/output.ts';
 import { startProgress } from '../print/progress.ts';
 
@@ -37,13 +39,16 @@ export class CampaignView {
 	readonly #now: () => number;
 	readonly #startedAt: number;
 	readonly #earlier: number;
-	readonly #ended: CampaignRun[] = [];
-	readonly #running = new Map<string, { readonly run: PlannedRun; readonly since: number }>();
+	/** By `runKey`. */
+	readonly #ended = new Map<string, CampaignRun>();
+	/** The time at which each began. */
+	readonly #running = new Map<CampaignJob, number>();
+	readonly #kindsOfFaults = new Set<string>();
+	readonly #placesHit = new Set<string>();
 	#planned: number | null = null;
 	#budgetMs: number | null = null;
 	#lastFailure: CampaignRun | undefined;
-	/** The coverage of each test with places. */
-	#places: readonly string[] = [];
+	#placeReports: readonly PlaceReport[] = [];
 
 	constructor(earlier = 0, now: () => number = () => performance.now()) {
 		this.#earlier = earlier;
@@ -56,18 +61,12 @@ export class CampaignView {
 			this.#planned = runs;
 			this.#budgetMs = budgetMs;
 		},
-		onRunBegin: (run) => void this.#running.set(runKey(run), { run, since: this.#now() }),
-		onRunEnd: (run) => {
-			this.#running.delete(runKey(run));
-			this.#ended.push(run);
-			if (run.result !== 'valid') this.#lastFailure = run;
-			// The plan does not count the runs that record failures at places.
-			if (run.mix === placesMix && this.#planned !== null) this.#planned++;
-		},
+		onJobBegin: (job) => void this.#running.set(job, this.#now()),
+		onJobEnd: (job) => void this.#running.delete(job),
+		onFound: (run) => this.#add(run),
+		onRunEnd: (run) => this.#add(run),
 		onPlaces: (reports) => {
-			this.#places = placeCoverageOf(reports)
-				.filter(({ obstacle }) => obstacle === undefined)
-				.map(describeCoverage);
+			this.#placeReports = reports;
 		},
 	};
 
@@ -77,35 +76,57 @@ export class CampaignView {
 		return `${this.results()}; ${formatDuration(this.#elapsed() * 1e6, 1)}${within}`;
 	}
 
-	/** The runs and places so far, without times. */
+	/** The runs, their coverage and the current phases, without times. */
 	results(): string {
-		return `${this.#count()}: ${[closingLine(this.#ended), ...this.#places].join('; ')}`;
+		const phases = [...new Set([...this.#running.keys()].map(({ phase }) => phase))].join(' and ');
+		const parts = [closingLine(this.#ended.values()), ...this.#coverage(), phases && `now ${phases}`];
+		return `${this.#count()}: ${parts.filter((part) => part !== '').join('; ')}`;
 	}
 
 	/** For a terminal: also the current runs, the rate and the last failure. */
 	window(columns: number): string {
-		const running = [...this.#running.values()]
+		const running = [...this.#running]
 			.slice(0, runningLinesMax)
-			.map(({ run, since }) => `  ${nameOf(run.options, run.mix)}  ${((this.#now() - since) / 1000).toFixed(1)} s`);
+			.map(
+				([{ phase, planned }, since]) =>
+					`  ${phase}: ${nameOf(planned.options, planned.mix)}  ${((this.#now() - since) / 1000).toFixed(1)} s`,
+			);
 		const failed = this.#lastFailure;
 		const lines = [
 			[this.#bar(), this.#count(), this.#pace()].filter((part) => part !== '').join('  '),
-			closingLine(this.#ended),
-			...this.#places,
+			closingLine(this.#ended.values()),
+			...this.#coverage(),
 			...running,
 			...(failed === undefined ? [] : [`last failure: ${nameOf(failed, failed.mix)}, ${failed.result}`]),
 		];
 		return lines.map((line) => truncate(line, columns - 1)).join('\n');
 	}
 
+	#add(run: CampaignRun): void {
+		// The plan does not count the runs that record failures at places.
+		if (run.mix === placesMix && this.#planned !== null && !this.#ended.has(runKey(run))) this.#planned++;
+		this.#ended.set(runKey(run), run);
+		if (run.result !== 'valid') this.#lastFailure = run;
+		for (const kind of Object.keys(run.tested?.faults ?? {})) this.#kindsOfFaults.add(kind);
+		for (const key of run.struck ?? []) this.#placesHit.add(`${run.system} ${key.split('\n', 1)[0]}`);
+	}
+
+	#coverage(): readonly string[] {
+		const places = this.#placesHit.size === 0 ? '' : `, at ${countOf(this.#placesHit.size, 'place')}`;
+		const faults =
+			this.#kindsOfFaults.size === 0 ? [] : [`${countOf(this.#kindsOfFaults.size, 'kind')} of faults${places}`];
+		const trials = placeCoverageOf(this.#placeReports).filter(({ obstacle }) => obstacle === undefined);
+		return [...faults, ...trials.map((coverage) => `trials: ${describeCoverage(coverage)}`)];
+	}
+
 	#count(): string {
-		if (this.#planned !== null) return `${this.#ended.length} of ${this.#planned} runs`;
-		return this.#ended.length === 1 ? '1 run' : `${this.#ended.length} runs`;
+		if (this.#planned !== null) return `${this.#ended.size} of ${this.#planned} runs`;
+		return this.#ended.size === 1 ? '1 run' : `${this.#ended.size} runs`;
 	}
 
 	/** The completed fraction of the plan or of the budget, whichever is larger. */
 	#share(): number {
-		const ofPlan = this.#planned === null ? 0 : this.#ended.length / Math.max(this.#planned, 1);
+		const ofPlan = this.#planned === null ? 0 : this.#ended.size / Math.max(this.#planned, 1);
 		const ofBudget = this.#budgetMs === null ? 0 : this.#elapsed() / this.#budgetMs;
 		return Math.min(Math.max(ofPlan, ofBudget), 1);
 	}
@@ -116,7 +137,7 @@ export class CampaignView {
 	}
 
 	#pace(): string {
-		const own = this.#ended.length - this.#earlier;
+		const own = this.#ended.size - this.#earlier;
 		if (own <= 0) return formatDuration(this.#elapsed() * 1e6, 1);
 		const perSecond = own / (this.#elapsed() / 1000);
 		const left = this.#leftMs(perSecond);
@@ -124,7 +145,7 @@ export class CampaignView {
 	}
 
 	#leftMs(perSecond: number): number | null {
-		const ofPlan = this.#planned === null ? null : ((this.#planned - this.#ended.length) / perSecond) * 1000;
+		const ofPlan = this.#planned === null ? null : ((this.#planned - this.#ended.size) / perSecond) * 1000;
 		const ofBudget = this.#budgetMs === null ? null : Math.max(this.#budgetMs - this.#elapsed(), 0);
 		if (ofPlan === null) return ofBudget;
 		return ofBudget === null ? ofPlan : Math.min(ofPlan, ofBudget);
@@ -143,5 +164,5 @@ function nameOf(
 	{ system, workload, mutant, seed }: Pick<CampaignRun, 'system' | 'workload' | 'mutant' | 'seed'>,
 	mix: string,
 ): string {
-	return `${system}/${workload}, ${mix}${mutant === null ? '' : `, mutant ${mutant}`}, seed ${seed}`;
+	return `${system}/${workload}${mix === defaultMix ? '' : `, ${mix}`}${mutant === null ? '' : `, mutant ${mutant}`}, seed ${seed}`;
 }

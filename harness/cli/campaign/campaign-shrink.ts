@@ -3,16 +3,12 @@ import { dirname, join } from 'node:path';
 import { canDiagnose, isDiagnosisOn } from '../../campaign/diagnose/diagnose.ts';
 import { formatExtent } from '../../campaign/shrink/trials/extent.ts';
 import { formatReproductionRate } from '../../campaign/shrink/trials/reproduction-rate.ts';
-import {
-	type CampaignFailure,
-	failuresToShrink,
-	type ShrunkFailure,
-	shrinkFailures,
-} from '../../campaign/shrink-failures.ts';
+import { type CampaignFailure, Shrinker, type ShrunkFailure } from '../../campaign/shrink-failures.ts';
 import { type CampaignRun, commandLine, type Registry, UsageError } from '../../model/index.ts';
 import { untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
 import { failureName, storyLines } from '../print/print-verdict.ts';
+import { withProgress } from '../print/progress.ts';
 
 export interface ShrinkEnvironment {
 	/** The total time budget for all failures; 0 disables shrinking. */
@@ -36,29 +32,34 @@ export function isDiagnosed(
 	}
 }
 
-/** Shrinks the first failure of each kind and prints how it fails. The first Ctrl-C keeps the smallest runs so far. */
+/** A shrinker that prints how each failure fails. */
+export function printingShrinker(environment: ShrinkEnvironment): Shrinker {
+	const { budgetMs, output } = environment;
+	return new Shrinker({
+		budgetMs,
+		onShrunk: (failure) => print(failure, environment),
+		onError({ run, toReview }, { message }) {
+			output.note(`${run.system}, seed ${run.seed} could not be shrunk: ${message}`);
+			if (toReview === undefined) printUnshrunk(run, environment);
+		},
+		onLeftOut(left) {
+			printLeftOut(left, output);
+			for (const { run, toReview } of left) if (toReview === undefined) printUnshrunk(run, environment);
+		},
+	});
+}
+
+/** Shrinks the kinds of failures that are left. The first Ctrl-C keeps the smallest runs so far. */
 export async function shrinkAndPrint(
 	runs: readonly CampaignRun[],
 	environment: ShrinkEnvironment,
+	shrinker: Shrinker = printingShrinker(environment),
 ): Promise<readonly ShrunkFailure[]> {
-	const { budgetMs, registry, output } = environment;
-	const failures = budgetMs === 0 ? [] : failuresToShrink(runs);
-	if (failures.length === 0) return [];
+	const { registry, output } = environment;
 	const { result } = await untilInterrupted(output.note, (signal) =>
-		shrinkFailures(failures, {
-			budgetMs,
-			registry,
-			signal,
-			onShrunk: (failure) => print(failure, environment),
-			onError({ run, toReview }, { message }) {
-				output.note(`${run.system}, seed ${run.seed} could not be shrunk: ${message}`);
-				if (toReview === undefined) printUnshrunk(run, environment);
-			},
-			onLeftOut(left) {
-				printLeftOut(left, output);
-				for (const { run, toReview } of left) if (toReview === undefined) printUnshrunk(run, environment);
-			},
-		}),
+		withProgress(output, 'shrinking and diagnosing the failures', () =>
+			shrinker.shrinkRest(runs, { registry, signal }),
+		),
 	);
 	return result;
 }

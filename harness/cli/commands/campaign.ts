@@ -8,13 +8,13 @@ import { checkPlan, checkRuns, planFrom, replayPlanFrom } from '../../campaign/p
 import { jobsOf, type ResolvedCampaign } from '../../campaign/plan/resolved-campaign.ts';
 import { Coordinator } from '../../campaign/queue/coordinator.ts';
 import { type CampaignSession, openSession } from '../../campaign/session.ts';
+import type { Shrinker } from '../../campaign/shrink-failures.ts';
 import { createExecutor } from '../../campaign/workers/executor.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
 	type CampaignBaseline,
 	type CampaignReporter,
 	type CampaignSummary,
-	type FoundFailure,
 	type PlannedRun,
 	UsageError,
 } from '../../model/index.ts';
@@ -37,7 +37,7 @@ import { recordAndPrint } from '../campaign/campaign-findings.ts';
 import { showProgress } from '../campaign/campaign-progress.ts';
 import { chooseQueue, type QueueChoice, queueOptions } from '../campaign/campaign-queue.ts';
 import { type RunnableRepro, reprosIn, runRepros } from '../campaign/campaign-repros.ts';
-import { isDiagnosed, shrinkAndPrint } from '../campaign/campaign-shrink.ts';
+import { isDiagnosed, printingShrinker, shrinkAndPrint } from '../campaign/campaign-shrink.ts';
 import { runsNamedBy } from '../campaign/choose-runs.ts';
 import {
 	type Command,
@@ -65,11 +65,13 @@ const campaignOptions = {
 	mutant: text('Seeded bugs to enable: a,b; none (the correct system); all'),
 	runtime: text('sim, process or docker; several run sequentially [default: sim]'),
 	project: text('Config projects to run: a,b [default: all]'),
-	strategy: text('Fault exploration strategy: random, swarm, pct or coverage [default: swarm, for --nemesis swarm]'),
+	strategy: text('Fault exploration strategy: swarm, pct or adversary'),
 	places: text(
 		'Faults at each file call of a Linux program: on, all (until all are tried), off [default: on without --nemesis]',
 	),
-	seeds: text('1..200, 7, 3,5,8, or 1.. for as many as the budget allows [default: 1..20, or 1.. with a budget]'),
+	seeds: text(
+		'1..200, 7, 3,5,8, or 1.. for as many as the budget allows [default: 1.. with a budget; else 1..63, or 1..20 with --nemesis]',
+	),
 	shard: text('Run one shard of the campaign: 2/5. `faultline report --merge` merges the shards'),
 	budget: text('Time budget; when it runs out, running simulations are stopped too: 10m'),
 	jobs: text('Parallel runs [default: one per core in sim, 1 elsewhere]'),
@@ -168,13 +170,14 @@ export const campaign: Command = defineCommand({
 		});
 		checkRuns(session.header.only ?? [], loaded);
 		if (!output.short) for (const line of describeCampaignVariables(resolved, loaded.registry)) output.line(line);
+		const shrinker = printingShrinker(shrinking);
 		const summary = await interruptible(output.note, (signal) =>
-			execute(resolved, session, reporters, { ...environment, loaded, signal, queue }),
+			execute(resolved, session, reporters, { ...environment, loaded, signal, queue, shrinker }),
 		);
 		const changes = await changesDuring(session.header, resolved.matrices, loaded.registry);
 		if (changes !== undefined)
 			output.note(`While the campaign ran, ${changes}: its runs used different builds. Rerun the campaign.`);
-		const failures = await shrinkAndPrint(summary.runs, shrinking);
+		const failures = await shrinkAndPrint(summary.runs, shrinking, shrinker);
 		// Rerunning failures says nothing about how often a finding occurs.
 		const folder = again === null ? (args.findings ?? loaded.config.findings) : undefined;
 		if (folder !== undefined && isPart) output.note(`\`faultline report --merge\` updates ${folder} after all shards.`);
@@ -220,19 +223,17 @@ interface ExecutionEnvironment extends CommandEnvironment {
 	readonly loaded: LoadedConfig;
 	readonly signal: AbortSignal;
 	readonly queue: QueueChoice | undefined;
+	readonly shrinker: Shrinker;
 }
 
 async function execute(
 	resolved: ResolvedCampaign,
 	session: CampaignSession,
 	reporters: readonly CampaignReporter[],
-	{ output, signal, workerFile, queue, loaded: { registry, file } }: ExecutionEnvironment,
+	{ output, signal, workerFile, queue, shrinker, loaded: { registry, file } }: ExecutionEnvironment,
 ): Promise<CampaignSummary> {
 	const { out, runTimeoutMs } = resolved;
-	const onFound = (failure: FoundFailure): void => {
-		for (const reporter of reporters) reporter.onFound?.(failure);
-	};
-	const common = { registry, versions, out, signal, workerFile, configFile: file, runTimeoutMs, onFound };
+	const common = { registry, versions, out, signal, workerFile, configFile: file, runTimeoutMs };
 	const builds = session.header.builds ?? {};
 	const coordinator = queue && (await Coordinator.open({ ...common, ...queue, builds, note: output.note }));
 	const progress = showProgress(output, session.earlier.runs.size);
@@ -242,8 +243,9 @@ async function execute(
 			reporters: [...reporters, progress.reporter],
 			signal,
 			note: output.note,
-			createExecutor: (runtime) =>
-				coordinator ?? createExecutor(runtime, { ...common, jobs: jobsOf(resolved, runtime) }),
+			shrinker,
+			queue: coordinator,
+			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobsOf(resolved, runtime) }),
 		});
 	} finally {
 		progress.stop();

@@ -51,7 +51,7 @@ function configIn(folder: string, system: SystemChoice | undefined): NewFile {
 ${first}
 const config: FaultlineConfig = defineConfig({
 	systems: ${systems}
-	seeds: '1..20',
+	seeds: '1..63',
 	budget: '10m',
 });
 

@@ -47,7 +47,7 @@ ${defaults}    steps:
       - uses: actions/setup-node@v4
         with: { node-version: 22 }
 ${steps.map((step) => `      - run: ${step}\n`).join('')}      - if: github.event_name != 'schedule'
-        run: ${campaign} --seeds 1..20 --budget 10m --reporter list,html,junit,github
+        run: ${campaign} --seeds 1..63 --budget 10m --reporter list,html,junit,github
       # The run number gives each night new seeds.
       - if: github.event_name == 'schedule'
         run: ${campaign} --seeds \${{ github.run_number }}00000.. --budget 45m --reporter list,html,junit,github

@@ -61,11 +61,10 @@ function deploymentOf(
 
 function simulationSettingsOf({ test, strikes }: RunPlan, environment: RunEnvironment): SimulationSettings {
 	const { options, system, variables } = test;
-	const { stateObserver, placeObserver, diskObserver, patience = {} } = environment;
+	const { placeObserver, diskObserver, patience = {} } = environment;
 	const { startWaitMs, busyMsMax = recoveryBusyMsMax } = patience;
 	const hasSteps = options.steps !== undefined;
 	return {
-		stateObserver,
 		placeObserver,
 		diskObserver,
 		...(hasSteps && { pollsEachStart: true, recoveryBusyMsMax: busyMsMax, withoutStalls: true }),

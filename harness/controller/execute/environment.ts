@@ -1,6 +1,5 @@
 import type { FaultEvent, History, Registry, TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
-import type { StateObserver } from '../../runtimes/deployment.ts';
 import type { DiskObserver } from '../../runtimes/disk-observer.ts';
 import type { PlaceObserver } from '../../runtimes/place-observer.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
@@ -31,8 +30,6 @@ export interface RunEnvironment extends RunObservers {
 
 /** The observers of a run. They do not see the further runs that its verdict needs. */
 export interface RunObservers {
-	/** Called after every change of a node's state. Simulation only. */
-	readonly stateObserver?: StateObserver;
 	/** Sees the places that the programs reach. Simulation only. */
 	readonly placeObserver?: PlaceObserver;
 	/** Sees the disks of Linux programs. Simulation only. @internal */
@@ -72,8 +69,8 @@ export function unobserved(environment: RunEnvironment): RunEnvironment {
 
 /** Whether a run has a folder or an observer, so that its result is not all that the caller gets. */
 function isObserved(environment: RunEnvironment): boolean {
-	const { out, stateObserver, placeObserver, diskObserver, onPlanned, onDeployed, onRemoved } = environment;
-	return [out, stateObserver, placeObserver, diskObserver, onPlanned, onDeployed, onRemoved].some(Boolean);
+	const { out, placeObserver, diskObserver, onPlanned, onDeployed, onRemoved } = environment;
+	return [out, placeObserver, diskObserver, onPlanned, onDeployed, onRemoved].some(Boolean);
 }
 
 /** Whether the caller wants the result of this checker. */

@@ -1,25 +1,27 @@
 import {
-	allowsNemesis,
 	defaultTestOptions,
-	externalNodesOf,
+	type FaultKind,
 	familyOf,
+	findNemesis,
 	type Nemesis,
-	type Program,
 	programOf,
 	programTraitsOf,
-	promiseOf,
 	type Random,
 	type Registry,
 	type System,
 	type TestOptions,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
-import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
-import { whyNoRestart } from '../prepare/deployment-faults.ts';
-import { drawActions } from './draw-actions.ts';
-import { drawConnectionFaults, hitsConnections } from './draw-connections.ts';
-import { withDeploymentFaults } from './draw-deployment.ts';
-import { findsTarget } from './finds-target.ts';
+import type { Runtime } from '../../runtimes/runtime.ts';
+import {
+	deploymentNemeses,
+	fitsCluster,
+	hitsConnections,
+	needsTraitors,
+	possibleActions,
+	servedNemeses,
+	targetCountOf,
+} from './promised-nemeses.ts';
 
 /** The name of the mix that is drawn for each seed. */
 export const swarmName = 'swarm';
@@ -67,30 +69,18 @@ export function drawSwarm(
 	const drawn = drawMix(served, system, random);
 	const sizes = system.swarmNodeCounts ?? [Math.min(3, system.nodeCount), system.nodeCount];
 	const nodeCount = wantedNodeCount ?? random.pick(sizes);
-	const targetCount = nodeCount - externalNodesOf(programOf(system)).length;
-	const toleratesTraitors = (system.traitorsMax?.(nodeCount) ?? 0) > 0;
-	const possible = served.filter(
-		(nemesis) => findsTarget(nemesis, targetCount) && (toleratesTraitors || !needsTraitors(nemesis)),
-	);
+	const possible = served.filter((nemesis) => fitsCluster(nemesis, system, nodeCount));
 	// Draws again if the cluster is too small for some nemeses, so that the others stay as likely as in a large one.
 	const mix =
 		possible.length === served.length
 			? drawn
 			: drawMix(possible, system, createRandom(seed, `swarm:${nodeCount} nodes`));
-	const isLonelyServer = targetCount === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
+	const isLonelyServer = targetCountOf(system, nodeCount) === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
-	const deployed = withDeploymentFaults(full, servedDeployments(system, registry, runtime), system, seed, nodeCount);
+	const deployed = withDeploymentFaults(full, deploymentNemeses(system, registry, runtime, nodeCount), system, seed);
 	const faults = [...deployed, ...drawConnectionFaults(all.filter(hitsConnections), full.length === 0, seed)];
 	const nemeses = [...faults.map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
 	return { nemeses, nodeCount, ...drawLoad(system, seed) };
-}
-
-/** The faults of deployments that the runtime supports and the system tolerates. */
-function servedDeployments(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
-	const program = programOf(system);
-	return registry.nemeses
-		.filter((nemesis) => nemesis.deployment !== undefined && whyNoRestart(nemesis, program, runtime) === undefined)
-		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
 }
 
 /** Adds a kill or a power failure if there is none: a server without peers has few bugs that show without a restart. */
@@ -115,23 +105,68 @@ function drawMix(nemeses: readonly Nemesis[], { hasLeader }: System, random: Ran
 }
 
 /**
- * One seed in four has a low load, so that new writes do not immediately hide the effect of a fault. One in four has
- * a high load.
+ * Adds faults of deployments: each in one seed of four, and an upgrade in every second. An empty mix gets at least one.
  */
+function withDeploymentFaults(
+	mix: readonly Nemesis[],
+	possible: readonly Nemesis[],
+	system: System,
+	seed: string,
+): readonly Nemesis[] {
+	const random = createRandom(seed, 'swarm:deployment');
+	const drawn = possible.filter(({ name, deployment }) =>
+		createRandom(seed, `swarm:${name}`).chance(deployment === 'upgrade' ? 1 / 2 : 1 / 4),
+	);
+	// A step that is never undone has no healing to recover from, so it does not count as the one fault of a mix.
+	const healed = possible.filter(({ deployment }) => deployment !== 'clock-setback');
+	if (mix.length === 0 && healed.length > 0 && !drawn.some((nemesis) => healed.includes(nemesis)))
+		drawn.push(random.pick(healed));
+	const move = drawn.find(({ deployment }) => deployment === 'new-address');
+	if (move === undefined) return [...mix, ...drawn];
+	// A restart would make a node forget the address that it has cached.
+	return [...[...mix, ...drawn].filter(({ kinds }) => !kinds.some(mayRestart)), aimedAtBackend(move, system, random)];
+}
+
+function mayRestart(kind: FaultKind): boolean {
+	return kind !== 'pause' && kind !== 'disk-slow' && ['process', 'disk'].includes(familyOf(kind));
+}
+
+/** Moves only one node that others connect to, if the roles tell which those are. */
+function aimedAtBackend(move: Nemesis, system: System, random: Random): Nemesis {
+	const program = programOf(system);
+	const roles = program.kind === 'roles' ? program.roles : [];
+	const backends = roles.filter(({ server, isContact, isExternal }) => server.port !== 0 && !isContact && !isExternal);
+	const nodes = backends.flatMap((role) => role.nodes);
+	return nodes.length === 0 ? move : findNemesis([move], `${move.name}:${random.pick(nodes)}`, nodes);
+}
+
+/** Half of the seeds get two or three faults of connections. So does each seed that has no other fault. */
+function drawConnectionFaults(nemeses: readonly Nemesis[], isAlone: boolean, seed: string): readonly Nemesis[] {
+	const random = createRandom(seed, 'swarm:connections');
+	const single = nemeses.filter(({ kinds }) => kinds.length === 1);
+	return random.chance(1 / 2) || isAlone ? random.shuffle(single).slice(0, random.integer(2, 3)) : [];
+}
+
+/** Three seeds in four run one or two actions. The others run none, because a compaction can also hide a bug. */
+function drawActions(system: System, nodeCount: number, seed: string): readonly string[] {
+	const random = createRandom(seed, 'swarm:actions');
+	if (!random.chance(3 / 4)) return [];
+	return random.shuffle(possibleActions(system, nodeCount)).slice(0, random.integer(1, 2));
+}
+
 function drawLoad(system: System, seed: string): Load {
 	const { concurrency, rate } = { ...defaultTestOptions, ...system.defaults };
 	const usual = { concurrency, rate };
-	const quiet = { concurrency: Math.max(1, Math.round(concurrency / 2)), rate: rate / 5 };
-	const busy = { concurrency: concurrency * 2, rate: rate * 2 };
+	const { quiet, busy } = loadsOf(usual);
 	return createRandom(seed, 'swarm:load').pick([quiet, busy, usual, usual]);
 }
 
-/** The nemeses that the runtime supports and the system tolerates, except those of deployments and places, which have their own draws. */
-export function servedNemeses(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
-	const program = programOf(system);
-	return registry.nemeses
-		.filter(({ deployment, waitForCall }) => deployment === undefined && waitForCall === undefined)
-		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
+/** The loads that a test has beside its usual one. Under the quiet one, new writes do not immediately hide the effect of a fault. */
+export function loadsOf({ concurrency, rate }: Load): { readonly quiet: Load; readonly busy: Load } {
+	return {
+		quiet: { concurrency: Math.max(1, Math.round(concurrency / 2)), rate: rate / 5 },
+		busy: { concurrency: concurrency * 2, rate: rate * 2 },
+	};
 }
 
 /** The units of the draw. In a storm these are single nemeses that target leaders, and network faults. */
@@ -150,31 +185,11 @@ function familiesOf(nemeses: readonly Nemesis[], isStorm: boolean): Nemesis[][] 
  * The first word of a name, as in `crash-leader`. Crash loops are a separate family: forgotten state shows only if a
  * node restarts before earlier messages to it arrive, and other crashes are rarely short enough.
  */
-export function familyName({ name, kinds }: Nemesis): string {
+function familyName({ name, kinds }: Nemesis): string {
 	return kinds.includes('crash-loop') ? name : name.split('-')[0]!;
 }
 
 /** Whether the nemesis only degrades messages, without cutting links. */
 function degradesMessages({ kinds }: Nemesis): boolean {
 	return kinds.every((kind) => kind === 'loss' || kind === 'duplicate' || kind === 'delay');
-}
-
-function needsTraitors({ kinds, helpsTraitors }: Nemesis): boolean {
-	return helpsTraitors === true || kinds.some((kind) => familyOf(kind) === 'traitor');
-}
-
-/** Excludes nemeses that have no target in this system, or that violate its assumptions. */
-function isFor(system: System, nemesis: Nemesis): boolean {
-	const { hasLeader = true, membership, traitorsMax } = system;
-	const { aim, kinds } = nemesis;
-	if (needsTraitors(nemesis) && traitorsMax === undefined) return false;
-	if (system.workloads.every(({ hasNoClients }) => hasNoClients) && kinds.some((kind) => familyOf(kind) === 'load'))
-		return false;
-	const hasMembers = membership !== undefined || !kinds.some((kind) => familyOf(kind) === 'membership');
-	return (aim === undefined || hasLeader) && hasMembers && allowsNemesis(promiseOf(system), nemesis);
-}
-
-function canServe(runtime: Runtime, program: Program, nemesis: Nemesis): boolean {
-	const isServed = nemesis.kinds.every((kind) => supportOf(runtime, kind, program).supported);
-	return isServed && (nemesis.cutsPower === undefined || runtime.supportsPowerFailure(program).supported);
 }

@@ -70,7 +70,7 @@ export class Pace {
 	 *
 	 * @param recoveryFromMs when the recovery time begins, in a run that has nothing to heal
 	 */
-	operations(generator: Generator, recoveryFromMs = Number.POSITIVE_INFINITY): Generator {
+	operations(generator: Generator, recoveryFromMs: number = Number.POSITIVE_INFINITY): Generator {
 		const wrap = (rest: Generator): Generator => this.operations(rest, recoveryFromMs);
 		const self: Generator = {
 			next: (context) => {

@@ -62,19 +62,24 @@ export interface PlannedRun {
 	/** The name of its project in the config. */
 	readonly project: string | null;
 	/**
-	 * The mix of nemeses as requested: `swarm`, `none`, `partition,crash`. For a swarm, `options` has the drawn mix.
+	 * The mix of nemeses as requested: `swarm`, `none`, `partition,crash`, or `defaultMix`. `options` has the drawn nemeses.
 	 */
 	readonly mix: string;
-	/** The strategy `coverage`: further runs of this seed branch off where it reached a new state. */
-	readonly explore?: true;
 	/** In the mix `places`: the fault of its schedule at the earliest place that shows the anomaly. */
 	readonly fault?: PlaceFault;
-	/** Set if a slice has found that the run fails. It is then recorded at once, and must have this trace hash. */
-	readonly failedWith?: string;
+	/** Set if the run repeats one that had this result. It must have the same again, and is stored unless it is valid. */
+	readonly repeats?: Pick<CampaignRun, 'result' | 'traceHash'>;
 	/** If set, this is no run but a slice of the trials at the places of `options`. Its result is a `PlaceReport`. */
 	readonly slice?: PlaceSlice;
-	/** The run is executed twice and compared, even if its verdict is valid. */
-	readonly repeat: boolean;
+}
+
+/** The mix of the runs of a campaign that leaves the choice of faults to Faultline. */
+export const defaultMix = 'default';
+
+/** A piece of work of a campaign. */
+export interface CampaignJob {
+	readonly phase: 'running' | 'finding places' | 'trying places' | 'recording' | 'shrinking' | 'checking determinism';
+	readonly planned: PlannedRun;
 }
 
 /** The plan of a campaign, for reporters, before the first run. */
@@ -89,7 +94,7 @@ export interface CampaignPlan {
 }
 
 /** One run of a campaign, for reporters. It is plain JSON data, because workers send it and blob files store it. */
-export interface CampaignRun extends Omit<PlannedRun, 'repeat' | 'slice' | 'failedWith'> {
+export interface CampaignRun extends Omit<PlannedRun, 'slice' | 'repeats'> {
 	readonly system: string;
 	readonly workload: string;
 	/** Names of nemeses; empty for none. */
@@ -107,6 +112,10 @@ export interface CampaignRun extends Omit<PlannedRun, 'repeat' | 'slice' | 'fail
 	readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
 	/** Wall time of the whole run. */
 	readonly millis: number;
+	/** The CPU time of the run and of its simulated programs. Absent if it was not measured. */
+	readonly cpuMs?: number;
+	/** The faults that nemeses have injected at places: see `struckIn`. Absent if there are none. */
+	readonly struck?: readonly string[];
 	/** `null` if the runtime is not deterministic, or if there is no verdict. */
 	readonly traceHash: string | null;
 	readonly anomalies: readonly CampaignAnomaly[];
@@ -124,11 +133,6 @@ export interface CampaignRun extends Omit<PlannedRun, 'repeat' | 'slice' | 'fail
 	readonly replay: string;
 	/** The terminal report of the run, without colours; `null` for a valid run. */
 	readonly text: string | null;
-}
-
-/** A failure that a simulation has just found. The campaign then reruns it to record it. */
-export interface FoundFailure extends Pick<CampaignRun, 'anomalies'> {
-	readonly planned: PlannedRun;
 }
 
 /** The result of a run: its verdict, or `error` if the test could not run. */
@@ -182,9 +186,11 @@ export interface CampaignBaseline {
 /** Receives the progress of a campaign. Each reporter has a file in `reports/`. */
 export interface CampaignReporter {
 	onBegin?(plan: CampaignPlan): void;
-	onRunBegin?(run: PlannedRun): void;
-	/** Called before `onRunEnd`, as soon as a simulation has failed. */
-	onFound?(failure: FoundFailure): void;
+	onJobBegin?(job: CampaignJob): void;
+	onJobEnd?(job: CampaignJob): void;
+	/** Called as soon as a simulation has a verdict other than valid. `onRunEnd` follows when the run is recorded. */
+	onFound?(run: CampaignRun): void;
+	/** Called again for a valid run whose repetition has another result. */
 	onRunEnd?(run: CampaignRun): void;
 	/** Called with all reports so far when a slice of the trials at places has ended. */
 	onPlaces?(reports: readonly PlaceReport[]): void;

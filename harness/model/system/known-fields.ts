@@ -34,6 +34,7 @@ const system: Fields<SystemDefinition> = {
 	successMin: true,
 	check: true,
 	nemeses: true,
+	usualNemeses: true,
 	mutants: true,
 	invariants: true,
 	places: true,

@@ -51,6 +51,8 @@ export interface System extends HasProgram {
 	readonly defaultWorkload?: string;
 	/** The default mix of nemeses, by name; `['swarm']` draws one from each seed. */
 	readonly nemeses: readonly string[];
+	/** While `nemeses` equals this, it is only the mix of a single run: a campaign draws from all promised faults. @internal */
+	readonly usualNemeses?: readonly string[];
 	readonly mutants: readonly Mutant[];
 	/** White-box properties, which the simulation checks after every event. */
 	readonly invariants?: readonly Invariant[];

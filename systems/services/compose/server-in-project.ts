@@ -51,6 +51,8 @@ export function serverInProject({
 		createClient: create(adapter.createClient),
 		workloads: adapter.workloads.map(({ createClient, ...workload }) => ({
 			...workload,
+			// Only the default workload is known to suit the project's configuration.
+			...(workload.name !== adapter.defaultWorkload && { expectsAnomalies: true }),
 			...(createClient !== undefined && { createClient: create(createClient) }),
 		})),
 		nodeCount: 1,

@@ -13,6 +13,8 @@ import { servedPaths } from './description/served-paths.ts';
 import { parseHints } from './hints.ts';
 import { objectsWorkload } from './workload.ts';
 
+const usualNemeses = ['crash', 'pause'];
+
 /** A service, and the location of its OpenAPI description. */
 export interface DescribedService {
 	readonly name: string;
@@ -65,7 +67,8 @@ export function describedService({
 		},
 		workloads: [objectsWorkload],
 		defaultWorkload: objectsWorkload.name,
-		nemeses: ['crash', 'pause'],
+		nemeses: usualNemeses,
+		usualNemeses,
 		// A service is not to blame for a disk that is full or ignores syncs.
 		tolerates: [
 			'crash',

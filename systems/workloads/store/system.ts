@@ -43,6 +43,7 @@ export function defineStore({ name, command, env, ...promise }: StoreDefinition)
 		],
 		defaultWorkload: workload.name,
 		nemeses: ['crash'],
+		usualNemeses: ['crash'],
 		mutants: [],
 		defaults: { operationTimeoutMs: 1_000 },
 		hasLeader: false,

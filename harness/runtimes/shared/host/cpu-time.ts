@@ -34,6 +34,13 @@ export function measureProcess(): Stopwatch {
 	};
 }
 
+/** Measures the calling thread and the programs that it simulates. Simulations in other threads do not count. */
+export function measureSimulation(): Stopwatch {
+	const ofThread = measureThread();
+	const programsBefore = programsMs();
+	return () => ofThread() + programsMs() - programsBefore;
+}
+
 /** The `/proc` of each machine of this thread that is on. */
 const machines = new Set<string>();
 let endedMachinesMs = 0;

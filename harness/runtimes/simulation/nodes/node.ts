@@ -56,8 +56,6 @@ export interface NodeEnvironment {
 	/** Undefined if the system has no invariants. */
 	readonly invariants: InvariantMonitor | undefined;
 	readonly assertions: AssertionLog | undefined;
-	/** Called after a change of the node's reported state, if there is an observer. */
-	readonly stateChanged: (() => void) | undefined;
 	now(): number;
 	schedule(time: number, task: Task): void;
 	log(node: NodeId, line: string): void;
@@ -399,7 +397,6 @@ export class SimulatedNode {
 		const environment = this.#environment;
 		environment.trace.recordFields(environment.now(), this.#label('state', ''), after, changed, this.#inspection);
 		environment.observer()?.state(this.id, pick(this.#inspection, changed));
-		environment.stateChanged?.();
 	}
 
 	/** Whether a list or an object was mutated in place. */

@@ -10,11 +10,12 @@ import {
 	placeCoverageOf,
 	type Shard,
 	shortfallsOf,
-} from '../model/index.ts';
-import { mergeRecords } from './journal/merge.ts';
-import { PlaceSearch } from './places/place-search.ts';
-import { type EarlierRuns, runCampaign } from './run-campaign.ts';
-import { endedRun, header, recordOf } from './testing/runs.ts';
+} from '../../model/index.ts';
+import { mergeRecords } from '../journal/merge.ts';
+import { PlaceSearch } from '../places/place-search.ts';
+import { endedRun, header, plannedRun, recordOf } from '../testing/runs.ts';
+import type { EarlierRuns } from './campaign-state.ts';
+import { runCampaign } from './run-campaign.ts';
 
 const { options } = endedRun(1);
 const sliceCount = 6;
@@ -59,18 +60,20 @@ interface Setup {
 
 async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', shard, earlier }: Setup) {
 	const executed: string[] = [];
-	const runs = Array.from({ length: seeds }, (_, i) => ({ ...endedRun(100 * (shard?.index ?? 1) + i), repeat: false }));
-	const searches = [new PlaceSearch({ options, project: null, kinds: ['kill'], mode }, shard ?? null)];
+	const runs = Array.from({ length: seeds }, (_, i) => plannedRun(100 * (shard?.index ?? 1) + i));
+	const places = [new PlaceSearch({ options, project: null, kinds: ['kill'], mode }, shard ?? null)];
 	const run = async (planned: PlannedRun) => {
 		const { slice, options, mix } = planned;
-		executed.push(slice === undefined ? (options.schedule === undefined ? 'run' : 'failure') : String(slice.index));
+		if (planned.repeats?.result !== 'valid')
+			executed.push(slice === undefined ? (options.schedule === undefined ? 'run' : 'failure') : String(slice.index));
 		// An early slice ends after later ones.
 		for (let turn = 0; turn < (slice?.index === 1 ? 200 : 1); turn++) await Promise.resolve();
-		if (slice !== undefined) return { ...endedRun(1), placeReport: reportOf(planned) };
-		return { ...endedRun(1), options, mix, result: options.schedule === undefined ? 'valid' : 'invalid' } as const;
+		if (slice !== undefined) return { ...endedRun(1), cpuMs: 20, placeReport: reportOf(planned) };
+		const failure = options.schedule !== undefined && ({ result: 'invalid', directory: 'folder' } as const);
+		return { ...endedRun(1), options, mix, cpuMs: 80, ...failure };
 	};
 	const limits = { budgetMs, bail: null, thresholds: defaultThresholds };
-	const summary = await runCampaign([{ series: [{ runs }], searches, jobs }], limits, {
+	const summary = await runCampaign([{ plan: () => runs, places, jobs }], limits, {
 		reporters: [],
 		run,
 		...(earlier && { earlier }),
@@ -87,9 +90,8 @@ test('slices alternate with runs until none is left, and every seed still runs',
 	expect(coverage.failures).toMatchObject([{ others: ['kill at recovery rename state'] }]);
 });
 
-test('places begin a campaign with a long budget, and random faults one with a short budget', async () => {
-	expect((await campaign({ seeds: 2, budgetMs: 3_600_000 })).executed).toBe('0 1 failure 2 3 4 5 6 run run');
-	expect((await campaign({ seeds: 2, budgetMs: 80_000 })).executed).toMatch(/^run /);
+test('a budget does not change the order', async () => {
+	expect((await campaign({ seeds: 6, budgetMs: 3_600_000 })).executed).toBe((await campaign({ seeds: 6 })).executed);
 });
 
 test('a short campaign is incomplete, unless it must try all places', async () => {
@@ -122,7 +124,7 @@ test('a shard need not have all trials, but the merged campaign must', async () 
 test('a resumed campaign repeats no slice, and records a failure that it had not yet recorded', async () => {
 	const { placeReports = [] } = (await campaign({ seeds: 1 })).summary;
 	const { executed } = await campaign({ seeds: 2, earlier: { runs: new Map(), placeReports, millis: 0 } });
-	expect(executed).toBe('run failure run 2 3');
+	expect(executed).toBe('run failure 2 3 run 4 5');
 });
 
 test('a trial without a verdict fails the campaign only if all places were required', async () => {

@@ -1,0 +1,273 @@
+/*
+ * The runs of a campaign that leaves the choice of faults to Faultline. Nobody knows what a bug needs, so cheap runs come first, and
+ * everything comes sooner or later:
+ *
+ * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit.
+ * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
+ *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
+ * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
+ * - Faults at places prefer what earlier runs have not hit.
+ *
+ * Options that the user has set are kept. Every choice ends up in the options of the run, so its replay command needs no campaign.
+ */
+import { effectKindsOf } from '../../controller/exploration/effect-kinds.ts';
+import { promisedNemeses } from '../../controller/exploration/promised-nemeses.ts';
+import { type DrawEnvironment, resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
+import { loadsOf, swarmName } from '../../controller/exploration/swarm.ts';
+import { partsOf } from '../../controller/prepare/prepare-test.ts';
+import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
+import { settingsOf } from '../../controller/prepare/settings.ts';
+import {
+	type EffectKind,
+	encodeStruck,
+	findNemesis,
+	type Nemesis,
+	nemesesFor,
+	nodesOf,
+	programOf,
+	promiseOf,
+	replicaGroupsOf,
+	type System,
+	type TestOptions,
+	traitsOf,
+	type Workload,
+} from '../../model/index.ts';
+import { createRandom } from '../../model/support/seeded-random.ts';
+
+/** What the earlier runs of a test have shown. */
+export interface Experience {
+	/** See `struckIn`. */
+	readonly struck: ReadonlySet<string>;
+	/** A run with a longer `--time` might not end within the budget, or within `--run-timeout`. */
+	readonly timeMsMax: number;
+	/** Whether its program fails to start. The test then gets no further run. */
+	readonly cannotStart: boolean;
+}
+
+/** `places`: the crashes are at places instead of at random times. */
+const faultDeck = ['none', 'places', 'times', 'places'] as const;
+
+/** Each mix needs a promise for its effects. Only a power failure shows what a failed sync has lost. */
+const placeDeck: readonly { readonly needs: readonly EffectKind[]; readonly nemeses: readonly string[] }[] = [
+	{ needs: ['power-failure'], nemeses: ['place-power-failure'] },
+	{ needs: ['kill'], nemeses: ['place-kill'] },
+	{ needs: ['error'], nemeses: ['place-error', 'crash-one'] },
+	{ needs: ['error', 'power-failure'], nemeses: ['place-error', 'crash-lost'] },
+];
+
+/** More faults in one run would keep the system down, and hide each other. */
+const newKindsPerRun = 2;
+
+/** The term of the sequence 1, 1, 2, 1, 1, 2, 4, … at a position from 0 (Luby, Sinclair and Zuckerman, IPL 1993, section 3). */
+export function luby(position: number): number {
+	let term = position + 1;
+	for (;;) {
+		const power = 2 ** (31 - Math.clz32(term));
+		if (term === 2 * power - 1) return power;
+		term -= power - 1;
+	}
+}
+
+/** Varies the runs of one test. */
+export class RunVariation {
+	readonly #given: PartialTestOptions;
+	readonly #usesPlaces: boolean;
+	readonly #environment: Omit<DrawEnvironment, 'drawSeed'>;
+	/** The number of cards that each deck has dealt. */
+	readonly #dealt = new Map<string, number>();
+	readonly #triedKinds = new Set<string>();
+	#firstSeed: string | undefined;
+	#position = 0;
+
+	/**
+	 * @param given the options of the user, without a seed
+	 * @param usesPlaces whether faults may be at places
+	 * @param hasOneSeed whether the first run is the only one. It then has faults
+	 */
+	constructor(
+		given: PartialTestOptions,
+		{ usesPlaces, hasOneSeed }: { readonly usesPlaces: boolean; readonly hasOneSeed: boolean },
+		environment: Omit<DrawEnvironment, 'drawSeed'>,
+	) {
+		this.#given = given;
+		this.#usesPlaces = usesPlaces;
+		this.#environment = environment;
+		if (hasOneSeed) this.#dealt.set('faults', faultDeck.indexOf('times'));
+	}
+
+	/** Returns the next run. Call it for every seed in order, also for those of other shards. */
+	next(seed: string, experience: Experience): TestOptions {
+		this.#firstSeed ??= seed;
+		const test = this.#withSetup(this.#withCluster({ ...this.#given, seed }));
+		const sized = this.#withLoad(
+			withLength(test, this.#resolve(test), this.#partsOf(test), this.#position++, experience),
+		);
+		const faults = this.#deal('faults', faultDeck);
+		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
+		const drawn = this.#withFaults(sized);
+		return faults === 'places' && this.#usesPlaces ? this.#atPlaces(drawn, sized, experience) : drawn;
+	}
+
+	#withCluster(test: PartialTestOptions): PartialTestOptions {
+		const { system, workload: usual } = this.#partsOf(test);
+		const isOpen = test.workload === undefined && test.mutant == null && test.workloadOptions === undefined;
+		const others = isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [];
+		// Half of the runs have the default workload.
+		const workload = this.#deal('workload', [usual, ...others, ...others.slice(1).map(() => usual)]);
+		const named = { ...test, workload: workload.name };
+		const { nodeCount, nodeNames } = this.#resolve(named);
+		if ((test.nodeCount ?? workload.nodeCount ?? nodeNames) !== undefined) return named;
+		const isDrawn = mixOf(test, system, workload).includes(swarmName);
+		const sizes = system.swarmNodeCounts ?? (isDrawn ? [Math.min(3, nodeCount), nodeCount] : [nodeCount]);
+		const usualFirst = sizes.toSorted((a, b) => Number(b === nodeCount) - Number(a === nodeCount));
+		return { ...named, nodeCount: this.#deal('nodes', usualFirst) };
+	}
+
+	#withSetup(test: PartialTestOptions): PartialTestOptions {
+		const { system } = this.#partsOf(test);
+		const setting = test.setting ?? this.#deal('setting', [undefined, ...settingsOf(programOf(system))]);
+		// A file that the first start forgets to sync would hide every other bug.
+		const syncs = this.#effectsOf(test).includes('power-failure') && this.#deal('initial sync', [false, true]);
+		return { ...test, setting, initialSync: test.initialSync ?? (syncs ? 'on' : undefined) };
+	}
+
+	#withLoad(test: PartialTestOptions): PartialTestOptions {
+		const usual = this.#resolve(test);
+		const { quiet, busy } = loadsOf(usual);
+		const { concurrency, rate } = this.#deal('load', [usual, quiet, usual, busy]);
+		// A workload with one client may rely on the order of its operations.
+		const clients = usual.concurrency === 1 ? 1 : concurrency;
+		return { ...test, concurrency: test.concurrency ?? clients, rate: test.rate ?? rate };
+	}
+
+	#withFaults(test: PartialTestOptions): TestOptions {
+		const { system, workload } = this.#partsOf(test);
+		const nemeses = mixOf(test, system, workload);
+		const isDrawn = nemeses.includes(swarmName);
+		const { nodeCount, runtime } = this.#resolve(test);
+		const mayDelay = isDrawn && nodeCount > 1 && traitsOf(runtime).deterministic && promiseOf(system).has('delay');
+		const strategy = mayDelay ? this.#deal('delays', [swarmName, swarmName, swarmName, 'pct']) : null;
+		const given = { ...test, nemeses: isDrawn ? nemeses : undefined };
+		const { options } = resolveDrawn(given, { ...this.#environment, strategy, drawSeed: () => test.seed! });
+		return isDrawn ? this.#withDamage(this.#withNewKinds(options, system), system) : options;
+	}
+
+	#withNewKinds(options: TestOptions, system: System): TestOptions {
+		const { registry, runtimeOf } = this.#environment;
+		const drawn = this.#nemesesOf(options);
+		for (const nemesis of drawn) this.#triedKinds.add(kindOf(nemesis));
+		// A restart would make a node forget the address that it has cached.
+		if (drawn.some(movesNode)) return options;
+		const promised = promisedNemeses(system, registry, runtimeOf(options.runtime), options.nodeCount);
+		const added: string[] = [];
+		for (const nemesis of createRandom(options.seed, 'new kinds').shuffle(promised)) {
+			if (added.length === newKindsPerRun || this.#triedKinds.has(kindOf(nemesis)) || movesNode(nemesis)) continue;
+			this.#triedKinds.add(kindOf(nemesis));
+			added.push(nemesis.name);
+		}
+		return { ...options, nemeses: [...options.nemeses, ...added] };
+	}
+
+	/** It damages the same node for the whole run, because nothing tells when the others have repaired it. */
+	#withDamage(options: TestOptions, system: System): TestOptions {
+		const hasMinority = (group: readonly string[]): boolean => group.length >= 3;
+		const replicas = replicaGroupsOf(programOf(system), nodesOf(options)).filter(hasMinority).flat();
+		if (!system.toleratesMinorityDamage || replicas.length === 0) return options;
+		const kind = this.#deal('damage', [undefined, 'disk-bit-flip', undefined, 'disk-truncate'] as const);
+		if (kind === undefined || system.excludeFaults?.includes(kind)) return options;
+		const node = createRandom(options.seed, 'damage').pick(replicas);
+		return { ...options, nemeses: [...options.nemeses, `${kind}:${node}`] };
+	}
+
+	#atPlaces(options: TestOptions, test: PartialTestOptions, { struck }: Experience): TestOptions {
+		const effects = this.#effectsOf(test);
+		const mixes = placeDeck.filter(({ needs }) => needs.every((effect) => effects.includes(effect)));
+		const drawn = this.#nemesesOf(options);
+		if (mixes.length === 0 || drawn.some(movesNode)) return options;
+		const isTimedCrash = ({ kinds, deployment }: Nemesis): boolean =>
+			deployment === undefined && kinds.some((kind) => kind === 'crash' || kind === 'crash-loop');
+		const kept = options.nemeses.filter((_, index) => !isTimedCrash(drawn[index]!));
+		return {
+			...options,
+			nemeses: [...this.#deal('places', mixes).nemeses, ...kept],
+			idleNemeses: 'allowed',
+			...(struck.size > 0 && { struck: encodeStruck(struck, options.seed) }),
+		};
+	}
+
+	/** The first pass through a deck begins with its top card. */
+	#deal<Card>(deck: string, cards: readonly Card[]): Card {
+		const count = this.#dealt.get(deck) ?? 0;
+		this.#dealt.set(deck, count + 1);
+		const pass = Math.floor(count / cards.length);
+		const random = createRandom(this.#firstSeed!, `${deck} ${pass}`);
+		const order = pass === 0 ? [cards[0]!, ...random.shuffle(cards.slice(1))] : random.shuffle(cards);
+		return order[count % cards.length]!;
+	}
+
+	#effectsOf(test: PartialTestOptions): readonly EffectKind[] {
+		const { system, workload } = this.#partsOf(test);
+		const options = this.#resolve(test);
+		return options.runtime === 'sim'
+			? effectKindsOf(options, mixOf(test, system, workload), this.#environment.registry)
+			: [];
+	}
+
+	#nemesesOf(options: TestOptions): readonly Nemesis[] {
+		const known = nemesesFor(this.#partsOf(options).system, this.#environment.registry.nemeses);
+		return options.nemeses.map((name) => findNemesis(known, name, nodesOf(options)));
+	}
+
+	#resolve(test: PartialTestOptions): TestOptions {
+		return resolveOptions({ ...test, nemeses: [] }, this.#environment.registry, () => test.seed!);
+	}
+
+	#partsOf(test: PartialTestOptions): { readonly system: System; readonly workload: Workload } {
+		return partsOf(this.#resolve(test), this.#environment.registry);
+	}
+}
+
+/** The workloads that a campaign tests beside the default one. */
+export function furtherWorkloads(system: System, usual: Workload, nodeCount: number | undefined): readonly Workload[] {
+	const fits = (workload: Workload): boolean => (workload.nodeCount ?? nodeCount) === (nodeCount ?? workload.nodeCount);
+	return system.workloads.filter((one) => one.name !== usual.name && !one.expectsAnomalies && fits(one));
+}
+
+/** A workload keeps its own `nemeses`, because the system may not promise it under other faults. */
+export function mixOf(
+	{ nemeses }: Pick<PartialTestOptions, 'nemeses'>,
+	system: System,
+	workload: Workload,
+): readonly string[] {
+	return workload.nemeses ?? nemeses ?? workload.usualNemeses ?? system.nemeses;
+}
+
+/**
+ * The shortest run lasts as long as the system may take to recover, and so outlasts its timeouts. Without clients only time makes
+ * the system work, so the shortest run has the usual time, and its faults follow the clock.
+ */
+function withLength(
+	test: PartialTestOptions,
+	usual: TestOptions,
+	{ workload }: { readonly workload: Workload },
+	position: number,
+	{ timeMsMax }: Experience,
+): PartialTestOptions {
+	const shortestMs = workload.hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
+	let timeMs = shortestMs * luby(position);
+	while (timeMs > Math.max(shortestMs, timeMsMax)) timeMs /= 2;
+	return {
+		...test,
+		timeMs: test.timeMs ?? timeMs,
+		pace: test.pace ?? (workload.hasNoClients ? undefined : 'progress'),
+	};
+}
+
+/** Nemeses of one kind differ only in the nodes or links that they choose. */
+function kindOf({ name, kinds, deployment, cutsPower }: Nemesis): string {
+	return kinds.includes('action') ? name : [deployment, cutsPower, ...kinds].join();
+}
+
+function movesNode({ deployment }: Nemesis): boolean {
+	return deployment === 'new-address';
+}

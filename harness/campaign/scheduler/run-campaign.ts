@@ -1,0 +1,121 @@
+import type { CampaignPlan, CampaignRun, CampaignSummary, Thresholds } from '../../model/index.ts';
+import type { PlaceSearch } from '../places/place-search.ts';
+import { type CampaignEnvironment, CampaignState } from './campaign-state.ts';
+import { DeterminismChecks, type FailureShrinker, FollowUps } from './follow-ups.ts';
+import { PlaceSearches } from './place-searches.ts';
+import { Scheduler } from './scheduler.ts';
+import { type RunPlanner, SeedSearch } from './seed-search.ts';
+
+/** The work in one runtime. */
+export interface RuntimeWork {
+	readonly plan: RunPlanner;
+	readonly places: readonly PlaceSearch[];
+	/** Without it, no failure is shrunk. */
+	readonly shrinker?: FailureShrinker | undefined;
+	/** The number of parallel jobs. */
+	readonly jobs: number;
+	/** Overrides `jobs` if it returns a number. Called before each job. */
+	capacity?(): number | undefined;
+}
+
+export interface CampaignOptions extends Pick<CampaignPlan, 'budgetMs'> {
+	readonly thresholds: Thresholds;
+	/** Starts no further run after this number of runs that are not valid; `null` never stops early. */
+	readonly bail: number | null;
+	/** The CPU time after which a simulation is aborted. No limit by default. */
+	readonly runTimeoutMs?: number;
+}
+
+/**
+ * Executes the jobs of a campaign, as `scheduler.ts` describes. Started jobs finish, unless the signal aborts, or a simulation exceeds
+ * the budget by more than a grace period. The results of an interrupted campaign are reused.
+ *
+ * Runtimes take turns, so that they do not disturb each other. Each gets an equal part of the budget.
+ */
+export async function runCampaign(
+	runtimes: readonly RuntimeWork[],
+	options: CampaignOptions,
+	environment: CampaignEnvironment,
+): Promise<CampaignSummary> {
+	const state = new CampaignState(environment, options.bail);
+	for (const [index, work] of runtimes.entries()) {
+		state.deadlineMs = ((options.budgetMs ?? Number.POSITIVE_INFINITY) * (index + 1)) / runtimes.length;
+		await search(work, state, options, environment.signal);
+	}
+	addUnusedResults(state);
+	const { runs, placeReports, elapsedMs } = state;
+	return {
+		runs,
+		...(placeReports.length > 0 && { placeReports }),
+		millis: Math.round(elapsedMs),
+		thresholds: options.thresholds,
+		missing: [],
+	};
+}
+
+async function search(
+	{ plan, places, shrinker, jobs, capacity }: RuntimeWork,
+	state: CampaignState,
+	{ runTimeoutMs = Number.POSITIVE_INFINITY }: CampaignOptions,
+	signal: AbortSignal | undefined,
+): Promise<void> {
+	const onVerdict = (run: CampaignRun): void => {
+		followUps.add(run);
+		checks.add(run);
+	};
+	const seeds = new SeedSearch(state, plan, runTimeoutMs, onVerdict);
+	const followUps = new FollowUps(state, seeds, shrinker, jobs);
+	const checks = new DeterminismChecks(state);
+	const trials = new PlaceSearches(state, places, () => seeds.hasStarted, onVerdict);
+	const scheduler = new Scheduler([seeds, trials, followUps, checks]);
+	const running = new Tasks();
+	for (;;) {
+		// After an interruption, a job may still return what it has.
+		if (!signal?.aborted) running.throwFailure();
+		const isFree = !signal?.aborted && running.count < (capacity?.() ?? jobs);
+		const job = isFree ? scheduler.start() : undefined;
+		if (job !== undefined) running.add(job);
+		else if (running.count > 0) await running.nextEnd();
+		else break;
+	}
+	signal?.throwIfAborted();
+	followUps.end();
+}
+
+/** A resumed campaign may end before it has come to all earlier results. */
+function addUnusedResults(state: CampaignState): void {
+	const { runs = new Map(), placeReports = [] } = state.earlier ?? {};
+	for (const run of runs.values()) if (!state.has(run)) state.end(run);
+	const used = new Set(state.placeReports);
+	state.placeReports.push(...placeReports.filter((report) => !used.has(report)));
+}
+
+/** Running tasks. `Promise.race` would keep a reaction on each of them for every task that ends. */
+class Tasks {
+	count = 0;
+	#failure: { readonly error: unknown } | undefined;
+	#wake = (): void => {};
+
+	add(task: Promise<void>): void {
+		this.count++;
+		const end = (): void => {
+			this.count--;
+			this.#wake();
+		};
+		task.then(end, (error) => {
+			this.#failure ??= { error };
+			end();
+		});
+	}
+
+	nextEnd(): Promise<void> {
+		return new Promise((resolve) => {
+			this.#wake = resolve;
+		});
+	}
+
+	/** Throws the first error of a task, if there is one. */
+	throwFailure(): void {
+		if (this.#failure !== undefined) throw this.#failure.error;
+	}
+}

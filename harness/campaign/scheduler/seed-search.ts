@@ -1,0 +1,95 @@
+import type { CampaignRun, PlannedRun } from '../../model/index.ts';
+import { runKey, testKey } from '../plan/plan.ts';
+import type { Experience } from '../plan/vary-runs.ts';
+import { type ExecutedRun, reportedPart } from '../workers/run-planned.ts';
+import type { CampaignState } from './campaign-state.ts';
+import type { Job, Search } from './scheduler.ts';
+
+/** Plans the runs of a campaign, one at a time. It may ask what the earlier runs of a test have shown. */
+export type RunPlanner = (experienceOf: (test: string) => Experience) => Iterable<PlannedRun>;
+
+/** What the runs of one test have shown so far. */
+interface TestRecord {
+	readonly struck: Set<string>;
+	/** The most that a valid run has cost for each millisecond of its `--time`, in milliseconds. */
+	cost: number;
+	state: 'new' | 'started' | 'cannot-start';
+}
+
+/** The runs of the seeds, in the order of the plan. */
+export class SeedSearch implements Search {
+	readonly kind = 'seeds';
+	readonly #state: CampaignState;
+	readonly #runs: Iterator<PlannedRun>;
+	readonly #onVerdict: (run: CampaignRun) => void;
+	readonly #tests = new Map<string, TestRecord>();
+	readonly #running = new Set<PlannedRun>();
+	#lastSeed = -1n;
+	#isExhausted = false;
+
+	/**
+	 * @param runTimeoutMs the CPU time after which a run is aborted
+	 * @param onVerdict reports a run
+	 */
+	constructor(state: CampaignState, plan: RunPlanner, runTimeoutMs: number, onVerdict: (run: CampaignRun) => void) {
+		this.#state = state;
+		this.#onVerdict = onVerdict;
+		this.#runs = plan((test) => {
+			const { struck, cost, state: start } = this.#recordOf(test);
+			const timeMsMax = Math.min(state.leftMs, runTimeoutMs) / cost;
+			return { struck, timeMsMax, cannotStart: start === 'cannot-start' };
+		})[Symbol.iterator]();
+	}
+
+	get isNeeded(): boolean {
+		return !this.#isExhausted && !this.#state.isOver;
+	}
+
+	/** Whether a run has had a verdict. */
+	get hasStarted(): boolean {
+		return [...this.#tests.values()].some(({ state }) => state === 'started');
+	}
+
+	/** Whether all runs up to this seed have ended. */
+	isPast(seed: string): boolean {
+		const isEarlier = ({ options }: PlannedRun): boolean => BigInt(options.seed) <= BigInt(seed);
+		return this.#lastSeed > BigInt(seed) && ![...this.#running].some(isEarlier);
+	}
+
+	next(): Job | undefined {
+		if (!this.isNeeded) return undefined;
+		const { done, value: planned } = this.#runs.next();
+		this.#isExhausted = done === true;
+		if (done) return undefined;
+		this.#lastSeed = BigInt(planned.options.seed);
+		return () => this.#run(planned);
+	}
+
+	async #run(planned: PlannedRun): Promise<number> {
+		this.#running.add(planned);
+		const before = this.#state.earlier?.runs.get(runKey(planned));
+		const executed: ExecutedRun | undefined =
+			before ?? (await this.#state.execute('running', planned, this.#state.leftMs));
+		if (executed !== undefined) {
+			if (before === undefined) await this.#state.keep(executed);
+			this.#learn(executed);
+			this.#onVerdict(before ?? reportedPart(executed));
+		}
+		this.#running.delete(planned);
+		return executed?.cpuMs ?? 0;
+	}
+
+	#learn(run: ExecutedRun): void {
+		const record = this.#recordOf(testKey(run));
+		for (const key of run.struck ?? []) record.struck.add(key);
+		if (run.result === 'valid') record.cost = Math.max(record.cost, run.millis / run.options.timeMs);
+		if (run.result !== 'error') record.state = 'started';
+		else if (run.hasNotStarted && record.state === 'new') record.state = 'cannot-start';
+	}
+
+	#recordOf(test: string): TestRecord {
+		const record = this.#tests.get(test) ?? { struck: new Set(), cost: 0, state: 'new' };
+		this.#tests.set(test, record);
+		return record;
+	}
+}
