@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import type { ExecutableProgram, NodeId, Program, RuntimeName, ServerProgram } from '../../model/index.ts';
 import { isBuilt } from '../../runtimes/shared/host/build-step.ts';
 import { absoluteCommand, isPath } from '../../runtimes/shared/host/executable.ts';
-import { installedFiles } from '../../runtimes/shared/host/installed-programs.ts';
+import { installedFiles, placeBeforeStart } from '../../runtimes/shared/host/installed-programs.ts';
 import { findInPath, searchFolders } from '../../runtimes/shared/host/search-path.ts';
 import { statusOf } from '../../runtimes/shared/host/status-of.ts';
 import { withNamedFiles } from './named-files.ts';
@@ -39,12 +39,10 @@ export function filesOfProgram(program: Program, runtime: RuntimeName): readonly
  * The server's executables or, if it lists none, the programs in its command line and its `setup`. Shared libraries are
  * not included.
  */
-function filesOfServer(program: ServerProgram, nodes: readonly NodeId[] = ['n1']): readonly string[] {
-	const { command, setup, port, executables, env } = program;
+function filesOfServer(program: ServerProgram, nodes?: readonly NodeId[]): readonly string[] {
+	const { command, setup, executables, env } = program;
 	if (executables !== undefined) return installedFiles(program);
-	const refuse = (): Promise<never> => Promise.reject(new Error('The server is not running yet'));
-	const address = () => ({ host: '127.0.0.1', port });
-	const place = { node: nodes[0]!, nodes, address, http: refuse, connect: refuse };
+	const place = placeBeforeStart(program, nodes);
 	const words = command?.(place) ?? [];
 	const [name] = words;
 	const folders = searchFolders(env?.['PATH']);

@@ -14,7 +14,17 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('the default runtime of a 
 		expect(defaultRuntimeOf(installed)).toBe('sim');
 	});
 
-	it('is `docker` for an image, and for a server that does not name its executables', () => {
+	it.each([
+		[['cat', '--number'], 'sim'],
+		[['sh', '-e', import.meta.filename], 'sim'],
+		[['storage-server'], 'docker'],
+		[['sh', '-c', 'exec storage-server'], 'docker'],
+		[['node', '/nowhere/server.js'], 'docker'],
+	])('is for the command %j: %s', (command, runtime) => {
+		expect(defaultRuntimeOf({ ...server, command: () => command })).toBe(runtime);
+	});
+
+	it('is `docker` for an image, and for a shell', () => {
 		expect(defaultRuntimeOf(installed, 'server:2')).toBe('docker');
 		expect(defaultRuntimeOf(server)).toBe('docker');
 	});
@@ -27,8 +37,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('the default runtime of a 
 		});
 	});
 
-	it('does not depend on what else it needs, but the simulation says what is missing', () => {
-		expect(defaultRuntimeOf({ ...server, needs: { sh: 'dash' } })).toBe('docker');
+	it('is the simulation if the host has what it needs, and the simulation says what is missing', () => {
+		expect(defaultRuntimeOf({ ...server, needs: { sh: 'dash' } })).toBe('sim');
 		expect(simulation.runs({ ...server, needs: { '/nowhere/storage.jar': 'libstorage-java' } })).toEqual({
 			supported: false,
 			reason: expect.stringMatching(/^`storage.jar` is not installed .* libstorage-java`$/),

@@ -1,7 +1,18 @@
 import { existsSync } from 'node:fs';
-import { type Program, type RuntimeName, runtimeNames, type System, serversOf } from '../../model/index.ts';
+import { basename } from 'node:path';
+import {
+	type Program,
+	type RuntimeName,
+	runtimeNames,
+	type ServerProgram,
+	type System,
+	serversOf,
+} from '../../model/index.ts';
 import type { DeployedProgram } from '../../runtimes/deployment.ts';
 import { createRuntime } from '../../runtimes/index.ts';
+import { canStart } from '../../runtimes/shared/host/executable.ts';
+import { placeBeforeStart } from '../../runtimes/shared/host/installed-programs.ts';
+import { isFile } from '../../runtimes/shared/host/status-of.ts';
 import { type Support, serverNeedsContainer } from '../../runtimes/support.ts';
 
 /**
@@ -34,6 +45,26 @@ export function lacksModule(program: DeployedProgram, builtIn: readonly Pick<Sys
 /** Whether the program has a server that names no container image. */
 export function lacksImage(program: Program): boolean {
 	return serversOf(program).some(({ image }) => image === undefined);
+}
+
+/** Every host has these programs, so they do not show that a server is installed. */
+const interpreter = /^(?:(?:ba|da|a|z)?sh|env|java|node|perl|php|python|ruby)[\d.]*$/;
+
+/** Whether a server lists what it needs outside containers, or the host has the program or the script of its command. */
+export function isMeantForHost(server: ServerProgram): boolean {
+	if (server.executables !== undefined || server.needs !== undefined) return true;
+	const [program, ...parameters] = firstCommandOf(server);
+	if (program === undefined || !canStart({ kind: 'executable', command: [program] }).supported) return false;
+	return !interpreter.test(basename(program)) || isFile(parameters.find((word) => !word.startsWith('-')) ?? '');
+}
+
+/** A definition may expect other nodes. Then only its run can tell the command. */
+function firstCommandOf(server: ServerProgram): readonly string[] {
+	try {
+		return server.command?.(placeBeforeStart(server)) ?? [];
+	} catch {
+		return [];
+	}
 }
 
 function runsHere(runtime: RuntimeName, program: DeployedProgram): Support {

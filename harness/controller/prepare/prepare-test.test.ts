@@ -50,7 +50,7 @@ it.each([
 });
 
 it('refuses before the run: services of Compose outside containers, unsupported faults, and connections to nodes without any', () => {
-	expect(prepare({ system: 'rabbitmq' }).options.runtime).toBe('docker');
+	expect(prepare({ system: 'rabbitmq', image: 'rabbitmq:4' }).options.runtime).toBe('docker');
 	const services = { ...mine, name: 'services', program: { services: { db: 80 } } };
 	Reflect.deleteProperty(services, 'createNode');
 	expect(() => prepare({ system: 'services', workload: 'kv', runtime: 'process' }, [services])).toThrow(

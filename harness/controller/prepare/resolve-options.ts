@@ -32,7 +32,7 @@ import {
 	wordOf,
 } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
-import { lacksImage, mayHaveEngine } from './other-runtimes.ts';
+import { isMeantForHost, lacksImage, mayHaveEngine } from './other-runtimes.ts';
 
 /** `TestOptions` with optional fields for callers. */
 export type PartialTestOptions = Pick<TestOptions, 'system'> & {
@@ -137,8 +137,7 @@ function resolveRunOptions(given: PartialTestOptions, defaults: Partial<TestOpti
 }
 
 /**
- * Returns `sim` for every program that the simulation supports. A server runs there if it lists its executables and the
- * host has them.
+ * Returns `sim` for every program that the simulation supports. A server runs there if the host has its programs.
  *
  * @param image the container image, if the caller names one
  */
@@ -165,8 +164,7 @@ function mayRunElsewhere(program: Program): boolean {
 
 /** Without a Docker engine, choose the simulation, whose error says what to install. */
 function prefersSimulation(program: Servers): boolean {
-	const areListed = serversOf(program).every(({ executables }) => executables !== undefined);
-	return areListed && (simulation.runs(program).supported || !mayHaveEngine());
+	return serversOf(program).every(isMeantForHost) && (simulation.runs(program).supported || !mayHaveEngine());
 }
 
 /** The nodes of roles, or the services of a Compose project; undefined for other programs, whose nodes are numbered. */

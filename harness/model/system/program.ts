@@ -78,13 +78,11 @@ export interface ServerProgram {
 	/**
 	 * The programs that `command` starts, each with its Debian package: `{ 'redis-server': 'redis-server' }`. A program
 	 * outside of PATH has its absolute path, in which `*` stands for the newest version; one with the same name in PATH
-	 * takes precedence. If they are listed and installed, the simulation is the server's default runtime.
+	 * takes precedence. The simulation is the server's default runtime if they and its `needs` are installed or, if it lists
+	 * neither, if the host has the program of its `command`.
 	 */
 	readonly executables?: Readonly<Record<string, string>>;
-	/**
-	 * Other programs and files that it needs outside containers, in the same form. They do not affect the default
-	 * runtime.
-	 */
+	/** Other programs and files that it needs outside containers, in the same form. */
 	readonly needs?: Readonly<Record<string, string>>;
 	/**
 	 * Maps a file of `needs` to an executable from a different distribution that can replace it:
