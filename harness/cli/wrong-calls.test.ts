@@ -42,7 +42,7 @@ describe('a wrong call exits with 254 and a remedy', () => {
 		[['runn'], 'Expected a command, got `runn`. Did you mean `run`?'],
 		[
 			['run'],
-			'Expected a system, or in this folder a compose.yaml, or a service with an OpenAPI description.\nSystems: raft, paxos, ',
+			'Expected a system, or in this folder a config with `systems`, a compose.yaml, or a service with an OpenAPI description.\nSystems: raft, paxos, ',
 		],
 		[['run', 'rft'], 'Expected a system, got `rft`. Did you mean `raft`?'],
 		[['run', 'raft', '--sed', '1'], 'Expected an option of `faultline run`, got `--sed`. Did you mean `--seed`?'],
@@ -112,7 +112,7 @@ describe('a wrong call exits with 254 and a remedy', () => {
 		['--jobs two', 'Expected `--jobs` to be a whole number from 1 to 1000, got `two`'],
 		['--runtime sim,dcker', 'got `dcker`. Did you mean `docker`?'],
 		['--project a', 'Expected a config with `projects`'],
-		['--seeds 1', 'Expected a system to test: there is no faultline.config.ts in'],
+		['--seeds 1', 'Expected a system, or in this folder a config with `systems`, a compose.yaml'],
 		['--last-failed', 'Expected an earlier campaign in `never` for `--last-failed`'],
 		['--last-failed --nodes 3', 'Expected `--last-failed` without `--nodes`'],
 		['--last-failed --strategy pct', 'Expected `--last-failed` without `--strategy`'],

@@ -12,7 +12,7 @@ import { isFaultline } from '../runtimes/shared/host/user-code.ts';
 import { checkConfig } from './check-config.ts';
 import type { FaultlineConfig, MatrixConfig } from './define-config.ts';
 import { importModule } from './import-module.ts';
-import { isOwnSystem } from './system-choice.ts';
+import { type GivenSystem, isOwnSystem } from './system-choice.ts';
 
 /** The names of the config in the current folder, in the order of precedence. */
 export const configFiles: readonly string[] = [
@@ -100,14 +100,18 @@ function ownNemeses({ nemeses = [] }: MatrixConfig): readonly Nemesis[] {
 	return nemeses.filter((nemesis): nemesis is Nemesis => typeof nemesis !== 'string' && !Array.isArray(nemesis));
 }
 
+/** The systems of a config and of its projects, each once. Undefined if it has no `systems`. */
+export function namedSystems(config: FaultlineConfig): readonly GivenSystem[] | undefined {
+	const lists = [config, ...(config.projects ?? [])].flatMap(({ systems }) => (systems === undefined ? [] : [systems]));
+	return lists.length === 0 ? undefined : [...new Set(lists.flat())];
+}
+
 /**
  * Rejects a campaign that names no system outside a checkout of Faultline, because it would test only the built-in
  * systems and not the user's project. Throws a `UsageError`.
  */
 export function assertSystemsNamed(named: string | undefined, { config, file }: LoadedConfig): void {
-	const matrices: readonly MatrixConfig[] = [config, ...(config.projects ?? [])];
-	const isNamed = named ?? matrices.find(({ systems }) => systems !== undefined);
-	if (isNamed !== undefined || isFaultline(process.cwd())) return;
+	if ((named ?? namedSystems(config)) !== undefined || isFaultline(process.cwd())) return;
 	const where = file === null ? `there is no ${configFiles[0]} in ${process.cwd()}` : `${file} names no \`systems\``;
 	throw new UsageError(
 		`Expected a system to test: ${where}. Write \`export default defineConfig({ systems: [yourSystem] })\` there, or name a built-in system, as in \`--system raft\``,

@@ -21,14 +21,7 @@ import {
 import { assertSystemsNamed, type LoadedConfig, withConfig } from '../../options/config.ts';
 import { decisionsFor, withProjectDecisions } from '../../options/decisions.ts';
 import { parseDurationMs, parseList } from '../../options/parse.ts';
-import {
-	chooseSystem,
-	clientModuleOf,
-	isServer,
-	isSystemName,
-	noteMovedSecrets,
-	refuseUnusedHints,
-} from '../arguments/program-name.ts';
+import { chooseSystem, noteMovedSecrets } from '../arguments/program-name.ts';
 import { acceptOption, serverOptions, testOptions } from '../arguments/test-options.ts';
 import { formatDifferences } from '../campaign/campaign-against.ts';
 import { rejectIgnoredOptions } from '../campaign/campaign-calls.ts';
@@ -39,6 +32,7 @@ import { chooseQueue, type QueueChoice, queueOptions } from '../campaign/campaig
 import { type RunnableRepro, reprosIn, runRepros } from '../campaign/campaign-repros.ts';
 import { isDiagnosed, printingShrinker, shrinkAndPrint } from '../campaign/campaign-shrink.ts';
 import { runsNamedBy } from '../campaign/choose-runs.ts';
+import { chooseSubject } from '../campaign/choose-subject.ts';
 import {
 	type Command,
 	type CommandEnvironment,
@@ -54,6 +48,7 @@ import { interruptible } from '../lifecycle/interrupt.ts';
 import { describeCampaignVariables } from '../print/describe-variables.ts';
 import type { Output } from '../print/output.ts';
 import { accept } from '../review/accept.ts';
+import { nothingToTest } from '../run/detect-project.ts';
 
 const campaignOptions = {
 	...testOptions,
@@ -98,7 +93,7 @@ export const campaign: Command = defineCommand({
 	positionals: {
 		config: {
 			...configOption.config,
-			describe: 'An executable, a system or a config file [default: faultline.config.ts, if it exists]',
+			describe: 'An executable, a system or a config file [default: the project in this folder]',
 		},
 	},
 	passesArguments: true,
@@ -117,20 +112,12 @@ export const campaign: Command = defineCommand({
 		const { output, workerFile, programArguments } = environment;
 		rejectIgnoredOptions(args, Object.keys(campaign.options));
 		const queue = chooseQueue(args);
-		const isSystem = args.config !== undefined && isSystemName(args.config);
-		// With the options of a server, `--system` is one command and no list.
-		const command = isSystem ? args.config : isServer(args) ? args.system : undefined;
-		const program = command === undefined ? undefined : chooseSystem(command, programArguments, args);
-		if (program === undefined) refuseUnusedHints(args, args.config ?? 'a config');
-		const client = program && clientModuleOf(program);
-		const config = client ?? (isSystem ? undefined : args.config);
+		const { program, config, load, isEmpty } = await chooseSubject(args, environment);
 		const against = args.against === undefined ? undefined : chooseSystem(args.against, programArguments, args);
 		noteMovedSecrets(output);
 		if (against !== undefined && (program === undefined || against.system === program.system))
 			throw new UsageError('Expected another program before `--against`: `campaign ./new.wasm --against ./old.wasm`');
-		const loaded = await withProjectDecisions(
-			await withConfig(environment.registry, config, client ? 'client' : 'config'),
-		);
+		const loaded = await withProjectDecisions(await load());
 		if (args.repros !== undefined) {
 			// A named config applies to all repros, as in `replay`.
 			const registryOf = async (own: string | undefined) =>
@@ -157,6 +144,7 @@ export const campaign: Command = defineCommand({
 		);
 		// Read it first: the new campaign may overwrite the same journal.
 		const baseline = args.compare === undefined ? undefined : baselineOf(args.compare, resolved);
+		if (again === null && isEmpty) throw nothingToTest(environment.registry);
 		if (again === null) assertSystemsNamed(program?.system ?? args.system, loaded);
 		const session = await openSession({
 			campaign: resolved,

@@ -8,11 +8,10 @@ import {
 	systemArguments,
 	UsageError,
 } from '../../model/index.ts';
-import { settingArguments, withoutDecisions } from '../../options/campaign-arguments.ts';
-import { type LoadedConfig, ownSystems, withConfig } from '../../options/config.ts';
+import { type LoadedConfig, namedSystems, ownSystems, withConfig } from '../../options/config.ts';
 import { decisionsFor, withProjectDecisions } from '../../options/decisions.ts';
+import { choiceOf } from '../../options/system-choice.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
-import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import { moreSeeds } from '../agents/more-seeds.ts';
 import {
 	chooseSystem,
@@ -35,12 +34,10 @@ import {
 import { exitCodeOf } from '../exit-codes.ts';
 import { printRun } from '../print/print-verdict.ts';
 import { accept } from '../review/accept.ts';
-import { composeFileHere, withoutServices } from '../run/project/find-compose.ts';
-import { nothingToTest, type Project, runProject } from '../run/project/run-project.ts';
+import { detectProject, nothingToTest, withInherited, withRightPort } from '../run/detect-project.ts';
+import { type Project, runProject } from '../run/project/run-project.ts';
 import { writeSystems } from '../run/project/write-systems.ts';
 import { runTest } from '../run/run-test.ts';
-import { findStart } from '../run/start/find-start.ts';
-import { describeStart } from '../run/start/found-start.ts';
 
 export const run: Command = defineCommand({
 	usage: 'run [system]',
@@ -49,7 +46,7 @@ export const run: Command = defineCommand({
 		system: {
 			type: 'string',
 			describe:
-				'A system (see `npx faultline list systems`), a module that exports one, an executable, or a Compose file [default: the one in this folder]',
+				'A system (see `npx faultline list systems`), a module that exports one, an executable, or a Compose file [default: the project in this folder]',
 		},
 	},
 	options: {
@@ -76,17 +73,11 @@ export const run: Command = defineCommand({
 	],
 	passesArguments: true,
 	async run(args, context) {
-		const { registry: builtIn, output } = context;
-		const file = args.system ?? composeFileHere();
-		if (file !== undefined && isSystemModule(file)) {
-			const loaded = await withConfig(builtIn, file, 'system');
-			if (args.system !== undefined || loaded.parts?.length !== 0) {
-				refuseUnusedHints(args, file);
-				return runLoaded(loaded, file, undefined, args, context);
-			}
-			output.line(withoutServices(file));
-		}
-		return args.system === undefined ? runFound(args, context) : runNamed(args.system, args, context);
+		const { system } = args;
+		if (system === undefined) return runDetected(args, context);
+		if (!isSystemModule(system)) return runNamed(system, args, context);
+		refuseUnusedHints(args, system);
+		return runLoaded(await withConfig(context.registry, system, 'system'), system, undefined, args, context);
 	},
 });
 
@@ -99,24 +90,27 @@ type RunArguments = Parameters<typeof singleTestOptions>[1] &
 		readonly config?: string | undefined;
 	};
 
-/** Tests the service of the current folder. Its port is a guess, which the service may correct. */
-async function runFound(args: RunArguments, context: CommandEnvironment): Promise<number> {
-	const found = await findStart();
+async function runDetected(args: RunArguments, context: CommandEnvironment): Promise<number> {
+	const found = await detectProject(args, context);
 	if (found === undefined) throw nothingToTest(context.registry);
-	const start = { ...found, port: args.port ?? found.port, openapi: args.openapi ?? found.openapi };
-	context.output.line(`${describeStart(start)}\n`);
-	try {
-		return await runNamed(start.command, { ...args, ...start }, context);
-	} catch (error) {
-		const port = error instanceof RuntimeError ? error.details.otherPorts?.[0] : undefined;
-		if (port === undefined || args.port !== undefined) throw error;
-		context.output.line(`It listens on port ${port}.\n`);
-		return runNamed(start.command, { ...args, ...start, port: String(port) }, context);
-	}
+	if (!('loaded' in found))
+		return withRightPort(found, context, (start) => runNamed(start.command, { ...args, ...start }, context));
+	const { file, loaded } = found;
+	refuseUnusedHints(args, file);
+	if (isSystemModule(file)) return runLoaded(loaded, file, undefined, args, context);
+	const [only, ...others] = namedSystems(loaded.config) ?? [];
+	if (only !== undefined && others.length === 0) return runChosen(choiceOf(only), args, context);
+	const names = namedSystems(loaded.config)?.map((given) => choiceOf(given).system);
+	throw new UsageError(
+		`Expected one of the systems of ${file}: ${names?.join(', ')}. \`npx faultline campaign\` tests all`,
+	);
 }
 
-async function runNamed(command: string, args: RunArguments, context: CommandEnvironment): Promise<number> {
-	const named = chooseSystem(command, context.programArguments, args);
+function runNamed(command: string, args: RunArguments, context: CommandEnvironment): Promise<number> {
+	return runChosen(chooseSystem(command, context.programArguments, args), args, context);
+}
+
+async function runChosen(named: SystemChoice, args: RunArguments, context: CommandEnvironment): Promise<number> {
 	noteMovedSecrets(context.output);
 	const client = clientModuleOf(named);
 	const config = client ?? args.config;
@@ -138,13 +132,7 @@ async function runLoaded(
 	{ output }: CommandEnvironment,
 ): Promise<number> {
 	const { registry } = loaded;
-	// The other settings of a config describe campaigns, but a program has its variables and its promise in every run.
-	const settings = settingArguments(withoutDecisions(loaded.config));
-	const inherited = (['env', 'env-file', 'include-faults', 'exclude-faults'] as const).map((name) => [
-		name,
-		args[name] ?? settings[name],
-	]);
-	const words = { ...args, ...Object.fromEntries(inherited) };
+	const words = withInherited(args, loaded);
 	const decided = (await withProjectDecisions(loaded)).config;
 	const testOf = (system: string) => {
 		const test = singleTestOptions(named ?? { system }, words, registry);

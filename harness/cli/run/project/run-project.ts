@@ -3,7 +3,6 @@ import {
 	type ComposePart,
 	describeTested,
 	programOf,
-	type Registry,
 	resultOf,
 	UsageError,
 	type Validity,
@@ -14,14 +13,6 @@ import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { describeVariables } from '../../print/describe-variables.ts';
 import type { ReviewedRun } from '../../review/accept.ts';
 import { describePart, type PartOptions, type ProjectRun, runPart } from './run-part.ts';
-
-/** The error for when no system is given and the folder has nothing to test. */
-export function nothingToTest({ systems }: Pick<Registry, 'systems'>): UsageError {
-	const choices = `Systems: ${systems.map(({ name }) => name).join(', ')}, or an executable like ./node.py`;
-	return new UsageError(
-		`Expected a system, or in this folder a compose.yaml, or a service with an OpenAPI description.\n${choices}`,
-	);
-}
 
 /** The services to test: those of a Compose file, or one that a command starts. */
 export interface Project {
