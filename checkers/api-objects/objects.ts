@@ -1,4 +1,5 @@
 import { History, isSameJson } from '../../harness/model/index.ts';
+import { nowUnlessInterrupted } from '../../harness/model/support/interruption.ts';
 import { checkHistory } from '../linearizability/check-history.ts';
 import { existenceViolation } from './existence-violation.ts';
 import { type FieldStep, fieldModel, reset, stepOf } from './field-model.ts';
@@ -80,7 +81,7 @@ function search(
 	const likely = requests.filter(({ id, outcome }) => id !== undefined && outcome !== 'refused');
 	let proof: readonly ObjectRequest[] | 'undecided' = 'undecided';
 	for (const attempt of likely.length < requests.length ? [likely, requests] : [requests]) {
-		const timeoutMs = Math.min(fieldTimeoutMs, deadline - performance.now());
+		const timeoutMs = Math.min(fieldTimeoutMs, deadline - nowUnlessInterrupted());
 		if (timeoutMs <= 0) return 'undecided';
 		const { history, origins } = historyOf(stepsOf(attempt, field), resets);
 		const { valid, anomalies } = checkHistory(history, { model: fieldModel, timeoutMs });

@@ -1,3 +1,5 @@
+import { nowUnlessInterrupted } from '../../harness/model/support/interruption.ts';
+
 /** Thrown when a check exceeds its budget. The level is then undecided. */
 export class OutOfBudget extends Error {
 	override readonly name = 'OutOfBudget';
@@ -47,7 +49,7 @@ export class Budget {
 
 	/** Checks the clock before a piece of work that cannot be interrupted. */
 	look(): void {
-		if (performance.now() > this.deadline) throw new OutOfBudget('time ran out');
+		if (nowUnlessInterrupted() > this.deadline) throw new OutOfBudget('time ran out');
 	}
 
 	/** Reserves memory for facts. Throws an `OutOfBudget` above the limit. */

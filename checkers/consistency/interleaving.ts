@@ -1,3 +1,4 @@
+import { nowUnlessInterrupted } from '../../harness/model/support/interruption.ts';
 import type { OrderGraph } from './order-graph.ts';
 import { initialWrite, noRead, type RegisterHistory } from './register-history.ts';
 
@@ -36,7 +37,7 @@ export function findInterleaving(history: RegisterHistory, graph: OrderGraph, bu
 			decisions.pop();
 		}
 		state.advance();
-		if (deadEnds.size > budget.deadEnds || performance.now() > budget.deadline) return 'out-of-budget';
+		if (deadEnds.size > budget.deadEnds || nowUnlessInterrupted() > budget.deadline) return 'out-of-budget';
 	}
 	return 'found';
 }

@@ -1,4 +1,5 @@
 import type { History } from '../../harness/model/index.ts';
+import { nowUnlessInterrupted } from '../../harness/model/support/interruption.ts';
 import type { RegisterHistory } from './register-history.ts';
 import { blocksOf, isLinearizable, type Spans } from './zones.ts';
 
@@ -22,7 +23,7 @@ export function stalenessOf(history: RegisterHistory, times: Float64Array, deadl
 	if (!isAscending(times)) return { kind: 'not-decided', reason: 'the times in the history do not increase' };
 	let nanoseconds = 0;
 	for (const operations of history.keys) {
-		if (performance.now() > deadline) return { kind: 'not-decided', reason: 'time ran out' };
+		if (nowUnlessInterrupted() > deadline) return { kind: 'not-decided', reason: 'time ran out' };
 		const blocks = blocksOf(operations, history);
 		if (blocks === undefined) return { kind: 'unbounded' };
 		const holdsWith = (shift: number) => isLinearizable(blocks, shifted(history, times, shift));

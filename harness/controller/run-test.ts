@@ -50,9 +50,12 @@ async function runOnce(spec: RunSpec, environment: RunEnvironment): Promise<RunR
 		environment.onRemoved?.();
 		const forJudge = judgeEnvironmentOf(environment, folder);
 		const results = await judge(run, forJudge);
+		// A run that is stored keeps its verdict if it is interrupted from here on.
+		const orIfAborted = <T>(task: Promise<T>, result: T): Promise<T> =>
+			task.catch((error) => (folder !== undefined && environment.signal?.aborted ? result : Promise.reject(error)));
 		// They may cost a further run, so only a stored verdict has them.
-		const loggedErrors = folder === undefined ? [] : await unusualErrorsOf(results, run, forJudge);
-		const explanation = await explain(run, results, environment);
+		const loggedErrors = folder === undefined ? [] : await orIfAborted(unusualErrorsOf(results, run, forJudge), []);
+		const explanation = await orIfAborted(explain(run, results, environment), { checkers: results, story: [] });
 		const verdict = { ...verdictOf(run, explanation, startedAt), ...(loggedErrors.length > 0 && { loggedErrors }) };
 		return await store(recordOf(run, verdict, environment), run, environment, folder);
 	} catch (error) {

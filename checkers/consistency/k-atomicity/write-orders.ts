@@ -1,3 +1,4 @@
+import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { initialWrite, noRead, type RegisterHistory } from '../register-history.ts';
 import { type Moment, momentsOf } from './moments.ts';
 import { ageOf, type OrderPrefix, undominated } from './order-prefixes.ts';
@@ -42,7 +43,7 @@ export class WriteOrders {
 		for (const moment of this.#moments) {
 			front = this.#cut(this.#after(moment, front));
 			if (front.length === 0) return this.#isComplete ? 'unbounded' : 'out-of-time';
-			if (performance.now() > deadline) return 'out-of-time';
+			if (nowUnlessInterrupted() > deadline) return 'out-of-time';
 		}
 		const worst = front.reduce((least, one) => Math.min(least, one.worst), Number.POSITIVE_INFINITY);
 		return { worst, isComplete: this.#isComplete };

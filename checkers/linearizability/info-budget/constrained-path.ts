@@ -1,3 +1,4 @@
+import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { budgetOf, cheapestToEnd, costs, type Multipliers } from './multipliers.ts';
 import { excessOf, type Paths } from './paths.ts';
 
@@ -70,7 +71,7 @@ class LabelSearch {
 		if (this.#togo[0]! > this.#budget) return 'none';
 		this.#arrive(0, 0, 0, -1);
 		for (let layer = 0; layer + 1 < layers.length; layer++) {
-			if (this.#isSpent() || performance.now() > this.#limits.deadline) return undefined;
+			if (this.#isSpent() || nowUnlessInterrupted() > this.#limits.deadline) return undefined;
 			this.#passLayer(layers[layer]!, layers[layer + 1]!);
 		}
 		return this.#isSpent() ? undefined : this.#bestAtEnd();

@@ -1,3 +1,4 @@
+import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { type CountingLimits, constrainedPath } from './constrained-path.ts';
 import { MatrixGame } from './matrix-game.ts';
 import {
@@ -41,7 +42,7 @@ function findMultipliers(paths: Paths, deadline: number): WithMultipliers | { re
 	const scarce = new Set<number>();
 	const seen = new Set<string>();
 	let multipliers = equalMultipliers(paths.classOf.length);
-	for (let round = 0; round < roundsMax && performance.now() < deadline; round++) {
+	for (let round = 0; round < roundsMax && nowUnlessInterrupted() < deadline; round++) {
 		const cost = costs(multipliers, paths);
 		const togo = cheapestToEnd(paths, cost);
 		if (togo[0]! > budgetOf(multipliers, paths)) return { decision: { illegalFor: dearClasses(multipliers, paths) } };
@@ -66,7 +67,7 @@ function countScarce(
 ): Decision | undefined {
 	const counted = new Set(scarce);
 	let guides = new Guides(paths);
-	while (performance.now() < limits.deadline) {
+	while (nowUnlessInterrupted() < limits.deadline) {
 		const used = constrainedPath(paths, { multipliers, guide: guides.guide, counted }, limits);
 		if (used === undefined) return undefined;
 		if (used === 'none') return { illegalFor: new Set([...counted, ...dearClasses(multipliers, paths)]) };

@@ -1,3 +1,4 @@
+import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { type LeadsTo, layOutLookahead } from '../encoding/lookahead.ts';
 import type { Problem } from '../encoding/problem.ts';
 import { Kind } from '../encoding/step-kinds.ts';
@@ -147,7 +148,7 @@ export class Kernel {
 		compiled ??= new WebAssembly.Module(Buffer.from(wasmBase64, 'base64'));
 		const host = {
 			step: (state: number, operationClass: number) => this.#step(state, operationClass),
-			now: () => performance.now(),
+			now: nowUnlessInterrupted,
 		};
 		this.#exports = new WebAssembly.Instance(compiled, { host }).exports as unknown as Exports;
 	}

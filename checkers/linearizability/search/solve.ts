@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { isMainThread } from 'node:worker_threads';
+import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { PartSearch } from './part-search.ts';
 import type { Part } from './parts.ts';
 import { SearchThreads, type ThreadTask } from './search-threads.ts';
@@ -61,14 +62,14 @@ function undecided(searches: readonly PartSearch[]): PartSearch[] {
 
 /** Whether time is up, all parts are decided, or a violation was found. */
 function isOver(searches: readonly PartSearch[], { deadline }: SolveLimits): boolean {
-	if (performance.now() > deadline || undecided(searches).length === 0) return true;
+	if (nowUnlessInterrupted() > deadline || undecided(searches).length === 0) return true;
 	return searches.some(({ outcome }) => outcome === 'illegal');
 }
 
 function attemptHere(searches: readonly PartSearch[], budget: number, limits: SolveLimits): void {
 	for (const search of searches) {
 		// The first attempt starts even if time is up: the search checks the clock itself and stops at once.
-		if (!search.wasTried || performance.now() <= limits.deadline) search.attempt(budget, limits);
+		if (!search.wasTried || nowUnlessInterrupted() <= limits.deadline) search.attempt(budget, limits);
 	}
 }
 

@@ -82,7 +82,7 @@ export async function shrink(
 	const mayGiveUp = task.method === forLinuxPrograms && task.signature.type === 'failed-start';
 	for (const patience of mayGiveUp ? [littlePatience, undefined] : [undefined]) {
 		const search = await searchSmallest(task, patience);
-		const proof = await (task.isSimulated ? runOnce(task, search) : runRepeatedly(task, search));
+		const proof = await prove(task, search);
 		if (failuresIn(proof.run, task.signature).length > 0) return resultOf(task, search, proof);
 		if (search.trials.best === task.objects.whole) break;
 	}
@@ -93,7 +93,7 @@ interface Task {
 	readonly original: RunRecord;
 	readonly signature: Signature;
 	readonly objects: RunObjects;
-	/** For trials. It has no signal, because some runs must not be interrupted. */
+	/** For trials. */
 	readonly environment: RunEnvironment;
 	readonly signal: AbortSignal | undefined;
 	readonly options: ShrinkOptions;
@@ -115,7 +115,10 @@ function taskOf(run: RunRecord, given: RunEnvironment, options: ShrinkOptions): 
 			? forLinuxPrograms
 			: forFastTrials;
 	const objects = new RunObjects(original, registry);
-	const simulated = trialEnvironment({ registry, versions, runtime, cache: new RunCache() }, signature);
+	const simulated = trialEnvironment(
+		{ registry, versions, runtime, cache: new RunCache(), ...(signal && { signal }) },
+		signature,
+	);
 	const environment = isSimulated ? simulated : { ...simulated, runtime };
 	return { original, signature, objects, environment, signal, options, method, isSimulated, usedMs };
 }
@@ -170,12 +173,9 @@ async function reduce(trials: Trials, method: Method): Promise<EndReason> {
 
 /** A fast run is repeated whatever the budget, and with a trace: it is the result if there is no time for a smaller one. */
 async function firstFailure(task: Task): Promise<Failure> {
-	const { original, signature, objects, method, environment, signal } = task;
+	const { original, signature, objects, method, environment } = task;
 	if (method !== forFastTrials) return shortest(failuresIn(original, signature));
-	const [first] = await expectFailures(
-		task,
-		await runTraced(objects.whole, { ...environment, ...(signal && { signal }) }),
-	);
+	const [first] = await expectFailures(task, await runTraced(objects.whole, environment));
 	return first!;
 }
 
@@ -188,10 +188,15 @@ async function expectFailures(task: Task, repetition: RunRecord | undefined): Pr
 /** The run of the smallest candidate. */
 type Proof = Pick<Shrunk, 'run' | 'share'>;
 
-/** Only the whole run can be interrupted here: a smaller one is the result of an interrupted search. */
-async function runOnce({ original, environment, signal }: Task, { trials }: Search): Promise<Proof> {
-	const isUntried = trials.failure.record === original;
-	return { run: await runTraced(trials.best, { ...environment, ...(isUntried && signal && { signal }) }) };
+/** Repeats the smallest candidate. After an interruption its trial is the proof, if it has had one. */
+async function prove(task: Task, search: Search): Promise<Proof> {
+	const { best, failure } = search.trials;
+	try {
+		return task.isSimulated ? { run: await runTraced(best, task.environment) } : await runRepeatedly(task, search);
+	} catch (error) {
+		if (task.signal?.aborted !== true || failure.record === task.original) throw error;
+		return { run: failure.record };
+	}
 }
 
 const [repetitionsMin, repetitionsMax] = [3, 20];
@@ -201,15 +206,15 @@ const [repetitionsMin, repetitionsMax] = [3, 20];
  * count, because they would bias the result.
  */
 async function runRepeatedly(task: Task, { trials }: Search): Promise<Proof> {
-	const { original, signature, signal, options, usedMs } = task;
-	const isOver = (): boolean => signal?.aborted === true || usedMs() > options.budgetMs;
-	const isEnough = ({ runs }: ReproductionRate): boolean => runs >= repetitionsMin && isOver();
+	const { original, signature, options, usedMs } = task;
+	const isEnough = ({ runs }: ReproductionRate): boolean => runs >= repetitionsMin && usedMs() > options.budgetMs;
 	const repetitions = await repeat(withOwnTime(trials.best), task.environment, {
 		times: repetitionsMax,
 		signature,
 		isEnough,
 	});
 	const run = repetitions.findLast(({ shows }) => shows)?.run ?? trials.failure.record;
+	if (run === original) task.signal?.throwIfAborted();
 	if (run === original) throw await notReproducedError(task, repetitions.length);
 	return { run, share: reproductionRateOf(repetitions) };
 }

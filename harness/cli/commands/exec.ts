@@ -1,11 +1,9 @@
-import { AbortedError } from '../../controller/run-test.ts';
 import { assertWritable } from '../../controller/store/output-folder.ts';
 import { UsageError } from '../../model/index.ts';
 import { parseCheckOptions } from '../../options/exec-check-options.ts';
 import { parseEnv, parseSeed, parseTimeLimitMs } from '../../options/exec-options.ts';
 import { parseSeeds } from '../../options/parse.ts';
 import { timeLimitMaxMs } from '../../runtimes/simulation/exec/command.ts';
-import { hostInterrupt, interruptTracerOnSignals } from '../../runtimes/simulation/linux/kernel/host-interrupt.ts';
 import { type Command, defineCommand, flag, jsonOption, text } from '../command.ts';
 import { execCheck } from '../exec/exec-check.ts';
 import { execOnce } from '../exec/exec-once.ts';
@@ -75,15 +73,7 @@ export const exec: Command = defineCommand({
 			const timeLimitMs = givenLimit === undefined ? undefined : command.timeLimitMs;
 			return execCheck({ ...once, ...checked, timeLimitMs }, { output, json, options });
 		};
-		return interruptible(
-			() => {},
-			(signal) => {
-				interruptTracerOnSignals();
-				return start(signal).catch((error) =>
-					Promise.reject(hostInterrupt.hasArrived ? new AbortedError('Interrupted') : error),
-				);
-			},
-		);
+		return interruptible(() => {}, start);
 	},
 });
 

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { outputOf, setUpProgram, stderrOf } from '../testing/program.ts';
 
@@ -65,9 +65,6 @@ describe.skipIf(whyNoPython !== undefined)('faultline exec', () => {
 			await outputOf(running, /started/);
 			expect(machines()).toHaveLength(1);
 			running.kill('SIGINT');
-			// While the command computes, the tracer notices only a signal that arrives during its `waitpid`.
-			const again = setInterval(() => machines().length > 0 && running.kill('SIGINT'), 3_000);
-			onTestFinished(() => clearInterval(again));
 			expect([(await running).exitCode, machines()]).toEqual([130, []]);
 		},
 	);

@@ -1,65 +1,89 @@
 import { AbortedError } from '../../controller/run-test.ts';
+import { watchInterruption } from '../../model/support/interruption.ts';
+import { handleSignals, takeSignal } from './signal-watchdog.ts';
+
+type Note = (text: string) => void;
+type Task<T> = (signal: AbortSignal) => Promise<T>;
+
+/** The result of a task, which is an intermediate one if it was interrupted. */
+export interface Interruptible<T> {
+	readonly result: T;
+	readonly interrupted: boolean;
+}
+
+let hasBeenInterrupted = false;
+
+/** Whether a task of this process was interrupted. A command then prints what it has, and starts nothing new. */
+export function wasInterrupted(): boolean {
+	return hasBeenInterrupted;
+}
 
 /**
  * Runs a task, and aborts it through its signal on Ctrl-C or SIGTERM. The task then heals all faults and removes its
  * resources. Further signals are ignored. Rejects with an `AbortedError` if the task was aborted.
  *
- * A task calls `release` when it has nothing left to heal or to remove. From then on a signal ends the process, even if a checker
- * keeps its only thread busy.
+ * @param keepsResult returns the result of a task that ends normally although it was aborted
  */
 export async function interruptible<T>(
-	note: (text: string) => void,
-	task: (signal: AbortSignal, release: () => void) => Promise<T>,
+	note: Note,
+	task: Task<T>,
+	{ keepsResult }: { readonly keepsResult?: boolean } = {},
 ): Promise<T> {
-	const controller = new AbortController();
-	const onSignal = (): void => {
-		if (controller.signal.aborted) {
-			note("Still healing faults and removing the run's resources.");
-			return;
-		}
-		note("Interrupted: healing faults and removing the run's resources.");
-		controller.abort(new AbortedError('Interrupted'));
-	};
-	const release = (): void => {
-		// After an interruption, the command has already printed why it ended.
-		if (controller.signal.aborted) return;
-		process.off('SIGINT', onSignal);
-		process.off('SIGTERM', onSignal);
-	};
-	process.on('SIGINT', onSignal);
-	process.on('SIGTERM', onSignal);
-	try {
-		const result = await task(controller.signal, release);
-		controller.signal.throwIfAborted();
-		return result;
-	} catch (error) {
-		// A worker that is terminated during a run throws a different error.
-		throw error instanceof Error && error.name === 'AbortError' ? controller.signal.reason : error;
-	} finally {
-		release();
-	}
+	const { result, interrupted } = await withSignal(task, note, {
+		first: "Interrupted: healing faults and removing the run's resources.",
+		further: "Still healing faults and removing the run's resources.",
+	});
+	if (interrupted && !keepsResult) throw new AbortedError('Interrupted');
+	return result;
 }
 
 /**
- * Runs a task that has an intermediate result at any time. The first Ctrl-C or SIGTERM requests that result; a second
- * one ends the process.
+ * Runs a task that has an intermediate result at any time. Ctrl-C or SIGTERM requests that result.
+ *
+ * @param known what is printed instead if the task does not yield
  */
-export async function untilInterrupted<T>(
-	note: (text: string) => void,
-	task: (signal: AbortSignal) => Promise<T>,
+export function untilInterrupted<T>(
+	note: Note,
+	task: Task<T>,
 	result = 'the smallest run',
-): Promise<{ readonly result: T; readonly interrupted: boolean }> {
+	known?: string,
+): Promise<Interruptible<T>> {
+	return withSignal(task, note, { first: `Interrupted: keeping ${result} so far.`, known });
+}
+
+interface Notes {
+	readonly first: string;
+	readonly further?: string;
+	readonly known?: string | undefined;
+}
+
+async function withSignal<T>(task: Task<T>, note: Note, { first, further, known }: Notes): Promise<Interruptible<T>> {
 	const controller = new AbortController();
-	const onSignal = (): void => {
-		note(`Interrupted: keeping ${result} so far.`);
+	const { signal } = controller;
+	const abort = (): void => {
+		if (signal.aborted) return;
+		hasBeenInterrupted = true;
+		note(first);
 		controller.abort(new AbortedError('Interrupted'));
 	};
-	process.once('SIGINT', onSignal);
-	process.once('SIGTERM', onSignal);
+	let count = 0;
+	const release = handleSignals(() => {
+		if (++count > 1 && further !== undefined) note(further);
+		abort();
+	}, known);
+	const poll = (): void => {
+		if (takeSignal()) abort();
+	};
+	using _ = watchInterruption(signal, poll);
 	try {
-		return { result: await task(controller.signal), interrupted: controller.signal.aborted };
+		const result = await task(signal);
+		poll();
+		return { result, interrupted: signal.aborted };
+	} catch (error) {
+		// A worker that is terminated during a run throws a different error.
+		throw error instanceof Error && error.name === 'AbortError' ? signal.reason : error;
 	} finally {
-		process.off('SIGINT', onSignal);
-		process.off('SIGTERM', onSignal);
+		// `npx` forwards Ctrl-C, and that second signal must not end the command before it has printed what it has.
+		if (!signal.aborted) release();
 	}
 }

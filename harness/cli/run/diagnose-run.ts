@@ -5,8 +5,9 @@ import { formatDuration } from '../../model/support/words.ts';
 import { untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
 import { startProgress } from '../print/progress.ts';
+import { shortText } from '../print/short-text.ts';
 
-/** Diagnoses a failed run and shows the progress. The first Ctrl-C keeps what was found so far. */
+/** Diagnoses a failed run and shows the progress. Ctrl-C keeps what was found so far. */
 export async function diagnoseRun(
 	run: RunRecord,
 	{ registry, output }: { readonly registry: Registry; readonly output: Output },
@@ -22,6 +23,7 @@ export async function diagnoseRun(
 		() => 'diagnosing',
 	);
 	const task = (signal: AbortSignal) => diagnose(run, { registry, versions, signal }, options);
-	const { result } = await untilInterrupted(output.note, task, 'the diagnosis').finally(() => progress.stop());
+	const known = shortText(registry.reports.outcome(run));
+	const { result } = await untilInterrupted(output.note, task, 'the diagnosis', known).finally(() => progress.stop());
 	return result;
 }

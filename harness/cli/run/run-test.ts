@@ -14,7 +14,7 @@ import {
 } from '../../model/index.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import { createRuntime } from '../../runtimes/index.ts';
-import { interruptible } from '../lifecycle/interrupt.ts';
+import { interruptible, wasInterrupted } from '../lifecycle/interrupt.ts';
 import { describeVariables } from '../print/describe-variables.ts';
 import type { Output } from '../print/output.ts';
 import { startProgress } from '../print/progress.ts';
@@ -40,16 +40,25 @@ export async function runTest(
 	const { options } = resolveDrawn(given, { registry, runtimeOf, drawSeed });
 	const runtime = createRuntime(options);
 	const test = prepareTest(options, registry, runtime);
-	const run = await interruptible(output.note, (signal, onRemoved) => {
+	const task = (signal: AbortSignal): Promise<RunRecord> => {
 		announce(test);
-		return withProgress(test, output, { registry, runtime, versions, out, signal, onRemoved });
-	});
-	if (run.verdict.valid === false) return storeDiagnosis(run, await diagnoseRun(run, { registry, output }), registry);
+		return withProgress(test, output, { registry, runtime, versions, out, signal });
+	};
+	const run = await interruptible(output.note, task, { keepsResult: true });
+	if (wasInterrupted()) return run;
+	const isInvalid = run.verdict.valid === false;
 	const open = signedReviewItems(run).find(({ signature }) => !explained?.has(signature.behavior!));
-	return storeDiagnosis(
+	if (!isInvalid && open === undefined) return run;
+	const diagnosis = await diagnoseRun(
 		run,
-		open && (await diagnoseRun(run, { registry, output }, { signature: open.signature })),
-		registry,
+		{ registry, output },
+		isInvalid ? undefined : { signature: open!.signature },
+	);
+	// A signal must not end the process before it has printed the verdict.
+	return interruptible(
+		() => {},
+		() => storeDiagnosis(run, diagnosis, registry),
+		{ keepsResult: true },
 	);
 }
 

@@ -1,4 +1,5 @@
 import { type CheckerInput, type CheckerResult, timed, UnknownFormError } from '../../model/index.ts';
+import { throwIfInterrupted, unlessInterrupted } from '../../model/support/interruption.ts';
 import type { PreparedCheck } from '../prepare/prepare-checks.ts';
 
 /** The results of a verdict, by the name of their checker. */
@@ -15,8 +16,9 @@ export async function check(
 ): Promise<Record<string, CheckerResult>> {
 	const results: Record<string, CheckerResult> = {};
 	for (const { name, needs, judge } of checks) {
+		throwIfInterrupted();
 		if (needs !== undefined && input[needs] === undefined) continue;
-		results[name] = await timed(judge, input, timeoutMs).catch(unknownIfUnreadable);
+		results[name] = await unlessInterrupted(timed(judge, input, timeoutMs)).catch(unknownIfUnreadable);
 	}
 	return results;
 }

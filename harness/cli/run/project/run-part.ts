@@ -18,9 +18,10 @@ import {
 	type Validity,
 	type Verdict,
 } from '../../../model/index.ts';
-import { RuntimeError } from '../../../runtimes/runtime-error.ts';
+import { AbortedError, RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyNoLinuxSimulation } from '../../../runtimes/simulation/linux/index.ts';
 import { limitOfSimulationIn } from '../../../runtimes/simulation/services/not-simulated.ts';
+import { wasInterrupted } from '../../lifecycle/interrupt.ts';
 import { printRun } from '../../print/print-verdict.ts';
 import { type RunTestOptions, runTest } from '../run-test.ts';
 
@@ -103,6 +104,7 @@ async function runFaults(
 	const told = new Set<string>();
 	const isChosen = nemesis !== undefined || schedule !== undefined;
 	for (const nemeses of isChosen ? [undefined] : [[], ...faultsOf(system).map((name) => [name])]) {
+		if (wasInterrupted()) throw new AbortedError('Interrupted');
 		let record: RunRecord;
 		try {
 			record = await runTest({ ...test, ...(nemeses && { nemeses }) }, { ...options, announce() {}, explained: told });

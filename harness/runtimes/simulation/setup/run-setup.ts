@@ -100,7 +100,7 @@ async function untilEnd(
 		execution.start();
 		while (execution.end === undefined) {
 			await setImmediate();
-			if (signal?.aborted) throw new Error('Interrupted');
+			signal?.throwIfAborted();
 			clock.nanos = Math.max(Math.min(execution.wait?.until ?? 0, loopback.nextNanos), clock.nanos + stepMinNanos);
 			if (clock.nanos > virtualNanosMax) break;
 			loopback.fireDueTimers();

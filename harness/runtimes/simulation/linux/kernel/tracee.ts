@@ -1,7 +1,6 @@
 import { linux } from '../../../shared/linux-abi/errno.ts';
 import {
 	errno,
-	kill,
 	ptrace,
 	readRemote,
 	registerMemory,
@@ -21,10 +20,8 @@ import {
 	PTRACE_SINGLESTEP,
 	PTRACE_SYSCALL,
 } from '../../../shared/linux-abi/ptrace.ts';
-import { SIGSTOP } from '../../../shared/linux-abi/signal.ts';
 import { PTRACE_GETREGS, PTRACE_SETREGS } from '../../../shared/linux-abi/x86-64/ptrace.ts';
 import { argumentRegisters, registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { hostInterrupt } from './host-interrupt.ts';
 
 /** What `waitpid` reports, without the signal's last byte. */
 export const stops = { trap: 5, fork: 0x105, execute: 0x405 } as const;
@@ -55,17 +52,11 @@ export class Tracee {
 		return ptrace(request, this.tid, 0, signal) === 0;
 	}
 
-	/**
-	 * Waits in the kernel until the thread stops or ends: this thread of Node.js does nothing else meanwhile.
-	 *
-	 * @param mayCompute stops the thread if a signal interrupts the wait: see `host-interrupt.ts`
-	 */
-	wait(options = 0, mayCompute = false): number | undefined {
+	/** Waits in the kernel until the thread stops or ends: this thread of Node.js does nothing else meanwhile. */
+	wait(options = 0): number | undefined {
 		const result = waitpid(this.tid, status.address, __WALL | options);
 		if (result > 0) return status.bytes.readInt32LE(0);
 		if (result === 0 || errno() !== linux.EINTR) return undefined;
-		hostInterrupt.hasArrived = true;
-		if (mayCompute) kill(this.tid, SIGSTOP);
 		return this.wait(options);
 	}
 

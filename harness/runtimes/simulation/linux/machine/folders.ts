@@ -10,10 +10,14 @@ let count = 0;
 
 /** Makes a folder for the files of a machine. Only this user may enter it. Its name identifies this process. */
 export function makeMachineFolder(): string {
-	const startedAt = identify(process.pid)?.startedAt ?? '0';
-	const folder = `${parent}/faultline-${process.pid}-${startedAt}-${space()}-${threadId}-${++count}`;
+	const folder = `${ownMachinesPrefix()}${threadId}-${++count}`;
 	mkdirSync(folder, { mode: 0o700 });
 	return folder;
+}
+
+/** The beginning of the paths of all folders of this process. */
+export function ownMachinesPrefix(): string {
+	return `${parent}/faultline-${process.pid}-${identify(process.pid)?.startedAt ?? '0'}-${space()}-`;
 }
 
 /** Removes the folders of processes that were killed. The kernel has ended their programs. Returns how many. */

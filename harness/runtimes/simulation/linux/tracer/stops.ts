@@ -1,3 +1,4 @@
+import { throwIfInterrupted } from '../../../../model/support/interruption.ts';
 import { syscall } from '../../../shared/linux-abi/libc.ts';
 import {
 	PTRACE_CONT,
@@ -13,12 +14,11 @@ import { SIGSEGV, SIGSTOP, SIGSYS, SIGTRAP } from '../../../shared/linux-abi/sig
 import { nanos } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 import { call, nameOf, words } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { EndlessComputation, NotSimulated, SimulationLimit } from '../../os/simulation-limit.ts';
+import { EndlessComputation, NotSimulated } from '../../os/simulation-limit.ts';
 import { emulateRdtsc } from '../clock/rdtsc.ts';
 import { refuseForeignCall } from '../containment/foreign-abi.ts';
 import { isInFastPath } from '../fast-path/layout.ts';
 import { linux } from '../kernel/errors.ts';
-import { hostInterrupt } from '../kernel/host-interrupt.ts';
 import { mayBeFatal, setMask } from '../kernel/signals.ts';
 import type { Tracee } from '../kernel/tracee.ts';
 import { blocked, type Outcome, passthrough } from '../process/outcome.ts';
@@ -72,6 +72,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	shared.locksAreAwaited = locksAreAwaited(program);
 	shared.setWaiters(program.futexes.addressesIn(thread.process));
 	while (request !== 0) {
+		throwIfInterrupted();
 		const { hasOthers } = program.scheduler;
 		// A thread that never waits yields to the network, if there is no other thread.
 		const isPreempted =
@@ -172,7 +173,7 @@ function waitForStop(program: ProgramState, thread: Thread, signal: number): num
 	const { tracee, process } = thread;
 	if (isInThreadedExec(thread)) return waitForThreadedExec(program, thread);
 	const mayEnd = (mayBeFatal(signal) || thread.call === call.exit_group) && process.threads.size > 1;
-	if (!mayEnd) return tracee.wait(0, true);
+	if (!mayEnd) return tracee.wait();
 	const others = [...process.threads.values()].filter((other) => other !== thread && !other.isZombie);
 	for (;;) {
 		const status = tracee.wait(1);
@@ -191,7 +192,10 @@ function waitForStop(program: ProgramState, thread: Thread, signal: number): num
 /** Handles a watchdog alarm: lets other threads run if this one spins. Returns a signal that has arrived, or 0. */
 function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	const { tracee, process } = thread;
-	if (hostInterrupt.hasArrived) throw new SimulationLimit('was interrupted');
+	if (alarm === 'keeps the tracer waiting') {
+		ignoreStop(thread);
+		return 0;
+	}
 	if (alarm === 'computes without end' || alarm === 'waits in the kernel') {
 		const where = alarm === 'waits in the kernel' ? `, in \`${nameOf.get(thread.call) ?? thread.call}\`` : '';
 		const message = `${alarm}${where}: the process \`${process.name}\``;

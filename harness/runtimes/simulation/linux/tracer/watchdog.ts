@@ -6,7 +6,13 @@ import type { Thread } from '../process/process.ts';
 
 /** Why the running thread was stopped. */
 export type Alarm = (typeof alarms)[number];
-const alarms = ['computes', 'computes for long', 'computes without end', 'waits in the kernel'] as const;
+const alarms = [
+	'computes',
+	'computes for long',
+	'computes without end',
+	'waits in the kernel',
+	'keeps the tracer waiting',
+] as const;
 
 const defaultLimits = {
 	intervalMs: 20,
@@ -20,6 +26,8 @@ const defaultLimits = {
 	endlessMs: 60_000,
 	/** How long a thread may sleep in the kernel. All blocking syscalls should block in the simulation instead. */
 	sleepingMs: 10_000,
+	/** CPU time after which the tracer gets control in any case, so that it can notice an interruption. */
+	waitingMs: 250,
 	/** Between two measurements of a machine's memory. */
 	memoryMs: 100,
 } as const;
@@ -53,6 +61,7 @@ function watch(
 	let lookedMs = 0;
 	let untilLookMs = 0;
 	let asleepMs = 0;
+	let stoppedMs = 0;
 	const stop = (thread: number, alarm: number): void => {
 		Atomics.store(slots, 3, thread);
 		Atomics.store(slots, 2, alarm);
@@ -61,7 +70,7 @@ function watch(
 	const look = (thread: number, isNew: boolean): void => {
 		const usedMs = Number(readFileSync(`/proc/${thread}/schedstat`, 'latin1').split(' ')[0]) / 1e6;
 		if (isNew) {
-			startMs = lookedMs = usedMs;
+			startMs = lookedMs = stoppedMs = usedMs;
 			untilLookMs = Atomics.load(slots, 4);
 			asleepMs = 0;
 		}
@@ -70,10 +79,13 @@ function watch(
 		if (asleepMs >= limits.sleepingMs) stop(thread, 4);
 		else if (usedMs - startMs >= limits.endlessMs) stop(thread, 3);
 		else if (usedMs - lookedMs >= untilLookMs) {
-			lookedMs = usedMs;
+			lookedMs = stoppedMs = usedMs;
 			untilLookMs *= 2;
 			Atomics.store(slots, 6, usedMs - startMs);
 			stop(thread, usedMs - startMs >= limits.longMs ? 2 : 1);
+		} else if (usedMs - stoppedMs >= limits.waitingMs) {
+			stoppedMs = usedMs;
+			stop(thread, 5);
 		}
 	};
 	let measureAtMs = 0;
@@ -157,5 +169,5 @@ export function computedMs(): number {
 /** Takes the alarm if it only says that the thread computes. Returns whether it did. */
 export function dismissAlarm(): boolean {
 	isSame = true;
-	return [1, 2].some((alarm) => Atomics.compareExchange(slots, slot.alarm, alarm, 0) === alarm);
+	return [1, 2, 5].some((alarm) => Atomics.compareExchange(slots, slot.alarm, alarm, 0) === alarm);
 }

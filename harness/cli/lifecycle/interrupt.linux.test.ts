@@ -1,0 +1,46 @@
+import { readdirSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { whyNoLinuxSimulation } from '../../runtimes/simulation/linux/index.ts';
+import { outputOf, setUpProgram } from '../testing/program.ts';
+
+const { start, write, folder } = setUpProgram({ FAULTLINE_DIAGNOSE: 'on' });
+
+const machinesOf = (pid: number | undefined) =>
+	readdirSync('/dev/shm').filter((name) => name.startsWith(`faultline-${pid}-`));
+
+describe.skipIf(whyNoLinuxSimulation() !== undefined)('an interruption', () => {
+	it('ends a Linux program that computes without syscalls, and leaves no machine', async () => {
+		const running = start('run', "sh -c 'while [ $((i += 1)) ]; do :; done'", '--workload', 'store');
+		await outputOf(running, /seed/);
+		await expect.poll(() => machinesOf(running.pid), { timeout: 120_000 }).not.toEqual([]);
+		running.kill('SIGTERM');
+		const { exitCode, stderr } = await running;
+		expect([exitCode, machinesOf(running.pid)]).toEqual([130, []]);
+		expect(stderr).toContain('Interrupted: healing faults');
+	});
+
+	it('ends JavaScript that never yields', async () => {
+		const config = write(
+			'endless.config.mjs',
+			"import { writeSync } from 'node:fs';",
+			"const check = () => { writeSync(1, 'checking\\n'); for (;;); };",
+			"export default { checkers: [{ name: 'linearizability', description: 'never ends', check }] };",
+		);
+		const running = start('run', 'raft', '--config', config, '--nemesis', 'none', '--time', '1s', '--recovery', '1s');
+		await outputOf(running, /checking/);
+		// The watchdog may still be starting.
+		const again = setInterval(() => running.kill('SIGINT'), 500);
+		const { exitCode, stderr } = await running.finally(() => clearInterval(again));
+		expect([exitCode, stderr]).toEqual([130, expect.stringContaining('Interrupted in code that does not yield')]);
+	});
+
+	it('of the diagnosis prints the failure', async () => {
+		write('forgets.sh', 'while read r k v; do echo ok; done');
+		const short = ['--nemesis', 'none', '--time', '1s', '--recovery', '100ms', '--rate', '50', '--seed', '1'];
+		const running = start('run', 'sh forgets.sh', '--workload', 'store', '--out', 'diagnosed', ...short);
+		const files = () => readdirSync(folder, { recursive: true }).join('\n');
+		await expect.poll(files, { timeout: 120_000 }).toMatch(/diagnosed.*verdict\.json/);
+		running.kill('SIGINT');
+		expect((await running).stdout).toContain('INVALID');
+	});
+});
