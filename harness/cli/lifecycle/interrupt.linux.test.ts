@@ -13,7 +13,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('an interruption', () => {
 		const running = start('run', "sh -c 'while [ $((i += 1)) ]; do :; done'", '--workload', 'store');
 		await outputOf(running, /seed/);
 		await expect.poll(() => machinesOf(running.pid), { timeout: 120_000 }).not.toEqual([]);
-		running.kill('SIGTERM');
+		// execa would follow its own SIGTERM with SIGKILL.
+		process.kill(running.pid!, 'SIGTERM');
 		const { exitCode, stderr } = await running;
 		expect([exitCode, machinesOf(running.pid)]).toEqual([130, []]);
 		expect(stderr).toContain('Interrupted: healing faults');
@@ -28,16 +29,15 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('an interruption', () => {
 		);
 		const running = start('run', 'raft', '--config', config, '--nemesis', 'none', '--time', '1s', '--recovery', '1s');
 		await outputOf(running, /checking/);
-		// The watchdog may still be starting.
-		const again = setInterval(() => running.kill('SIGINT'), 500);
-		const { exitCode, stderr } = await running.finally(() => clearInterval(again));
+		running.kill('SIGINT');
+		const { exitCode, stderr } = await running;
 		expect([exitCode, stderr]).toEqual([130, expect.stringContaining('Interrupted in code that does not yield')]);
 	});
 
 	it('of the diagnosis prints the failure', async () => {
-		write('forgets.sh', 'while read r k v; do echo ok; done');
+		write('forgets.py', 'import sys', 'for line in sys.stdin: print("ok", flush=True)');
 		const short = ['--nemesis', 'none', '--time', '1s', '--recovery', '100ms', '--rate', '50', '--seed', '1'];
-		const running = start('run', 'sh forgets.sh', '--workload', 'store', '--out', 'diagnosed', ...short);
+		const running = start('run', 'python3 -S forgets.py', '--workload', 'store', '--out', 'diagnosed', ...short);
 		const files = () => readdirSync(folder, { recursive: true }).join('\n');
 		await expect.poll(files, { timeout: 120_000 }).toMatch(/diagnosed.*verdict\.json/);
 		running.kill('SIGINT');

@@ -1,6 +1,6 @@
 import { AbortedError } from '../../controller/run-test.ts';
 import { watchInterruption } from '../../model/support/interruption.ts';
-import { handleSignals, takeSignal } from './signal-watchdog.ts';
+import { handleSignals, takeSignal, untilWatched } from './signal-watchdog.ts';
 
 type Note = (text: string) => void;
 type Task<T> = (signal: AbortSignal) => Promise<T>;
@@ -76,6 +76,7 @@ async function withSignal<T>(task: Task<T>, note: Note, { first, further, known 
 	};
 	using _ = watchInterruption(signal, poll);
 	try {
+		await untilWatched();
 		const result = await task(signal);
 		poll();
 		return { result, interrupted: signal.aborted };

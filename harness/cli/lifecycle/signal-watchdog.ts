@@ -89,10 +89,12 @@ function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Dat
 			}
 		};
 		setInterval(() => locked(look), intervalMs);
+		parentPort!.postMessage('ready');
 	});
 }
 
 let worker: Worker | undefined;
+let ready: Promise<void> | undefined;
 
 /** Without the optional package `koffi`, only the event loop reports signals. */
 function start(): Worker {
@@ -101,7 +103,8 @@ function start(): Worker {
 	// Some compilers name functions by a helper, which the new thread lacks.
 	const source = `const __name = (value) => value; (${watch.toString()})(require('node:worker_threads').workerData, require)`;
 	const started = new Worker(source, { eval: true, workerData, execArgv: [] });
-	started.on('error', () => {}).unref();
+	const settled = new Promise((resolve) => started.once('message', resolve).on('error', resolve));
+	ready = settled.then(() => started.unref());
 	process.once('exit', () => lockForTermination(lock));
 	// If this timer runs, so have the handlers.
 	setInterval(takeSignal, intervalMs).unref();
@@ -131,6 +134,11 @@ export function handleSignals(handler: () => void, lastWords = ''): () => void {
 		Atomics.sub(slots, slot.handlers, 1);
 		process.off('SIGINT', handler).off('SIGTERM', handler);
 	};
+}
+
+/** Resolves when the watchdog of `handleSignals` receives signals. It would miss an earlier one. */
+export async function untilWatched(): Promise<void> {
+	await ready;
 }
 
 /** Whether a signal has arrived that the event loop has not reported yet. */
