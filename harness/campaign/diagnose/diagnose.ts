@@ -12,7 +12,7 @@ import {
 	traitsOf,
 } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
-import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
+import { measureSimulation } from '../../runtimes/shared/host/cpu-time.ts';
 import { confirm, recorderFor } from '../confirm/confirm.ts';
 import { Deadline } from '../shrink/trials/deadline.ts';
 import { hasSlowTrials } from '../shrink/trials/judges.ts';
@@ -58,7 +58,7 @@ export async function diagnose(
 	const found = hasFailure(run.verdict) ? firstWrongAnswer(run, signature) : undefined;
 	const { options, verdict } = run;
 	if (found === undefined || !canDiagnose(options, registry)) return;
-	using deadline = new Deadline(Math.max(budgetMsMin, budgetFactor * verdict.millis), measureProcess(), signal);
+	using deadline = new Deadline(Math.max(budgetMsMin, budgetFactor * verdict.millis), measureSimulation(), signal);
 	const environment = {
 		registry,
 		versions,
@@ -85,7 +85,7 @@ async function investigate(investigation: Investigation, needsAllFaults: boolean
 	const { run, anomaly } = investigation;
 	// The confirmation is a bug report, and a behavior to review accuses nobody.
 	const recorder = run.verdict.valid === false ? recorderFor(run) : undefined;
-	const usedMs = measureProcess();
+	const usedMs = measureSimulation();
 	const seen = await draft.attempt('record the syscalls', () => observeRun(investigation, recorder));
 	const budgetMs = Math.max(searchMsMin, searchFactor * usedMs());
 	const faults = await findNeededFaults(investigation, { budgetMs, needsAllFaults });

@@ -8,7 +8,7 @@ import {
 } from '../../model/index.ts';
 import { isolate } from '../../model/support/delta-debugging.ts';
 import { formatDuration } from '../../model/support/words.ts';
-import { measureProcess } from '../../runtimes/shared/host/cpu-time.ts';
+import { measureSimulation } from '../../runtimes/shared/host/cpu-time.ts';
 import { Deadline } from '../shrink/trials/deadline.ts';
 import type { Investigation } from './investigation.ts';
 import { proofOf } from './story/proof.ts';
@@ -41,7 +41,7 @@ export async function explainStalls(
 	const countBefore = (time: number): number => stalls.findLastIndex((stall) => stall.time < time) + 1;
 	const [none, early, all] = [countBefore(0), countBefore(operations[0]?.invokedAt ?? 0), countBefore(to)];
 	if (all === none || !hasSeveralThreads([...calls, ...stalls])) return {};
-	using deadline = new Deadline(budgetMs, measureProcess(), environment.signal);
+	using deadline = new Deadline(budgetMs, measureSimulation(), environment.signal);
 	const fails: Fails = async (count, extraNanos = 0) => {
 		const spec = { options: run.options, change: { kind: 'stalls', count, extraNanos } } as const;
 		const changed = await runTest(spec, { ...environment, checkers: [signature.checker], signal: deadline.signal });

@@ -11,7 +11,7 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
-import { measureProcess, measureTime, type Stopwatch } from '../../runtimes/shared/host/cpu-time.ts';
+import { measureSimulation, measureTime, type Stopwatch } from '../../runtimes/shared/host/cpu-time.ts';
 import { forFastTrials, forLinuxPrograms, forRealTime, type Method, type Subject } from './methods.ts';
 import { type Repro, reproOf } from './repro/repro.ts';
 import { type Candidate, outcomesOf, type Size, sizeOf, sizeOfRun, withOwnTime } from './trials/candidate.ts';
@@ -106,7 +106,7 @@ interface Task {
 function taskOf(run: RunRecord, given: RunEnvironment, options: ShrinkOptions): Task {
 	const { registry, versions, runtime, signal } = given;
 	const isSimulated = traitsOf(run.options.runtime).deterministic;
-	const usedMs = isSimulated ? measureProcess() : measureTime();
+	const usedMs = isSimulated ? measureSimulation() : measureTime();
 	const signature = chooseFailure(run, options.anomaly);
 	const original = withoutOtherBehaviors(run, signature);
 	const method = !isSimulated

@@ -1,3 +1,4 @@
+import { watchInterruption } from '../../model/support/interruption.ts';
 import { AbortedError } from '../../runtimes/runtime-error.ts';
 import { measureProcess, measureThread, nameThread, type Stopwatch } from '../../runtimes/shared/host/cpu-time.ts';
 import {
@@ -32,10 +33,11 @@ export async function withInterruption<Result>(
 	task: (signal: AbortSignal) => Promise<Result>,
 ): Promise<Result> {
 	const controller = new AbortController();
-	const timer = setInterval(() => {
-		if (thread !== undefined && Atomics.load(thread.isInterrupted, 0) === 1)
-			controller.abort(new AbortedError('Interrupted'));
-	}, checkMs);
+	const poll = (): void => {
+		if (thread !== undefined && Atomics.load(thread.isInterrupted, 0) === 1) controller.abort(new AbortedError('Interrupted'));
+	};
+	const timer = setInterval(poll, checkMs);
+	using _ = watchInterruption(controller.signal, poll);
 	try {
 		return await task(controller.signal);
 	} finally {

@@ -3,7 +3,7 @@ import type { RunEnvironment } from '../../../controller/run-test.ts';
 import { littlePatience } from '../../../controller/steps/step.ts';
 import { type FaultEvent, isSameJson, type Operation } from '../../../model/index.ts';
 import { needs } from '../../../model/support/delta-debugging.ts';
-import { measureProcess } from '../../../runtimes/shared/host/cpu-time.ts';
+import { measureSimulation } from '../../../runtimes/shared/host/cpu-time.ts';
 import { type Candidate, normalize, withScenario } from '../../shrink/trials/candidate.ts';
 import { Deadline } from '../../shrink/trials/deadline.ts';
 import { type Failure, failuresIn } from '../../shrink/trials/failures.ts';
@@ -45,7 +45,7 @@ export async function findNeededFaults(
 	const all = periodsOf(run.faults).filter(({ from }) => from <= proof.to);
 	if (needsAllFaults || all.length === 0 || (all.length === 1 && afterFaults.includes(anomaly.type)))
 		return exactly(all);
-	using deadline = new Deadline(budgetMs, measureProcess(), environment.signal);
+	using deadline = new Deadline(budgetMs, measureSimulation(), environment.signal);
 	const search = { best: suspectsOf(all, proof), isEnough: false };
 	try {
 		return await reduce(all, search, new RunsWithFaults(investigation, proof, deadline.signal));
