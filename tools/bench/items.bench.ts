@@ -1,12 +1,14 @@
-import { resolve } from 'node:path';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { execa } from 'execa';
-import { reviewItemsOf } from '../../harness/model/index.ts';
-import { run } from '../../library/run.ts';
-import type { TestRun } from '../../library/test-run.ts';
-import { describedService } from '../../systems/index.ts';
-import type { Measurement } from './measurement.ts';
+import { quoted } from '../../harness/model/index.ts';
+import { loadLibC } from '../../harness/runtimes/shared/linux-abi/libc.ts';
+import { measureProcessTree } from '../../known-bugs/measure/tree-cpu-time.ts';
+import { bundleCommandLine } from './command-line.ts';
+import { type Measurement, median } from './measurement.ts';
 
 const folder = resolve('tools/bench/items');
+const scratch = resolve('node_modules/.cache/faultline/items');
 const commands: Readonly<Record<string, readonly string[]>> = {
 	python: [
 		`${folder}/python/.venv/bin/flask`,
@@ -18,69 +20,130 @@ const commands: Readonly<Record<string, readonly string[]>> = {
 	],
 	node: [process.execPath, `${folder}/node/items.mjs`],
 	go: [`${folder}/go/target/items`],
-	java: ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', `${folder}/java/target/items.jar`],
 	ruby: ['ruby', `${folder}/ruby/items.rb`],
+	java: ['java', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', `${folder}/java/target/items.jar`],
 };
+const bugs = ['lost-update', 'oversold', 'early', 'cache', 'retry', 'undead'];
+/** The name of the service without a bug. */
+const correct = 'none';
+const firstSeeds = [1, 101, 201];
+const pollMs = 100;
 
 const languages = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',') ?? Object.keys(commands);
-const bugs = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',') ?? [
-	'',
-	'lost-update',
-	'oversold',
-	'early',
-	'cache',
-	'retry',
-	'undead',
-];
-const [firstSeed = 1, lastSeed = 100] = process.env['FAULTLINE_BENCH_SEEDS']?.split('..').map(Number) ?? [];
-const huntSeeds = 20;
-/** Seeds take turns with the faults that `faultline run` injects into one service. */
-const nemeses = ['none', 'crash-one', 'crash-lost', 'pause', 'clock-step'] as const;
+const chosen = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',') ?? [...bugs, correct];
+
+/** One default campaign. */
+interface Campaign {
+	/** The path of `faultline.js`. */
+	readonly build: string;
+	readonly language: string;
+	readonly bug: string;
+	readonly firstSeed: number;
+}
 
 /**
- * A service in five languages, tested from its OpenAPI description: the false positives on the correct one, and the first seed
- * that finds each bug.
+ * A service in five languages, tested from its OpenAPI description by the default campaign: the CPU time until each bug is
+ * announced, and the false positives on the correct service.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
+	const problem = loadLibC();
+	if (problem !== undefined) throw new Error(problem);
+	const build = await commandLine();
+	const hunts: Measurement[] = [];
 	for (const language of languages) {
 		await execa('sh', [`${folder}/build.sh`, language]);
-		for (const bug of bugs) yield bug === '' ? await accusations(language) : await hunt(language, bug);
+		for (const bug of chosen) {
+			const campaign = { build, language, bug, firstSeed: firstSeedOf(language, bug) };
+			const row = bug === correct ? await accusations(campaign) : await hunt(campaign);
+			if (bug !== correct) hunts.push(row);
+			yield row;
+		}
 	}
+	if (hunts.length > 0) yield* summary(hunts);
 }
 
-async function runSeed(language: string, bug: string, seed: number): Promise<TestRun> {
-	// Python starts faster with the modules that were compiled at their installation.
-	const env = { BUG: bug, PYTHONPYCACHEPREFIX: '', PYTHONDONTWRITEBYTECODE: '1' };
-	const program = { command: () => commands[language] ?? [], env, port: 8080, dataFolder: '/data' };
-	const system = describedService({ name: language, program, description: 'examples/items/openapi.json' });
-	const nemesis = nemeses[(seed - 1) % nemeses.length] as string;
-	// The idle service is crashed first, after two seconds.
-	const seconds = nemesis.startsWith('crash') ? 7 : 3;
-	const test = { system, runtime: 'sim', nemesis, seed, recovery: '200ms' } as const;
-	return run({ ...test, time: `${seconds}s` });
+async function commandLine(): Promise<string> {
+	await bundleCommandLine(scratch);
+	return resolve(process.env['FAULTLINE_BENCH_BUILD'] ?? join(scratch, 'faultline.js'));
 }
 
-async function accusations(language: string): Promise<Measurement> {
-	const results: Record<TestRun['result'], number> = { valid: 0, invalid: 0, unknown: 0 };
-	const others: string[] = [];
-	for (let seed = firstSeed; seed <= lastSeed; seed++) {
-		const { result, verdict } = await runSeed(language, '', seed);
-		results[result]++;
-		if (result !== 'valid') others.push(`${seed}: ${JSON.stringify(verdict.checkers).slice(0, 500)}`);
-	}
-	return { bench: `items/${language}`, value: results.invalid, unit: 'accused', ...results, others };
+/** Each first seed gets two bugs of each language, and each bug gets every first seed. */
+function firstSeedOf(language: string, bug: string): number {
+	const turn = Object.keys(commands).indexOf(language) + Math.max(bugs.indexOf(bug), 0);
+	return firstSeeds[turn % firstSeeds.length]!;
 }
 
-async function hunt(language: string, bug: string): Promise<Measurement> {
-	const bench = `items/${language}/${bug}`;
-	for (let seed = 1; seed <= huntSeeds; seed++) {
-		const { result, verdict } = await runSeed(language, bug, seed);
-		const anomalies = [...new Set(verdict.checkers['api-objects']?.anomalies.map(({ type }) => type))];
-		if (result === 'invalid') return { bench, value: seed, unit: 'first seed', result, anomalies };
-		const toReview = reviewItemsOf(verdict).map(({ anomaly }) => anomaly.type);
-		// Only this bug needs neither concurrency nor a fault.
-		if (bug === 'cache' && toReview.length > 0)
-			return { bench, value: seed, unit: 'first seed', result: 'to review', anomalies: toReview };
+function limitOf(language: string): number {
+	return Number(process.env['FAULTLINE_BENCH_SECONDS'] ?? (language === 'java' ? 180 : 60));
+}
+
+/** A bug that is not announced within the limit has an infinite time, which JSON prints as null. */
+async function hunt(campaign: Campaign): Promise<Measurement> {
+	const { language, bug, firstSeed } = campaign;
+	// Only `cache` needs neither concurrency nor a fault, so the control run has it too.
+	const announces = (line: string) => line.startsWith('✗') || (bug === 'cache' && /^\? .*to review/.test(line));
+	const { lines, cpuSeconds } = await watch(campaign, announces);
+	const line = lines.find(announces);
+	const value = line !== undefined && cpuSeconds <= limitOf(language) ? cpuSeconds : Number.POSITIVE_INFINITY;
+	const evidence = line === undefined ? { progress: progressOf(lines) } : { line };
+	return { bench: `items/${language}/${bug}`, value, unit: 'CPU s', firstSeed, limit: limitOf(language), ...evidence };
+}
+
+async function accusations(campaign: Campaign): Promise<Measurement> {
+	const { language, firstSeed } = campaign;
+	const { lines, cpuSeconds } = await watch(campaign, () => false);
+	const notValid = lines.filter((line) => /^[✗?!] /.test(line));
+	const value = notValid.filter((line) => line.startsWith('✗')).length;
+	const progress = progressOf(lines);
+	return { bench: `items/${language}`, value, unit: 'accused', firstSeed, cpuSeconds, progress, notValid };
+}
+
+function progressOf(lines: readonly string[]): string | null {
+	return lines.findLast((line) => /\d+ (valid|runs?)\b/.test(line)) ?? null;
+}
+
+function* summary(hunts: readonly Measurement[]): Generator<Measurement> {
+	const seconds = hunts.map(({ value }) => value);
+	const found = seconds.filter(Number.isFinite).length;
+	yield { bench: 'items/median', value: median(seconds), unit: 'CPU s' };
+	yield { bench: 'items/within-limit', value: found / hunts.length, unit: 'share', found, of: hunts.length };
+}
+
+/**
+ * Runs the campaign in an empty folder until it prints a line that `isLast` accepts, or has used up its CPU time. Returns all that
+ * it printed, and the CPU time of its process tree at that moment.
+ *
+ * @throws if the campaign ends by itself
+ */
+async function watch(
+	{ build, language, bug, firstSeed }: Campaign,
+	isLast: (line: string) => boolean,
+): Promise<{ lines: string[]; cpuSeconds: number }> {
+	const command = [`BUG=${bug}`, ...commands[language]!.map(quoted)].join(' ');
+	const service = [command, '--port', '8080', '--openapi', resolve('examples/items/openapi.json')];
+	const extent = ['--jobs', '1', '--seeds', `${firstSeed}..`, '--budget', '24h'];
+	const cwd = mkdtempSync(join(scratch, 'campaign-'));
+	const cpuMs = measureProcessTree();
+	const child = execa(process.execPath, [build, 'campaign', ...service, ...extent], { cwd, all: true, reject: false });
+	const lines: string[] = [];
+	let cpuSeconds: number | undefined;
+	const end = (): void => {
+		if (cpuSeconds !== undefined) return;
+		cpuSeconds = Math.round(cpuMs(false) / 100) / 10;
+		child.kill('SIGINT');
+		setTimeout(() => child.kill('SIGKILL'), 10_000).unref();
+	};
+	const poll = setInterval(() => cpuMs(false) > limitOf(language) * 1000 && end(), pollMs);
+	try {
+		for await (const line of child.iterable({ from: 'all' })) {
+			lines.push(line);
+			if (isLast(line)) end();
+		}
+	} finally {
+		clearInterval(poll);
+		cpuMs();
+		rmSync(cwd, { recursive: true, force: true });
 	}
-	return { bench, value: Number.NaN, unit: 'first seed' };
+	if (cpuSeconds === undefined) throw new Error(`The campaign of \`${command}\` ended early:\n${lines.join('\n')}`);
+	return { lines, cpuSeconds };
 }
