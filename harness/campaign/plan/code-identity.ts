@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { bundleForComparison } from '../../runtimes/shared/host/user-code.ts';
 
 /**
- * Hashes a module and its imports, excluding packages. This detects changes to Faultline's code in a checkout, where the version
- * stays the same.
+ * Hashes one of Faultline's programs, excluding packages. This detects changes to the code in a checkout, where the version stays the same.
  *
- * If the module cannot be bundled, the hash covers its own text only.
+ * A built program names its chunks by their hashes, so its own text is enough. That is also used if a source cannot be bundled.
  */
 export async function codeIdentity(entry: string): Promise<string> {
-	const code = await bundleForComparison(entry).catch(() => readFileSync(entry, 'utf8'));
+	const ownText = (): string => readFileSync(entry, 'utf8');
+	const code = entry.endsWith('.ts') ? await bundleForComparison(entry).catch(ownText) : ownText();
 	return createHash('sha256').update(code).digest('hex');
 }

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { versions } from '../../controller/store/versions.ts';
 import type { PlannedRun } from '../../model/index.ts';
 import type { Builds } from '../plan/builds.ts';
@@ -72,8 +71,7 @@ export type Report =
 
 /** @param workerFile `bin/campaign-worker` */
 export async function releaseOf(workerFile: string): Promise<Release> {
-	// A built program names its chunks by their hashes.
-	const code = workerFile.endsWith('.ts') ? await codeIdentity(workerFile) : sha256(readFileSync(workerFile));
+	const code = await codeIdentity(workerFile);
 	return { ...versions, code: code.slice(0, 12) };
 }
 
