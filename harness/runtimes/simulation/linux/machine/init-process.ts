@@ -20,6 +20,7 @@ import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { limitCapabilities } from '../containment/capabilities.ts';
 import { protectKernelFiles } from '../containment/kernel-files.ts';
 import { limitSharedMemory } from '../containment/limits.ts';
+import { ignoreStopsOfChildren } from '../kernel/child-stops.ts';
 import { expectSuccess } from '../kernel/machine-error.ts';
 import { startStoppedProcess } from '../kernel/stopped-process.ts';
 import { arenaSize, StringArena } from '../kernel/string-arena.ts';
@@ -73,6 +74,7 @@ export class InitProcess {
 	/** Throws a `MachineError` if this process may not do all this. */
 	constructor(options: InitProcessOptions) {
 		this.#root = join(options.folder, 'root');
+		ignoreStopsOfChildren();
 		this.#outer = startStoppedProcess();
 		try {
 			this.#instruction = syscallInstruction(vdsoOf(this.#outer.tid), this.#outer);
