@@ -84,8 +84,6 @@ export interface SimulationSettings {
 	readonly recoveryBusyMsMax?: number | undefined;
 	/** Whether servers are polled for readiness after each start, and not only after the first. */
 	readonly pollsEachStart?: boolean;
-	/** The run is one of many short ones, whose cost is mostly the start of the programs. */
-	readonly isShort?: boolean;
 	/** Turns off the stalls that Linux programs have in some seeds. */
 	readonly withoutStalls?: boolean;
 	/** How long the deployment waits for servers that a fault has hit in their first start. Default: as long as for others. */

@@ -132,7 +132,7 @@ async function prepareItems(): Promise<(bug: string) => System> {
 		'--port=8080',
 	];
 	return (bug) => {
-		const env = { BUG: bug, PYTHONPYCACHEPREFIX: '', PYTHONDONTWRITEBYTECODE: '1' };
+		const env = { BUG: bug };
 		const program = { command, env, port: 8080, dataFolder: '/data' };
 		return describedService({ name: 'items', program, description: 'examples/items/openapi.json' });
 	};

@@ -29,7 +29,7 @@ export const archiveNames = { start: 'files.tar.gz', control: 'files-before.tar.
 const inlineLengthMax = 160;
 const raceTries = 20;
 /** These refer to files that only the simulation has. */
-const simulationVariables = [...Object.keys(simulatedOutputEnv), 'PYTHONPYCACHEPREFIX'];
+const simulationVariables = Object.keys(simulatedOutputEnv);
 
 /**
  * Writes a plan as a Python script.

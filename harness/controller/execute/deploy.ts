@@ -69,8 +69,6 @@ function simulationSettingsOf({ test, strikes }: RunPlan, environment: RunEnviro
 		diskObserver,
 		...(hasSteps && { pollsEachStart: true, recoveryBusyMsMax: busyMsMax, withoutStalls: true }),
 		...(startWaitMs !== undefined && { readyLimitNanos: startWaitMs * 1e6 }),
-		// Only shrinking makes delays constant.
-		isShort: hasSteps || options.delays?.kind === 'constant',
 		beforeFirstStart: (cluster) => strikes?.beforeFirstStart(cluster),
 		branches: options.branches,
 		fileSystem: options.fileSystem,

@@ -4,6 +4,7 @@ import { canStart, withInterpreter } from '../../shared/host/executable.ts';
 import { supported, unsupported } from '../../support.ts';
 import { epochMs } from '../engine/epoch.ts';
 import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
+import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { RestartEnvironment } from '../os/restarts.ts';
 import { stdioNode } from '../os/stdio-node.ts';
@@ -29,13 +30,10 @@ export const executableInSimulation: SimulationLauncher<'executable'> = {
 		}),
 };
 
-/** Compiled modules are not files of the store, and a power failure may leave half of one. Python still reads those that exist. */
-const noBytecodeFiles = { PYTHONDONTWRITEBYTECODE: '1' } as const;
-
 function load(hasStalls: boolean, program: ExecutableProgram, restarts: RestartEnvironment): LoadedNodes {
 	const command = withInterpreter(program.command);
 	const { protocol } = program;
-	const env = { ...simulatedOutputEnv, ...(protocol === 'store' && noBytecodeFiles), ...program.env };
+	const env = { ...simulatedOutputEnv, ...(protocol === 'store' && noBytecodeWrites), ...program.env };
 	return loadLinuxNodes(
 		hasStalls,
 		process.cwd(),

@@ -14,6 +14,7 @@ import { supportOfRoles } from '../../shared/servers/each-role.ts';
 import { type Support, supported, unsupported } from '../../support.ts';
 import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { simulatedPath } from '../linux/machine/path-links.ts';
+import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import { NodeLogs } from '../nodes/node-logs.ts';
 import type { SimulatedRole } from '../os/simulated-role.ts';
 import { prepareSetups } from '../setup/index.ts';
@@ -51,34 +52,24 @@ function runsServer(server: ServerProgram): Support {
 async function setupsOf(roles: readonly Role[], deployment: Deployment): Promise<Setups> {
 	const setups = new Map<NodeId, Setup>();
 	for (const role of deployment.simulation?.crashState ? [] : roles) {
-		for (const [node, setup] of await prepareSetups(role, envOf(role.server, deployment), deployment.signal))
+		for (const [node, setup] of await prepareSetups(role, envOf(role.server), deployment.signal))
 			setups.set(node, setup);
 	}
 	return setups;
 }
 
 function simulatedRoleOf({ nodes, server, after }: Role, deployment: Deployment<Servers>): SimulatedRole {
-	const env = { ...simulatedOutputEnv, ...envOf(server, deployment) };
+	const env = { ...simulatedOutputEnv, ...envOf(server) };
 	const program = { ...server, ...withAbsolutePaths(server), env };
 	const hostNames = hostNamesOf(deployment.program, deployment.nodes);
 	return { nodes, members: nodes, hostNames, program, workingFolder: server.dataFolder ?? '/', after };
 }
 
-/** A power failure may leave half of a compiled module, with which Python never starts again. */
-const volatileCaches = { PYTHONPYCACHEPREFIX: '/dev/shm/python' } as const;
-
-/**
- * That folder is empty on each new machine, so Python compiles every module again. A search at places and shrinking start
- * many machines for short runs, which read the installed bytecode instead.
- */
-const readOnlyCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
-
-function envOf(program: ServerProgram, { simulation }: Deployment): Readonly<Record<string, string>> {
+function envOf(program: ServerProgram): Readonly<Record<string, string>> {
 	const own = ownFolders(program);
 	const path = own.length > 0 && { PATH: [...own, ...simulatedPath].join(':') };
 	// Built-in servers name their executables, and none is written in Python.
-	const caches = simulation?.isShort ? readOnlyCaches : volatileCaches;
-	return { ...(program.executables === undefined && caches), ...path, ...program.env };
+	return { ...(program.executables === undefined && noBytecodeWrites), ...path, ...program.env };
 }
 
 /** Writes the log of a failed setup to `nodes/setup.log`, and rethrows. */

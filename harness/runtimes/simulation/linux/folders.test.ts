@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -72,6 +73,37 @@ it.skipIf(whyNoPython !== undefined)(
 
 		rmSync(join(project, 'runs', outputMarker));
 		expect((await search())[0]).toBe("['./runs', './runs/first-run', './src']");
+	},
+);
+
+it.skipIf(whyNoPython !== undefined)(
+	'Python reads the bytecode of installed packages, and not what an earlier run on the host has left in the project',
+	async () => {
+		const project = enterNewProject();
+		const packages = join(project, '.venv/lib/site-packages');
+		mkdirSync(packages, { recursive: true });
+		const modules = [join(project, 'own.py'), join(packages, 'installed.py')];
+		// Such bytecode is used whatever its source says.
+		const compile = (file: string): void => {
+			writeFileSync(file, 'origin = "bytecode"');
+			execFileSync(python, ['-m', 'compileall', '-q', '--invalidation-mode', 'unchecked-hash', file]);
+		};
+		const script = [
+			`import os, sys, time; sys.path.append("${packages}"); import own, installed`,
+			'print(own.origin, installed.origin, sorted(os.listdir())); print(time.time_ns()); print("done"); time.sleep(1e6)',
+		].join('\n');
+		const start = async () => {
+			for (const file of modules) {
+				writeFileSync(file, 'origin = "source"');
+				utimesSync(file, 1000, 1000);
+			}
+			return (await runPrograms({ commands: [[python, '-uc', script]], dataFolder: project })).lines;
+		};
+		compile(modules[1]!);
+		const before = await start();
+		expect(before[0]).toBe("source bytecode ['.venv', 'own.py']");
+		compile(modules[0]!);
+		expect(await start()).toEqual(before);
 	},
 );
 

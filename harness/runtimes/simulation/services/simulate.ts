@@ -13,17 +13,12 @@ import type { UnpackedImage } from '../../shared/compose/unpacked-image.ts';
 import { realPathOf, statIn } from '../../shared/host/paths-in-root.ts';
 import { statusOf } from '../../shared/host/status-of.ts';
 import type { ImageFiles } from '../linux/index.ts';
+import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import type { SimulatedRole } from '../os/simulated-role.ts';
 import { conditionOf } from './conditions.ts';
 
 /** One replica of a service, with the files of its image. */
 export type SimulatedService = SimulatedRole & { readonly image: ImageFiles };
-
-/**
- * A power failure may leave a truncated `.pyc` file. With an in-memory cache folder, Python 3.11 cannot import
- * `/app.py`.
- */
-const noCaches = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 
 /** Converts a Compose service to a role of one node. */
 export function simulate(
@@ -45,7 +40,7 @@ export function simulate(
 			// Clients never connect to a service without a port.
 			port: port ?? 0,
 			command: () => command,
-			env: { ...noCaches, ...simulatedOutputEnv, ...image.environment, ...service.environment },
+			env: { ...noBytecodeWrites, ...simulatedOutputEnv, ...image.environment, ...service.environment },
 			files: () => textsOf(service),
 			...(port === undefined ? { isReady: async () => true } : isReady !== undefined && { isReady }),
 			...(port !== undefined && inspect !== undefined && { inspect }),

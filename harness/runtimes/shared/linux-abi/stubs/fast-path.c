@@ -215,7 +215,7 @@ INLINE i64 sendVector(i64 fd, struct descriptor *d, const struct iovec *parts, i
 #define PREFIX(a, b, c) ('/' | a << 8 | b << 16 | c << 24)
 
 // `openat` of an absolute path, for reading. The tracer substitutes some files in /dev, /etc, /proc and /sys, so it also gets
-// paths that may lead there, such as `//proc` and `/usr/../proc`.
+// paths that may lead there, such as `//proc` and `/usr/../proc`. It also hides some of Python's bytecode.
 INLINE i64 openForReading(const u8 *path, i32 flags) {
 	u32 size = 0;
 	if (path == NULL || path[0] != '/' || (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) != 0 || STATE->stopsAtFiles) return UNHANDLED;
@@ -223,6 +223,7 @@ INLINE i64 openForReading(const u8 *path, i32 flags) {
 		if (path[size] == '.' && path[size + 1] == '.') return UNHANDLED;
 	}
 	if (size < 4 || size == LOGGED_PATH_MAX || path[1] == '/' || path[1] == '.') return UNHANDLED;
+	if (*(u32 *)(path + size - 4) == ('.' | 'p' << 8 | 'y' << 16 | 'c' << 24)) return UNHANDLED;
 	u32 start = *(u32 *)path;
 	if (start == PREFIX('d', 'e', 'v') || start == PREFIX('e', 't', 'c') || start == PREFIX('p', 'r', 'o') || start == PREFIX('s', 'y', 's')) return UNHANDLED;
 	copy(append(RECORD_OPENED, 0, size)->payload, path, size);

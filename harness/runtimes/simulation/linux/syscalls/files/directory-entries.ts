@@ -3,6 +3,7 @@ import { outputMarker } from '../../../../shared/host/output-marker.ts';
 import { DT_DIR, DT_UNKNOWN } from '../../../../shared/linux-abi/fs.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
+import { isLeftoverBytecode } from '../../machine/python-bytecode.ts';
 import type { Outcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -27,7 +28,10 @@ const listDirectory =
 		const { tracee } = thread;
 		const folder = `/proc/${tracee.tid}/fd/${tracee.int(0)}`;
 		const device = statSync(folder, { bigint: true }).dev;
-		const entries = readEntries(tracee, size)?.filter((entry) => !isOutputFolder(folder, entry, layout));
+		const isHidden = (name: string | undefined): boolean =>
+			name !== undefined &&
+			(existsSync(`${folder}/${name}/${outputMarker}`) || isBytecodeFolder(program, thread, name));
+		const entries = readEntries(tracee, size)?.filter((entry) => !isHidden(subfolderName(entry, layout)));
 		if (entries === undefined) return undefined;
 		// A result of 0 would mean the end of the directory, so the kernel is asked for the next entries.
 		if (entries.length === 0) return program.block(thread, { until: program.now });
@@ -57,14 +61,19 @@ function readEntries(tracee: Tracee, size: number): readonly Buffer[] | undefine
 	return entries;
 }
 
-function isOutputFolder(parent: string, entry: Buffer, { d_type, d_name }: Layout): boolean {
+/** Undefined unless the entry may be a subfolder. */
+function subfolderName(entry: Buffer, { d_type, d_name }: Layout): string | undefined {
 	const type = entry.at(d_type);
-	if (type !== DT_DIR && type !== DT_UNKNOWN) return false;
+	if (type !== DT_DIR && type !== DT_UNKNOWN) return undefined;
 	const name = entry.toString('utf8', d_name, entry.indexOf(0, d_name));
-	return name !== '.' && name !== '..' && existsSync(`${parent}/${name}/${outputMarker}`);
+	return name === '.' || name === '..' ? undefined : name;
 }
 
-/** Directory entries have the same inode numbers as `stat` shows. Folders with Faultline's output are omitted. */
+function isBytecodeFolder({ machine }: ProgramState, { process, tracee }: Thread, name: string): boolean {
+	return name === '__pycache__' && isLeftoverBytecode(`${process.pathOf(tracee.int(0))}/${name}`, machine.changes);
+}
+
+/** Directory entries have the same inode numbers as `stat` shows. Folders with Faultline's output or with leftover bytecode are omitted. */
 export const directorySyscalls: Handlers = {
 	[call.getdents]: listDirectory(dirent),
 	[call.getdents64]: listDirectory(dirent64),

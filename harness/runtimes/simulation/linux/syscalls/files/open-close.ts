@@ -26,6 +26,7 @@ import { O_NOFOLLOW } from '../../../../shared/linux-abi/x86-64/fcntl.ts';
 import type { Open } from '../../descriptors/open-files.ts';
 import { absolutePath } from '../../disk/disk-mirror.ts';
 import { linux } from '../../kernel/errors.ts';
+import { isLeftoverBytecode } from '../../machine/python-bytecode.ts';
 import { type Outcome, passthrough } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -70,6 +71,7 @@ function open(program: ProgramState, thread: Thread, folder: number, pathAt: num
 	if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) === 0) {
 		const input = inputNamed(process, path);
 		if (input !== undefined) return servedAs(input);
+		if (isLeftoverBytecode(path, program.machine.changes)) return -linux.ENOENT;
 		const table = socketTableFor(program, process, path);
 		const substitute = table ?? substituteFor(program, thread, path);
 		if (substitute === undefined) {
