@@ -64,8 +64,11 @@ export function testedOperationsOf(resources: readonly JudgedResource[]): Readon
 	return new Set(resources.flatMap((resource) => [...operationsOn(resource).keys()]));
 }
 
+/** Learning ends with the result null. A run that recalls its rules has no time limit for that. */
 function hasLearnedAll(history: History): boolean {
-	return [...history.operations()].some(({ f, type, output }) => f === learn && type === 'ok' && output === null);
+	return [...history.operations()].some(
+		({ f, type, input, output }) => f === learn && type === 'ok' && (output === null || input !== null),
+	);
 }
 
 /** What was not checked in a resource, and why. */

@@ -14,6 +14,7 @@ import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
 import { assertDeterministic } from '../runtimes/simulation/deterministic-cluster.ts';
 import { cached, type RunEnvironment, unobserved } from './execute/environment.ts';
 import { execute, type RecordedRun } from './execute/execute.ts';
+import { withSeparateLearning } from './execute/learning-run.ts';
 import { RunCache } from './execute/run-cache.ts';
 import type { RunSpec } from './execute/run-spec.ts';
 import { type Explanation, explainRun } from './explain/explain-run.ts';
@@ -39,11 +40,14 @@ export function runTest(run: TestOptions | RunSpec, environment: RunEnvironment)
 	return cached(runOnce, 'options' in run ? run : { options: run }, environment, ({ history }) => history.length);
 }
 
-async function runOnce(spec: RunSpec, environment: RunEnvironment): Promise<RunRecord> {
+async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord> {
+	// Several rules ask for the same control run, and further runs have the same learning run.
+	const environment = { ...given, cache: given.cache ?? new RunCache() };
 	let folder: RunFolder | undefined;
 	try {
-		const test = prepareTest(spec.options, environment.registry, environment.runtime);
-		await loadForClients(async () => test.system.loadClient?.());
+		const prepared = prepareTest(spec.options, environment.registry, environment.runtime);
+		await loadForClients(async () => prepared.system.loadClient?.());
+		const test = await withSeparateLearning(spec, prepared, environment, runTest);
 		folder = await openFolder(spec.options, environment);
 		const startedAt = performance.now();
 		const run = await execute(spec, test, environment, folder);
@@ -82,12 +86,10 @@ async function openFolder(options: TestOptions, environment: RunEnvironment): Pr
 }
 
 function judgeEnvironmentOf(environment: RunEnvironment, folder: RunFolder | undefined): JudgeEnvironment {
-	// Several rules ask for the same control run.
-	const further = { ...unobserved(environment), cache: environment.cache ?? new RunCache() };
 	return {
 		registry: environment.registry,
 		checkers: environment.checkers,
-		run: (spec, changes) => runTest(spec, { ...further, ...changes }),
+		run: (spec, changes) => runTest(spec, { ...unobserved(environment), ...changes }),
 		writeFile: (name, content) => folder?.writeFile(name, content),
 	};
 }

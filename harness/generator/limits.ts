@@ -21,13 +21,14 @@ export function limit(count: number, generator: Generator): Generator {
 }
 
 /**
- * Limits the time in which operations start, counted from when the generator becomes active.
+ * Limits the time in which operations start, counted from when the generator becomes active. `Infinity` is no limit.
  *
  * ```ts
  * timeLimitMs(60_000, staggerMs(10, operations))
  * ```
  */
 export function timeLimitMs(durationMs: number, generator: Generator): Generator {
+	if (durationMs === Number.POSITIVE_INFINITY) return generator;
 	return before(undefined, nanosFrom('time limit', durationMs), generator);
 }
 

@@ -367,6 +367,7 @@ export { ControlRunError, type SuspectedRun } from './system/control-run.ts';
 export { defineSystem } from './system/define-system.ts';
 export { finalChecksOf, type NamedFinalCheck } from './system/final-check.ts';
 export { assertSystemFields } from './system/known-fields.ts';
+export { type LearningRun, type Preparation, preparationLimitMs } from './system/preparation.ts';
 export type {
 	ComposeProgram,
 	ContextProgram,
@@ -409,7 +410,6 @@ export type { KnownObjects, ObjectResolver, RecordedObjects, ScenarioObjects } f
 export type {
 	MembershipOperations,
 	Mutant,
-	Preparation,
 	Service,
 	System,
 	TestDefaults,

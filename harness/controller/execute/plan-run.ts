@@ -16,9 +16,11 @@ import {
 } from '../../model/index.ts';
 import type { SimulationSettings } from '../../runtimes/deployment.ts';
 import type { DiskObserver, ObservedCrash } from '../../runtimes/disk-observer.ts';
+import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
 import { Strikes } from '../faults/strikes.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { isQuiet, Silence } from '../prepare/silence.ts';
+import { preparationPhase } from '../prepare/test-generator.ts';
 import { planTest, type TestPlan } from '../prepare/test-plan.ts';
 import { changeOf } from '../recovery/calm-periods.ts';
 import { hasBackgroundWork, waitForClocks } from '../recovery/postponed-work.ts';
@@ -63,6 +65,7 @@ function planOperations(
 		const generator = clients(test.workload.controlRun?.(spec.controlOf) ?? nothing);
 		return { test, nemeses: [], generator, triggers: [], waiting: [] };
 	}
+	if (spec.learnsWith !== undefined) return planLearning(spec.learnsWith, test);
 	const schedule = spec.timetable && timetable(spec.timetable);
 	// Stalls would distort the figures of a benchmark.
 	const settings = schedule && { settings: { withoutStalls: true } };
@@ -71,6 +74,14 @@ function planOperations(
 	const silence = silenceOf(spec, test);
 	const beforeFinal = silence === undefined ? clocks : phases(clocks ?? nothing, silence.generator);
 	return { test, ...planTest(test, { schedule, patience, beforeFinal }), silence, ...settings };
+}
+
+function planLearning(crashes: readonly string[], test: PreparedTest): RunPlan {
+	const { preparation } = test.workload;
+	if (preparation?.separate === undefined) throw new Error(`Expected \`${test.workload.name}\` to learn separately`);
+	const nemeses = [idleKill, idlePowerFailure].filter(({ name }) => crashes.includes(name));
+	const generator = preparationPhase(test.options, { ...preparation, ...preparation.separate }, nemeses);
+	return { test, nemeses, generator, triggers: [], waiting: [] };
 }
 
 /** Only a repeated run can tell whether unfinished work needed more time, or a request. */

@@ -11,6 +11,8 @@ export interface RunSpec {
 	readonly timetable?: readonly TimetableEntry[];
 	/** Replaces the operations and faults by the workload's `controlRun` for this run. */
 	readonly controlOf?: SuspectedRun;
+	/** Runs only the workload's preparation as a learning run, with these crashes of the idle system, by the names of their nemeses. */
+	readonly learnsWith?: readonly string[];
 	/** Runs only the recovery from this crash of a run with `steps`. The history begins with that of the crashed run. */
 	readonly from?: RecordedCrash;
 	/** Leaves out these faults, and changes nothing before the first of them. A fault that restarts its node becomes a kill. */

@@ -1,5 +1,5 @@
 import { clients, nemesis, once, phases, sequence, sleepMs, timetable } from '../../generator/index.ts';
-import type { FaultKind, Generator, Nemesis } from '../../model/index.ts';
+import type { FaultKind, Generator, Nemesis, Workload } from '../../model/index.ts';
 
 /** Kills all nodes while the clients are idle. */
 export const idleKill: Nemesis = {
@@ -28,7 +28,11 @@ const restarting: readonly FaultKind[] = ['crash', 'crash-loop', 'stop', 'new-ad
  * The idle crashes that correspond to a run's nemeses. Data that survives them is expected to survive the other crashes
  * too.
  */
-export function idleCrashesOf(nemeses: readonly Nemesis[]): readonly Nemesis[] {
+export function idleCrashesOf(
+	{ preparation }: Pick<Workload, 'preparation'>,
+	nemeses: readonly Nemesis[],
+): readonly Nemesis[] {
+	if (preparation?.afterCrash === undefined) return [];
 	if (!nemeses.some(({ kinds }) => kinds.some((kind) => restarting.includes(kind)))) return [];
 	const cutPower = nemeses.some((nemesis) => nemesis.cutsPower ?? nemesis.withoutPowerFailures !== undefined);
 	return cutPower ? [idleKill, idlePowerFailure] : [idleKill];

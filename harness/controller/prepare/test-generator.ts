@@ -15,6 +15,7 @@ import {
 	type GeneratorEvent,
 	type Nemesis,
 	type Preparation,
+	preparationLimitMs,
 	type Random,
 	type TestOptions,
 	UsageError,
@@ -56,7 +57,7 @@ export function testGenerator(
 		return beforeFinal === undefined ? last : phases(beforeFinal, last ?? nothing);
 	};
 	if (workload.preparation !== undefined) {
-		const crashes = idleCrashesOf([...nemeses, ...(planned?.nemeses ?? [])]);
+		const crashes = idleCrashesOf(workload, [...nemeses, ...(planned?.nemeses ?? [])]);
 		const prepared = preparationPhase(options, workload.preparation, crashes);
 		const whole = followedBy(prepared, (events, time) => main(events, time / 1e6, extendedFor(time / 1e6, options)));
 		return followedBy(whole, (events) => final(events) ?? nothing);
@@ -65,10 +66,17 @@ export function testGenerator(
 	return last === undefined ? main([], 0) : phases(main([], 0), last);
 }
 
-function preparationPhase(options: TestOptions, preparation: Preparation, crashes: readonly Nemesis[]): Generator {
-	const operations = clients(timeLimitMs(options.timeMs / 2, preparation.operations(options)));
+/** The preparation's operations, and the crashes of the idle system. */
+export function preparationPhase(
+	options: TestOptions,
+	preparation: Preparation,
+	crashes: readonly Nemesis[],
+): Generator {
+	const operations = clients(timeLimitMs(preparationLimitMs(options), preparation.operations(options)));
 	const written = followedBy(operations, (events) => clients(preparation.beforeCrashes?.(options, events) ?? nothing));
-	return followedBy(written, (events) => idleCrashes(crashes, () => preparation.afterCrash(options, events)));
+	return followedBy(written, (events) =>
+		idleCrashes(crashes, () => preparation.afterCrash?.(options, events) ?? nothing),
+	);
 }
 
 /**

@@ -71,11 +71,7 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
 	const pace = options.pace && new Pace(options, workload, contactsOf(program, test.nodes));
 	return {
-		nemeses: [
-			...chosen,
-			...(options.heal === 'quorum' ? [minority] : []),
-			...(workload.preparation === undefined ? [] : idleCrashesOf(chosen)),
-		],
+		nemeses: [...chosen, ...(options.heal === 'quorum' ? [minority] : []), ...idleCrashesOf(workload, chosen)],
 		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace),
 		pace,
 		triggers: planned?.triggers ?? [],

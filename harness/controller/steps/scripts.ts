@@ -1,5 +1,5 @@
 import { clients, nemesis, nothing, once, sleepMs, timeLimitMs } from '../../generator/index.ts';
-import { isConnectionFault, type Nemesis, type NodeId } from '../../model/index.ts';
+import { isConnectionFault, type Nemesis, type NodeId, preparationLimitMs } from '../../model/index.ts';
 import { idleCrashes } from '../faults/idle-crashes.ts';
 import { awaitStart, until } from './await-start.ts';
 import { operate, read, write } from './client-steps.ts';
@@ -25,10 +25,10 @@ export function* prepare(tour: TourContext, crashes: readonly Nemesis[]): TourSc
 			for (const node of tour.cluster.unreadyNodes()) yield* restart(tour, 'kill', node);
 			if (!(yield* awaitStart(tour))) return false;
 		}
-		yield { generator: clients(timeLimitMs(options.timeMs / 2, preparation.operations(options))) };
+		yield { generator: clients(timeLimitMs(preparationLimitMs(options), preparation.operations(options))) };
 		yield { generator: clients(preparation.beforeCrashes?.(options, [...work.events]) ?? nothing) };
 		const learned = [...work.events];
-		yield { generator: idleCrashes(crashes, () => preparation.afterCrash(options, learned)) };
+		yield { generator: idleCrashes(crashes, () => preparation.afterCrash?.(options, learned) ?? nothing) };
 	}
 	work.begin(workload.operations(options, preparation === undefined ? [] : [...work.events]));
 	return true;

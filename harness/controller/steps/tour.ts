@@ -75,7 +75,7 @@ export class Tour implements Generator {
 		this.#unheard = resumption?.completions ?? [];
 		this.work = resumption?.work ?? new Work();
 		const crashes = promise.has('power-failure') ? [idleKill, idlePowerFailure] : [idleKill];
-		this.#idleCrashes = workload.preparation === undefined ? [] : crashes;
+		this.#idleCrashes = workload.preparation?.afterCrash === undefined ? [] : crashes;
 		this.actions = new TourActions(system);
 		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes, ...this.actions.nemeses];
 		const waitMs = options.recoveryLimitMs ?? startWaitMs;

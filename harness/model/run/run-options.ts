@@ -193,6 +193,15 @@ export const runOptions = {
 		choices: ['off', 'on'],
 		help: 'In sim, sync the disk of a Linux program after its first start: on or off [default: off]',
 	},
+	/**
+	 * How the rules of an API are learned. `limited`: for at most half of `time`. `complete`: for as long as it takes. `separate`: in a run of its own,
+	 * which all runs of a campaign share. The seed then chooses as many resources as fit into `time`.
+	 */
+	learning: {
+		type: 'choice',
+		choices: ['limited', 'complete', 'separate'],
+		help: 'How an API is learned: limited (to half of --time), complete, or separate (in a run of its own, which a campaign shares) [default: limited]',
+	},
 	/** The name of one of the `settings` of the system's servers. */
 	setting: { type: 'text', help: "Name of one of the server's safe settings" },
 	/** Whether the simulation checks the white-box invariants of the system. */

@@ -17,8 +17,8 @@ export interface ScenarioObjects {
 
 /** The preparation and the objects of a recorded run. */
 export interface RecordedObjects {
-	/** The number of operations at the start of the history that have learned the rules. */
-	readonly learningCount: number;
+	/** Repeats the operations at the start of the history that have learned or recalled the rules. */
+	readonly learning: readonly Invocation[];
 	/** Operations that return the same rules without learning them again. */
 	readonly recalled: readonly Invocation[];
 	/** The name of the object that an operation has created. */

@@ -12,6 +12,7 @@ import type { JsonValue } from '../support/json.ts';
 import type { Actions, ReplicaData } from './actions.ts';
 import type { SuspectedRun } from './control-run.ts';
 import type { FinalCheck } from './final-check.ts';
+import type { Preparation } from './preparation.ts';
 import type { HasProgram, ServerProgram } from './program.ts';
 import type { ScenarioObjects } from './scenario-objects.ts';
 
@@ -147,7 +148,7 @@ export interface Workload {
 	readonly description: string;
 	/** Set for a system that has only background work. A run then lasts its time without operations, and the final checks judge it. */
 	readonly hasNoClients?: true;
-	/** What happens before the first fault, if later operations depend on it. It counts toward the run's time, up to half of it. */
+	/** What happens before the first fault, if later operations depend on it. It counts toward the run's time, but leaves half of it to the test. */
 	readonly preparation?: Preparation;
 	/**
 	 * An infinite generator of client operations. The run sets the rate and the duration.
@@ -207,19 +208,6 @@ export interface Workload {
 	 * requires that each kind succeeded once.
 	 */
 	readonly successMin?: number;
-}
-
-/**
- * Sequential operations that show how the system behaves without faults. If the run has crashes, each kind of them first hits the idle
- * system: `afterCrash` then shows what survives.
- */
-export interface Preparation {
-	/** Must be finite. At half of the run's time, no further operation starts. */
-	operations(options: WorkloadOptions): Generator;
-	/** Writes the data that `afterCrash` reads. It also runs in a test without crashes. Must be finite. */
-	beforeCrashes?(options: WorkloadOptions, earlier: readonly GeneratorEvent[]): Generator;
-	/** Must be finite. */
-	afterCrash(options: WorkloadOptions, earlier: readonly GeneratorEvent[]): Generator;
 }
 
 /** An option of a workload, such as the isolation level that it checks. */

@@ -11,7 +11,8 @@ import {
 import type { ApiOperation } from './description/operations.ts';
 import type { Api } from './description/read-description.ts';
 import type { Hints } from './hints.ts';
-import { lessons } from './learn/lessons.ts';
+import { wholeApi } from './invocations.ts';
+import { lessons, resourcesMax } from './learn/lessons.ts';
 import { Numbers } from './learn/objects.ts';
 import { withSafeRetries } from './learn/retry.ts';
 import type { LearnedLesson } from './learned.ts';
@@ -53,10 +54,10 @@ export function apiClient({ api, places, hints: givenHints, examine }: ApiClient
 		return { found, hints, signedIn, session: { send, sleep, numbers: new Numbers() } };
 	}
 
-	async function* learnService(context: ClientContext, once: Send): AsyncGenerator<LearnedLesson, void> {
+	async function* learnService(context: ClientContext, once: Send, limit: number): AsyncGenerator<LearnedLesson, void> {
 		const { found, hints, signedIn, session } = await meetService(context, once);
 		if (signedIn !== undefined) yield signedIn;
-		yield* lessons(found, hints, session, context.random);
+		yield* lessons(found, hints, session, context.random, limit);
 	}
 
 	return asyncClient((context) => {
@@ -76,7 +77,7 @@ export function apiClient({ api, places, hints: givenHints, examine }: ApiClient
 					recall ??= new Recall((await meetService(context, send)).session);
 					return { type: 'ok', value: asJson(await recall.apply(known)) };
 				}
-				steps ??= learnService(context, send);
+				steps ??= learnService(context, send, invocation.key === wholeApi ? Number.POSITIVE_INFINITY : resourcesMax);
 				const { value, done } = await steps.next();
 				return { type: 'ok', value: done ? null : asJson(value) };
 			},

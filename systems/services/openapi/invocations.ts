@@ -13,11 +13,17 @@ import {
 import { makeValues } from './recipe.ts';
 import type { Script } from './script.ts';
 
+/** The key of `learn` operations that learn every resource, and not only as many as one run tests. */
+export const wholeApi = 'all';
+
 /** Runs `learn` operations until there is nothing more to learn, and returns their completions. */
-export function* learning(stepsMax: number = Number.POSITIVE_INFINITY): Script<readonly GeneratorEvent[]> {
+export function* learning(
+	key?: Invocation['key'],
+	stepsMax: number = Number.POSITIVE_INFINITY,
+): Script<readonly GeneratorEvent[]> {
 	const completions: GeneratorEvent[] = [];
 	while (completions.length < stepsMax) {
-		const completion = yield { invocation: { f: learn, value: null } };
+		const completion = yield { invocation: { f: learn, ...(key === wholeApi && { key }), value: null } };
 		if (completion.type !== 'ok' || completion.value === null) break;
 		completions.push(completion);
 	}

@@ -1,10 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { optionsOf } from '../../../harness/campaign/shrink/repro/repro.ts';
+import { RunCache } from '../../../harness/controller/execute/run-cache.ts';
+import { resolveOptions } from '../../../harness/controller/prepare/resolve-options.ts';
 import { runTest } from '../../../harness/controller/run-test.ts';
 import { versions } from '../../../harness/controller/store/versions.ts';
-import type { System } from '../../../harness/model/index.ts';
+import type { RunRecord, System } from '../../../harness/model/index.ts';
 import { createSimulation } from '../../../harness/runtimes/index.ts';
 import { whyNoLinuxSimulation } from '../../../harness/runtimes/simulation/linux/index.ts';
 import { registryWith } from '../../../library/own-parts.ts';
@@ -12,6 +14,7 @@ import { run } from '../../../library/run.ts';
 import { shrink } from '../../../library/shrink.ts';
 import type { TestRun } from '../../../library/test-run.ts';
 import { describedService } from './index.ts';
+import { learnedRulesIn } from './read-lessons.ts';
 
 const file = fileURLToPath(new URL('fixtures/library.py', import.meta.url));
 const isMissing = whyNoLinuxSimulation() !== undefined || spawnSync('python3', ['--version']).status !== 0;
@@ -45,5 +48,69 @@ describe.skipIf(isMissing)('a service that describes itself (needs Python and th
 		};
 		const { verdict } = await runTest(optionsOf(repro), environment);
 		expect(verdict.checkers['api-objects']?.anomalies).toEqual([]);
+	});
+});
+
+describe.skipIf(isMissing)('a service that is learned in a separate run (needs Python and the simulation)', () => {
+	const short = { runtime: 'sim', learning: 'separate', time: '1s', recovery: '100ms', rate: 200 } as const;
+
+	it('is learned once, and each seed tests some resources as it does alone', async () => {
+		const registry = registryWith({ systems: [serviceWith('')] });
+		const simulation = createSimulation({ keepTrace: false });
+		const deploy = vi.fn(simulation.deploy);
+		const environment = { registry, versions, runtime: { ...simulation, deploy } };
+		const optionsWith = (seed: string, nemeses: readonly string[]) =>
+			resolveOptions(
+				{ system: 'library', runtime: 'sim', learning: 'separate', timeMs: 600, recoveryMs: 100, rate: 100, nemeses },
+				registry,
+				() => seed,
+			);
+		const cache = new RunCache();
+		const runs: RunRecord[] = [];
+		for (const seed of ['1', '2', '3', '5'])
+			runs.push(await runTest(optionsWith(seed, seed === '5' ? ['pause'] : []), { ...environment, cache }));
+		expect(deploy).toHaveBeenCalledTimes(runs.length + 1);
+		expect(runs.map(({ verdict }) => verdict.valid)).toEqual([true, true, true, true]);
+		const routes = runs.map(({ history }) => learnedRulesIn(history.events()).map(({ resource }) => resource.name));
+		expect(routes.filter(({ length }) => length === 3)).toEqual([]);
+		expect(new Set(routes.flat())).toEqual(new Set(['books', 'orders', 'shelves']));
+		expect(runs[0]?.verdict.checkers['api-objects']?.remark).toMatch(/this seed tests \d of 3 resources/);
+		const last = runs.at(-1)!;
+		expect((await runTest(last.options, environment)).verdict.traceHash).toBe(last.verdict.traceHash);
+	});
+
+	it('may lose the data that the learning run has lost, and has no idle crashes of its own', async () => {
+		const { verdict, faults } = await run({
+			...short,
+			system: serviceWith(''),
+			schedule: 'at 300ms crash n1 for 50ms',
+			seed: 1,
+		});
+		expect(faults.filter(({ type }) => type === 'inject')).toHaveLength(1);
+		expect(verdict.checkers['api-objects']).toMatchObject({
+			valid: true,
+			remark: expect.stringContaining('did not survive'),
+		});
+	});
+
+	it('gives one title to two books, and the two requests remain after shrinking', async () => {
+		const failed = await run({ ...short, system: serviceWith('unique'), time: '2s', nemesis: 'none', seed: 1 });
+		expect(failed.verdict.checkers['api-objects']?.anomalies[0]).toMatchObject({ type: 'duplicated-value' });
+		expect(await shrink(failed)).toMatchObject({ after: { operations: 2 }, ended: 'smallest' });
+	});
+
+	it('is learned completely by a run that is too short for that, on request', async () => {
+		const { verdict } = await run({
+			...short,
+			system: serviceWith(''),
+			learning: 'complete',
+			time: '10ms',
+			nemesis: 'none',
+			seed: 1,
+		});
+		expect(verdict.checkers['api-objects']).toMatchObject({
+			coverage: { hasLearnedAll: true },
+			statistics: { resources: 3 },
+		});
 	});
 });

@@ -1,12 +1,12 @@
 import type { Generator, GeneratorEvent, Invocation, Workload } from '../../../harness/model/index.ts';
 import { controlRun } from './control-run/control-run.ts';
 import { createdIn, idCreatedBy } from './created-objects.ts';
-import { changeOf, changesOf, creation, get, learning, read } from './invocations.ts';
+import { changeOf, changesOf, creation, get, learning, read, wholeApi } from './invocations.ts';
 import type { LearnedResource } from './learned.ts';
 import { learnedRulesIn } from './read-lessons.ts';
 import { makeValues } from './recipe.ts';
 import { rounds } from './rounds.ts';
-import { scenarioObjects } from './scenario/index.ts';
+import { recallingSome, scenarioObjects } from './scenario/index.ts';
 import { isUnavailable, retried, type Script, scripted } from './script.ts';
 
 /** Learns what a service does with one request at a time, and then expects the same under concurrency and faults. */
@@ -17,6 +17,10 @@ export const objectsWorkload: Workload = {
 		operations: () => scripted(learning()),
 		beforeCrashes: (_, earlier) => forEachResource(earlier, createSamples),
 		afterCrash: (_, earlier) => forEachResource(earlier, (resource) => readAll(resource, createdIn(earlier, resource))),
+		separate: {
+			operations: () => scripted(learning(wholeApi)),
+			recall: (learned, timeMs, random) => scripted(sendEach(recallingSome(learned, timeMs, random))),
+		},
 	},
 	operations: (_, earlier = []) => rounds(learnedRulesIn(earlier)),
 	finalOperations: (_, earlier = [], round = 0) =>
@@ -49,6 +53,10 @@ function forEachResource(
 		for (const { resource } of learnedRulesIn(events)) if (!(yield* requests(resource))) return;
 	}
 	return scripted(all());
+}
+
+function* sendEach(invocations: readonly Invocation[]): Script {
+	for (const invocation of invocations) yield { invocation };
 }
 
 function createSamples(resource: LearnedResource): Requests {

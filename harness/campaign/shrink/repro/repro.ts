@@ -104,6 +104,7 @@ type ReproOptions = Pick<
 const notKept: readonly RunOptionName[] = [
 	'idleNemeses',
 	'restarts',
+	'learning',
 	'schedule',
 	'nodes',
 	'time',

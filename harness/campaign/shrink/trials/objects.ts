@@ -14,7 +14,7 @@ export class RunObjects {
 		const { objects } = partsOf(run.options, registry).workload;
 		this.whole = candidateOf(run);
 		if (objects === undefined) return;
-		const { learningCount, recalled, createdBy } = objects.record(run.history, run.verdict.checkers);
+		const { learning, recalled, createdBy } = objects.record(run.history, run.verdict.checkers);
 		const { preparation, endMs } = this.whole.scenario;
 		this.#recalled = preparation ?? recalled;
 		this.#known = objects.read(this.#recalled);
@@ -25,8 +25,8 @@ export class RunObjects {
 			return { ...outcome.planned, atMs: outcome.invokedAt / 1e6, ...(creates !== undefined && { creates }) };
 		});
 		this.whole = withScenario(this.whole, {
-			preparation: operations.slice(0, learningCount).map(({ f, value }) => ({ f, value })),
-			operations: operations.slice(learningCount),
+			preparation: learning,
+			operations: operations.slice(learning.length),
 			finalOperations: [],
 			endMs: Math.max(endMs, operations.at(-1)?.atMs ?? 0),
 		});

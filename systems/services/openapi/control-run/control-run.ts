@@ -38,7 +38,7 @@ export function* controlRun({ history, faults }: SuspectedRun): Script {
 function* learningAgain(steps: readonly Operation[]): Script<readonly GeneratorEvent[]> {
 	if (steps.every(({ input }) => input === null)) {
 		const isComplete = steps.some(({ type, output }) => type === 'ok' && output === null);
-		return yield* learning(isComplete ? Number.POSITIVE_INFINITY : steps.length);
+		return yield* learning(steps[0]?.key, isComplete ? Number.POSITIVE_INFINITY : steps.length);
 	}
 	const completions: GeneratorEvent[] = [];
 	for (const { f, input } of steps) completions.push(yield { invocation: { f, value: input } });

@@ -4,7 +4,7 @@ import type { Lesson } from '../../../../harness/model/index.ts';
 import { type JsonValue, UsageError } from '../../../../harness/model/index.ts';
 import { createRandom } from '../../../../harness/model/support/seeded-random.ts';
 import { parseHints } from '../hints.ts';
-import { lessons } from '../learn/lessons.ts';
+import { lessons, resourcesMax } from '../learn/lessons.ts';
 import { Numbers } from '../learn/objects.ts';
 import { signIn } from '../learn/sign-in.ts';
 import type { Send } from '../requests.ts';
@@ -27,7 +27,8 @@ async function learnFrom(description: object) {
 	await signIn(api.operations, send);
 	const learned: Lesson[] = [];
 	const session = { send, sleep: async () => {}, numbers: new Numbers() };
-	for await (const lesson of lessons(api, parseHints(''), session, createRandom('1', 'test'))) learned.push(lesson);
+	for await (const lesson of lessons(api, parseHints(''), session, createRandom('1', 'test'), resourcesMax))
+		learned.push(lesson);
 	return { learned, largest };
 }
 

@@ -22,18 +22,23 @@ interface ProbedResource {
 	readonly learned: LearnedResource;
 }
 
-/** Sends requests one at a time, and yields the rules that they show. A resource that fails is retried after all others exist. */
+/**
+ * Sends requests one at a time, and yields the rules that they show. A resource that fails is retried after all others exist.
+ *
+ * @param limit the maximum number of resources
+ */
 export async function* lessons(
 	api: Api,
 	hints: Hints,
 	session: Session,
 	random: Random,
+	limit: number,
 ): AsyncGenerator<LearnedLesson, void> {
 	const probed: ProbedResource[] = [];
 	const included = api.resources.filter(({ collection }) => hints.includes(collection));
 	yield { operations: api.operations.length };
-	yield* skippedParts(api, hints, included);
-	let open = included.slice(0, resourcesMax);
+	yield* skippedParts(api, hints, included.slice(limit));
+	let open = included.slice(0, limit);
 	for (const isLast of [false, true]) {
 		const failed: Resource[] = [];
 		for (const resource of open) {
@@ -50,10 +55,9 @@ export async function* lessons(
 	for (const one of probed) yield* effectLessons(one, probed, hints, random);
 }
 
-function* skippedParts(api: Api, hints: Hints, included: readonly Resource[]): Generator<LearnedLesson> {
+function* skippedParts(api: Api, hints: Hints, [next, ...others]: readonly Resource[]): Generator<LearnedLesson> {
 	for (const { path } of withoutReads(api, hints).slice(0, withoutReadsMax))
 		yield { skipped: `POST ${path}`, reason: 'the description has no `GET` for a single object' };
-	const [next, ...others] = included.slice(resourcesMax);
 	if (next === undefined) return;
 	const reason = `one run tests ${resourcesMax} resources. Add a hint: \`only ${next.collection}\``;
 	yield { skipped: `${next.collection} and ${others.length} more resources`, reason };
@@ -103,8 +107,8 @@ async function* effectLessons(
 	for (const effect of kept.effects) yield { effect };
 }
 
-/** With more resources, each would get too few requests. */
-const resourcesMax = 30;
+/** The number of resources in one run. With more, each would get too few requests. */
+export const resourcesMax = 30;
 
 /** Some APIs have hundreds of such operations. */
 const withoutReadsMax = 5;

@@ -7,30 +7,59 @@ import {
 	type Invocation,
 	idInPath,
 	type KnownObjects,
+	type LearningRun,
 	learn,
 	type ObjectResolver,
+	type Random,
 	type RecordedObjects,
 	type ScenarioObjects,
 	type Verdict,
 } from '../../../../harness/model/index.ts';
+import { countOf } from '../../../../harness/model/support/words.ts';
 import { IdMapping } from '../control-run/id-mapping.ts';
 import { idCreatedBy } from '../created-objects.ts';
 import { get } from '../invocations.ts';
-import { type LearnedRules, pathOf } from '../learned.ts';
-import { learnedRulesIn } from '../read-lessons.ts';
+import { resourcesMax } from '../learn/lessons.ts';
+import { type LearnedLesson, type LearnedRules, pathOf } from '../learned.ts';
+import { learnedLessonsIn, learnedRulesIn } from '../read-lessons.ts';
 import { type Rule, refersTo } from './references.ts';
 
 /** The name of an object is its path in the recorded run. A `learn` operation with a lesson as its value recalls that lesson. */
 export const scenarioObjects: ScenarioObjects = { record, read, resolver };
 
-function record(history: History, checkers: Verdict['checkers']): RecordedObjects {
+/** The time that the test of one resource needs, in milliseconds: a run of 20 s has 30. */
+const resourceMs = 20_000 / resourcesMax;
+
+/** Recalls as many random resources of a learning run as fit into the time, with those that they refer to, and what was skipped. */
+export function recallingSome(learned: LearningRun, timeMs: number, random: Random): readonly Invocation[] {
+	const all = rulesOf(learned);
+	const count = Math.min(Math.ceil(timeMs / resourceMs), resourcesMax);
+	const chosen = withReferred(random.shuffle(all).slice(0, count), all);
+	const notes = learnedLessonsIn(learned.history.events()).filter((one) => !('resource' in one || 'effect' in one));
+	const reason = `this seed tests ${chosen.length} of ${all.length} resources, and other seeds test the others`;
+	const omitted =
+		chosen.length === all.length ? [] : [{ skipped: countOf(all.length - chosen.length, 'resource'), reason }];
+	const isComplete = [...learned.history.operations()].every(({ f, type }) => f !== learn || type === 'ok');
+	const rest = isComplete ? [] : [{ skipped: 'the rest', reason: 'a step of learning failed or timed out' }];
+	return [...[...notes, ...omitted, ...rest].map(recallOf), ...recalling(chosen)];
+}
+
+/** The rules of a run, with what has survived the crashes of the idle service. */
+function rulesOf({ history, checkers }: LearningRun): readonly LearnedRules[] {
 	const survived = (checkers['api-objects']?.statistics?.['survived'] ?? {}) as Record<string, ApiResource['survived']>;
-	const all = learnedRulesIn(history.events()).map(({ resource, effects }) => ({
+	return learnedRulesIn(history.events()).map(({ resource, effects }) => ({
 		resource: { ...resource, survived: survived[resource.route] ?? {} },
 		effects,
 	}));
+}
+
+function record(history: History, checkers: Verdict['checkers']): RecordedObjects {
+	const all = rulesOf({ history, checkers });
 	return {
-		learningCount: [...history.operations()].filter(({ f }) => f === learn).length,
+		// The input of a recall has the ids of another run, and its output those of this one.
+		learning: [...history.operations()]
+			.filter(({ f }) => f === learn)
+			.map(({ f, type, input, output }) => ({ f, value: input !== null && type === 'ok' ? output : input })),
 		recalled: recalling(all),
 		createdBy({ f, key = null, type, input, output }) {
 			for (const { resource } of all) {
@@ -48,9 +77,8 @@ function read(preparation: readonly Invocation[]): KnownObjects {
 		usedBy: (operation) =>
 			all.flatMap((rules) => idsIn(operation, rules).map((id) => pathOf(rules.resource.item, { id }))),
 		preparationFor(operations) {
-			const needed = new Set(all.filter((rules) => operations.some((one) => concerns(one, rules))));
-			for (const rules of needed) for (const other of all) if (isReferredTo(other, [rules])) needed.add(other);
-			return recalling(all.filter((rules) => needed.has(rules)));
+			const needed = all.filter((rules) => operations.some((one) => concerns(one, rules)));
+			return recalling(withReferred(needed, all));
 		},
 	};
 }
@@ -79,7 +107,18 @@ function recalling(all: readonly LearnedRules[]): readonly Invocation[] {
 		resource: isReferredTo(rules, all) ? rules.resource : { ...rules.resource, referenced: '' },
 	}));
 	const effects = all.flatMap((rules) => rules.effects.map((effect) => ({ effect })));
-	return [...resources, ...effects].map((lesson) => ({ f: learn, value: asJson(lesson) }));
+	return [...resources, ...effects].map(recallOf);
+}
+
+function recallOf(lesson: LearnedLesson): Invocation {
+	return { f: learn, value: asJson(lesson) };
+}
+
+/** Some rules and those that they refer to, in the order in which they were learned. */
+function withReferred(some: readonly LearnedRules[], all: readonly LearnedRules[]): readonly LearnedRules[] {
+	const needed = new Set(some);
+	for (const rules of needed) for (const other of all) if (isReferredTo(other, [rules])) needed.add(other);
+	return all.filter((rules) => needed.has(rules));
 }
 
 function rulesRecalledBy(preparation: readonly Invocation[]): readonly LearnedRules[] {
