@@ -1,14 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { execa } from 'execa';
 import { quoted } from '../../harness/model/index.ts';
-import { loadLibC } from '../../harness/runtimes/shared/linux-abi/libc.ts';
-import { measureProcessTree } from '../../known-bugs/measure/tree-cpu-time.ts';
-import { bundleCommandLine } from './command-line.ts';
 import { type Measurement, median } from './measurement.ts';
+import { buildToMeasure, progressOf, watchCampaign } from './watch-campaign.ts';
 
 const folder = resolve('tools/bench/items');
-const scratch = resolve('node_modules/.cache/faultline/items');
 const commands: Readonly<Record<string, readonly string[]>> = {
 	python: [
 		`${folder}/python/.venv/bin/flask`,
@@ -27,7 +23,6 @@ const bugs = ['lost-update', 'oversold', 'early', 'cache', 'retry', 'undead'];
 /** The name of the service without a bug. */
 const correct = 'none';
 const firstSeeds = [1, 101, 201];
-const pollMs = 100;
 
 const languages = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',') ?? Object.keys(commands);
 const chosen = process.env['FAULTLINE_BENCH_MUTANTS']?.split(',') ?? [...bugs, correct];
@@ -46,9 +41,7 @@ interface Campaign {
  * announced, and the false positives on the correct service.
  */
 export async function* bench(): AsyncGenerator<Measurement> {
-	const problem = loadLibC();
-	if (problem !== undefined) throw new Error(problem);
-	const build = await commandLine();
+	const build = await buildToMeasure();
 	const hunts: Measurement[] = [];
 	for (const language of languages) {
 		await execa('sh', [`${folder}/build.sh`, language]);
@@ -60,11 +53,6 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		}
 	}
 	if (hunts.length > 0) yield* summary(hunts);
-}
-
-async function commandLine(): Promise<string> {
-	await bundleCommandLine(scratch);
-	return resolve(process.env['FAULTLINE_BENCH_BUILD'] ?? join(scratch, 'faultline.js'));
 }
 
 /** Each first seed gets two bugs of each language, and each bug gets every first seed. */
@@ -98,10 +86,6 @@ async function accusations(campaign: Campaign): Promise<Measurement> {
 	return { bench: `items/${language}`, value, unit: 'accused', firstSeed, cpuSeconds, progress, notValid };
 }
 
-function progressOf(lines: readonly string[]): string | null {
-	return lines.findLast((line) => /\d+ (valid|runs?)\b/.test(line)) ?? null;
-}
-
 function* summary(hunts: readonly Measurement[]): Generator<Measurement> {
 	const seconds = hunts.map(({ value }) => value);
 	const found = seconds.filter(Number.isFinite).length;
@@ -109,41 +93,8 @@ function* summary(hunts: readonly Measurement[]): Generator<Measurement> {
 	yield { bench: 'items/within-limit', value: found / hunts.length, unit: 'share', found, of: hunts.length };
 }
 
-/**
- * Runs the campaign in an empty folder until it prints a line that `isLast` accepts, or has used up its CPU time. Returns all that
- * it printed, and the CPU time of its process tree at that moment.
- *
- * @throws if the campaign ends by itself
- */
-async function watch(
-	{ build, language, bug, firstSeed }: Campaign,
-	isLast: (line: string) => boolean,
-): Promise<{ lines: string[]; cpuSeconds: number }> {
+function watch({ build, language, bug, firstSeed }: Campaign, isLast: (line: string) => boolean) {
 	const command = [`BUG=${bug}`, ...commands[language]!.map(quoted)].join(' ');
-	const service = [command, '--port', '8080', '--openapi', resolve('examples/items/openapi.json')];
-	const extent = ['--jobs', '1', '--seeds', `${firstSeed}..`, '--budget', '24h'];
-	const cwd = mkdtempSync(join(scratch, 'campaign-'));
-	const cpuMs = measureProcessTree();
-	const child = execa(process.execPath, [build, 'campaign', ...service, ...extent], { cwd, all: true, reject: false });
-	const lines: string[] = [];
-	let cpuSeconds: number | undefined;
-	const end = (): void => {
-		if (cpuSeconds !== undefined) return;
-		cpuSeconds = Math.round(cpuMs(false) / 100) / 10;
-		child.kill('SIGINT');
-		setTimeout(() => child.kill('SIGKILL'), 10_000).unref();
-	};
-	const poll = setInterval(() => cpuMs(false) > limitOf(language) * 1000 && end(), pollMs);
-	try {
-		for await (const line of child.iterable({ from: 'all' })) {
-			lines.push(line);
-			if (isLast(line)) end();
-		}
-	} finally {
-		clearInterval(poll);
-		cpuMs();
-		rmSync(cwd, { recursive: true, force: true });
-	}
-	if (cpuSeconds === undefined) throw new Error(`The campaign of \`${command}\` ended early:\n${lines.join('\n')}`);
-	return { lines, cpuSeconds };
+	const system = [command, '--port', '8080', '--openapi', resolve('examples/items/openapi.json')];
+	return watchCampaign({ build, system, firstSeed, cpuSecondsMax: limitOf(language) }, isLast);
 }

@@ -96,6 +96,12 @@ test.each([store, service])('a $name gets errors, stops and power failures in it
 	}
 });
 
+test('a service is learned by its first run, and once for all others', () => {
+	const [first, ...others] = runsOf(service);
+	expect(first!.learning).toBe('complete');
+	expect(valuesOf(others, ({ learning, initialSync }) => [learning, initialSync].join())).toEqual(new Set(['separate,']));
+});
+
 test('a store keeps its one client', () => {
 	expect(valuesOf(runsOf(store), ({ concurrency }) => concurrency)).toEqual(new Set([1]));
 });

@@ -124,8 +124,13 @@ export class RunVariation {
 	}
 
 	#withSetup(test: PartialTestOptions): PartialTestOptions {
-		const { system } = this.#partsOf(test);
+		const { system, workload } = this.#partsOf(test);
 		const setting = test.setting ?? this.#deal('setting', [undefined, ...settingsOf(programOf(system))]);
+		if (workload.preparation?.separate !== undefined) {
+			// The first run does not wait for the learning run and its restarts. The others share one, so their disks must agree.
+			const isShared = this.#position > 0 && traitsOf(this.#resolve(test).runtime).deterministic;
+			return { ...test, setting, learning: test.learning ?? (isShared ? 'separate' : 'complete') };
+		}
 		// A file that the first start forgets to sync would hide every other bug.
 		const syncs = this.#effectsOf(test).includes('power-failure') && this.#deal('initial sync', [false, true]);
 		return { ...test, setting, initialSync: test.initialSync ?? (syncs ? 'on' : undefined) };
