@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { viewOf } from '../harness/controller/fixtures/cluster-view.ts';
-import type { Nemesis, PlaceCall, ReachedCall } from '../harness/model/index.ts';
+import type { Nemesis, Novelty, PlaceCall, ReachedCall } from '../harness/model/index.ts';
 import { placeError, placeKill } from './place.ts';
 
 function callOf(call: PlaceCall, errors: ReachedCall['errors'] = [], node = 'n1'): ReachedCall {
@@ -8,9 +8,9 @@ function callOf(call: PlaceCall, errors: ReachedCall['errors'] = [], node = 'n1'
 }
 
 /** The faults of a nemesis that waits again after each of them, over 60 seeds. */
-function faultsOf(nemesis: Nemesis, calls: readonly ReachedCall[]) {
+function faultsOf(nemesis: Nemesis, calls: readonly ReachedCall[], novelty: Novelty = 'combination') {
 	return Array.from({ length: 60 }).flatMap((_, seed) => {
-		const choose = nemesis.waitForCall!(viewOf(1, seed));
+		const choose = nemesis.waitForCall!(viewOf(1, seed), () => novelty);
 		return calls.flatMap((call) => choose(call) ?? []);
 	});
 }
@@ -20,6 +20,13 @@ const busy = Array.from({ length: 300 }, () => callOf('sync', ['EIO']));
 test('one rename among 300 syncs gets a tenth of the strikes or more', () => {
 	const faults = faultsOf(placeKill, [...busy, callOf('rename')]);
 	expect(faults.filter(({ at }) => at.call === 'rename').length / faults.length).toBeGreaterThan(0.1);
+});
+
+test('an untried place is mostly struck at its first call, and a strike that has been tried comes last', () => {
+	const strikes = (novelty: Novelty, calls: readonly ReachedCall[]) => faultsOf(placeKill, calls, novelty).length;
+	expect(strikes('place', [callOf('rename')])).toBeGreaterThan(35);
+	expect(strikes('nothing', busy)).toBeLessThan(0.7 * strikes('combination', busy));
+	expect(strikes('nothing', busy)).toBeGreaterThan(0);
 });
 
 test('reads and external nodes are never hit', () => {

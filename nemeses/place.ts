@@ -16,8 +16,8 @@ import {
 const ignoredCalls: readonly PlaceCall[] = ['open', 'read', 'request'];
 /** The probability of a strike at a place that has never been struck. It is below 1, so that seeds differ. */
 const untriedChance = 3 / 4;
-/** A place counts as busy after this many calls. Further calls do not make a strike at one of them less likely. */
-const busyCalls = 16;
+/** Each wait remembers at most this many earlier calls at a place. Otherwise a long run would have ever fewer strikes. */
+const rememberedCalls = 3;
 
 /** Kills a node at a rarely reached place. */
 export const placeKill: Nemesis = atRarePlaces(
@@ -67,15 +67,16 @@ function atRarePlaces(
 		description: `${traits.description}; only for simulated Linux programs`,
 		choose: () => undefined,
 		waitForCall(view, noveltyOf) {
+			for (const [place, calls] of view.notes) view.notes.set(place, Math.min(Number(calls), rememberedCalls));
 			// A nemesis that is less eager gets further into a sequence of rare calls.
-			const eagerness = 1 / (2 << view.random.integer(0, 4));
+			const eagerness = 1 / (2 << view.random.integer(0, 3));
 			return (call) => {
 				if (ignoredCalls.includes(call.at.call) || !view.nodes.includes(call.node)) return undefined;
 				const fault = faultAt(call, view);
 				if (fault === undefined) return undefined;
-				const rarity = 1 / Math.min(count(view, describePlace(call.at)), busyCalls);
+				const rarity = 1 / count(view, describePlace(call.at));
 				const chance = eagerness * rarity * weightOf(call);
-				const chances = { place: untriedChance, combination: chance, nothing: chance / 4 };
+				const chances = { place: untriedChance, combination: chance, nothing: chance / 2 };
 				return view.random.chance(chances[noveltyOf(fault)]) ? fault : undefined;
 			};
 		},

@@ -16,10 +16,12 @@ export interface Judged {
 	readonly verdict?: Verdict;
 }
 
+const pace = process.env['FAULTLINE_BENCH_PACE'] === 'progress' ? 'progress' : 'clock';
+
 /** Runs a test in the simulation. Never rejects. */
 export async function judgedRun(definition: TestDefinition): Promise<Judged> {
 	try {
-		const { verdict } = await run({ ...definition, runtime: 'sim' });
+		const { verdict } = await run({ ...definition, pace, runtime: 'sim' });
 		const toReview = reviewItemsOf(verdict).map(({ behavior }) => behavior);
 		const result = verdict.valid === 'unknown' && toReview.length > 0 ? 'to review' : resultOf(verdict.valid);
 		return { result, toReview, reason: reasonOf(verdict), verdict };

@@ -99,7 +99,7 @@ export async function driveTest(
 		nodeCount: cluster.nodes.length,
 		timeMs: options.timeMs,
 		operationTimeoutMs,
-		hasLongFaults: pace !== undefined,
+		isPaced: pace !== undefined,
 		random: cluster.random('failover'),
 	});
 	const contacts = [...contactsOf(program, nodes)];
@@ -110,7 +110,7 @@ export async function driveTest(
 			? new RefusalWatch(
 					workload,
 					(refusing) => cluster.clock.setTimer(0, () => strikes.restart(refusing)),
-					pace && { clock: cluster.clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.span / 4 },
+					pace && { clock: cluster.clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.patience },
 				)
 			: undefined;
 	const record = (event: FaultEvent | RefusedFault): void => {
@@ -137,7 +137,10 @@ export async function driveTest(
 		recovery,
 		failover,
 		strikes,
-		struck,
+		{
+			noveltyOf: (fault) => struck.noveltyOf(fault),
+			permits: (call) => pace?.permitsStrike(call, cluster.clock.now()) ?? true,
+		},
 		new RunningActions(operator, cluster.clock, record),
 		record,
 	);

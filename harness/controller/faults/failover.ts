@@ -2,6 +2,8 @@ import { type Fault, type HistoryEvent, majorityOf, type Nemesis, type Random } 
 
 /** The share of pauses and partitions that outlast a failover. The others end at their drawn time, often in the middle of an election. */
 const outlastingShare = 1 / 2;
+/** The same with `--pace progress`, which has several times as many faults. */
+const pacedOutlastingShare = 1 / 8;
 /** Functions with a smaller share of the successes may be absent for a long time by chance. */
 const commonShare = 1 / 10;
 /**
@@ -18,8 +20,8 @@ export interface FailoverOptions {
 	/** The duration of the fault phase. */
 	readonly timeMs: number;
 	readonly operationTimeoutMs: number;
-	/** Whether a fault may last for most of the run. Other faults then wait only for the failover, and not for its end. */
-	readonly hasLongFaults?: boolean;
+	/** Set with `--pace progress`. A fault may then last for most of the run, so others wait only for the failover, and not for its end. */
+	readonly isPaced?: boolean;
 	readonly random: Random;
 }
 
@@ -55,7 +57,7 @@ export class Failover {
 	/** Whether a nemesis may inject a fault now. A statement of a schedule has its own time, and never waits. */
 	permits({ name, kinds }: Nemesis, time: number): boolean {
 		if (this.#current === undefined || !kinds.some(stopsNodes)) return true;
-		if (this.#options.hasLongFaults && time >= (this.#current.endsAt ?? Number.POSITIVE_INFINITY)) return true;
+		if (this.#options.isPaced && time >= (this.#current.endsAt ?? Number.POSITIVE_INFINITY)) return true;
 		return !this.#options.nemeses.some((nemesis) => nemesis.name === name);
 	}
 
@@ -64,7 +66,7 @@ export class Failover {
 		const { nemeses, nodeCount, random } = this.#options;
 		if (this.#isHopeless || !nemeses.some(({ name }) => name === nemesis)) return;
 		if (!leavesMajority(fault, nodeCount) || others.some(({ kind }) => stopsNodes(kind))) return;
-		if (!random.chance(outlastingShare)) return;
+		if (!random.chance(this.#options.isPaced ? pacedOutlastingShare : outlastingShare)) return;
 		this.#current = { nemesis, beganAt: time, askedSince: new Set(), served: new Set(), endsAt: undefined };
 	}
 

@@ -1,4 +1,5 @@
 import {
+	type AimedFault,
 	type ClusterView,
 	type FaultEvent,
 	findByName,
@@ -7,9 +8,10 @@ import {
 	leaderOf,
 	type Nemesis,
 	type NodeId,
+	type Novelty,
 	type Random,
+	type ReachedCall,
 	type RefusedFault,
-	type Struck,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Failover } from './failover.ts';
@@ -20,6 +22,13 @@ import type { Strikes } from './strikes.ts';
 
 /** The outcome of an operation that injects or heals faults. A fault that is `still-needed` is not healed yet. */
 export type NemesisOutcome = 'done' | 'nothing-to-do' | 'still-needed' | Error;
+
+/** What a run tells the nemeses that wait for a call. */
+interface Aim {
+	readonly noveltyOf: (fault: AimedFault) => Novelty;
+	/** Whether they may strike at this call. */
+	readonly permits: (call: ReachedCall) => boolean;
+}
 
 interface ActiveFault {
 	readonly id: number;
@@ -44,7 +53,7 @@ export class NemesisProcess {
 	readonly #recovery: Recovery;
 	readonly #failover: Failover;
 	readonly #strikes: Strikes;
-	readonly #struck: Struck;
+	readonly #aim: Aim;
 	readonly #actions: RunningActions;
 	#traitors: readonly NodeId[] | undefined;
 	readonly #record: (event: FaultEvent | RefusedFault) => void;
@@ -69,7 +78,7 @@ export class NemesisProcess {
 		recovery: Recovery,
 		failover: Failover,
 		strikes: Strikes,
-		struck: Struck,
+		aim: Aim,
 		actions: RunningActions,
 		record: (event: FaultEvent | RefusedFault) => void,
 	) {
@@ -82,7 +91,7 @@ export class NemesisProcess {
 		this.#recovery = recovery;
 		this.#failover = failover;
 		this.#strikes = strikes;
-		this.#struck = struck;
+		this.#aim = aim;
 		this.#actions = actions;
 		this.#record = record;
 	}
@@ -114,8 +123,9 @@ export class NemesisProcess {
 		const mayStrike = isFree && this.#failover.permits(nemesis, now) && this.#recovery.permits(nemesis, now);
 		const view = this.#viewFor(nemesis);
 		if (mayStrike && nemesis.waitForCall !== undefined) {
-			const choose = nemesis.waitForCall(view, (fault) => this.#struck.noveltyOf(fault));
-			this.#strikes.waitForCall(name, choose, () => this.#recovery.struck(name));
+			const choose = nemesis.waitForCall(view, this.#aim.noveltyOf);
+			const chooseIfPermitted = (call: ReachedCall) => (this.#aim.permits(call) ? choose(call) : undefined);
+			this.#strikes.waitForCall(name, chooseIfPermitted, () => this.#recovery.struck(name));
 			done('done');
 			return;
 		}

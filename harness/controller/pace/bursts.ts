@@ -29,7 +29,7 @@ export class Bursts {
 	 * @param awaitedFrom from when a fault waits for an acknowledgement
 	 */
 	restUntil(awaitedFrom: number): number {
-		const probeAt = this.#invokedAt + 2 * this.#scale.meanGap;
+		const probeAt = this.#invokedAt + this.#scale.meanGap;
 		if (this.#isDown) return probeAt;
 		if (this.#left > 0) return 0;
 		// A rest after a failure would look like a stall of the system.
@@ -48,7 +48,7 @@ export class Bursts {
 	}
 
 	surroundFault(): void {
-		this.#left = Math.max(this.#left, this.#draw(1.5 * this.#scale.burst));
+		this.#left = Math.max(this.#left, this.#draw(this.#scale.burst));
 	}
 
 	get #isDown(): boolean {

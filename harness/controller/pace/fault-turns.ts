@@ -15,10 +15,12 @@ import type { Scale } from './scale.ts';
 
 /** The share of faults that do not wait for progress: many bugs need a second fault before the system has recovered. */
 const hastyShare = 1 / 4;
+/** The same after a crash at a place. Many places are reached only during a recovery. */
+const hastyShareAtPlaces = 3 / 4;
 /** A restart costs about as much CPU time as this many other faults, so the next fault comes that much later. */
-const restartBeats = 3;
+const restartBeats = 4;
 /** A nemesis that has found no call to strike in this many beats gives up its turn. */
-const armedBeats = 4;
+const armedBeats = 8;
 /** The delay before the next attempt to heal a fault that must last longer, in nanoseconds. */
 const healRetryNanos = 20e6;
 
@@ -73,7 +75,7 @@ export class FaultTurns implements Generator {
 		this.#progress = progress;
 		this.#random = random;
 		this.#pausedUntil = period.from + 2 * scale.beat * random.next();
-		this.#patience = scale.span / 4;
+		this.#patience = scale.patience;
 	}
 
 	/** From when the next fault waits for nothing but an acknowledgement. */
@@ -85,9 +87,9 @@ export class FaultTurns implements Generator {
 	/** Call it at each success. Returns whether the next fault has waited for it, and now comes within the next operations. */
 	becomesDue(now: number): boolean {
 		if (!this.#progress.isMade || now < this.awaitsProgressFrom(now)) return false;
-		const { burst, burstGap, beat, span } = this.#scale;
+		const { burst, burstGap, beat, patience } = this.#scale;
 		this.#dueAt = now + Math.min((burst * burstGap) / 3, beat) * this.#random.next();
-		this.#patience = span / 4;
+		this.#patience = patience;
 		return true;
 	}
 
@@ -98,7 +100,7 @@ export class FaultTurns implements Generator {
 		else if (nemesis === this.#interrupted) {
 			// A nemesis that waits for a call finds its own moment.
 			const delay = this.#nextTurn(time)?.nemesis.waitForCall ? 0 : this.#progress.lastRecovery;
-			this.#dueAt = time + Math.min(delay, this.#scale.span / 4) * this.#random.next();
+			this.#dueAt = time + Math.min(delay, this.#scale.patience) * this.#random.next();
 		} else if (isAimed(fault)) this.#dueAt = never;
 	}
 
@@ -154,11 +156,12 @@ export class FaultTurns implements Generator {
 		return Math.min(this.#dueAt, overdueAt, firstTurnBy);
 	}
 
-	/** A long fault ends early if it keeps the system down: its timeouts have expired, and nothing more would happen. */
+	/** A long fault ends early if it keeps the system down: nothing more would happen. */
 	#timeOf({ state, at, since }: Turn): number {
 		if (state === 'aiming' || state === 'armed') return at;
 		if (state !== 'active') return never;
-		return Math.min(at, Math.max(since, this.#progress.unansweredSince ?? never) + this.#scale.span / 2);
+		const { from, until } = this.#period;
+		return Math.min(at, Math.max(since, this.#progress.unansweredSince ?? never) + (until - from) / 4);
 	}
 
 	#begin(turn: Turn, time: number): void {
@@ -197,7 +200,7 @@ export class FaultTurns implements Generator {
 		turn.since = time;
 		turn.at = fault.kind === 'syscall-error' ? time : time + this.#drawDuration();
 		this.#pause(time, restarts ? restartBeats * beat : beat);
-		if (!this.#random.chance(hastyShare)) return;
+		if (!this.#random.chance(restarts && isAimed(fault) ? hastyShareAtPlaces : hastyShare)) return;
 		if (restarts) this.#interrupted = turn.nemesis.name;
 		else this.#dueAt = time + (beat / 4) * this.#random.next();
 	}

@@ -10,6 +10,7 @@ import {
 	homeOf,
 	type Nemesis,
 	type NodeId,
+	type ReachedCall,
 	type TestOptions,
 	type Workload,
 } from '../../model/index.ts';
@@ -24,6 +25,7 @@ import { type Scale, scaleOf } from './scale.ts';
 export class Pace {
 	readonly scale: Scale;
 	readonly #options: TestOptions;
+	readonly #hasClients: boolean;
 	readonly #progress: Progress;
 	readonly #bursts: Bursts;
 	readonly #evidence: Evidence;
@@ -34,6 +36,7 @@ export class Pace {
 	constructor(options: TestOptions, workload: Workload, contacts: readonly NodeId[]) {
 		this.scale = scaleOf(options);
 		this.#options = options;
+		this.#hasClients = !workload.hasNoClients;
 		this.#progress = new Progress((process) => homeOf(process, options.concurrency, contacts));
 		this.#bursts = new Bursts(this.scale, this.#progress, createRandom(options.seed, 'bursts'));
 		this.#evidence = new Evidence(options, this.scale, workload);
@@ -50,6 +53,14 @@ export class Pace {
 		this.#progress.hearFault(event);
 		this.#turns?.hearFault(event);
 		this.#bursts.surroundFault();
+	}
+
+	/** A node that serves is struck only after the system has recovered from the last fault, or has had its time for that. */
+	permitsStrike({ at }: ReachedCall, now: number): boolean {
+		const { isMade, changedAt } = this.#progress;
+		return (
+			at.phase !== 'serving' || isMade || now >= changedAt + (this.#hasClients ? this.scale.patience : this.scale.beat)
+		);
 	}
 
 	/** Call it when the faults have been healed. */

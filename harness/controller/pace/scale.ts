@@ -4,6 +4,8 @@ import type { TestOptions } from '../../model/index.ts';
 export interface Scale {
 	/** A time that outlasts the system's own timeouts. Each span of a run has about the same number of faults and operations. */
 	readonly span: number;
+	/** How long a fault waits for progress. */
+	readonly patience: number;
 	/** The usual time between two faults. */
 	readonly beat: number;
 	/** The number of operations in a usual burst: one for each client. */
@@ -15,7 +17,8 @@ export interface Scale {
 }
 
 const spanMinMs = 1000;
-const beatsPerSpan = 25;
+const beatsPerSpan = 50;
+const burstsPerSpan = 20;
 /** A few clients need as many operations to build a state as many do. */
 const burstMin = 10;
 
@@ -23,5 +26,5 @@ export function scaleOf({ timeMs, recoveryMs, rate, concurrency }: TestOptions):
 	const span = Math.min(timeMs, Math.max(recoveryMs, spanMinMs)) * 1e6;
 	const beat = span / beatsPerSpan;
 	const burst = Math.max(concurrency, burstMin);
-	return { span, beat, burst, burstGap: 1e9 / rate, meanGap: beat / burst };
+	return { span, patience: span / 4, beat, burst, burstGap: 1e9 / rate, meanGap: span / burstsPerSpan / burst };
 }
