@@ -15,6 +15,7 @@ import { OpenedMachine } from './machine/opened-machine.ts';
 import { whyWrongPlatform } from './machine/platform.ts';
 import { whyNoMachines } from './machine/try-machine.ts';
 import { UnsimulatedCalls } from './program/unsimulated-calls.ts';
+import { StallWork } from './stalls/stall-work.ts';
 import { SyscallLogger } from './syscall-log/syscall-logger.ts';
 import { untrappedSyscalls } from './syscalls/dispatch.ts';
 import { guarded, startHangWatchdog } from './tracer/hang-watchdog.ts';
@@ -70,7 +71,7 @@ export function linuxPrograms(
 	const filter = buildSeccompFilter(untrappedSyscalls, fastPathCode);
 	const machines = new Map<string, LinuxMachine>();
 	const unsimulated = new UnsimulatedCalls();
-	const stalls = hasStalls ? { usesBreakpoints: false } : undefined;
+	const stalls = hasStalls ? new StallWork() : undefined;
 	let isDisposed = false;
 	const machineOf = (node: string): LinuxMachine => {
 		const machine = machines.get(node);

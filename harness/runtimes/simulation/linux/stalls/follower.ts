@@ -7,6 +7,7 @@ import type { Thread } from '../process/process.ts';
 import type { Breakpoint, DebugRegisters } from './debug-registers.ts';
 import { isInStub } from './program-code.ts';
 import type { Frame, StallPoints } from './stall-points.ts';
+import type { StallWork } from './stall-work.ts';
 
 const hopsInARow = { min: 16, max: 512 } as const;
 /** The most hits of a breakpoint in one hop. */
@@ -33,12 +34,14 @@ export class Follower {
 	readonly #registers: DebugRegisters;
 	readonly #points: StallPoints;
 	readonly #random: Random;
+	readonly #work: StallWork;
 	#credit: number;
 	#slices = 0;
 	#hopsLeft = 0;
 	#firstStepsLeft = 0;
 
-	constructor(thread: Thread, debugRegisters: DebugRegisters, points: StallPoints, random: Random) {
+	constructor(thread: Thread, debugRegisters: DebugRegisters, points: StallPoints, random: Random, work: StallWork) {
+		this.#work = work;
 		this.#thread = thread;
 		this.#registers = debugRegisters;
 		this.#points = points;
@@ -81,6 +84,7 @@ export class Follower {
 
 	/** Call it at each hit of a breakpoint. */
 	charge(): void {
+		this.#work.charge(1);
 		if (this.isActive) this.#credit--;
 	}
 
@@ -106,6 +110,7 @@ export class Follower {
 		this.#registers.store();
 		this.#hopsLeft--;
 		this.#credit -= 2;
+		this.#work.charge(2);
 	}
 
 	/**
@@ -130,6 +135,7 @@ export class Follower {
 			followsAtomic = code.isAtomic;
 			this.#points.addToTrail(address);
 			this.#credit--;
+			this.#work.charge(1);
 			const signal = this.#step(dismissAlarm);
 			if (signal !== SIGTRAP) return signal;
 			tracee.load();

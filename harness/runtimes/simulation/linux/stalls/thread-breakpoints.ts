@@ -6,6 +6,7 @@ import { DebugRegisters, slots } from './debug-registers.ts';
 import { Follower } from './follower.ts';
 import { isInStub } from './program-code.ts';
 import type { StallPoints } from './stall-points.ts';
+import type { StallWork } from './stall-work.ts';
 
 /** The most hits of a known point until the thread stalls there. */
 const hitsMax = 8;
@@ -25,10 +26,10 @@ export class ThreadBreakpoints {
 	readonly #thread: Thread;
 	readonly #random: Random;
 
-	constructor(thread: Thread, points: StallPoints, random: Random) {
+	constructor(thread: Thread, points: StallPoints, random: Random, work: StallWork) {
 		this.registers = new DebugRegisters(thread.tracee);
 		this.points = points;
-		this.follower = new Follower(thread, this.registers, points, random);
+		this.follower = new Follower(thread, this.registers, points, random, work);
 		this.#thread = thread;
 		this.#random = random;
 	}

@@ -4,6 +4,7 @@ import type { CallSites } from '../fast-path/call-sites.ts';
 import type { Preemption, Stallable } from '../process/preemption.ts';
 import type { Process, Thread } from '../process/process.ts';
 import { StallPoints } from './stall-points.ts';
+import type { StallWork } from './stall-work.ts';
 import { ThreadBreakpoints } from './thread-breakpoints.ts';
 
 const stallNanos = { min: 250_000, max: 32_000_000 } as const;
@@ -23,6 +24,7 @@ export class ThreadStalls {
 	readonly #random: Random;
 	readonly #preemption: Preemption;
 	readonly #sites: CallSites;
+	readonly #work: StallWork;
 	readonly #points = new WeakMap<Process, StallPoints>();
 	readonly #breakpoints = new Map<Thread, ThreadBreakpoints>();
 	/** The threads that have not run since their stall began. */
@@ -33,7 +35,8 @@ export class ThreadStalls {
 	readonly #budget: Stallable = { restedAt: 0 };
 	#hasEnded = false;
 
-	constructor(random: Random, preemption: Preemption, sites: CallSites) {
+	constructor(random: Random, preemption: Preemption, sites: CallSites, work: StallWork) {
+		this.#work = work;
 		this.#random = random;
 		this.#preemption = preemption;
 		this.#sites = sites;
@@ -54,7 +57,7 @@ export class ThreadStalls {
 		if (isNew) this.#started.add(thread);
 		const breakpoints = this.#of(thread);
 		const { registers, points, follower } = breakpoints;
-		if (!mayStall || this.#hasEnded || points.spins >= spinsMax) {
+		if (!this.#work.startSlice() || !mayStall || this.#hasEnded || points.spins >= spinsMax) {
 			registers.clear();
 			return;
 		}
@@ -131,7 +134,8 @@ export class ThreadStalls {
 
 	#of(thread: Thread): ThreadBreakpoints {
 		const breakpoints =
-			this.#breakpoints.get(thread) ?? new ThreadBreakpoints(thread, this.#pointsOf(thread.process), this.#random);
+			this.#breakpoints.get(thread) ??
+			new ThreadBreakpoints(thread, this.#pointsOf(thread.process), this.#random, this.#work);
 		this.#breakpoints.set(thread, breakpoints);
 		return breakpoints;
 	}

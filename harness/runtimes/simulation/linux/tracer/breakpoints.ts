@@ -4,6 +4,7 @@ import { SIGSTOP } from '../../../shared/linux-abi/signal.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import { probeDebugRegisters } from '../stalls/debug-registers.ts';
+import type { StallWork } from '../stalls/stall-work.ts';
 import { ThreadStalls } from '../stalls/thread-stalls.ts';
 import { isBeingStopped, takeAlarm } from './watchdog.ts';
 
@@ -12,13 +13,13 @@ import { isBeingStopped, takeAlarm } from './watchdog.ts';
  *
  * @param first the program's first thread, before its first instruction
  */
-export function enableBreakpoints(program: ProgramState, first: Thread): boolean {
+export function enableBreakpoints(program: ProgramState, first: Thread, work: StallWork): boolean {
 	if (!probeDebugRegisters(first.tracee)) {
 		program.unavailable(first, 'thread stalls between syscalls', 'debug registers do not work on this host');
 		return false;
 	}
 	program.preemption.useBreakpoints();
-	program.stalls = new ThreadStalls(program.host.random, program.preemption, program.machine.shared.sites);
+	program.stalls = new ThreadStalls(program.host.random, program.preemption, program.machine.shared.sites, work);
 	return true;
 }
 

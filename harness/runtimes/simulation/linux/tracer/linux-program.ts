@@ -22,6 +22,7 @@ import { chargeCpuTime, startSlice } from '../program/cpu-time.ts';
 import { ProgramState } from '../program/program-state.ts';
 import { settleTerminals } from '../program/terminals.ts';
 import type { UnsimulatedCalls } from '../program/unsimulated-calls.ts';
+import type { StallWork } from '../stalls/stall-work.ts';
 import type { SyscallLogger } from '../syscall-log/syscall-logger.ts';
 import { enableBreakpoints } from './breakpoints.ts';
 import { describeThreads } from './describe-threads.ts';
@@ -37,7 +38,7 @@ export interface LinuxProgramOptions {
 	readonly unsimulated: UnsimulatedCalls;
 	readonly trace?: SyscallLogger | undefined;
 	/** Present if threads should stall between syscalls. The program notes there whether the host allows that. */
-	readonly stalls?: { usesBreakpoints: boolean } | undefined;
+	readonly stalls?: StallWork | undefined;
 	/** Called once when the program has ended. */
 	readonly ended?: (() => void) | undefined;
 }
@@ -112,7 +113,8 @@ export class LinuxProgram implements Execution {
 		scheduler.makeReady(thread);
 		this.#run(() => {
 			this.#state.prepare(thread);
-			if (this.#stalls !== undefined) this.#stalls.usesBreakpoints = enableBreakpoints(this.#state, thread);
+			if (this.#stalls !== undefined)
+				this.#stalls.usesBreakpoints = enableBreakpoints(this.#state, thread, this.#stalls);
 		});
 	}
 
