@@ -1,9 +1,9 @@
 import type { Writable } from 'node:stream';
+import { checkCrashes } from '../harness/campaign/places/command/check-crashes.ts';
 import { UsageError } from '../harness/model/index.ts';
 import { type CheckOptions, parseCheckOptions } from '../harness/options/exec-check-options.ts';
 import { parseSeed, parseTimeLimitMs } from '../harness/options/exec-options.ts';
 import { CapturedOutput } from '../harness/runtimes/simulation/exec/captured-output.ts';
-import { checkCrashes } from '../harness/runtimes/simulation/exec/check/check-crashes.ts';
 import type { CrashReport } from '../harness/runtimes/simulation/exec/check/report.ts';
 import { type CommandResult, timeLimitMaxMs } from '../harness/runtimes/simulation/exec/command.ts';
 import { inputBlocks, repeatable } from '../harness/runtimes/simulation/exec/input-blocks.ts';

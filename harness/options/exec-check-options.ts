@@ -2,8 +2,8 @@ import { existsSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type FileSystemName, UsageError } from '../model/index.ts';
+import { parseCommandFault } from '../runtimes/simulation/exec/check/command-fault.ts';
 import type { CrashTest } from '../runtimes/simulation/exec/check/crash-test.ts';
-import { parseTrial } from '../runtimes/simulation/exec/check/trial.ts';
 import { expected, parseChoice, parseCount } from './parse.ts';
 
 /** The options of `exec` that test the files of a command. All but `check` need `check`. */
@@ -66,7 +66,7 @@ export function parseCheckOptions(given: Given, nameOf: (name: Name) => string):
 		fileSystem: chosen === 'ext4-or-xfs' ? undefined : chosen,
 		sectorSize: Number(parseChoice(nameOf('sectorSize'), String(sectorSize), ['4096', '512'])),
 		occurrences: parseCount(nameOf('occurrences'), String(occurrences)),
-		only: only === undefined ? undefined : parseTrial(only),
+		only: only === undefined ? undefined : parseCommandFault(only),
 		out: resolve(given.out ?? tmpdir()),
 	};
 }

@@ -14,8 +14,9 @@ export function describePlaceCoverage(coverage: PlaceCoverage): readonly string[
 	const { test, obstacle, failures, undecided } = coverage;
 	if (obstacle !== undefined) return `Places of ${test}: none tried. ${obstacle}`.split('\n');
 	const more = undecided.length - namedMax;
+	const tried = coverage.places.length === 0 && coverage.hasOnlyConnections ? 'no trials' : describeCoverage(coverage);
 	return [
-		`Places of ${test}: ${describeCoverage(coverage)}. ${whatIsLeft(coverage)}`.trim(),
+		`Places of ${test}: ${tried}. ${whatIsLeft(coverage)}`.trim(),
 		...describeRequests(coverage),
 		...failures.flatMap(describeFailure),
 		...undecided
@@ -39,7 +40,9 @@ function describeRequests({ places }: PlaceCoverage): readonly string[] {
 	];
 }
 
-function whatIsLeft({ isComplete, isInShard, mode }: PlaceCoverage): string {
+function whatIsLeft({ isComplete, isInShard, mode, hasOnlyConnections }: PlaceCoverage): string {
+	if (hasOnlyConnections)
+		return 'In a cluster, crashes and errors at places are left to the random runs: `--places all` tries each one.';
 	if (isInShard) return 'Other shards have other trials.';
 	if (isComplete) return 'No trial is left.';
 	return mode === 'all' ? '' : 'More trials are left: `--places all` runs them.';

@@ -8,6 +8,7 @@ import {
 	describeUnsimulated,
 	mergeUnsimulated,
 	type PlaceCount,
+	PlaceTally,
 	placeCoverageOf,
 } from '../../harness/model/index.ts';
 import { formatSeconds } from '../text/format.ts';
@@ -33,6 +34,7 @@ export const list: CampaignReporterChoice = {
 		let failures = 0;
 		const reviewReasons = new Set<string | null>();
 		const completed = new Set<string>();
+		const tally = new PlaceTally();
 		const announced = new Set<string>();
 		// The end of the campaign explains each behavior once.
 		const writeToReview = (run: CampaignRun): void => {
@@ -56,7 +58,7 @@ export const list: CampaignReporterChoice = {
 				else if (named) write(describeLine(run, chalk));
 			},
 			onPlaces(reports) {
-				for (const { test, isComplete } of placeCoverageOf(reports)) {
+				for (const { test, isComplete } of tally.update(reports)) {
 					if (!isComplete || completed.has(test)) continue;
 					completed.add(test);
 					write(chalk.dim(escapeControl(`All trials at the places of ${test} have run. Random faults get the rest.`)));

@@ -7,6 +7,7 @@ import {
 	isConnectionFault,
 	type PlaceCoverage,
 	type PlaceReport,
+	PlaceTally,
 	placeCoverageOf,
 } from '../../model/index.ts';
 import { PlaceSearch } from '../places/place-search.ts';
@@ -33,8 +34,9 @@ export async function tryFreshPlaces(
 	const kills = recorded.restarts === 'off' ? [] : (['kill'] as const);
 	const kinds = [...new Set([...kills, ...finding.options.scenario.faults.flatMap(({ fault }) => kindsOf(fault))])];
 	const test = { options: { ...recorded, seed: String(firstSeed) }, project: null, kinds, mode: 'all' } as const;
+	const tally = new PlaceTally();
 	const onPlaces = (reports: readonly PlaceReport[]): void =>
-		onProgress(`new seeds: ${placeCoverageOf(reports).map(describeCoverage).join()}`);
+		onProgress(`new seeds: ${tally.update(reports).map(describeCoverage).join()}`);
 	const { runs, placeReports = [] } = await runCampaign(
 		[{ plan: () => [], places: [new PlaceSearch(test, null)], jobs }],
 		{ budgetMs, bail: null, thresholds: defaultThresholds },

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PlaceCall, PlaceEffect } from '../../model/index.ts';
 import { type Cause, earliestCause } from './earliest.ts';
-import type { RecordedCall } from './recording.ts';
+import type { RecordedCall } from './trials.ts';
 
 const kinds = ['kill', 'power-failure', 'error'] as const;
 

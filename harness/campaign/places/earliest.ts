@@ -1,12 +1,9 @@
-import { type EffectKind, isConnectionEffect, kindOfEffect, type PlaceEffect } from '../../model/index.ts';
+import { type EffectKind, isConnectionEffect, kindOfEffect } from '../../model/index.ts';
 import { isolate } from '../../model/support/delta-debugging.ts';
-import type { RecordedCall } from './recording.ts';
+import type { RecordedCall, Trial } from './trials.ts';
 
-/** A fault at a recorded call. */
-export interface Cause {
-	readonly call: RecordedCall;
-	readonly effect: PlaceEffect;
-}
+/** A fault at any recorded call, also at one without details. */
+export type Cause = Trial<RecordedCall>;
 
 export interface CauseSearch {
 	/** The calls of the recording. */
@@ -43,7 +40,7 @@ function earlierAlike({ call, effect }: Cause, { calls }: CauseSearch): readonly
 }
 
 /** A failed call changes nothing, like a kill before it. A failed sync is followed by a power failure. */
-function milderThan({ call, effect }: Cause, { calls, kinds }: CauseSearch): readonly Cause[] {
+export function milderThan({ call, effect }: Cause, { calls, kinds }: Omit<CauseSearch, 'fails'>): readonly Cause[] {
 	const lost: readonly Cause[] = kinds.includes('power-failure') ? [{ call, effect: 'lost' }] : [];
 	const kill: Cause = { call, effect: 'kill' };
 	if (effect === 'kill') return [];

@@ -3,8 +3,8 @@ import { registry } from '../../../registry.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { groupOf, type PlaceFault, type PlacePhase } from '../../model/index.ts';
 import { Failures } from './failures.ts';
-import type { RecordedCall } from './recording.ts';
 import type { Invalid, TrialResult } from './trial-result.ts';
+import type { RecordedCall } from './trials.ts';
 
 const options = resolveOptions({ system: 'redis', steps: 60, nodeCount: 1 }, registry, () => '1');
 const phases: readonly PlacePhase[] = ['first-start', 'serving', 'serving'];

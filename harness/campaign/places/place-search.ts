@@ -1,5 +1,18 @@
-import { groupOf, type PlaceReport, type PlannedRun, placesMix, placeTestOf, type Shard } from '../../model/index.ts';
+import {
+	groupOf,
+	type PlaceReport,
+	type PlaceSlice,
+	type PlannedRun,
+	placesMix,
+	placeTestOf,
+	type Shard,
+} from '../../model/index.ts';
 import type { PlaceTest } from './place-tests.ts';
+
+type Second = NonNullable<PlaceSlice['second']>;
+
+/** Second crashes take their turn as a fourth kind of fault, beside kills, power failures and errors. */
+const slicesPerSecondCrash = 4;
 
 /** The slices of one test in one shard. Their reports may arrive in any order, and are evaluated in the order of their indexes. */
 export class PlaceSearch {
@@ -7,18 +20,29 @@ export class PlaceSearch {
 	readonly name: string;
 	/** The number of slices that were handed out. */
 	begun = 0;
-	/** Whether there are no more trials, or a slice could not finish. */
-	isExhausted = false;
 	readonly #shard: Shard;
 	/** By index. */
 	readonly #arrived = new Map<number, PlaceReport | undefined>();
 	#evaluated = 0;
 	readonly #groups = new Set<string>();
+	#hasSeenLast = false;
+	#hasFailed = false;
+	/** The ids of the second crashes that are waiting, running or done. */
+	readonly #knownSeconds = new Set<string>();
+	/** By id. */
+	readonly #waitingSeconds = new Map<string, Second>();
+	/** By the index of their slice. */
+	readonly #runningSeconds = new Map<number, Second>();
 
 	constructor(test: PlaceTest, shard: Shard | null) {
 		this.test = test;
 		this.name = placeTestOf(test);
 		this.#shard = shard ?? { index: 1, of: 1 };
+	}
+
+	/** Whether there are no more trials, or a slice could not finish. A slice that is still running may add second crashes. */
+	get isExhausted(): boolean {
+		return this.#hasFailed || (this.#hasSeenLast && this.#waitingSeconds.size === 0);
 	}
 
 	owns(report: PlaceReport): boolean {
@@ -27,17 +51,16 @@ export class PlaceSearch {
 
 	nextSlice(): PlannedRun {
 		const { options, project, kinds, mode } = this.test;
-		return {
-			options,
-			project,
-			mix: placesMix,
-			slice: {
-				index: this.#indexOf(this.begun++),
-				kinds,
-				mode,
-				...(this.#shard.of > 1 && { isInShard: true as const }),
-			},
+		const index = this.#indexOf(this.begun++);
+		const second = this.#takeSecond(index);
+		const slice = {
+			index,
+			kinds,
+			mode,
+			...(second && { second }),
+			...(this.#shard.of > 1 && { isInShard: true as const }),
 		};
+		return { options, project, mix: placesMix, slice };
 	}
 
 	/**
@@ -47,10 +70,18 @@ export class PlaceSearch {
 	 */
 	ended(index: number, report: PlaceReport | undefined): readonly PlannedRun[] {
 		this.#arrived.set(index, report);
-		this.isExhausted ||= report?.isLast ?? true;
+		this.#hasFailed ||= report === undefined;
+		this.#hasSeenLast ||= report?.isLast === true;
+		this.#settleSecond(index, report?.second);
 		const runs: PlannedRun[] = [];
 		for (; this.#arrived.has(this.#indexOf(this.#evaluated)); this.#evaluated++) {
-			for (const failure of this.#arrived.get(this.#indexOf(this.#evaluated))?.failures ?? []) {
+			const after = this.#indexOf(this.#evaluated);
+			const { failures = [], secondCrashes = [] } = this.#arrived.get(after) ?? {};
+			for (const id of secondCrashes.filter((one) => !this.#knownSeconds.has(one))) {
+				this.#knownSeconds.add(id);
+				this.#waitingSeconds.set(id, { after, id });
+			}
+			for (const failure of failures) {
 				if (this.#groups.has(groupOf(failure))) continue;
 				this.#groups.add(groupOf(failure));
 				const { options, fault, traceHash, toReview } = failure;
@@ -64,6 +95,24 @@ export class PlaceSearch {
 			}
 		}
 		return runs;
+	}
+
+	#takeSecond(index: number): Second | undefined {
+		const [second] = this.#hasSeenLast || this.begun % slicesPerSecondCrash === 0 ? this.#waitingSeconds.values() : [];
+		if (second === undefined) return undefined;
+		this.#waitingSeconds.delete(second.id);
+		this.#runningSeconds.set(index, second);
+		return second;
+	}
+
+	/** The report of a resumed campaign may have another second crash than the one that its slice was given now. */
+	#settleSecond(index: number, done: Second | undefined): void {
+		const given = this.#runningSeconds.get(index);
+		this.#runningSeconds.delete(index);
+		if (given !== undefined) this.#waitingSeconds.set(given.id, given);
+		if (done === undefined) return;
+		this.#knownSeconds.add(done.id);
+		this.#waitingSeconds.delete(done.id);
 	}
 
 	#indexOf(position: number): number {

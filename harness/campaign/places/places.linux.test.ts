@@ -30,10 +30,10 @@ function serviceOf(name: string, fixed = ''): System {
 	return { name, program, createClient, workloads: [set], defaultWorkload: 'set', ...traits };
 }
 
-/** The default campaign, with short random runs. */
+/** A campaign with all trials, and one short random run. */
 async function search(system: System, config: FaultlineConfig = {}) {
 	const short = { time: '300ms', recovery: '500ms', rate: 50, idleNemeses: 'allowed', shrinkBudget: '0s' } as const;
-	const report = await campaign({ systems: [system], out: join(folder, 'runs'), ...short, ...config });
+	const report = await campaign({ systems: [system], out: join(folder, 'runs'), seeds: 1, places: 'all', ...short, ...config });
 	const [coverage] = placeCoverageOf(report.placeReports ?? []);
 	const failures = coverage!.failures.map(({ type, fault }) => `${type}: ${fault && describeFaultAtPlace(fault)}`);
 	return { report, coverage: coverage!, failures };
@@ -59,7 +59,7 @@ describe.skipIf(whyNoPython !== undefined)(
 			const workloads = [{ ...set, checkers: [{ checker: afterCrash.name }] }];
 			const { report, coverage } = await search(
 				{ ...serviceOf('truncate_and_write'), workloads },
-				{ checkers: [afterCrash], seeds: 1, steps: 2 },
+				{ checkers: [afterCrash], steps: 2 },
 			);
 			expect(coverage.failures.flatMap(({ toReview = [] }) => toReview)).toEqual(['open add']);
 			expect(coverage.failures.map(({ type }) => type)).toContain('failed-start');
@@ -80,12 +80,12 @@ describe.skipIf(whyNoPython !== undefined)(
 
 		it('give one finding for a truncation, which is fixed when all places pass', async () => {
 			const findings = join(folder, 'findings');
-			const broken = await search(serviceOf('truncate_and_write'), { seeds: 1, findings, shrinkBudget: '2s' });
+			const broken = await search(serviceOf('truncate_and_write'), { findings, shrinkBudget: '2s' });
 			expect(broken.failures).toEqual([expect.stringMatching(/^failed-start: kill at \S+ create state.json$/)]);
 			const [{ finding } = {}] = findingsIn(findings);
 			expect(finding).toMatchObject({ state: 'new', shape: [expect.stringMatching(/^\S+ create state.json$/)] });
 
-			const fixed = await search(serviceOf('truncate_and_write', '1'), { seeds: 1, findings, places: 'all' });
+			const fixed = await search(serviceOf('truncate_and_write', '1'), { findings });
 			expect([fixed.failures, fixed.report.passed]).toEqual([[], true]);
 			expect(fixed.coverage).toMatchObject({ tried: fixed.coverage.places.length, isComplete: true });
 			expect(findingsIn(findings).map((one) => one.finding.state)).toEqual(['fixed']);
@@ -95,7 +95,7 @@ describe.skipIf(whyNoPython !== undefined)(
 			['torn_record', 'all'],
 			['two_copies', '1'],
 		])('do not accuse the correct form of %s', async (name, fixed) => {
-			const { report, coverage } = await search(serviceOf(name, fixed), { seeds: '1..2' });
+			const { report, coverage } = await search(serviceOf(name, fixed));
 			expect([coverage.failures, coverage.undecided, report.passed]).toEqual([[], [], true]);
 			expect(coverage.places.flatMap(({ tried }) => tried)).toEqual(expect.arrayContaining(['last-page', 'EIO']));
 		});
@@ -114,7 +114,7 @@ describe.skipIf(whyNoPython !== undefined)(
 		});
 
 		it('say so if the program has no file', async () => {
-			const { coverage } = await search(serviceOf('no_file'), { seeds: 1 });
+			const { coverage } = await search(serviceOf('no_file'));
 			expect(coverage.obstacle).toContain('The program wrote no file');
 		});
 	},

@@ -5,20 +5,11 @@ import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { recordTour } from '../../controller/record-tour.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
 import type { Patience } from '../../controller/steps/step.ts';
-import {
-	describePlace,
-	externalNodesOf,
-	type InjectedError,
-	type NodeId,
-	type PlaceEffect,
-	type PlaceFault,
-	type PlaceTrigger,
-	type PowerOutcome,
-	type TestOptions,
-} from '../../model/index.ts';
+import { externalNodesOf, type TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { PlaceVisit } from '../../runtimes/place-observer.ts';
 import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
+import { type RecordedCall, recordCall, recordDetails } from './trials.ts';
 
 /** A run without faults at places, and the places that it reached. */
 export interface Recording {
@@ -32,25 +23,7 @@ export interface Recording {
 	readonly calls: readonly RecordedCall[];
 }
 
-/** One call at a place. */
-export interface RecordedCall {
-	/** Its position among all calls at places. */
-	readonly index: number;
-	readonly node: NodeId;
-	readonly at: PlaceTrigger;
-	/** Absent for most calls at a very frequent place. */
-	readonly details?: CallDetails;
-}
-
-export interface CallDetails {
-	readonly stack: readonly string[];
-	readonly outcomes: readonly PowerOutcome[];
-	readonly errors: readonly InjectedError[];
-	/** See `PlaceVisit`. Absent before the run began, and outside the phase `serving`. */
-	readonly connectionEffects?: PlaceVisit['connectionEffects'];
-}
-
-/** Details cost time and memory. After this number of calls at a place, ever fewer calls get them. */
+/** After this number of calls at a place, ever fewer calls get details. */
 const detailedCallsMax = 256;
 
 /** Runs a test and records its calls. A run that cannot finish has the result `undecided`. */
@@ -71,7 +44,7 @@ async function recordOnce({ options }: RunSpec, environment: RunEnvironment): Pr
 		if (test.system.bootstrap !== undefined && time < 0 && one.place.phase !== 'first-start') return;
 		// A fault during the preparation would distort the rules that it learns.
 		const isPreparing = test.workload.preparation !== undefined && work.generator === undefined;
-		if (!isPreparing || one.place.phase === 'first-start') calls.push(recordCall(one, index));
+		if (!isPreparing || one.place.phase === 'first-start') calls.push(sampleCall(one, index));
 	};
 	let startNanos = 0;
 	const onDeployed = (cluster: Cluster): void => {
@@ -88,27 +61,8 @@ export function patienceFor({ startNanos }: Recording): Patience {
 	return { startWaitMs: Math.max(5_000, (10 * startNanos) / 1e6), failedStarts: 3, busyMsMax: 100 };
 }
 
-export function faultAt({ node, at }: RecordedCall, effect: PlaceEffect): PlaceFault {
-	return { node, at, effect };
-}
-
-/** The number of calls at a place of a node, up to and including the call with this index. See `describePlace` for `name`. */
-export function callsUntil({ calls }: Recording, index: number, node: NodeId, name: string): number {
-	const last = calls.findLast((call) => call.index <= index && call.node === node && describePlace(call.at) === name);
-	return last?.at.occurrence ?? 0;
-}
-
-export function recordCall(visit: PlaceVisit, index: number): RecordedCall {
-	const { node, place, occurrence, errors } = visit;
-	const call = { index, node, at: { ...place, occurrence } };
-	if (!isSampled(occurrence)) return call;
-	const connectionEffects = place.phase === 'serving' && visit.time >= 0 ? visit.connectionEffects : undefined;
-	const details = { stack: visit.stack(), outcomes: visit.outcomes(), errors };
-	return { ...call, details: { ...details, ...(connectionEffects && { connectionEffects }) } };
-}
-
-/** Each doubling of the calls adds at most `detailedCallsMax`. Odd strides also meet calls that alternate between two stacks. */
-function isSampled(occurrence: number): boolean {
-	const stride = 2 ** (32 - Math.clz32(Math.floor(occurrence / detailedCallsMax)) + 1) - 1;
-	return occurrence % stride === 0;
+/** Each doubling of the calls adds at most `detailedCallsMax` with details. Odd strides also meet calls that alternate between two stacks. */
+export function sampleCall(visit: PlaceVisit, index: number): RecordedCall {
+	const stride = 2 ** (32 - Math.clz32(Math.floor(visit.occurrence / detailedCallsMax)) + 1) - 1;
+	return visit.occurrence % stride === 0 ? recordDetails(visit, index) : recordCall(visit, index);
 }

@@ -3,10 +3,11 @@ import { registry } from '../../../registry.ts';
 import { fakeExecutor } from '../../controller/execute/fixtures/fake-executor.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { History, type Validity } from '../../model/index.ts';
+import { History, placeCoverageOf, type Validity } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
-import type { RecordedCall, Recording } from './recording.ts';
-import { runSlice } from './run-slice.ts';
+import type { Recording } from './recording.ts';
+import { runAllSlices } from './testing/all-slices.ts';
+import type { RecordedCall } from './trials.ts';
 
 const options = resolveOptions({ system: 'redis', steps: 60, nodeCount: 3 }, registry, () => '1');
 const calls = [...'abcd'].map(
@@ -28,7 +29,7 @@ async function search(verdictOf: (file: string, isQuick: boolean) => Validity) {
 		return { history: new History(), verdict: { valid, traceHash: null, checkers: { kv: { valid, anomalies } } } };
 	});
 	const environment = { registry, runtime: simulation, versions, cache };
-	const report = await runSlice(options, { index: 0, kinds: ['kill'], mode: 'all' }, environment);
+	const report = placeCoverageOf(await runAllSlices({ options, kinds: ['kill'], mode: 'all' }, environment))[0]!;
 	return {
 		tried: report.places.flatMap(({ target, tried }) => (tried.length > 0 ? target : [])).join(''),
 		failures: report.failures.map(({ fault }) => fault?.at.target),
@@ -55,4 +56,30 @@ test('a trial without a verdict does not count as tried', async () => {
 		failures: [],
 		undecided: 1,
 	});
+});
+
+test('a bug that fails at hundreds of places is confirmed once, and costs one run for each place', async () => {
+	const many = Array.from({ length: 300 }, (_, index) => ({
+		...calls[0]!,
+		index,
+		at: { ...calls[0]!.at, target: `file${index}` },
+	}));
+	const runs = new Set<string>();
+	const failed = { valid: false, anomalies: [{ type: 'lost-write', message: '', operations: [] }] };
+	const recorded = { ...recording, calls: many };
+	const cache = fakeExecutor(({ options: { schedule } }, { patience }) => {
+		if (schedule === undefined) return recorded;
+		runs.add(`${patience === undefined ? 'confirmation' : 'quick'} ${schedule}`);
+		return { history: new History(), verdict: { valid: false, traceHash: null, checkers: { kv: failed } } };
+	});
+	const environment = { registry, runtime: simulation, versions, cache };
+	const [coverage] = placeCoverageOf(await runAllSlices({ options, kinds: ['kill'], mode: 'all' }, environment));
+	expect(coverage!.failures).toMatchObject([{ fault: { at: { target: 'file0' } }, others: { length: 299 } }]);
+	expect([[...runs].filter((run) => run.startsWith('confirmation')).length, runs.size]).toEqual([1, 301]);
+});
+
+test('by default, a cluster gets no trials of kills, and its coverage is not complete', async () => {
+	const environment = { registry, runtime: simulation, versions, cache: fakeExecutor(() => expect.unreachable()) };
+	const reports = await runAllSlices({ options, kinds: ['kill'], mode: 'default' }, environment);
+	expect(placeCoverageOf(reports)).toMatchObject([{ places: [], hasOnlyConnections: true, isComplete: false }]);
 });

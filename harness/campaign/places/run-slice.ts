@@ -1,8 +1,11 @@
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import {
 	type CoveredPlace,
+	type EffectKind,
 	isConnectionEffect,
+	kindsOfTrials,
 	mergePlaces,
+	type PlaceFailure,
 	type PlaceFault,
 	type PlaceReport,
 	type PlaceSlice,
@@ -12,35 +15,54 @@ import {
 	type UndecidedTrial,
 } from '../../model/index.ts';
 import { Failures } from './failures.ts';
-import { faultAt, patienceFor, type Recording, record } from './recording.ts';
-import { type Screened, screen } from './screen.ts';
-import { secondCrashesOf } from './second-crashes.ts';
-import { needsWholeRun, type SliceTrials, trialsOfSlice } from './slices.ts';
-import type { TrialResult } from './trial-result.ts';
-import { resultOfError, resultOfRun } from './trial-result.ts';
-import type { Trial } from './trials.ts';
+import { patienceFor, type Recording, record } from './recording.ts';
+import { type DiskState, faultsOfBoth, recover, secondCrashesOf, statesOf } from './screen.ts';
+import { planSlice, type SlicePlan } from './slices.ts';
+import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
+import { faultOf, opportunitiesOf, type Trial } from './trials.ts';
 
 type Results = Omit<PlaceReport, 'options' | 'project' | keyof PlaceSlice>;
 
-const nothing: Results = { isLast: true, places: [], states: [], runs: 0, failures: [], undecided: [] };
+interface Tried {
+	readonly places: CoveredPlace[];
+	readonly states: string[];
+	runs: number;
+	readonly failures: PlaceFailure[];
+	readonly undecided: UndecidedTrial[];
+	secondCrashes?: readonly string[];
+}
 
 /**
- * Tries the faults of a slice. Stores nothing: the campaign repeats each new failure as an ordinary run.
+ * Runs a slice. Stores nothing: the campaign repeats each new failure as an ordinary run. The environment's cache keeps the
+ * recordings, their states and the runs that later slices need again.
  *
  * @param options the first recording. The others have the following seeds
  */
 export async function runSlice(options: TestOptions, slice: PlaceSlice, environment: RunEnvironment): Promise<Results> {
+	const tried: Tried = { places: [], states: [], runs: 0, failures: [], undecided: [] };
+	const kinds = kindsOfTrials(options, slice);
+	if (kinds.length === 0) return { ...tried, isLast: true };
 	const recordingOf = (number: number): Promise<Recording> =>
-		record(recordingOptions(options, number, slice), environment);
+		record(recordingOptions(options, number, kinds), environment);
 	const obstacle = obstacleIn(await recordingOf(0));
-	if (obstacle !== undefined) return { ...nothing, obstacle };
-	const planned = await trialsOfSlice(slice, recordingOf);
-	return planned === undefined ? nothing : new SliceRun(planned.recording, slice, environment).run(planned);
+	if (obstacle !== undefined) return { ...tried, isLast: true, obstacle };
+
+	const plan = await planSlice(slice.index, kinds, recordingOf);
+	if (plan !== undefined) await new SliceRun(plan, kinds, environment, tried).run();
+	if (slice.second !== undefined) {
+		const first = await planSlice(slice.second.after, kinds, recordingOf);
+		await new SliceRun(first!, kinds, environment, tried).crashAgain(slice.second.id);
+	}
+	return { ...tried, isLast: plan === undefined, places: mergePlaces(tried.places) };
 }
 
-/** @param number of the recording, from 0 */
-function recordingOptions(first: TestOptions, number: number, { isOfVariant, kinds }: PlaceSlice): TestOptions {
-	const syncs = isOfVariant && kinds.includes('power-failure') && number % 2 === 0;
+/**
+ * Every second recording syncs the first start, so that a file which the first start forgets to sync hides no other bug.
+ *
+ * @param number of the recording, from 0
+ */
+function recordingOptions(first: TestOptions, number: number, kinds: readonly EffectKind[]): TestOptions {
+	const syncs = kinds.includes('power-failure') && number % 2 === 1;
 	const seed = String(BigInt.asUintN(64, BigInt(first.seed) + BigInt(number)));
 	return { ...(syncs && { initialSync: 'on' }), ...first, seed };
 }
@@ -54,87 +76,95 @@ function obstacleIn({ options, result, calls }: Recording): string | undefined {
 }
 
 class SliceRun {
-	readonly #recording: Recording;
-	readonly #slice: PlaceSlice;
+	readonly #plan: SlicePlan;
+	readonly #kinds: readonly EffectKind[];
 	readonly #environment: RunEnvironment;
+	readonly #tried: Tried;
 	readonly #failures: Failures;
-	readonly #places: CoveredPlace[] = [];
-	readonly #undecided: UndecidedTrial[] = [];
-	readonly #schedules = new Set<string | undefined>();
 
-	constructor(recording: Recording, slice: PlaceSlice, environment: RunEnvironment) {
-		this.#recording = recording;
-		this.#slice = slice;
+	constructor(plan: SlicePlan, kinds: readonly EffectKind[], environment: RunEnvironment, tried: Tried) {
+		this.#plan = plan;
+		this.#kinds = kinds;
 		this.#environment = environment;
+		this.#tried = tried;
 		this.#failures = new Failures(
 			{
-				recording,
+				recording: plan.recording,
 				optionsOf: (faults) => this.#optionsOf(faults),
 				quick: (faults) => this.#quick(faults),
 				verdict: (faults) => this.#run(faults, undefined),
 			},
-			slice.kinds,
+			kinds,
 		);
 	}
 
-	async run({ recording, trials, discovered, secondPlacesMax }: SliceTrials): Promise<Results> {
-		const { options, result } = recording;
-		if (result.kind === 'undecided') this.#undecided.push({ reason: result.reason, replay: replayCommand(options) });
-		for (const { calls, effect } of discovered) this.#cover({ call: calls[0]!, effect }, false);
-		const crashes = trials.filter((trial) => !needsWholeRun(trial, options.nodeCount));
-		const screened = await screen(recording, crashes, this.#environment);
-		for (const trial of trials.toSorted((a, b) => a.call.index - b.call.index))
-			await this.#try(
-				trial,
-				screened.find((state) => state.trials.includes(trial)),
-			);
-		await this.#crashAgain(screened, secondPlacesMax);
-		return {
-			isLast: false,
-			places: mergePlaces(this.#places),
-			states: screened.map(({ hash }) => hash.slice(0, 12)),
-			runs: this.#schedules.size,
-			failures: this.#failures.list(),
-			undecided: this.#undecided,
-		};
+	async run(): Promise<void> {
+		const { trial, batch } = this.#plan;
+		const state = await this.#state();
+		if (trial === undefined) this.#listPlaces();
+		else if (state === undefined) this.#cover(trial, await this.#tryInWholeRun(trial));
+		// The first slice with a state stands for the others.
+		else if (batch!.find((one) => state.trials.includes(one)) === trial) await this.#tryState(state);
+		this.#tried.failures.push(...this.#failures.list());
 	}
 
-	async #try(trial: Trial, state: Screened | undefined): Promise<void> {
-		const suspicion = state?.result;
-		const isLastOfState = state?.trials.at(-1) === trial;
-		if (suspicion?.kind === 'valid') {
-			this.#failures.passed(trial);
+	/** Tries a crash in the recovery from the state of the plan's trial. */
+	async crashAgain(id: string): Promise<void> {
+		const { recording } = this.#plan;
+		const state = (await this.#state())!;
+		const recovery = await recover(recording, state, this.#environment);
+		const second = secondCrashesOf(recording, state, recovery, this.#kinds).find((one) => one.id === id);
+		if (second === undefined) throw new Error('The run is not deterministic: the same recovery reached other places');
+		const faults = faultsOfBoth(recording, state.trials.at(-1)!, second.trial);
+		const quick = await this.#quick(faults);
+		const result = quick.kind === 'invalid' ? await this.#failures.judgeSecond(faults, quick) : quick;
+		this.#tried.runs++;
+		this.#cover(second.trial, this.#hasVerdict(faults, result));
+		this.#tried.failures.push(...this.#failures.list());
+	}
+
+	async #state(): Promise<DiskState | undefined> {
+		const { recording, trial, batch } = this.#plan;
+		return batch && (await statesOf(recording, batch, this.#environment)).find(({ trials }) => trials.includes(trial!));
+	}
+
+	#listPlaces(): void {
+		const { options, result, calls } = this.#plan.recording;
+		if (result.kind === 'undecided')
+			this.#tried.undecided.push({ reason: result.reason, replay: replayCommand(options) });
+		else for (const one of opportunitiesOf(calls, this.#kinds)) this.#cover({ ...one, call: one.calls[0]! }, false);
+	}
+
+	async #tryState(state: DiskState): Promise<void> {
+		const { recording } = this.#plan;
+		const { trials, crash } = state;
+		const recovery = await recover(recording, state, this.#environment);
+		const { result } = recovery;
+		this.#tried.states.push(crash.state.hash.slice(0, 12));
+		if (result.kind === 'valid') {
 			// A later slice gives each kill its whole run.
-			this.#cover(trial, trial.effect !== 'kill');
-			return;
-		}
-		// If the last trial of a state fails, the search for the earliest cause covers the others.
-		const isSettled = suspicion?.kind === 'invalid' && (!isLastOfState || this.#failures.group(trial, suspicion));
-		this.#cover(trial, isSettled || (await this.#tryInWholeRun(trial)));
+			for (const trial of trials) this.#cover(trial, trial.effect !== 'kill');
+			const ids = secondCrashesOf(recording, state, recovery, this.#kinds).map(({ id }) => id);
+			if (ids.length > 0) this.#tried.secondCrashes = ids;
+		} else if (result.kind === 'invalid') {
+			// If the last trial of a state fails, the search for the earliest cause covers the others.
+			const last = trials.at(-1)!;
+			const hasVerdict = (await this.#failures.explain(last, result)) || (await this.#tryInWholeRun(last));
+			for (const trial of trials) this.#cover(trial, hasVerdict);
+		} else for (const trial of trials) this.#cover(trial, await this.#tryInWholeRun(trial));
 	}
 
 	/** Returns whether the trial has a verdict. */
 	async #tryInWholeRun(trial: Trial): Promise<boolean> {
-		const faults = [faultAt(trial.call, trial.effect)];
+		const faults = [faultOf(trial)];
 		const quick = await this.#quick(faults);
-		const result = quick.kind === 'invalid' ? await this.#failures.judge(trial, quick) : quick;
-		if (result.kind === 'valid') this.#failures.passed(trial);
-		return this.#hasVerdict(faults, result);
-	}
-
-	async #crashAgain(screened: readonly Screened[], placesMax: number): Promise<void> {
-		const { kinds, index } = this.#slice;
-		for (const { trial, faults } of secondCrashesOf(this.#recording, screened, kinds, index, placesMax)) {
-			const quick = await this.#quick(faults);
-			const result = quick.kind === 'invalid' ? await this.#failures.judgeSecond(faults, quick) : quick;
-			this.#cover(trial, this.#hasVerdict(faults, result));
-		}
+		this.#tried.runs++;
+		return this.#hasVerdict(faults, quick.kind === 'invalid' ? await this.#failures.judge(trial, quick) : quick);
 	}
 
 	/** A run with little patience. If that leaves it without a verdict, an ordinary run decides. */
 	async #quick(faults: readonly PlaceFault[]): Promise<TrialResult> {
-		this.#schedules.add(this.#optionsOf(faults).schedule);
-		const result = await this.#run(faults, patienceFor(this.#recording));
+		const result = await this.#run(faults, patienceFor(this.#plan.recording));
 		return result.kind === 'undecided' ? this.#run(faults, undefined) : result;
 	}
 
@@ -146,18 +176,19 @@ class SliceRun {
 	}
 
 	#optionsOf(faults: readonly PlaceFault[]): TestOptions {
-		return { ...this.#recording.options, schedule: faults.map(statementOf).join('; ') };
+		return { ...this.#plan.recording.options, schedule: faults.map(statementOf).join('; ') };
 	}
 
 	#hasVerdict(faults: readonly PlaceFault[], result: TrialResult): boolean {
 		if (result.kind !== 'undecided') return true;
-		this.#undecided.push({ reason: result.reason, replay: replayCommand(this.#optionsOf(faults)) });
+		this.#tried.undecided.push({ reason: result.reason, replay: replayCommand(this.#optionsOf(faults)) });
 		return false;
 	}
 
 	#cover({ call: { node, at, details }, effect }: Trial, isTried: boolean): void {
 		const { occurrence: _, ...place } = at;
 		const sender = isConnectionEffect(effect) && { sender: node };
-		this.#places.push({ ...place, ...sender, stack: details.stack, effects: [effect], tried: isTried ? [effect] : [] });
+		const effects = [effect];
+		this.#tried.places.push({ ...place, ...sender, stack: details.stack, effects, tried: isTried ? effects : [] });
 	}
 }

@@ -1,85 +1,145 @@
+/** The recovery from a disk state of one node is a filter. It accuses nobody: a whole run must confirm a failure. */
+import { createHash } from 'node:crypto';
+import { cached } from '../../controller/execute/environment.ts';
 import type { RecordedCrash } from '../../controller/execute/recorded-crash.ts';
+import type { RunSpec } from '../../controller/execute/run-spec.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { recordTour } from '../../controller/record-tour.ts';
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
-import { actionOf, type FaultEvent, isConnectionEffect, isInjectedError } from '../../model/index.ts';
+import {
+	actionOf,
+	describePlace,
+	type EffectKind,
+	type FaultEvent,
+	type PlaceEffect,
+	type PlaceFault,
+	placeKeyOf,
+} from '../../model/index.ts';
 import type { PlaceVisit } from '../../runtimes/place-observer.ts';
-import { patienceFor, type RecordedCall, type Recording, recordCall } from './recording.ts';
+import { groupBy } from '../../runtimes/simulation/nodes/unsynced/change.ts';
+import { patienceFor, type Recording, sampleCall } from './recording.ts';
+import { isBasic } from './slices.ts';
 import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
-import type { Trial } from './trials.ts';
+import { faultOf, isCrash, opportunitiesOf, type RecordedCall, type Trial } from './trials.ts';
 
-/** The recovery from one disk state. It accuses nobody: a whole run must confirm a failure. */
-export interface Screened {
-	readonly hash: string;
-	/** The trials that leave this state, in order of time. It was judged for the last, which has promised the most. */
+/** A distinct disk state. */
+export interface DiskState {
+	/** The trials that leave it during one operation, in order of time. */
 	readonly trials: readonly Trial[];
+	/** That of the last trial, which has promised the most. */
+	readonly crash: RecordedCrash;
+}
+
+export interface Recovery {
 	readonly result: TrialResult;
-	/** The calls of the recovery. */
 	readonly calls: readonly RecordedCall[];
 }
 
-interface Crash extends RecordedCrash {
-	readonly trials: readonly Trial[];
+/** A crash at a place that only the recovery from an earlier crash reaches, such as the repair of a torn log. */
+export interface SecondCrash {
+	/** Identifies its place, its effect, and the effect of the first crash. */
+	readonly id: string;
+	/** Its call counts from the start of the recovery. */
+	readonly trial: Trial;
 }
 
-/**
- * Repeats the recording of one node to collect the states that these crashes leave, and recovers from each distinct one. It
- * leaves out the crashes after a backup.
- */
-export async function screen(
-	recording: Recording,
-	trials: readonly Trial[],
-	environment: RunEnvironment,
-): Promise<readonly Screened[]> {
-	const screened: Screened[] = [];
-	for (const crash of trials.length === 0 ? [] : await collectCrashes(recording, trials, environment))
-		screened.push(await recover(crash, recording, environment));
-	return screened;
+interface StatesSpec extends RunSpec {
+	readonly visits: number;
+	readonly crashes: readonly (readonly [index: number, effect: PlaceEffect])[];
 }
 
-async function collectCrashes(
+/** A crash, and the positions of those in its `StatesSpec` that leave the same state. */
+interface Collected {
+	readonly crash: RecordedCrash;
+	readonly positions: readonly number[];
+}
+
+/** The distinct states that these crashes leave. It leaves out the crashes after a backup. */
+export async function statesOf(
 	{ options, visits }: Recording,
-	trials: readonly Trial[],
+	batch: readonly Trial[],
 	environment: RunEnvironment,
-): Promise<readonly Crash[]> {
-	const test = prepareTest(options, environment.registry, environment.runtime);
-	// A preparation learns separately what survives a kill and what survives a power failure.
-	const isJudgedByKind = test.workload.preparation !== undefined;
+): Promise<readonly DiskState[]> {
+	const crashes = batch.map(({ call, effect }) => [call.index, effect] as const);
+	// States share the contents of their files. A file's entry needs far less memory than an event of a history.
+	const sizeOf = (states: readonly Collected[]): number =>
+		states.reduce((sum, { crash }) => sum + Object.keys(crash.state.records).length / 10, 0);
+	const states = await cached(collect, { options, visits, crashes }, environment, sizeOf);
+	return states.map(({ crash, positions }) => ({ crash, trials: positions.map((position) => batch[position]!) }));
+}
+
+/** Repeats the recording, because only its end tells which calls get trials. */
+async function collect({ options, visits, crashes }: StatesSpec, environment: RunEnvironment): Promise<Collected[]> {
+	const { system } = prepareTest(options, environment.registry, environment.runtime);
 	// Only a whole run restores the backups that were taken before the crash.
 	const isBackup = ({ fault }: FaultEvent): boolean =>
-		fault.kind === 'action' && actionOf(test.system, fault.name).restore !== undefined;
-	const crashes = new Map<string, Crash>();
+		fault.kind === 'action' && actionOf(system, fault.name).restore !== undefined;
+	const byCall = groupBy([...crashes.entries()], ([, [index]]) => index);
+	const states = new Map<string, Collected>();
 	let count = 0;
 	await recordTour(options, environment, (visit, moment) => {
-		const index = count++;
-		for (const trial of trials) {
-			const { call, effect } = trial;
-			if (call.index !== index || isInjectedError(effect) || isConnectionEffect(effect)) continue;
-			if (moment.recording.faults.some(isBackup)) continue;
+		for (const [position, [, effect]] of byCall.get(count++) ?? []) {
+			if (!isCrash(effect) || moment.recording.faults.some(isBackup)) continue;
 			const state = visit.stateAfter(effect);
-			const key = `${state.hash} ${isJudgedByKind && effect === 'kill'}`;
-			crashes.set(key, { moment, effect, state, trials: [...(crashes.get(key)?.trials ?? []), trial] });
+			// A workload may demand more after a kill than after a power failure.
+			const key = `${state.hash} ${moment.events} ${effect === 'kill'}`;
+			states.set(key, {
+				crash: { moment, effect, state },
+				positions: [...(states.get(key)?.positions ?? []), position],
+			});
 		}
 	});
-	if (count === visits) return [...crashes.values()];
+	if (count === visits) return [...states.values()];
 	throw new Error(`The run is not deterministic: the same seed made ${visits} calls at places, then ${count}`);
 }
 
-async function recover(
-	{ trials, ...crash }: Crash,
-	recording: Recording,
-	environment: RunEnvironment,
-): Promise<Screened> {
+export function recover(recording: Recording, { crash }: DiskState, environment: RunEnvironment): Promise<Recovery> {
+	const impatient = { ...environment, patience: patienceFor(recording) };
+	return cached(recoverOnce, { options: recording.options, from: crash }, impatient, ({ calls }) => calls.length);
+}
+
+async function recoverOnce(spec: RunSpec, environment: RunEnvironment): Promise<Recovery> {
 	const calls: RecordedCall[] = [];
 	// The recovery ends with the first answer. The check starts the node once more after that.
 	let isRecovering = true;
 	const visit = (one: PlaceVisit): void => {
 		isRecovering &&= one.place.phase === 'recovery';
-		if (isRecovering) calls.push(recordCall(one, calls.length));
+		if (isRecovering) calls.push(sampleCall(one, calls.length));
 	};
-	const result = await runTest(
-		{ options: recording.options, from: crash },
-		{ ...environment, patience: patienceFor(recording), placeObserver: { visit } },
-	).then(resultOfRun, (error) => resultOfError(error, environment));
-	return { hash: crash.state.hash, trials, result, calls };
+	const result = await runTest(spec, { ...environment, placeObserver: { visit } }).then(resultOfRun, (error) =>
+		resultOfError(error, environment),
+	);
+	return { result, calls };
+}
+
+/** The places of each recording, as if a recovery had reached them. */
+const knownPlaces = new WeakMap<Recording, ReadonlySet<string>>();
+
+/** The basic crashes at the places of a recovery whose code the recording has not run, in any phase. */
+export function secondCrashesOf(
+	recording: Recording,
+	{ crash }: DiskState,
+	recovery: Recovery,
+	kinds: readonly EffectKind[],
+): readonly SecondCrash[] {
+	const keyOf = ({ at, details }: RecordedCall): string =>
+		details === undefined ? '' : placeKeyOf({ ...at, phase: 'recovery' }, details.stack);
+	const known = knownPlaces.get(recording) ?? new Set(recording.calls.map(keyOf));
+	knownPlaces.set(recording, known);
+	return opportunitiesOf(recovery.calls, kinds)
+		.filter((one) => isCrash(one.effect) && isBasic(one) && !known.has(keyOf(one.calls[0]!)))
+		.map(({ key, effect, calls }) => ({
+			id: createHash('sha256').update(`${crash.effect}\n${key}`).digest('base64url').slice(0, 10),
+			trial: { call: calls[0]!, effect },
+		}));
+}
+
+/** The faults of the whole run with both crashes. */
+export function faultsOfBoth({ calls }: Recording, first: Trial, second: Trial): readonly [PlaceFault, PlaceFault] {
+	const { node, at } = second.call;
+	const before = calls.findLast(
+		(call) => call.index <= first.call.index && call.node === node && describePlace(call.at) === describePlace(at),
+	);
+	const occurrence = (before?.at.occurrence ?? 0) + at.occurrence;
+	return [faultOf(first), { node, at: { ...at, occurrence }, effect: second.effect }];
 }

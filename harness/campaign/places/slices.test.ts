@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { defaultTestOptions, type EffectKind, type PlaceCall, type TestOptions } from '../../model/index.ts';
-import type { RecordedCall, Recording } from './recording.ts';
-import { type SliceTrials, trialsOfSlice } from './slices.ts';
+import type { Recording } from './recording.ts';
+import { planSlice, type SlicePlan } from './slices.ts';
+import { opportunitiesOf, type RecordedCall } from './trials.ts';
 
 const options: TestOptions = {
 	...defaultTestOptions,
@@ -29,26 +30,26 @@ function recordingOf(number: number): Recording {
 	};
 }
 
-async function allSlices(kinds: readonly EffectKind[]): Promise<readonly SliceTrials[]> {
+async function allSlices(kinds: readonly EffectKind[]): Promise<readonly SlicePlan[]> {
 	const recordings = [0, 1, 2, 3].map(recordingOf);
-	const slices: SliceTrials[] = [];
+	const slices: SlicePlan[] = [];
 	for (;;) {
-		const slice = await trialsOfSlice(
-			{ index: slices.length, kinds, mode: 'all' },
-			async (number) => recordings[number]!,
-		);
+		const slice = await planSlice(slices.length, kinds, async (number) => recordings[number]!);
 		if (slice === undefined) return slices;
 		slices.push(slice);
 	}
 }
 
-const namesOf = (slices: readonly SliceTrials[]): readonly string[] =>
-	slices.flatMap(({ recording, trials }) =>
-		trials.map(
-			({ call: { at }, effect, isWhole }) =>
-				`${isWhole ? 'whole ' : ''}${recording.options.seed} ${at.call} ${at.target} ${at.occurrence} ${effect}`,
-		),
-	);
+const namesOf = (slices: readonly SlicePlan[]): readonly string[] =>
+	slices.flatMap(({ recording, trial, batch }) => {
+		if (trial === undefined) return [];
+		const {
+			call: { at },
+			effect,
+		} = trial;
+		const whole = effect === 'kill' && batch === undefined ? 'whole ' : '';
+		return `${whole}${recording.options.seed} ${at.call} ${at.target} ${at.occurrence} ${effect}`;
+	});
 
 test('the slices try each effect at each place of any recording, and no trial twice', async () => {
 	const slices = await allSlices(everyKind);
@@ -65,7 +66,9 @@ test('the slices try each effect at each place of any recording, and no trial tw
 		]),
 	);
 	const tried = new Set(names.map((name) => name.replace(/whole |\d+ /g, '')));
-	const discovered = slices.flatMap((slice) => slice.discovered);
+	const discovered = slices.flatMap(({ trial, recording }) =>
+		trial ? [] : opportunitiesOf(recording.calls, everyKind),
+	);
 	expect(
 		new Set(discovered.map(({ calls: [call], effect }) => `${call!.at.call} ${call!.at.target} ${effect}`)),
 	).toEqual(tried);
@@ -76,27 +79,35 @@ test('a test without power failures gets neither them nor failed syncs', async (
 	expect(effects).toEqual(new Set(['kill', 'ENOSPC']));
 });
 
-test('the first slice needs only the first recording', async () => {
+test('the first slice only makes the first recording', async () => {
 	const asked = new Set<number>();
-	await trialsOfSlice({ index: 0, kinds: everyKind, mode: 'default' }, async (number) => {
+	const plan = await planSlice(0, everyKind, async (number) => {
 		asked.add(number);
 		return recordingOf(number);
 	});
-	expect([...asked]).toEqual([0]);
+	expect([[...asked], plan!.trial]).toEqual([[0], undefined]);
 });
 
-test('a program with many calls gets smaller slices', async () => {
-	const sizeWith = async (visits: number): Promise<number | undefined> =>
-		(await trialsOfSlice({ index: 0, kinds: ['kill'], mode: 'all' }, async () => ({ ...recordingOf(0), visits })))
-			?.trials.length;
-	expect([await sizeWith(1_000), await sizeWith(100_000)]).toEqual([24, 4]);
+test('each kind of fault comes early, and no fault is repeated before all have been tried', async () => {
+	const names = namesOf(await allSlices(everyKind));
+	expect(names.slice(0, 3).map((name) => name.split(' ').at(-1))).toEqual(['last-page', 'EIO', 'kill']);
+	const faults = names.map((name) => name.replace(/whole |\d+ /g, ''));
+	const { size } = new Set(faults);
+	expect(new Set(faults.slice(0, size)).size).toBe(size);
 });
 
-test('such a program gets fewer second crashes, and the small first slices of a variant get none', async () => {
-	const placesWith = async (visits: number, variant: { readonly isOfVariant?: true }): Promise<number | undefined> => {
-		const slice = { index: 0, kinds: everyKind, mode: 'all', ...variant } as const;
-		return (await trialsOfSlice(slice, async () => ({ ...recordingOf(0), visits })))?.secondPlacesMax;
-	};
-	expect([await placesWith(1_000, {}), await placesWith(100_000, {})]).toEqual([4, 1]);
-	expect(await placesWith(1_000, { isOfVariant: true })).toBe(0);
+test('5,000 places are planned once, and only a few of their states are collected together', async () => {
+	const {
+		calls: [call],
+		...rest
+	} = recordingOf(0);
+	const calls = Array.from({ length: 5_000 }, (_, index) => ({
+		...call!,
+		index,
+		at: { ...call!.at, target: `f${index}` },
+	}));
+	const recording = { ...rest, calls };
+	const [first, second] = await Promise.all([1, 2].map((index) => planSlice(index, everyKind, async () => recording)));
+	expect(first!.batch).toBe(second!.batch);
+	expect(first!.batch).toHaveLength(256);
 });

@@ -1,117 +1,151 @@
-import { isConnectionEffect, kindOfEffect, type PlaceSlice } from '../../model/index.ts';
+/**
+ * The order of the trials of a test. A slice is one recording or one trial, so that other searches never wait long for their turn.
+ *
+ * 1. What has not been tried comes first: each fault at each place, in the first recording and then where the others add one.
+ * 2. Many bugs need a certain history as well as a place, so faults are repeated at other calls and in other recordings.
+ * 3. Each kill gets a whole run, because it leaves more than a disk state has: files in /tmp, FIFOs, timestamps.
+ *
+ * Within a round, the kinds of faults take turns. Each begins with its basic faults, and with the phase in which the program serves.
+ */
+import { type EffectKind, isConnectionEffect, kindOfEffect, type PlacePhase } from '../../model/index.ts';
+import { groupBy } from '../../runtimes/simulation/nodes/unsynced/change.ts';
 import type { Recording } from './recording.ts';
-import { type DetailedCall, inTrialOrder, type Opportunity, opportunitiesOf, type Rank, type Trial } from './trials.ts';
+import {
+	type DetailedCall,
+	isCrash,
+	isReadOnly,
+	type Opportunity,
+	opportunitiesOf,
+	spread,
+	type Trial,
+} from './trials.ts';
 
-/** The trials of a slice. They all belong to one recording. */
-export interface SliceTrials {
+/** What a slice does. */
+export interface SlicePlan {
 	readonly recording: Recording;
-	readonly trials: readonly Trial[];
-	/** Everything that can happen in the recording, if no earlier slice uses it. */
-	readonly discovered: readonly Opportunity[];
-	/** The number of places at which the slice may crash a recovery. Each takes several whole runs. */
-	readonly secondPlacesMax: number;
+	/** Absent if the slice only makes the recording. */
+	readonly trial?: Trial;
+	/** Set if the trial needs only the recovery from its disk state: the trials whose states are collected with it. */
+	readonly batch?: readonly Trial[];
 }
 
-/** A round of trials in one recording. */
-interface Pass {
+interface Round {
 	/** From 0. */
 	readonly recording: number;
-	readonly ranks: readonly Rank[];
-	/** Chooses among the calls at a place. */
-	readonly choose: (calls: readonly DetailedCall[]) => readonly DetailedCall[];
-	/** Leaves out the effects that an earlier pass has tried at the same place. */
-	readonly onlyNew?: true;
-	/** It has the faults of connections, and no others. */
-	readonly ofConnections?: true;
-	/** It has only kills, and gives each a whole run. */
-	readonly ofWholeKills?: true;
+	readonly faults: 'untried' | 'basic' | 'not-at-reads' | 'whole-kills';
+	readonly calls: 'best' | 'first' | 'spread';
 }
 
-/** By the last call at a place, the program has promised the most. */
-const last: Pass['choose'] = (calls) => calls.slice(-1);
-const first: Pass['choose'] = (calls) => calls.slice(0, 1);
-/** The first call, and up to three between it and the last. */
-const earlier: Pass['choose'] = (calls) => {
-	const indexes = new Set([0, 1, 2, 3].map((quarter) => Math.floor(((calls.length - 1) * quarter) / 4)));
-	return calls.length === 1 ? [] : [...indexes].map((index) => calls[index]!);
-};
-
-/** Many bugs need a certain history as well as a place, so the likely trials are repeated in other recordings. */
-const passes: readonly Pass[] = [
-	{ recording: 0, ranks: [0, 1], choose: first, ofConnections: true },
-	{ recording: 0, ranks: [0, 1], choose: last },
-	{ recording: 0, ranks: [2], choose: first, ofConnections: true },
-	{ recording: 0, ranks: [2], choose: last },
-	{ recording: 1, ranks: [0, 1], choose: last },
-	{ recording: 0, ranks: [3], choose: last },
-	{ recording: 1, ranks: [2, 3], choose: last, onlyNew: true },
-	{ recording: 2, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
-	{ recording: 3, ranks: [0, 1, 2, 3], choose: last, onlyNew: true },
-	{ recording: 1, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
-	{ recording: 2, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
-	{ recording: 3, ranks: [0, 1, 2], choose: first, onlyNew: true, ofConnections: true },
-	{ recording: 0, ranks: [0, 1], choose: earlier },
-	{ recording: 2, ranks: [0, 1, 2], choose: first },
-	// A kill leaves more than a disk state has: files in /tmp, FIFOs, timestamps. So only a whole run can pass it.
-	...[0, 1, 2, 3].map(
-		(recording): Pass => ({ recording, ranks: [0, 1, 2, 3], choose: last, onlyNew: true, ofWholeKills: true }),
-	),
+const recordings = [0, 1, 2, 3];
+const rounds: readonly Round[] = [
+	...recordings.map((recording): Round => ({ recording, faults: 'untried', calls: 'best' })),
+	{ recording: 1, faults: 'basic', calls: 'best' },
+	{ recording: 0, faults: 'basic', calls: 'spread' },
+	{ recording: 2, faults: 'not-at-reads', calls: 'first' },
+	...recordings.map((recording): Round => ({ recording, faults: 'whole-kills', calls: 'best' })),
 ];
 
-/** The size of a slice, in recoveries from a disk state. A slice should take seconds, because the budget may stop it. */
-const sliceCost = 32;
-const firstSliceCosts = [4, 12];
-const wholeRunCost = 2;
-/** A slice of the usual size has second crashes at this many places. */
-const secondPlaces = 4;
-/** A program with more calls at places than this has slower trials, and gets slices that are up to eight times smaller. */
-const [usualVisits, slowdownMax] = [2_000, 8];
+/** This many disk states are in memory together. One repetition of the recording collects them. */
+const batchSize = 256;
+/** Most promises are made while a program serves. */
+const phaseOrder: readonly PlacePhase[] = ['serving', 'first-start', 'shutdown', 'recovery'];
+
+/** By the first recording and the kinds of faults. */
+const plans = new WeakMap<Recording, Map<string, Plan>>();
 
 /**
- * Returns the trials of a slice; undefined if earlier slices have all trials.
+ * Returns undefined if earlier slices have all trials.
  *
  * @param recordingOf returns the recording with this number, from 0. Later ones are only requested for later slices
  */
-export async function trialsOfSlice(
-	{ index, kinds, isOfVariant }: PlaceSlice,
+export async function planSlice(
+	index: number,
+	kinds: readonly EffectKind[],
 	recordingOf: (number: number) => Promise<Recording>,
-): Promise<SliceTrials | undefined> {
-	const planned = new Set<string>();
-	const used = new Set<Recording>();
+): Promise<SlicePlan | undefined> {
+	const first = await recordingOf(0);
+	const known = plans.get(first) ?? new Map<string, Plan>();
+	const plan = known.get(kinds.join()) ?? new Plan(kinds);
+	plans.set(first, known.set(kinds.join(), plan));
 	let left = index;
-	for (const pass of passes) {
-		const recording = await recordingOf(pass.recording);
-		const all = recording.result.kind === 'undecided' ? [] : opportunitiesOf(recording, kinds);
-		const keyOf = ({ key }: Opportunity): string => (pass.ofWholeKills ? `whole ${key}` : key);
-		const chosen = all.filter((one) => isOfPass(one, pass, recording) && !(pass.onlyNew && planned.has(keyOf(one))));
-		for (const one of chosen) planned.add(keyOf(one));
-		const costOf = (number: number): number => (isOfVariant && firstSliceCosts[index - left + number]) || sliceCost;
-		const slices = cut(trialsOf(chosen, pass), recording, costOf);
-		// A recording that fails or has no verdict needs a slice to say so.
-		if (slices.length === 0 && !used.has(recording) && recording.result.kind !== 'valid') slices.push([]);
-		const trials = slices[left];
-		if (trials !== undefined) {
-			const secondPlacesMax = costOf(left) < sliceCost ? 0 : Math.ceil(secondPlaces / slowdownOf(recording));
-			return { recording, trials, discovered: left > 0 || used.has(recording) ? [] : all, secondPlacesMax };
-		}
-		if (slices.length > 0) used.add(recording);
+	for (const round of rounds) {
+		const recording = await recordingOf(round.recording);
+		const slices = plan.slicesOf(round, recording);
+		if (left < slices.length) return { recording, ...slices[left] };
 		left -= slices.length;
 	}
 	return undefined;
 }
 
-function isOfPass({ effect, rank }: Opportunity, pass: Pass, { options }: Recording): boolean {
-	// In a cluster, each trial has had a whole run.
-	if (pass.ofWholeKills) return effect === 'kill' && options.nodeCount === 1;
-	return pass.ranks.includes(rank) && isConnectionEffect(effect) === (pass.ofConnections ?? false);
+/** A crash with a common outcome after a call that changes something, or a failed sync. */
+export function isBasic({ effect, calls: [call] }: Opportunity): boolean {
+	if (!isCrash(effect)) return call!.at.call === 'sync';
+	return !isReadOnly(call!) && effect !== 'middle-page' && effect !== 'zeros' && effect !== 'one-file';
 }
 
-function trialsOf(opportunities: readonly Opportunity[], { ranks, choose, ofWholeKills }: Pass): readonly Trial[] {
-	const trialsOfOne = (one: Opportunity): readonly Trial[] =>
-		choose(promisingCalls(one)).map((call) => ({ call, effect: one.effect, ...(ofWholeKills && { isWhole: true }) }));
-	return ranks.flatMap((wanted) =>
-		inTrialOrder(opportunities.filter(({ rank }) => rank === wanted).flatMap(trialsOfOne)),
-	);
+type Slices = readonly Omit<SlicePlan, 'recording'>[];
+
+class Plan {
+	readonly #kinds: readonly EffectKind[];
+	readonly #slices = new Map<Round, Slices>();
+	/** The opportunities and the trials of the rounds so far. */
+	readonly #planned = new Set<string>();
+
+	constructor(kinds: readonly EffectKind[]) {
+		this.#kinds = kinds;
+	}
+
+	/** Ask for the rounds in their order. */
+	slicesOf(round: Round, recording: Recording): Slices {
+		if (!this.#slices.has(round)) {
+			const trials = recording.result.kind === 'undecided' ? [] : this.#trialsOf(round, recording);
+			// A disk state does not show what a program does after an error, or what its peers do.
+			const hasStates = round.faults !== 'whole-kills' && recording.options.nodeCount === 1;
+			const batches = batchesOf(hasStates ? trials.filter(({ effect }) => isCrash(effect)) : []);
+			const slices = trials.map((trial) => ({ trial, ...(batches.has(trial) && { batch: batches.get(trial)! }) }));
+			this.#slices.set(round, round.faults === 'untried' ? [{}, ...slices] : slices);
+		}
+		return this.#slices.get(round)!;
+	}
+
+	#trialsOf(round: Round, { calls, options }: Recording): readonly Trial[] {
+		const all = opportunitiesOf(calls, this.#kinds);
+		const keys = new Set(all.map(({ key }) => key));
+		// A recovery ends with the first successful operation, which runs the same code as later ones.
+		const repeatsServing = ({ key }: Opportunity): boolean =>
+			key.startsWith('recovery ') && keys.has(key.replace('recovery ', 'serving '));
+		const basic = new Set(all.filter((one) => isBasic(one) && !repeatsServing(one)));
+		const isChosen = {
+			untried: ({ key }: Opportunity) => this.#isNew(key),
+			basic: (one: Opportunity) => basic.has(one),
+			'not-at-reads': (one: Opportunity) =>
+				!isReadOnly(one.calls[0]!) && !isConnectionEffect(one.effect) && !repeatsServing(one),
+			// In a cluster, each trial has had a whole run.
+			'whole-kills': ({ key, effect }: Opportunity) =>
+				effect === 'kill' && options.nodeCount === 1 && this.#isNew(`whole ${key}`),
+		}[round.faults];
+		const trialsOf = (opportunities: readonly Opportunity[]): readonly Trial[] =>
+			inOrderOfTime(opportunities.flatMap((one) => callsOf(one, round).map((call) => ({ call, effect: one.effect }))));
+		const chosen = all.filter(isChosen);
+		const trials = [true, false]
+			.flatMap((wanted) => trialsOf(chosen.filter((one) => basic.has(one) === wanted)))
+			.filter(
+				({ call, effect }) =>
+					round.faults === 'whole-kills' || this.#isNew(`${round.recording} ${call.index} ${effect}`),
+			);
+		return inTurns([...groupBy(trials, ({ effect }) => kindOfEffect(effect)).values()]);
+	}
+
+	#isNew(key: string): boolean {
+		return this.#planned.size < this.#planned.add(key).size;
+	}
+}
+
+/** By the last call at a place, the program has promised the most. After the first request, the most can go wrong. */
+function callsOf(opportunity: Opportunity, round: Round): readonly DetailedCall[] {
+	const calls = promisingCalls(opportunity);
+	if (round.calls === 'spread') return spread(calls, 5);
+	return round.calls === 'first' || isConnectionEffect(opportunity.effect) ? calls.slice(0, 1) : calls.slice(-1);
 }
 
 /** The next append dirties the last page of a log again. So a failed sync leaves a hole only if it has several pages. */
@@ -121,28 +155,23 @@ function promisingCalls({ calls, effect }: Opportunity): readonly DetailedCall[]
 	return large.length > 0 ? large : calls;
 }
 
-/** @param costOf the size of each slice, by its position in the result */
-function cut(trials: readonly Trial[], recording: Recording, costOf: (position: number) => number): Trial[][] {
-	const { nodeCount } = recording.options;
-	const slowdown = slowdownOf(recording);
-	const slices: Trial[][] = [];
-	let cost = 0;
-	for (const trial of trials) {
-		if (slices.length === 0 || cost >= costOf(slices.length - 1)) {
-			slices.push([]);
-			cost = 0;
-		}
-		slices.at(-1)!.push(trial);
-		cost += slowdown * (needsWholeRun(trial, nodeCount) ? wholeRunCost * nodeCount : 1);
+/** Neighbors often leave equal states. The few power failures after answers come first: they show the most common mistake. */
+function inOrderOfTime(trials: readonly Trial[]): readonly Trial[] {
+	const phaseOf = ({ call }: Trial): number => phaseOrder.indexOf(call.at.phase);
+	const isLater = ({ call, effect }: Trial): number => (call.at.call === 'answer' && effect === 'lost' ? 0 : 1);
+	return trials.toSorted((a, b) => phaseOf(a) - phaseOf(b) || isLater(a) - isLater(b) || a.call.index - b.call.index);
+}
+
+function inTurns(queues: readonly (readonly Trial[])[]): readonly Trial[] {
+	const turns = queues.flatMap((queue) => queue.map((trial, turn) => ({ trial, turn })));
+	return turns.sort((a, b) => a.turn - b.turn).map(({ trial }) => trial);
+}
+
+function batchesOf(trials: readonly Trial[]): ReadonlyMap<Trial, readonly Trial[]> {
+	const batches = new Map<Trial, readonly Trial[]>();
+	for (let start = 0; start < trials.length; start += batchSize) {
+		const batch = trials.slice(start, start + batchSize);
+		for (const trial of batch) batches.set(trial, batch);
 	}
-	return slices;
-}
-
-function slowdownOf({ visits }: Recording): number {
-	return Math.min(slowdownMax, Math.max(1, Math.ceil(visits / usualVisits)));
-}
-
-/** A disk state does not show what a program does after an error, or what its peers do. */
-export function needsWholeRun({ effect, isWhole }: Trial, nodeCount: number): boolean {
-	return isWhole === true || nodeCount > 1 || kindOfEffect(effect) === 'error';
+	return batches;
 }

@@ -1,97 +1,108 @@
+/** From the calls of a program to the faults that can hit them. Campaigns and `exec --check` share this. */
 import {
 	type EffectKind,
+	type InjectedError,
 	isConnectionEffect,
 	kindOfEffect,
+	type NodeId,
 	type PlaceCall,
 	type PlaceEffect,
-	type PlacePhase,
+	type PlaceFault,
+	type PlaceTrigger,
+	type PowerOutcome,
 	placeKeyOf,
 } from '../../model/index.ts';
-import type { CallDetails, RecordedCall, Recording } from './recording.ts';
+import type { PlaceVisit } from '../../runtimes/place-observer.ts';
 
-/** One effect at one recorded call. */
-export interface Trial {
-	readonly call: DetailedCall;
-	readonly effect: PlaceEffect;
-	/** Set for a kill that gets a whole run, and not only the recovery from its disk state. */
-	readonly isWhole?: true;
+/** One call at a place. */
+export interface RecordedCall {
+	/** Its position among all calls at places. */
+	readonly index: number;
+	readonly node: NodeId;
+	readonly at: PlaceTrigger;
+	/** Absent for most calls at a very frequent place, because they cost time and memory. */
+	readonly details?: CallDetails;
+}
+
+interface CallDetails {
+	readonly stack: readonly string[];
+	readonly outcomes: readonly PowerOutcome[];
+	readonly errors: readonly InjectedError[];
+	/** See `PlaceVisit`. Absent before the run began, and outside the phase `serving`. */
+	readonly connectionEffects?: PlaceVisit['connectionEffects'];
 }
 
 export type DetailedCall = RecordedCall & { readonly details: CallDetails };
 
-/** How likely a trial is to find a bug. 0 is the most likely. */
-export type Rank = 0 | 1 | 2 | 3;
+/** One effect at one recorded call. */
+export interface Trial<Call extends RecordedCall = DetailedCall> {
+	readonly call: Call;
+	readonly effect: PlaceEffect;
+}
 
 /** The calls of a recording at which one effect can hit one place, in order of time. */
 export interface Opportunity {
 	/** Identifies the place and the effect across recordings. */
 	readonly key: string;
 	readonly effect: PlaceEffect;
-	readonly rank: Rank;
 	readonly calls: readonly DetailedCall[];
 }
 
-/** Calls that change nothing. A power failure after them leaves the same states as one before them. */
-const readOnlyCalls: readonly PlaceCall[] = ['open', 'read'];
-const rareOutcomes: readonly PlaceEffect[] = ['middle-page', 'zeros', 'one-file'];
-/** Most promises are made while a program serves. */
-const phaseOrder: readonly PlacePhase[] = ['serving', 'first-start', 'shutdown', 'recovery'];
+export function recordCall({ node, place, occurrence }: PlaceVisit, index: number): RecordedCall {
+	return { index, node, at: { ...place, occurrence } };
+}
 
-/** Each effect of the given kinds at each place of a recording. */
-export function opportunitiesOf(
-	{ calls }: Pick<Recording, 'calls'>,
-	kinds: readonly EffectKind[],
-): readonly Opportunity[] {
+export function recordDetails(visit: PlaceVisit, index: number): DetailedCall {
+	const connectionEffects = visit.place.phase === 'serving' && visit.time >= 0 ? visit.connectionEffects : undefined;
+	const details = { stack: visit.stack(), outcomes: visit.outcomes(), errors: visit.errors };
+	return { ...recordCall(visit, index), details: { ...details, ...(connectionEffects && { connectionEffects }) } };
+}
+
+export function faultOf({ call: { node, at }, effect }: Trial<RecordedCall>): PlaceFault {
+	return { node, at, effect };
+}
+
+/** Each effect of the given kinds at each place. */
+export function opportunitiesOf(calls: readonly RecordedCall[], kinds: readonly EffectKind[]): readonly Opportunity[] {
 	const found = new Map<string, Opportunity & { readonly calls: DetailedCall[] }>();
 	for (const call of calls.filter(isDetailed)) {
 		for (const effect of effectsAt(call).filter((one) => isAmong(kinds, call.at.call, one))) {
 			const sender = isConnectionEffect(effect) ? `\n${call.node}` : '';
 			const key = `${placeKeyOf(call.at, call.details.stack)}\n${effect}${sender}`;
-			const opportunity = found.get(key) ?? { key, effect, rank: rankOf(call, effect), calls: [] };
+			const opportunity = found.get(key) ?? { key, effect, calls: [] };
 			opportunity.calls.push(call);
 			found.set(key, opportunity);
 		}
 	}
-	return [...found.values()].map((one) => (repeatsServing(one, found) ? { ...one, rank: 3 } : one));
+	return [...found.values()];
 }
 
-/** A recovery ends with the first successful operation, which runs the same code as later ones. */
-function repeatsServing({ key }: Opportunity, all: ReadonlyMap<string, Opportunity>): boolean {
-	return key.startsWith('recovery ') && all.has(key.replace('recovery ', 'serving '));
+/** A crash after such a call leaves the same states as one before it. */
+export function isReadOnly({ at: { call } }: RecordedCall): boolean {
+	return call === 'open' || call === 'read';
 }
 
-/** Sorts by phase, and then by time, so that neighbours often leave equal states. The few power failures after answers come first. */
-export function inTrialOrder(trials: readonly Trial[]): readonly Trial[] {
-	const phaseOf = ({ call }: Trial): number => phaseOrder.indexOf(call.at.phase);
-	const isLater = ({ call, effect }: Trial): number => (call.at.call === 'answer' && effect === 'lost' ? 0 : 1);
-	return trials.toSorted((a, b) => phaseOf(a) - phaseOf(b) || isLater(a) - isLater(b) || a.call.index - b.call.index);
+export function isCrash(effect: PlaceEffect): effect is 'kill' | PowerOutcome {
+	return effect === 'kill' || kindOfEffect(effect) === 'power-failure';
+}
+
+/** The first item, the last one, and others at equal distances. */
+export function spread<Item>(items: readonly Item[], count: number): readonly Item[] {
+	if (items.length <= count) return items;
+	return Array.from({ length: count }, (_, i) => items[Math.floor(((items.length - 1) * i) / Math.max(1, count - 1))]!);
 }
 
 function isDetailed(call: RecordedCall): call is DetailedCall {
 	return call.details !== undefined;
 }
 
-function effectsAt({ at, details }: DetailedCall): readonly PlaceEffect[] {
-	const outcomes = readOnlyCalls.includes(at.call) ? [] : details.outcomes;
-	return ['kill', ...outcomes, ...details.errors, ...(details.connectionEffects?.() ?? [])];
+function effectsAt(call: DetailedCall): readonly PlaceEffect[] {
+	const { outcomes, errors, connectionEffects } = call.details;
+	return ['kill', ...(isReadOnly(call) ? [] : outcomes), ...errors, ...(connectionEffects?.() ?? [])];
 }
 
 /** A run with a failed sync ends with a power failure. */
 function isAmong(kinds: readonly EffectKind[], call: PlaceCall, effect: PlaceEffect): boolean {
 	const kind = kindOfEffect(effect);
 	return kinds.includes(kind) && (kind !== 'error' || call !== 'sync' || kinds.includes('power-failure'));
-}
-
-function rankOf({ at: { call }, details }: DetailedCall, effect: PlaceEffect): Rank {
-	if (isConnectionEffect(effect)) {
-		// Only requests to external nodes get HTTP errors. Nobody can undo their effects.
-		if (details.connectionEffects?.().includes('http-503')) return 0;
-		return effect === 'lost-answer' ? 1 : 2;
-	}
-	if (readOnlyCalls.includes(call)) return 3;
-	// An answer while data is not synced is the most common mistake.
-	if (effect === 'kill' || (effect === 'lost' && call === 'answer')) return 0;
-	if (kindOfEffect(effect) !== 'error') return rareOutcomes.includes(effect) ? 2 : 1;
-	if (call === 'sync') return 1;
-	return call === 'write' ? 2 : 3;
 }

@@ -17,7 +17,7 @@ import { endedRun, header, plannedRun, recordOf } from '../testing/runs.ts';
 import type { EarlierRuns } from './campaign-state.ts';
 import { runCampaign } from './run-campaign.ts';
 
-const { options } = endedRun(1);
+const options = { ...endedRun(1).options, nodeCount: 1 };
 const sliceCount = 6;
 
 /** Slices 1 and 4 meet the same bug, in different phases. */

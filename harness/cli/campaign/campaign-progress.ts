@@ -7,7 +7,7 @@ import {
 	defaultMix,
 	describeCoverage,
 	type PlaceReport,
-	placeCoverageOf,
+	PlaceTally,
 	placesMix,
 	truncate,
 } from '../../model/index.ts';
@@ -49,6 +49,7 @@ export class CampaignView {
 	#budgetMs: number | null = null;
 	#lastFailure: CampaignRun | undefined;
 	#placeReports: readonly PlaceReport[] = [];
+	readonly #tally = new PlaceTally();
 
 	constructor(earlier = 0, now: () => number = () => performance.now()) {
 		this.#earlier = earlier;
@@ -112,10 +113,10 @@ export class CampaignView {
 	}
 
 	#coverage(): readonly string[] {
-		const places = this.#placesHit.size === 0 ? '' : `, at ${countOf(this.#placesHit.size, 'place')}`;
+		const hit = this.#placesHit.size === 0 ? '' : `, at ${countOf(this.#placesHit.size, 'place')}`;
 		const faults =
-			this.#kindsOfFaults.size === 0 ? [] : [`${countOf(this.#kindsOfFaults.size, 'kind')} of faults${places}`];
-		const trials = placeCoverageOf(this.#placeReports).filter(({ obstacle }) => obstacle === undefined);
+			this.#kindsOfFaults.size === 0 ? [] : [`${countOf(this.#kindsOfFaults.size, 'kind')} of faults${hit}`];
+		const trials = this.#tally.update(this.#placeReports).filter(({ places }) => places.length > 0);
 		return [...faults, ...trials.map((coverage) => `trials: ${describeCoverage(coverage)}`)];
 	}
 

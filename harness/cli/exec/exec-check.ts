@@ -1,5 +1,5 @@
+import { checkCrashes } from '../../campaign/places/command/check-crashes.ts';
 import { commandLine } from '../../model/index.ts';
-import { checkCrashes } from '../../runtimes/simulation/exec/check/check-crashes.ts';
 import type { CrashTest } from '../../runtimes/simulation/exec/check/crash-test.ts';
 import { exitCodeOf } from '../exit-codes.ts';
 import type { Output } from '../print/output.ts';

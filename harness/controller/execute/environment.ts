@@ -86,9 +86,9 @@ export function isWanted(
  *
  * @param sizeOf the number of events in a result
  */
-export function cached<Result>(
-	run: (spec: RunSpec, environment: RunEnvironment) => Promise<Result>,
-	spec: RunSpec,
+export function cached<Spec extends RunSpec, Result>(
+	run: (spec: Spec, environment: RunEnvironment) => Promise<Result>,
+	spec: Spec,
 	environment: RunEnvironment,
 	sizeOf: (result: Result) => number,
 ): Promise<Result> {

@@ -19,19 +19,22 @@ export function kindOfEffect(effect: PlaceEffect): EffectKind {
 /** `default`: as far as the budget allows. `on`: the same, but a test without trials is a shortfall. `all`: to the last trial. */
 export type PlacesMode = 'default' | 'on' | 'all';
 
-/** A few of the trials of a test. They depend only on the test and the index, so any worker can run any slice. */
+/** A recording or a trial of a test. It depends only on the test and the index, so any worker can run any slice. */
 export interface PlaceSlice {
 	/** From 0. */
 	readonly index: number;
 	readonly kinds: readonly EffectKind[];
 	readonly mode: PlacesMode;
-	/**
-	 * Set in a campaign with variants. Its first slices are smaller, so that it learns early how slow the trials are, and every second
-	 * recording syncs the first start.
-	 */
-	readonly isOfVariant?: true;
+	/** A further trial: one of the `secondCrashes` in the report of the slice with the index `after`. */
+	readonly second?: { readonly after: number; readonly id: string };
 	/** Set until the shards are merged. A shard has only some of the slices. */
 	readonly isInShard?: true;
+}
+
+/** The kinds of faults that get trials. A trial in a cluster is slow, so by default the random runs inject its crashes and errors. */
+export function kindsOfTrials({ nodeCount }: TestOptions, { kinds, mode }: PlaceSlice): readonly EffectKind[] {
+	if (mode !== 'default' || nodeCount === 1) return kinds;
+	return kinds.filter((kind) => kind !== 'kill' && kind !== 'power-failure' && kind !== 'error');
 }
 
 /** The result of a slice. It is plain JSON data, because workers send it and journals store it. */
@@ -39,13 +42,15 @@ export interface PlaceReport extends PlaceSlice {
 	/** The first recorded run of the test. */
 	readonly options: TestOptions;
 	readonly project: string | null;
-	/** No later slice has a trial. */
+	/** Neither this slice nor a later one has a trial, except for second crashes. */
 	readonly isLast: boolean;
 	readonly places: readonly CoveredPlace[];
 	/** The hashes of the disk states that were recovered. */
 	readonly states: readonly string[];
-	/** The number of whole runs with a fault at a place. */
+	/** The number of trials that had a whole run. */
 	readonly runs: number;
+	/** The ids of the crashes at places that only this slice's recovery reaches, and not the recording. */
+	readonly secondCrashes?: readonly string[];
 	readonly failures: readonly PlaceFailure[];
 	/** Trials without a verdict. */
 	readonly undecided: readonly UndecidedTrial[];
@@ -93,20 +98,32 @@ export interface PlaceCoverage
 	readonly tried: number;
 	/** The number of different disk states. */
 	readonly states: number;
-	/** Whether every slice has run. */
+	/** Whether every trial of `--places all` has run. */
 	readonly isComplete: boolean;
+	/** Set if only the faults of connections get trials: see `kindsOfTrials`. */
+	readonly hasOnlyConnections?: true;
 }
 
 /** Merges the reports of a campaign by test. Failures with the same `groupOf` become one. */
 export function placeCoverageOf(reports: readonly PlaceReport[]): readonly PlaceCoverage[] {
-	const sorted = reports.toSorted((a, b) => a.index - b.index);
-	const tests = [...new Set(sorted.map(placeTestOf))].sort();
-	return tests.map((test) =>
-		mergeReports(
-			test,
-			sorted.filter((report) => placeTestOf(report) === test),
-		),
-	);
+	return new PlaceTally().update(reports.toSorted((a, b) => a.index - b.index));
+}
+
+/** The coverage of a running campaign. It reads each report once. */
+export class PlaceTally {
+	readonly #tests = new Map<string, TestTally>();
+	#count = 0;
+
+	/** @param reports those of the last call, followed by new ones */
+	update(reports: readonly PlaceReport[]): readonly PlaceCoverage[] {
+		for (const report of reports.slice(this.#count)) {
+			const test = placeTestOf(report);
+			if (!this.#tests.has(test)) this.#tests.set(test, new TestTally(report));
+			this.#tests.get(test)!.add(report);
+		}
+		this.#count = reports.length;
+		return [...this.#tests.keys()].sort().map((test) => this.#tests.get(test)!.coverage());
+	}
 }
 
 /** The name of a test: `redis/set, 3 nodes, mutant appendfsync-everysec`. */
@@ -131,9 +148,10 @@ export function groupOf({ fault, type, toReview }: Pick<PlaceFailure, 'fault' | 
 }
 
 /** `63 places, 63 tried with every fault, 412 states, 80 runs` */
-export function describeCoverage({ places, tried, states, runs }: PlaceCoverage): string {
+export function describeCoverage({ places, tried, states, runs, hasOnlyConnections }: PlaceCoverage): string {
 	const work = [...(states > 0 ? [countOf(states, 'state')] : []), ...(runs > 0 ? [countOf(runs, 'run')] : [])];
-	return [countOf(places.length, 'place'), `${tried} tried with every fault`, ...work].join(', ');
+	const faults = hasOnlyConnections ? 'every fault of connections' : 'every fault';
+	return [countOf(places.length, 'place'), `${tried} tried with ${faults}`, ...work].join(', ');
 }
 
 /** `kill at serving rename state.json`, `power failure (names) at …`, `ENOSPC at …` */
@@ -146,47 +164,80 @@ export function placeKeyOf(place: FaultPlace, stack: readonly string[]): string 
 	return [describePlace(place), ...stack].join('\n');
 }
 
-function mergeReports(test: string, reports: readonly PlaceReport[]): PlaceCoverage {
-	const places = mergePlaces(reports.flatMap((report) => report.places));
-	const last = reports.findIndex(({ isLast }) => isLast);
-	const obstacle = reports.find((report) => report.obstacle !== undefined)?.obstacle;
-	const undecided = reports.flatMap((report) => report.undecided);
-	return {
-		test,
-		mode: reports[0]!.mode,
-		...(reports[0]!.isInShard && { isInShard: true as const }),
-		places,
-		tried: places.filter(({ effects, tried }) => effects.every((effect) => tried.includes(effect))).length,
-		states: new Set(reports.flatMap(({ states }) => states)).size,
-		runs: reports.reduce((sum, { runs }) => sum + runs, 0),
-		isComplete: last !== -1 && reports[last]!.index === last && obstacle === undefined,
-		failures: mergeFailures(reports.flatMap(({ failures }) => failures)),
-		undecided: [...new Map(undecided.map((trial) => [trial.replay, trial])).values()],
-		...(obstacle !== undefined && { obstacle }),
-	};
-}
-
 /** Merges the entries of the same place. */
 export function mergePlaces(places: readonly CoveredPlace[]): readonly CoveredPlace[] {
 	const merged = new Map<string, CoveredPlace>();
-	for (const place of places) {
-		const key = `${placeKeyOf(place, place.stack)}\n${place.sender ?? ''}`;
-		const { effects, tried } = merged.get(key) ?? place;
-		merged.set(key, { ...place, effects: union(effects, place.effects), tried: union(tried, place.tried) });
-	}
+	for (const place of places) mergePlace(merged, place);
 	return [...merged.values()];
 }
 
-function mergeFailures(failures: readonly PlaceFailure[]): readonly PlaceFailure[] {
-	const merged = new Map<string, PlaceFailure>();
-	for (const failure of failures) {
-		const first = merged.get(groupOf(failure)) ?? failure;
-		const own = failure.fault === undefined ? [] : [describeFaultAtPlace(failure.fault)];
-		const reported = first.fault && describeFaultAtPlace(first.fault);
-		const others = union(first.others, [...own, ...failure.others]).filter((other) => other !== reported);
-		merged.set(groupOf(failure), { ...first, others });
+function mergePlace(merged: Map<string, CoveredPlace>, place: CoveredPlace): void {
+	const key = `${placeKeyOf(place, place.stack)}\n${place.sender ?? ''}`;
+	const { effects, tried } = merged.get(key) ?? place;
+	merged.set(key, { ...place, effects: union(effects, place.effects), tried: union(tried, place.tried) });
+}
+
+class TestTally {
+	readonly #first: PlaceReport;
+	readonly #places = new Map<string, CoveredPlace>();
+	readonly #states = new Set<string>();
+	/** By `groupOf`: the first failure, and the faults of all. */
+	readonly #failures = new Map<string, { readonly first: PlaceFailure; readonly faults: Set<string> }>();
+	readonly #undecided = new Map<string, UndecidedTrial>();
+	/** By index: whether the slice `isLast`. */
+	readonly #slices = new Map<number, boolean>();
+	readonly #seconds = { known: new Set<string>(), done: new Set<string>() };
+	/** The first slice that is missing or has no trial. */
+	#end = 0;
+	#runs = 0;
+	#obstacle: string | undefined;
+
+	constructor(first: PlaceReport) {
+		this.#first = first;
 	}
-	return [...merged.values()];
+
+	add({ index, isLast, second, secondCrashes = [], ...report }: PlaceReport): void {
+		for (const place of report.places) mergePlace(this.#places, place);
+		for (const state of report.states) this.#states.add(state);
+		for (const trial of report.undecided) this.#undecided.set(trial.replay, trial);
+		for (const failure of report.failures) {
+			const group = this.#failures.get(groupOf(failure)) ?? { first: failure, faults: new Set<string>() };
+			this.#failures.set(groupOf(failure), group);
+			if (failure.fault !== undefined) group.faults.add(describeFaultAtPlace(failure.fault));
+			for (const other of failure.others) group.faults.add(other);
+		}
+		for (const id of secondCrashes) this.#seconds.known.add(id);
+		if (second !== undefined) this.#seconds.done.add(second.id);
+		this.#slices.set(index, isLast);
+		while (this.#slices.get(this.#end) === false) this.#end++;
+		this.#runs += report.runs;
+		this.#obstacle ??= report.obstacle;
+	}
+
+	coverage(): PlaceCoverage {
+		const { mode, isInShard, options, kinds } = this.#first;
+		const places = [...this.#places.values()];
+		const hasOnlyConnections = kindsOfTrials(options, this.#first).length < kinds.length;
+		const { known, done } = this.#seconds;
+		const hasRunAll = this.#slices.has(this.#end) && [...known].every((id) => done.has(id));
+		return {
+			test: placeTestOf(this.#first),
+			mode,
+			...(isInShard && { isInShard }),
+			places,
+			tried: places.filter(({ effects, tried }) => effects.every((effect) => tried.includes(effect))).length,
+			states: this.#states.size,
+			runs: this.#runs,
+			isComplete: hasRunAll && !hasOnlyConnections && this.#obstacle === undefined,
+			...(hasOnlyConnections && { hasOnlyConnections }),
+			failures: [...this.#failures.values()].map(({ first, faults }) => {
+				const reported = first.fault && describeFaultAtPlace(first.fault);
+				return { ...first, others: [...faults].filter((fault) => fault !== reported) };
+			}),
+			undecided: [...this.#undecided.values()],
+			...(this.#obstacle !== undefined && { obstacle: this.#obstacle }),
+		};
+	}
 }
 
 function union<T>(a: readonly T[], b: readonly T[]): readonly T[] {

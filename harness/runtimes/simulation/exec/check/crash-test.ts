@@ -1,6 +1,6 @@
 import type { FileSystemName } from '../../../../model/index.ts';
 import type { SimulatedCommand } from '../command.ts';
-import type { Trial } from './trial.ts';
+import type { CommandFault } from './command-fault.ts';
 
 /** A command, and the way to judge the files that it leaves. */
 export interface CrashTest extends Pick<SimulatedCommand, 'args' | 'seed' | 'env' | 'signal'> {
@@ -18,7 +18,7 @@ export interface CrashTest extends Pick<SimulatedCommand, 'args' | 'seed' | 'env
 	/** How many calls at one place get each kind of crash. */
 	readonly occurrences: number;
 	/** The only trial. */
-	readonly only: Trial | undefined;
+	readonly only: CommandFault | undefined;
 	/** The virtual time after which a run hangs. Default: derived from the run without a fault. */
 	readonly timeLimitMs: number | undefined;
 	/** The parent of the folder for the states of findings. */

@@ -5,9 +5,9 @@ import { CapturedOutput } from '../captured-output.ts';
 import type { CommandDisk, CommandResult, DiskAccess, SimulatedCommand } from '../command.ts';
 import { runCommand } from '../run-command.ts';
 import { applyChanges } from './apply-changes.ts';
+import type { Crash } from './command-fault.ts';
 import type { CrashTest } from './crash-test.ts';
 import { contains, type FileChanges, fileChangesOf, type WrittenEntry } from './file-changes.ts';
-import type { Crash } from './trial.ts';
 
 /** How a run of the command or of a script ended. */
 export interface Run extends Pick<CommandResult, 'exitCode' | 'threads' | 'virtualMs'> {

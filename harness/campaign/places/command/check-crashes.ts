@@ -1,14 +1,13 @@
 import { relative } from 'node:path';
-import { powerOutcomes } from '../../../../model/index.ts';
-import { runBaseline } from './baseline.ts';
-import { withStacks } from './call-stacks.ts';
-import type { CrashTest } from './crash-test.ts';
-import { changesIn, contentsOf, type FileChanges } from './file-changes.ts';
-import { findingsOf } from './findings.ts';
-import { PlaceSurvey, type PlannedTrial } from './place-survey.ts';
-import type { CrashReport } from './report.ts';
-import { Runs } from './runs.ts';
-import { Trials } from './trials.ts';
+import { powerOutcomes } from '../../../model/index.ts';
+import { runBaseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
+import { changesIn, contentsOf, type FileChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
+import type { CrashReport } from '../../../runtimes/simulation/exec/check/report.ts';
+import { Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { CommandTrials } from './command-trials.ts';
+import { findingsOf, withStacks } from './findings.ts';
+import { PlaceSurvey, type PlannedFault } from './place-survey.ts';
 
 /** Each further hang would cost as much, and has most likely the same cause. */
 const hangingMsMax = 30_000;
@@ -22,7 +21,7 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	const survey = new PlaceSurvey(test.occurrences);
 	const baseline = await runBaseline(test, runs, (visit) => survey.visit(visit));
 	const { planned, isSampled } = planOf(test, survey);
-	const trials = new Trials(test, runs, baseline);
+	const trials = new CommandTrials(test, runs, baseline);
 	const states = await trials.recordStates(planned);
 	const reason =
 		test.only === undefined
@@ -57,11 +56,11 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 }
 
 /** Crashes come first, because they need no further run of the command. */
-function planOf({ only }: CrashTest, survey: PlaceSurvey): { planned: readonly PlannedTrial[]; isSampled: boolean } {
+function planOf({ only }: CrashTest, survey: PlaceSurvey): { planned: readonly PlannedFault[]; isSampled: boolean } {
 	if (only !== undefined) return { planned: [{ ...only, order: 0 }], isSampled: false };
 	const { trials, isSampled } = survey.plan();
 	const afterExit = powerOutcomes.map((crash) => ({ at: undefined, crash, order: Number.MAX_SAFE_INTEGER }));
-	const isCrash = ({ error }: PlannedTrial): boolean => error === undefined;
+	const isCrash = ({ error }: PlannedFault): boolean => error === undefined;
 	return {
 		planned: [...trials.filter(isCrash), ...afterExit, ...trials.filter((trial) => !isCrash(trial))],
 		isSampled,

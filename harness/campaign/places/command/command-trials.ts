@@ -1,16 +1,20 @@
-import type { InjectedError } from '../../../../model/index.ts';
-import { RuntimeError } from '../../../runtime-error.ts';
-import { groupBy } from '../../nodes/unsynced/change.ts';
-import { type Baseline, describeEnd } from './baseline.ts';
-import type { CrashTest } from './crash-test.ts';
+import type { InjectedError } from '../../../model/index.ts';
+import { RuntimeError } from '../../../runtimes/runtime-error.ts';
+import { type Baseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import {
+	type Crash,
+	describeCall,
+	describeCommandFault,
+} from '../../../runtimes/simulation/exec/check/command-fault.ts';
+import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
+import type { CommandHooks, Runs, State } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { groupBy } from '../../../runtimes/simulation/nodes/unsynced/change.ts';
 import { Judge, type Problem } from './judge.ts';
-import type { PlannedTrial } from './place-survey.ts';
-import type { CommandHooks, Runs, State } from './runs.ts';
-import { type Crash, describeCall, describeTrial } from './trial.ts';
+import type { PlannedFault } from './place-survey.ts';
 
 /** A trial that has gone wrong. */
 export interface Failure extends Problem {
-	readonly trial: PlannedTrial;
+	readonly trial: PlannedFault;
 	/** Undefined if the command hangs. */
 	readonly state: State | undefined;
 	/** Set if a kill at its call fails too: the first call of the unbroken series in which it does. */
@@ -18,7 +22,7 @@ export interface Failure extends Problem {
 }
 
 /** Carries out trials, and collects their failures. */
-export class Trials {
+export class CommandTrials {
 	readonly failures: Failure[] = [];
 	/** See `CrashReport`. */
 	readonly undecided: string[] = [];
@@ -27,7 +31,7 @@ export class Trials {
 	readonly #test: CrashTest;
 	readonly #runs: Runs;
 	readonly #baseline: Baseline;
-	readonly #states = new Map<PlannedTrial, State>();
+	readonly #states = new Map<PlannedFault, State>();
 	/** The series of failing kills that is still open. */
 	#window: { readonly first: number; readonly last: number } | undefined;
 
@@ -39,7 +43,7 @@ export class Trials {
 	}
 
 	/** Derives the states of all crashes among the trials from one run of the command. */
-	async recordStates(trials: readonly PlannedTrial[]): Promise<readonly State[]> {
+	async recordStates(trials: readonly PlannedFault[]): Promise<readonly State[]> {
 		const byCall = groupBy(
 			trials.filter(({ error }) => error === undefined),
 			({ at }) => describeCall(at),
@@ -56,20 +60,20 @@ export class Trials {
 		return [...this.#states.values()];
 	}
 
-	async carryOut(trial: PlannedTrial): Promise<void> {
+	async carryOut(trial: PlannedFault): Promise<void> {
 		if (trial.error === undefined) await this.#crash(trial);
 		else await this.#error(trial, trial.error);
 		if (trial.site !== undefined) trial.site.isTried = true;
 	}
 
-	async #crash(trial: PlannedTrial): Promise<void> {
+	async #crash(trial: PlannedFault): Promise<void> {
 		const state = this.#states.get(trial);
 		if (state === undefined) throw notReached(trial);
 		await this.#judgeCrash(trial, state, trial.at === undefined ? this.#baseline.final : undefined);
 	}
 
 	/** @param succeeded the state in which the command has exited with its result, if it has */
-	async #judgeCrash(trial: PlannedTrial, state: State, succeeded: State['changes'] | undefined): Promise<void> {
+	async #judgeCrash(trial: PlannedFault, state: State, succeeded: State['changes'] | undefined): Promise<void> {
 		let problem = await this.judge.check(state.changes);
 		if (this.#test.durable && succeeded !== undefined)
 			problem ??= await this.judge.durability(state.changes, succeeded);
@@ -79,7 +83,7 @@ export class Trials {
 		if (problem !== undefined) this.failures.push({ ...problem, trial, state, window });
 	}
 
-	async #error(trial: PlannedTrial, error: InjectedError): Promise<void> {
+	async #error(trial: PlannedFault, error: InjectedError): Promise<void> {
 		const states = new Map<Crash, State>();
 		let hasStruck = false;
 		const struck = (): void => {
@@ -110,7 +114,7 @@ export class Trials {
 		const problem =
 			(await this.judge.check(state.changes)) ??
 			(hasSucceeded ? await this.judge.result(state.changes, run) : undefined);
-		if (problem === 'undecided') this.undecided.push(describeTrial(alone));
+		if (problem === 'undecided') this.undecided.push(describeCommandFault(alone));
 		else if (problem !== undefined) {
 			this.failures.push({ ...problem, trial: alone, state });
 			return;
@@ -121,7 +125,7 @@ export class Trials {
 	}
 }
 
-function notReached(trial: PlannedTrial): RuntimeError {
+function notReached(trial: PlannedFault): RuntimeError {
 	const why = trial.site === undefined ? '' : ', although it did in an earlier run with the same seed';
 	return new RuntimeError('fault-not-injected', `The command did not reach \`${describeCall(trial.at)}\`${why}`);
 }

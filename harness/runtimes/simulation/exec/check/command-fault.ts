@@ -19,7 +19,7 @@ export interface CallAt {
 }
 
 /** A crash at a call or after the command's exit; or an error at a call, perhaps with a power failure after the exit. */
-export interface Trial {
+export interface CommandFault {
 	/** Undefined for the exit. */
 	readonly at: CallAt | undefined;
 	readonly error?: InjectedError | undefined;
@@ -37,23 +37,23 @@ export function describeCall(at: CallAt | undefined): string {
 }
 
 /** `write journal #3: kill`, `exit: power-failure lost`, `sync journal #1: fail EIO, then power-failure lost` */
-export function describeTrial({ at, error, crash }: Trial): string {
+export function describeCommandFault({ at, error, crash }: CommandFault): string {
 	const effects = [error && `fail ${error}`, crash && (crash === 'kill' ? crash : `power-failure ${crash}`)];
 	return `${describeCall(at)}: ${effects.filter(Boolean).join(', then ')}`;
 }
 
-/** The inverse of `describeTrial`. Throws a `UsageError`. */
-export function parseTrial(text: string): Trial {
+/** The inverse of `describeCommandFault`. Throws a `UsageError`. */
+export function parseCommandFault(text: string): CommandFault {
 	const [, name, target = '', occurrence] = /^(\w+) (.+) #([1-9]\d*): [^:]+$/s.exec(text) ?? [];
 	const call = placeCalls.find((one) => one === name);
 	const at = call && { call, target, occurrence: Number(occurrence) };
 	const powerFailures = powerOutcomes.map((crash) => ({ at, crash }));
 	const errors = injectedErrors.flatMap((error) => [{ at, error }, ...powerFailures.map((one) => ({ ...one, error }))]);
-	const trials: readonly Trial[] = [
+	const trials: readonly CommandFault[] = [
 		...powerFailures,
 		...(at === undefined ? [] : [{ at, crash: 'kill' as const }, ...errors]),
 	];
-	const trial = trials.find((one) => describeTrial(one) === text);
+	const trial = trials.find((one) => describeCommandFault(one) === text);
 	if (trial !== undefined) return trial;
 	throw new UsageError(
 		`Expected a fault such as 'write journal #3: kill', 'exit: power-failure lost' or 'write journal #1: fail ENOSPC', got \`${text}\``,

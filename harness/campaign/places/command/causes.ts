@@ -1,7 +1,7 @@
-import { errorPattern, isSameFailure, type Signature } from '../../../../model/index.ts';
-import { patternOf } from '../../places/file-targets.ts';
-import { contentsOf, type FileChanges } from './file-changes.ts';
-import type { Failure } from './trials.ts';
+import { errorPattern, isSameFailure, type Signature } from '../../../model/index.ts';
+import { contentsOf, type FileChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
+import { patternOf } from '../../../runtimes/simulation/places/file-targets.ts';
+import type { Failure } from './command-trials.ts';
 
 /** What a failure needs. The simplest explanation comes first. */
 const needs = ['kill', 'power failure', 'error', 'error and power failure'] as const;

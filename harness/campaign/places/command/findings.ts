@@ -1,13 +1,25 @@
 import { mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { fileOf } from '../../os/files/file-system.ts';
+import type { Baseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import {
+	describeCall,
+	describeCommandFault,
+	parseCommandFault,
+} from '../../../runtimes/simulation/exec/check/command-fault.ts';
+import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
+import {
+	contentsOf,
+	differingPaths,
+	type FileChanges,
+	type WrittenEntry,
+} from '../../../runtimes/simulation/exec/check/file-changes.ts';
+import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
+import type { CommandHooks, Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { writeStateFolder } from '../../../runtimes/simulation/exec/check/state-folder.ts';
+import { StackResolver } from '../../../runtimes/simulation/linux/stacks/stack-resolver.ts';
+import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
 import { groupByCause } from './causes.ts';
-import type { CrashTest } from './crash-test.ts';
-import { contentsOf, differingPaths, type FileChanges, type WrittenEntry } from './file-changes.ts';
-import type { CrashFinding } from './report.ts';
-import { writeStateFolder } from './state-folder.ts';
-import { describeTrial } from './trial.ts';
-import type { Failure } from './trials.ts';
+import type { Failure } from './command-trials.ts';
 
 /** Makes one finding for each cause, and writes the state of each to a folder. */
 export function findingsOf(
@@ -23,8 +35,8 @@ export function findingsOf(
 		const folder = join(parent, String(i + 1));
 		return {
 			type,
-			fault: describeTrial(trial),
-			others: others.map((other) => describeTrial(other.trial)),
+			fault: describeCommandFault(trial),
+			others: others.map((other) => describeCommandFault(other.trial)),
 			message,
 			output: run?.output ?? [],
 			threads: run?.threads ?? [],
@@ -73,4 +85,26 @@ function sizeOf({ kind, records, content }: WrittenEntry): string {
 	if (kind !== 'file') return kind === 'symlink' ? `a link to ${content}` : 'a directory';
 	const { size } = fileOf(records);
 	return size === 1 ? '1 byte' : `${size} bytes`;
+}
+
+/** Adds the stack of its call to each finding. That takes one more run of the command, unless no finding has a call. */
+export async function withStacks(
+	findings: readonly CrashFinding[],
+	runs: Runs,
+	baseline: Baseline,
+): Promise<readonly CrashFinding[]> {
+	const calls = findings.map(({ fault }) => parseCommandFault(fault).at).map((at) => at && describeCall(at));
+	if (calls.every((call) => call === undefined)) return findings;
+	using resolver = new StackResolver();
+	const ids = new Map<string | undefined, number>();
+	const visit: CommandHooks['visit'] = ({ place, occurrence, capture }) => {
+		const call = describeCall({ ...place, occurrence });
+		if (calls.includes(call)) ids.set(call, resolver.add(capture()));
+	};
+	await runs.command({ visit }, baseline.command);
+	const stacks = await resolver.resolve();
+	return findings.map((finding, i) => {
+		const frames = stacks[ids.get(calls[i]) ?? -1]?.frames;
+		return frames === undefined ? finding : { ...finding, frames };
+	});
 }

@@ -1,9 +1,15 @@
-import { type Baseline, describeEnd } from './baseline.ts';
-import { compareResult } from './compare-result.ts';
-import type { CrashTest } from './crash-test.ts';
-import { changesIn, contentsOf, differingPaths, type FileChanges, noChanges } from './file-changes.ts';
-import type { CrashFinding } from './report.ts';
-import type { CommandHooks, Run, Runs } from './runs.ts';
+import { type Baseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
+import {
+	changesIn,
+	contentsOf,
+	differingPaths,
+	type FileChanges,
+	noChanges,
+} from '../../../runtimes/simulation/exec/check/file-changes.ts';
+import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
+import type { CommandHooks, Run, Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
 
 /** What is wrong with a state. */
 export interface Problem extends Pick<CrashFinding, 'type' | 'message'> {
@@ -97,4 +103,41 @@ export class Judge {
 	#data(state: FileChanges): FileChanges {
 		return changesIn(state, this.#test.data);
 	}
+}
+
+/**
+ * - `there`: each change of the result is there.
+ * - `untouched`: the result is missing, and the data is as before the command.
+ * - `wrong`: no file of the result is right.
+ * - `unclear`: other bytes may be a timestamp or an optional file, or the result may be in a log that was not merged.
+ */
+type Comparison = 'there' | 'untouched' | 'wrong' | 'unclear';
+
+/**
+ * Compares the data below one path after an error with that of the run without a fault.
+ *
+ * @param final the state after the run without a fault
+ */
+function compareResult(state: FileChanges, final: FileChanges, root: string): Comparison {
+	const expected = [...contentsOf(changesIn(final, [root]))];
+	const actual = contentsOf(changesIn(state, [root]));
+	const isThere = ([path, content]: readonly [string, string]): boolean => actual.get(path) === content;
+	if (expected.every(isThere)) return 'there';
+	const further = furtherFiles(state, final);
+	const hasSomeResult = expected.some((change) => isThere(change) && !change[1].startsWith('directory'));
+	if (hasSomeResult || [...further.values()].includes('used')) return 'unclear';
+	return [...actual.keys()].every((path) => further.has(path)) ? 'untouched' : 'wrong';
+}
+
+/** The files that only this state has written. One that is empty, or has the very bytes of a result, still waits for its rename. */
+function furtherFiles(state: FileChanges, final: FileChanges): ReadonlyMap<string, 'used' | 'unused'> {
+	const expected = contentsOf(final);
+	const contents = new Set(expected.values());
+	const further = state.written.filter(({ path, kind }) => kind === 'file' && !expected.has(path));
+	return new Map(
+		further.map(({ path, content, records }) => [
+			path,
+			contents.has(`file ${content}`) || fileOf(records).size === 0 ? 'unused' : 'used',
+		]),
+	);
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { PowerOutcome } from '../../../../model/index.ts';
+import type { PowerOutcome } from '../../../model/index.ts';
+import { describeCommandFault, parseCommandFault } from '../../../runtimes/simulation/exec/check/command-fault.ts';
 import { PlaceSurvey } from './place-survey.ts';
-import { describeTrial, parseTrial } from './trial.ts';
 
 function write(survey: PlaceSurvey, target: string, occurrence: number, outcomes: readonly PowerOutcome[]): void {
 	survey.visit({
@@ -24,12 +24,12 @@ it('tries few of 100,000 calls, among them the last one and one with a rare outc
 	const survey = new PlaceSurvey(32);
 	for (let i = 1; i <= 100_000; i++) write(survey, 'a: b #1', i, i === 333 ? ['lost', 'last-page'] : ['lost']);
 	const { trials, isSampled } = survey.plan();
-	const faults = trials.map(describeTrial);
+	const faults = trials.map(describeCommandFault);
 	expect([isSampled, survey.sites.length, faults.length]).toEqual([true, 1, 79]);
 	expect(faults).toEqual(
 		expect.arrayContaining(['write a: b #1 #333: power-failure last-page', 'write a: b #1 #100000: kill']),
 	);
-	expect(faults.map(parseTrial).map(describeTrial)).toEqual(faults);
+	expect(faults.map(parseCommandFault).map(describeCommandFault)).toEqual(faults);
 });
 
 it('limits the trials of many places', () => {

@@ -1,0 +1,99 @@
+import { isInjectedError, placeKeyOf, powerOutcomes } from '../../../model/index.ts';
+import type { PlaceVisit } from '../../../runtimes/place-observer.ts';
+import { type CommandFault, placeOf } from '../../../runtimes/simulation/exec/check/command-fault.ts';
+import {
+	type DetailedCall,
+	isCrash,
+	isReadOnly,
+	opportunitiesOf,
+	recordCall,
+	recordDetails,
+	spread,
+	type Trial,
+} from '../trials.ts';
+
+/** The calls at one place with one stack. */
+export interface Site {
+	readonly place: string;
+	calls: number;
+	isTried: boolean;
+}
+
+export interface PlannedFault extends CommandFault {
+	/** The position of its call among all calls of the command. */
+	readonly order: number;
+	readonly site?: Site;
+}
+
+/** Beyond this many calls at a place, only the last one counts, so that the others cost no stack and no memory. */
+const examinedMin = 1000;
+/** For each occurrence that a place may get, this many crashes are tried in total. */
+const crashesPerOccurrence = 64;
+/** An error needs a whole run of the command, so it gets fewer calls than a crash. */
+const crashesPerError = 8;
+
+/** Lists the places that a command reaches, and chooses the calls at which to try each fault. */
+export class PlaceSurvey {
+	readonly #occurrences: number;
+	readonly #sites = new Map<string, Site>();
+	readonly #examined: DetailedCall[] = [];
+	/** By place: the stack of its last examined call, and its last call beyond those. */
+	readonly #latest = new Map<string, { readonly stack: readonly string[]; readonly late?: DetailedCall }>();
+	#count = 0;
+
+	/** @param occurrences how many calls at one place get each kind of crash */
+	constructor(occurrences: number) {
+		this.#occurrences = occurrences;
+	}
+
+	get sites(): readonly Site[] {
+		return [...this.#sites.values()];
+	}
+
+	visit(visit: PlaceVisit): void {
+		const { errors, occurrence } = visit;
+		const [place, plain] = [placeOf(visit.place), recordCall(visit, this.#count++)];
+		if (isReadOnly(plain) && errors.length === 0) return;
+		const stack = occurrence > Math.max(examinedMin, this.#occurrences) ? this.#latest.get(place)?.stack : undefined;
+		const late = stack && { ...plain, details: { stack, outcomes: powerOutcomes, errors } };
+		const call = late ?? recordDetails(visit, plain.index);
+		if (late === undefined) this.#examined.push(call);
+		this.#latest.set(place, { stack: call.details.stack, ...(late && { late }) });
+		const key = placeKeyOf(call.at, call.details.stack);
+		if (!this.#sites.has(key)) this.#sites.set(key, { place, calls: 0, isTried: false });
+		this.#sites.get(key)!.calls++;
+	}
+
+	/** The trials, in the order of their calls. */
+	plan(): { readonly trials: readonly PlannedFault[]; readonly isSampled: boolean } {
+		const late = [...this.#latest.values()].flatMap((one) => one.late ?? []);
+		const lists = [this.#examined, late]
+			.flatMap((calls) => opportunitiesOf(calls, ['kill', 'power-failure', 'error']))
+			.map(({ calls, effect }) => calls.map((call): Trial => ({ call, effect })));
+		const crashes = lists.filter(([first]) => isCrash(first!.effect) && !isReadOnly(first!.call));
+		const errors = lists.filter(([first]) => !isCrash(first!.effect));
+		const total = this.#occurrences * crashesPerOccurrence;
+		const trials = [
+			...choose(crashes, this.#occurrences, total),
+			...choose(errors, Math.ceil(this.#occurrences / crashesPerError), total / 4),
+		].sort((a, b) => a.call.index - b.call.index);
+		const isSampled = late.length > 0 || trials.length < [...crashes, ...errors].flat().length;
+		return { trials: trials.map((trial) => this.#faultOf(trial)), isSampled };
+	}
+
+	#faultOf({ call: { at, index, details }, effect }: Trial): PlannedFault {
+		const fault = { at, order: index, site: this.#sites.get(placeKeyOf(at, details.stack))! };
+		return { ...fault, ...(isCrash(effect) && { crash: effect }), ...(isInjectedError(effect) && { error: effect }) };
+	}
+}
+
+/** Takes equally many from each list, as far as the total allows. */
+function choose<Item>(lists: readonly (readonly Item[])[], eachMax: number, totalMax: number): readonly Item[] {
+	const totalWith = (each: number): number => lists.reduce((sum, list) => sum + Math.min(list.length, each), 0);
+	let each = 1;
+	while (each < eachMax && totalWith(each + 1) <= totalMax && totalWith(each + 1) > totalWith(each)) each++;
+	return spread(
+		lists.flatMap((list) => spread(list, each)),
+		totalMax,
+	);
+}
