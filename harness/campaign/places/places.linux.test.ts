@@ -33,7 +33,14 @@ function serviceOf(name: string, fixed = ''): System {
 /** A campaign with all trials, and one short random run. */
 async function search(system: System, config: FaultlineConfig = {}) {
 	const short = { time: '300ms', recovery: '500ms', rate: 50, idleNemeses: 'allowed', shrinkBudget: '0s' } as const;
-	const report = await campaign({ systems: [system], out: join(folder, 'runs'), seeds: 1, places: 'all', ...short, ...config });
+	const report = await campaign({
+		systems: [system],
+		out: join(folder, 'runs'),
+		seeds: 1,
+		places: 'all',
+		...short,
+		...config,
+	});
 	const [coverage] = placeCoverageOf(report.placeReports ?? []);
 	const failures = coverage!.failures.map(({ type, fault }) => `${type}: ${fault && describeFaultAtPlace(fault)}`);
 	return { report, coverage: coverage!, failures };
@@ -58,7 +65,7 @@ describe.skipIf(whyNoPython !== undefined)(
 			});
 			const workloads = [{ ...set, checkers: [{ checker: afterCrash.name }] }];
 			const { report, coverage } = await search(
-				{ ...serviceOf('truncate_and_write'), workloads },
+				{ ...serviceOf('truncate_and_write'), workloads, tolerates: ['crash'] },
 				{ checkers: [afterCrash], steps: 2 },
 			);
 			expect(coverage.failures.flatMap(({ toReview = [] }) => toReview)).toEqual(['open add']);
@@ -80,7 +87,8 @@ describe.skipIf(whyNoPython !== undefined)(
 
 		it('give one finding for a truncation, which is fixed when all places pass', async () => {
 			const findings = join(folder, 'findings');
-			const broken = await search(serviceOf('truncate_and_write'), { findings, shrinkBudget: '2s' });
+			const killed: System = { ...serviceOf('truncate_and_write'), tolerates: ['crash'] };
+			const broken = await search(killed, { findings, shrinkBudget: '2s' });
 			expect(broken.failures).toEqual([expect.stringMatching(/^failed-start: kill at \S+ create state.json$/)]);
 			const [{ finding } = {}] = findingsIn(findings);
 			expect(finding).toMatchObject({ state: 'new', shape: [expect.stringMatching(/^\S+ create state.json$/)] });
