@@ -89,6 +89,8 @@ function placeTestOfRow(row: Combination, registry: Registry): PlaceTest | undef
 	if (kinds.length === 0 || partsOf(plain, registry).workload.hasNoClients) return undefined;
 	// With one client, the history shows exactly what was acknowledged at each call.
 	const own = { steps: common.steps ?? stepsDefault, concurrency: common.concurrency ?? 1 };
+	const isLearned = partsOf(plain, registry).workload.preparation?.separate !== undefined;
+	const learning = isLearned && { learning: common.learning ?? ('separate' as const) };
 	const restarts = !kinds.includes('kill') && { restarts: 'off' as const };
-	return { options: optionsOf(row, registry, { ...own, ...restarts }), project, kinds, mode: places };
+	return { options: optionsOf(row, registry, { ...own, ...learning, ...restarts }), project, kinds, mode: places };
 }

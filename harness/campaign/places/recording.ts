@@ -8,7 +8,7 @@ import type { Patience } from '../../controller/steps/step.ts';
 import { externalNodesOf, type TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { PlaceVisit } from '../../runtimes/place-observer.ts';
-import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
+import { type Invalid, resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
 import { type RecordedCall, recordCall, recordDetails } from './trials.ts';
 
 /** A run without faults at places, and the places that it reached. */
@@ -53,7 +53,12 @@ async function recordOnce({ options }: RunSpec, environment: RunEnvironment): Pr
 	const result = await recordTour(options, { ...environment, onDeployed }, visit).then(resultOfRun, (error) =>
 		resultOfError(error, environment),
 	);
-	return { options, result, startNanos, visits, calls };
+	// An observer copies stores to mapped files to the disk earlier, so an ordinary run may have another trace hash.
+	return { options, result: result.kind === 'invalid' ? withoutHash(result) : result, startNanos, visits, calls };
+}
+
+function withoutHash({ traceHash: _, ...result }: Invalid): Invalid {
+	return result;
 }
 
 /** How long a trial waits for its node: ten times as long as the first start took, and at least 5 s. An ordinary run confirms a failure. */

@@ -1,3 +1,4 @@
+import type { SeedSearch } from './seed-search.ts';
 import type { CampaignRun, PlannedRun } from '../../model/index.ts';
 import type { PlaceSearch } from '../places/place-search.ts';
 import { runKey } from '../plan/plan.ts';
@@ -10,27 +11,32 @@ export class PlaceSearches implements Search {
 	readonly kind = 'places';
 	readonly #state: CampaignState;
 	readonly #usedMs: Map<PlaceSearch, number>;
-	readonly #hasStarted: () => boolean;
+	readonly #seeds: Pick<SeedSearch, 'firstRunMs'>;
 	readonly #onVerdict: (run: CampaignRun) => void;
 
 	/**
-	 * @param hasStarted whether the program is known to start. Until then, only `--places all` has jobs
+	 * @param seeds until they have a verdict, the program may not even start, and only `--places all` has jobs
 	 * @param onVerdict reports a run
 	 */
 	constructor(
 		state: CampaignState,
 		searches: readonly PlaceSearch[],
-		hasStarted: () => boolean,
+		seeds: Pick<SeedSearch, 'firstRunMs'>,
 		onVerdict: (run: CampaignRun) => void,
 	) {
 		this.#onVerdict = onVerdict;
 		this.#state = state;
 		this.#usedMs = new Map(searches.map((search) => [search, 0]));
-		this.#hasStarted = hasStarted;
+		this.#seeds = seeds;
 	}
 
 	get isNeeded(): boolean {
 		return this.#open().some(({ test }) => test.mode === 'all');
+	}
+
+	/** A recording is assumed to cost as much as the first run. */
+	get advanceMs(): number {
+		return [...this.#usedMs.keys()].some(({ begun }) => begun > 0) ? 0 : (this.#seeds.firstRunMs ?? 0);
 	}
 
 	next(): Job | undefined {
@@ -46,7 +52,7 @@ export class PlaceSearches implements Search {
 
 	#open(): PlaceSearch[] {
 		const isOpen = ({ isExhausted, test }: PlaceSearch): boolean =>
-			!isExhausted && (test.mode === 'all' || this.#hasStarted());
+			!isExhausted && (test.mode === 'all' || this.#seeds.firstRunMs !== undefined);
 		return this.#state.isOver ? [] : [...this.#usedMs.keys()].filter(isOpen);
 	}
 
@@ -65,7 +71,7 @@ export class PlaceSearches implements Search {
 		return executed?.cpuMs ?? 0;
 	}
 
-	/** The run is short, and its slice has confirmed it. So it is recorded at once, also after the end of the budget. */
+	/** The run is short, and its slice has seen it fail. So it runs at once, also after the end of the budget. */
 	async #record(planned: PlannedRun): Promise<void> {
 		const state = this.#state;
 		const before = state.earlier?.runs.get(runKey(planned));

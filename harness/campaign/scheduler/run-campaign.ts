@@ -66,7 +66,7 @@ async function search(
 	const seeds = new SeedSearch(state, plan, runTimeoutMs, onVerdict);
 	const followUps = new FollowUps(state, seeds, shrinker, jobs);
 	const checks = new DeterminismChecks(state);
-	const trials = new PlaceSearches(state, places, () => seeds.hasStarted, onVerdict);
+	const trials = new PlaceSearches(state, places, seeds, onVerdict);
 	const scheduler = new Scheduler([seeds, trials, followUps, checks]);
 	const running = new Tasks();
 	for (;;) {

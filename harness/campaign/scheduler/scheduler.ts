@@ -8,7 +8,8 @@
  * - A job is never preempted. A long one puts its search in debt, and the others catch up afterwards.
  * - A search without a job saves no time for later.
  * - Searches with equal accounts go in the order of the table, so a campaign begins with a run.
- * - The check of determinism finds no bug. It pays for each job in advance, so it never comes first.
+ * - A job that only prepares or checks is paid in advance, so that it does not come first: the first recording of places, and each
+ *   check of determinism.
  *
  * The seeds decide when a campaign ends: with the last seed, at the end of `--budget`, or with `--bail`. After the last seed, the
  * other searches get what they are owed. After `--budget` and `--bail`, only the first failure of each kind is still recorded.
@@ -81,7 +82,7 @@ export class Scheduler {
 	#mayGoOn(account: Account): boolean {
 		const seeds = this.#accounts.find(({ search }) => search.kind === 'seeds');
 		return (
-			account.search.isNeeded || (seeds !== undefined && (seeds.search.isNeeded || turnOf(account) < turnOf(seeds)))
+			account.search.isNeeded || (seeds !== undefined && (seeds.search.isNeeded || usedBy(account) < usedBy(seeds)))
 		);
 	}
 
@@ -93,6 +94,10 @@ export class Scheduler {
 	}
 }
 
-function turnOf({ search, used, running, lastMs }: Account): number {
-	return used + (running * lastMs + (search.advanceMs ?? 0)) / weights[search.kind];
+function usedBy({ search, used, running, lastMs }: Account): number {
+	return used + (running * lastMs) / weights[search.kind];
+}
+
+function turnOf(account: Account): number {
+	return usedBy(account) + (account.search.advanceMs ?? 0) / weights[account.search.kind];
 }

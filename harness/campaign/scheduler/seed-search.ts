@@ -19,6 +19,8 @@ interface TestRecord {
 /** The runs of the seeds, in the order of the plan. */
 export class SeedSearch implements Search {
 	readonly kind = 'seeds';
+	/** The CPU time of the first run with a verdict, in milliseconds. Undefined until then. */
+	firstRunMs: number | undefined;
 	readonly #state: CampaignState;
 	readonly #runs: Iterator<PlannedRun>;
 	readonly #onVerdict: (run: CampaignRun) => void;
@@ -43,11 +45,6 @@ export class SeedSearch implements Search {
 
 	get isNeeded(): boolean {
 		return !this.#isExhausted && !this.#state.isOver;
-	}
-
-	/** Whether a run has had a verdict. */
-	get hasStarted(): boolean {
-		return [...this.#tests.values()].some(({ state }) => state === 'started');
 	}
 
 	/** Whether all runs up to this seed have ended. */
@@ -83,6 +80,7 @@ export class SeedSearch implements Search {
 		const record = this.#recordOf(testKey(run));
 		for (const key of run.struck ?? []) record.struck.add(key);
 		if (run.result === 'valid') record.cost = Math.max(record.cost, run.millis / run.options.timeMs);
+		if (run.result !== 'error') this.firstRunMs ??= run.cpuMs ?? 0;
 		if (run.result !== 'error') record.state = 'started';
 		else if (run.hasNotStarted && record.state === 'new') record.state = 'cannot-start';
 	}
