@@ -45,10 +45,6 @@ export class PlaceSearch {
 		return this.#hasFailed || (this.#hasSeenLast && this.#waitingSeconds.size === 0);
 	}
 
-	owns(report: PlaceReport): boolean {
-		return placeTestOf(report) === this.name;
-	}
-
 	nextSlice(): PlannedRun {
 		const { options, project, kinds, mode } = this.test;
 		const index = this.#indexOf(this.begun++);

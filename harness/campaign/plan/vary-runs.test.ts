@@ -46,7 +46,10 @@ test("the lengths follow Luby's sequence, in units of the recovery time", () => 
 
 test('a run is shortened if it might not end in time, but not below the shortest', () => {
 	const lengthsWithin = (timeMsMax: number) =>
-		valuesOf(runsOf('etcd', { workload: 'register' }, { experienceOf: () => ({ ...noExperience, timeMsMax }) }), ({ timeMs }) => timeMs);
+		valuesOf(
+			runsOf('etcd', { workload: 'register' }, { experienceOf: () => ({ ...noExperience, timeMsMax }) }),
+			({ timeMs }) => timeMs,
+		);
 	expect(lengthsWithin(45_000)).toEqual(new Set([10_000, 20_000, 40_000]));
 	expect(lengthsWithin(0)).toEqual(new Set([10_000]));
 });
@@ -99,7 +102,9 @@ test.each([store, service])('a $name gets errors, stops and power failures in it
 test('a service is learned by its first run, and once for all others', () => {
 	const [first, ...others] = runsOf(service);
 	expect(first!.learning).toBe('complete');
-	expect(valuesOf(others, ({ learning, initialSync }) => [learning, initialSync].join())).toEqual(new Set(['separate,']));
+	expect(valuesOf(others, ({ learning, initialSync }) => [learning, initialSync].join())).toEqual(
+		new Set(['separate,']),
+	);
 });
 
 test('a store keeps its one client', () => {

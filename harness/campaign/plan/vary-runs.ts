@@ -47,13 +47,11 @@ export interface Experience {
 /** `places`: the crashes are at places instead of at random times. */
 const faultDeck = ['none', 'places', 'times', 'places'] as const;
 
-/** Each mix needs a promise for its effects. Only a power failure shows what a failed sync has lost. */
-const placeDeck: readonly { readonly needs: readonly EffectKind[]; readonly nemeses: readonly string[] }[] = [
-	{ needs: ['power-failure'], nemeses: ['place-power-failure'] },
-	{ needs: ['kill'], nemeses: ['place-kill'] },
-	{ needs: ['error'], nemeses: ['place-error', 'crash-one'] },
-	{ needs: ['error', 'power-failure'], nemeses: ['place-error', 'crash-lost'] },
-];
+const placeNemeses: { readonly [Kind in EffectKind]?: string } = {
+	kill: 'place-kill',
+	'power-failure': 'place-power-failure',
+	error: 'place-error',
+};
 
 /** More faults in one run would keep the system down, and hide each other. */
 const newKindsPerRun = 2;
@@ -185,16 +183,15 @@ export class RunVariation {
 	}
 
 	#atPlaces(options: TestOptions, test: PartialTestOptions, { struck }: Experience): TestOptions {
-		const effects = this.#effectsOf(test);
-		const mixes = placeDeck.filter(({ needs }) => needs.every((effect) => effects.includes(effect)));
+		const atPlaces = this.#effectsOf(test).flatMap((effect) => placeNemeses[effect] ?? []);
 		const drawn = this.#nemesesOf(options);
-		if (mixes.length === 0 || drawn.some(movesNode)) return options;
+		if (atPlaces.length === 0 || drawn.some(movesNode)) return options;
 		const isTimedCrash = ({ kinds, deployment }: Nemesis): boolean =>
 			deployment === undefined && kinds.some((kind) => kind === 'crash' || kind === 'crash-loop');
 		const kept = options.nemeses.filter((_, index) => !isTimedCrash(drawn[index]!));
 		return {
 			...options,
-			nemeses: [...this.#deal('places', mixes).nemeses, ...kept],
+			nemeses: [...atPlaces, ...kept],
 			idleNemeses: 'allowed',
 			...(struck.size > 0 && { struck: encodeStruck(struck, options.seed) }),
 		};

@@ -1,18 +1,30 @@
-import type { SeedSearch } from './seed-search.ts';
-import type { CampaignRun, PlannedRun } from '../../model/index.ts';
+import {
+	type CampaignJob,
+	type CampaignRun,
+	type PlaceReport,
+	type PlannedRun,
+	placeTestOf,
+} from '../../model/index.ts';
 import type { PlaceSearch } from '../places/place-search.ts';
 import { runKey } from '../plan/plan.ts';
 import { reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
 import type { Job, Search } from './scheduler.ts';
+import type { SeedSearch } from './seed-search.ts';
 
-/** The trials at the places of all tests. The tests share their CPU time equally. */
+/**
+ * The trials at the places of all tests. The tests share their CPU time equally, but begin one after the other: a recording tries
+ * nothing, so the next one waits until the trials so far have taken as long as all recordings.
+ */
 export class PlaceSearches implements Search {
 	readonly kind = 'places';
 	readonly #state: CampaignState;
 	readonly #usedMs: Map<PlaceSearch, number>;
 	readonly #seeds: Pick<SeedSearch, 'firstRunMs'>;
 	readonly #onVerdict: (run: CampaignRun) => void;
+	/** The reports of an interrupted campaign, by index and test. */
+	readonly #earlier: ReadonlyMap<string, PlaceReport>;
+	#recordingsMs = 0;
 
 	/**
 	 * @param seeds until they have a verdict, the program may not even start, and only `--places all` has jobs
@@ -28,6 +40,7 @@ export class PlaceSearches implements Search {
 		this.#state = state;
 		this.#usedMs = new Map(searches.map((search) => [search, 0]));
 		this.#seeds = seeds;
+		this.#earlier = new Map(state.earlier?.placeReports.map((one) => [`${one.index} ${placeTestOf(one)}`, one]));
 	}
 
 	get isNeeded(): boolean {
@@ -40,12 +53,16 @@ export class PlaceSearches implements Search {
 	}
 
 	next(): Job | undefined {
-		const [search] = this.#open().sort((a, b) => this.#usedMs.get(a)! - this.#usedMs.get(b)! || a.begun - b.begun);
+		const open = this.#open().sort((a, b) => this.#usedMs.get(a)! - this.#usedMs.get(b)! || a.begun - b.begun);
+		const usedMs = [...this.#usedMs.values()].reduce((sum, one) => sum + one, 0);
+		const search = (usedMs <= 2 * this.#recordingsMs && open.find(({ begun }) => begun > 0)) || open[0];
 		if (search === undefined) return undefined;
+		const isRecording = search.begun === 0;
 		const planned = search.nextSlice();
 		return async () => {
-			const cpuMs = await this.#run(search, planned);
+			const cpuMs = await this.#run(search, planned, isRecording ? 'finding places' : 'trying places');
 			this.#usedMs.set(search, this.#usedMs.get(search)! + cpuMs);
+			if (isRecording) this.#recordingsMs += cpuMs;
 			return cpuMs;
 		};
 	}
@@ -56,11 +73,10 @@ export class PlaceSearches implements Search {
 		return this.#state.isOver ? [] : [...this.#usedMs.keys()].filter(isOpen);
 	}
 
-	async #run(search: PlaceSearch, planned: PlannedRun): Promise<number> {
+	async #run(search: PlaceSearch, planned: PlannedRun, phase: CampaignJob['phase']): Promise<number> {
 		const state = this.#state;
 		const { index } = planned.slice!;
-		const before = state.earlier?.placeReports.find((one) => one.index === index && search.owns(one));
-		const phase = search.begun === 1 ? 'finding places' : 'trying places';
+		const before = this.#earlier.get(`${index} ${search.name}`);
 		const executed = before === undefined ? await state.execute(phase, planned, state.leftMs) : undefined;
 		if (executed !== undefined) await state.keep(executed);
 		if (executed?.result === 'error') state.end(reportedPart(executed));

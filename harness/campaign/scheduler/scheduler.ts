@@ -17,12 +17,12 @@
  * Each search orders its own jobs, cheap ones first: see `plan/vary-runs.ts` and `places/`.
  */
 const weights = {
-	/** Runs with random faults. They find the most kinds of bugs. */
-	seeds: 8,
+	/** Runs with random faults, half of which also strike at places. They find the most kinds of bugs. */
+	seeds: 12,
 	/** Trials of one fault at one place. They are finite, and leave their share to the seeds when they are done. */
 	places: 4,
 	/** The recording, shrinking and diagnosis of failures. */
-	followUps: 4,
+	followUps: 6,
 	/** The repetition of a valid run. */
 	determinism: 1,
 } as const;

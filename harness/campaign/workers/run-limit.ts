@@ -34,7 +34,8 @@ export async function withInterruption<Result>(
 ): Promise<Result> {
 	const controller = new AbortController();
 	const poll = (): void => {
-		if (thread !== undefined && Atomics.load(thread.isInterrupted, 0) === 1) controller.abort(new AbortedError('Interrupted'));
+		if (thread !== undefined && Atomics.load(thread.isInterrupted, 0) === 1)
+			controller.abort(new AbortedError('Interrupted'));
 	};
 	const timer = setInterval(poll, checkMs);
 	using _ = watchInterruption(controller.signal, poll);
