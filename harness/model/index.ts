@@ -408,6 +408,7 @@ export {
 	serversOf,
 	targetsOf,
 } from './system/roles.ts';
+export type { WorkloadOptions } from './system/run-properties.ts';
 export type { KnownObjects, ObjectResolver, RecordedObjects, ScenarioObjects } from './system/scenario-objects.ts';
 export type {
 	MembershipOperations,
@@ -417,7 +418,6 @@ export type {
 	TestDefaults,
 	Workload,
 	WorkloadOption,
-	WorkloadOptions,
 } from './system/system.ts';
 export type { SystemDefinition } from './system/system-definition.ts';
 export { withOptions } from './system/workload-options.ts';

@@ -34,4 +34,5 @@ export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, Rep
 export type { FinalCheck, FindViolations } from './system/final-check.ts';
 export type { Place, ServerProgram } from './system/program.ts';
 export type { CommandRole, RoleDefinition, RoleDefinitions, ServerRole } from './system/role-definition.ts';
-export type { Mutant, System, Workload, WorkloadOptions } from './system/system.ts';
+export type { WorkloadOptions } from './system/run-properties.ts';
+export type { Mutant, System, Workload } from './system/system.ts';

@@ -52,7 +52,12 @@ export interface PlanEnvironment {
 	readonly experienceOf?: (test: string) => Experience;
 }
 
-const noExperience: Experience = { struck: new Set(), timeMsMax: Number.POSITIVE_INFINITY, cannotStart: false };
+const noExperience: Experience = {
+	struck: new Set(),
+	durationsMs: new Map(),
+	leftMs: Number.POSITIVE_INFINITY,
+	cannotStart: false,
+};
 
 /**
  * Yields every run of the matrices in one runtime. The order is seed by seed, so that even a short campaign covers
@@ -113,7 +118,7 @@ export function runtimesOf(
  */
 export function runKey({ options, project, mix }: Pick<PlannedRun, 'options' | 'project' | 'mix'>): string {
 	// A resumed campaign has other experience.
-	const { timeMs: _, delays: __, struck: ___, ...chosen } = options;
+	const { timeMs: _, rate: __, delays: ___, struck: ____, ...chosen } = options;
 	return JSON.stringify([project, mix, mix === defaultMix ? chosen : options]);
 }
 

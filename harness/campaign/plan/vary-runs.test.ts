@@ -35,7 +35,12 @@ const runsOf = (...given: Parameters<typeof plannedOf>) => plannedOf(...given).m
 const valuesOf = <Value>(runs: readonly TestOptions[], valueIn: (run: TestOptions) => Value) =>
 	new Set(runs.map(valueIn));
 const hasPlaces = ({ nemeses }: TestOptions): boolean => nemeses.some((name) => name.startsWith('place-'));
-const noExperience = { struck: new Set<string>(), timeMsMax: Number.POSITIVE_INFINITY, cannotStart: false };
+const noExperience = {
+	struck: new Set<string>(),
+	durationsMs: new Map([['1', 1_000]]),
+	leftMs: Number.POSITIVE_INFINITY,
+	cannotStart: false,
+};
 const etcd = runsOf('etcd');
 
 test("the lengths follow Luby's sequence, in units of the recovery time", () => {
@@ -44,13 +49,18 @@ test("the lengths follow Luby's sequence, in units of the recovery time", () => 
 	expect(luby(2 ** 20 - 2)).toBe(2 ** 19);
 });
 
+test('the rates of busy runs follow it too', () => {
+	const busy = runsOf('etcd', { workload: 'register' }).filter(({ rate }) => rate > 100);
+	expect(busy.slice(0, 7).map(({ rate }) => rate / 200)).toEqual([1, 1, 2, 1, 1, 2, 4]);
+});
+
 test('a run is shortened if it might not end in time, but not below the shortest', () => {
-	const lengthsWithin = (timeMsMax: number) =>
+	const lengthsWithin = (leftMs: number) =>
 		valuesOf(
-			runsOf('etcd', { workload: 'register' }, { experienceOf: () => ({ ...noExperience, timeMsMax }) }),
+			runsOf('etcd', { workload: 'register' }, { experienceOf: () => ({ ...noExperience, leftMs }) }),
 			({ timeMs }) => timeMs,
 		);
-	expect(lengthsWithin(45_000)).toEqual(new Set([10_000, 20_000, 40_000]));
+	expect(lengthsWithin(4_500)).toEqual(new Set([10_000, 20_000, 40_000]));
 	expect(lengthsWithin(0)).toEqual(new Set([10_000]));
 });
 
@@ -83,9 +93,9 @@ test('the choices are independent', () => {
 	);
 	expect(combinations.size).toBe(3 * 3 * 2 * 2);
 	const withStalls = runs.filter(({ seed }) => Number(seed) % 4 === 0);
-	expect(valuesOf(withStalls, (run) => [run.rate, run.nemeses.length > 0, run.timeMs > 10_000].join()).size).toBe(
-		3 * 2 * 2,
-	);
+	expect(
+		valuesOf(withStalls, (run) => [run.concurrency, run.nemeses.length > 0, run.timeMs > 10_000].join()).size,
+	).toBe(3 * 2 * 2);
 });
 
 test.each([store, service])('a $name gets errors, stops and power failures in its first runs', (system) => {
@@ -146,7 +156,7 @@ test('a budget and shards do not change the runs', () => {
 });
 
 test('the command line repeats each run, whatever the campaign knew', () => {
-	const experience = { ...noExperience, struck: new Set(['serving sync log\nkill']), timeMsMax: 20_000 };
+	const experience = { ...noExperience, struck: new Set(['serving sync log\nkill']), leftMs: 2_000 };
 	const planned = plannedOf('etcd', {}, { experienceOf: () => experience });
 	expect(planned.some(({ options }) => options.struck !== undefined)).toBe(true);
 	expect(planned.map(runKey)).toEqual(plannedOf('etcd').map(runKey));

@@ -2,7 +2,8 @@
  * The runs of a campaign that leaves the choice of faults to Faultline. Nobody knows what a bug needs, so cheap runs come first, and
  * everything comes sooner or later:
  *
- * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit.
+ * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit. So do the rates
+ *   of the runs with a busy load.
  * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
  *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
  * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
@@ -38,8 +39,10 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 export interface Experience {
 	/** See `struckIn`. */
 	readonly struck: ReadonlySet<string>;
-	/** A run with a longer `--time` might not end within the budget, or within `--run-timeout`. */
-	readonly timeMsMax: number;
+	/** The wall time of the latest valid runs, by seed. */
+	readonly durationsMs: ReadonlyMap<string, number>;
+	/** The time that the next run may take: the rest of the budget, and well below `--run-timeout`. */
+	readonly leftMs: number;
 	/** Whether its program fails to start. The test then gets no further run. */
 	readonly cannotStart: boolean;
 }
@@ -76,6 +79,11 @@ export class RunVariation {
 	readonly #triedKinds = new Set<string>();
 	#firstSeed: string | undefined;
 	#position = 0;
+	#busyRuns = 0;
+	/** The size of each run, by seed. */
+	readonly #sizes = new Map<string, number>();
+	/** The longest that a run has taken for each unit of its size. */
+	#slowestMs = 0;
 
 	/**
 	 * @param given the options of the user, without a seed
@@ -97,9 +105,7 @@ export class RunVariation {
 	next(seed: string, experience: Experience): TestOptions {
 		this.#firstSeed ??= seed;
 		const test = this.#withSetup(this.#withCluster({ ...this.#given, seed }));
-		const sized = this.#withLoad(
-			withLength(test, this.#resolve(test), this.#partsOf(test), this.#position++, experience),
-		);
+		const sized = this.#withSize(test, experience);
 		const faults = this.#deal('faults', faultDeck);
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
 		const drawn = this.#withFaults(sized);
@@ -134,13 +140,40 @@ export class RunVariation {
 		return { ...test, setting, initialSync: test.initialSync ?? (syncs ? 'on' : undefined) };
 	}
 
-	#withLoad(test: PartialTestOptions): PartialTestOptions {
+	/**
+	 * The shortest run lasts as long as the system may take to recover, and so outlasts its timeouts. Without clients only time makes
+	 * the system work, so the shortest run has the usual time, and its faults follow the clock.
+	 */
+	#withSize(test: PartialTestOptions, experience: Experience): PartialTestOptions {
 		const usual = this.#resolve(test);
-		const { quiet, busy } = loadsOf(usual);
-		const { concurrency, rate } = this.#deal('load', [usual, quiet, usual, busy]);
-		// A workload with one client may rely on the order of its operations.
-		const clients = usual.concurrency === 1 ? 1 : concurrency;
-		return { ...test, concurrency: test.concurrency ?? clients, rate: test.rate ?? rate };
+		const { hasNoClients } = this.#partsOf(test).workload;
+		const shortestMs = hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
+		const load = this.#deal('load', ['usual', 'quiet', 'usual', 'busy'] as const);
+		let length = test.timeMs === undefined ? luby(this.#position) : 1;
+		let density = load === 'busy' && test.rate === undefined ? luby(this.#busyRuns++) : 1;
+		const sizeMax = this.#sizeMax(experience);
+		while (length > 1 && length * density > sizeMax) length /= 2;
+		while (density > 1 && density > sizeMax) density /= 2;
+		this.#position++;
+		this.#sizes.set(test.seed!, length * density);
+		const { concurrency, rate } = { usual, ...loadsOf(usual) }[load];
+		return {
+			...test,
+			timeMs: test.timeMs ?? length * shortestMs,
+			pace: test.pace ?? (hasNoClients ? undefined : 'progress'),
+			rate: test.rate ?? density * rate,
+			// A workload with one client may rely on the order of its operations.
+			concurrency: test.concurrency ?? (usual.concurrency === 1 ? 1 : concurrency),
+		};
+	}
+
+	/** The largest run that is likely to end in time, as a multiple of the smallest. */
+	#sizeMax({ durationsMs, leftMs }: Experience): number {
+		for (const [seed, millis] of durationsMs) {
+			const size = this.#sizes.get(seed);
+			if (size !== undefined) this.#slowestMs = Math.max(this.#slowestMs, millis / size);
+		}
+		return leftMs / this.#slowestMs;
 	}
 
 	#withFaults(test: PartialTestOptions): TestOptions {
@@ -242,27 +275,6 @@ export function mixOf(
 	workload: Workload,
 ): readonly string[] {
 	return workload.nemeses ?? nemeses ?? workload.usualNemeses ?? system.nemeses;
-}
-
-/**
- * The shortest run lasts as long as the system may take to recover, and so outlasts its timeouts. Without clients only time makes
- * the system work, so the shortest run has the usual time, and its faults follow the clock.
- */
-function withLength(
-	test: PartialTestOptions,
-	usual: TestOptions,
-	{ workload }: { readonly workload: Workload },
-	position: number,
-	{ timeMsMax }: Experience,
-): PartialTestOptions {
-	const shortestMs = workload.hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
-	let timeMs = shortestMs * luby(position);
-	while (timeMs > Math.max(shortestMs, timeMsMax)) timeMs /= 2;
-	return {
-		...test,
-		timeMs: test.timeMs ?? timeMs,
-		pace: test.pace ?? (workload.hasNoClients ? undefined : 'progress'),
-	};
 }
 
 /** Nemeses of one kind differ only in the nodes or links that they choose. */

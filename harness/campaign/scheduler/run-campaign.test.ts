@@ -83,9 +83,9 @@ async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', sh
 
 const failuresOf = ({ runs }: CampaignSummary) => runs.flatMap(({ options }) => options.schedule ?? []);
 
-test('slices alternate with runs until none is left, and every seed still runs', async () => {
+test('slices begin when the runs have paid for a recording, go on until none is left, and every seed still runs', async () => {
 	const { executed, coverage } = await campaign({ seeds: 6 });
-	expect(executed).toBe('run 0 1 failure run 2 3 run 4 5 run 6 run run');
+	expect(executed).toBe('run run run run 0 1 failure 2 3 4 5 run 6 run');
 	expect(coverage).toMatchObject({ tried: 6, states: 1, isComplete: true });
 	expect(coverage.failures).toMatchObject([{ others: ['kill at recovery rename state'] }]);
 });
@@ -124,7 +124,7 @@ test('a shard need not have all trials, but the merged campaign must', async () 
 test('a resumed campaign repeats no slice, and records a failure that it had not yet recorded', async () => {
 	const { placeReports = [] } = (await campaign({ seeds: 1 })).summary;
 	const { executed } = await campaign({ seeds: 2, earlier: { runs: new Map(), placeReports, millis: 0 } });
-	expect(executed).toBe('run failure 2 3 run 4 5');
+	expect(executed).toBe('run run failure 2 3 4');
 });
 
 test('a trial without a verdict fails the campaign only if all places were required', async () => {

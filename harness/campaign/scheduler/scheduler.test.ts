@@ -25,8 +25,8 @@ async function turnsOf(
 const countIn = (turns: readonly string[], kind: string): number => turns.filter((one) => one === kind).length;
 
 test('searches share CPU time by their weights, whatever a job costs', async () => {
-	const turns = await turnsOf({ places: () => 100, seeds: () => 30_000 }, 1_510);
-	expect([turns[0], countIn(turns, 'seeds'), countIn(turns, 'places')]).toEqual(['seeds', 10, 1_500]);
+	const turns = await turnsOf({ places: () => 100, seeds: () => 30_000 }, 1_515);
+	expect([turns[0], countIn(turns, 'seeds'), countIn(turns, 'places')]).toEqual(['seeds', 15, 1_500]);
 });
 
 test('a search without a job saves no time for later', async () => {
@@ -89,7 +89,7 @@ async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }:
 test('the check of determinism waits for its share, and a short campaign has it at its end', async () => {
 	const { events } = await campaign({ seeds: 30 });
 	expect(events.filter((event) => event.startsWith('repeat'))).toEqual(['repeat 1']);
-	expect(events.indexOf('repeat 1')).toBeGreaterThanOrEqual(8);
+	expect(events.indexOf('repeat 1')).toBeGreaterThanOrEqual(12);
 	expect((await campaign({ seeds: 2 })).events).toEqual(['run 1', 'run 2', 'repeat 1']);
 });
 

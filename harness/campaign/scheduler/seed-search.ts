@@ -8,11 +8,14 @@ import type { Job, Search } from './scheduler.ts';
 /** Plans the runs of a campaign, one at a time. It may ask what the earlier runs of a test have shown. */
 export type RunPlanner = (experienceOf: (test: string) => Experience) => Iterable<PlannedRun>;
 
+/** A run that is twice as long may cost four times as much, for example if reads return all data. A timeout would be an error. */
+const timeoutMargin = 4;
+
 /** What the runs of one test have shown so far. */
 interface TestRecord {
 	readonly struck: Set<string>;
-	/** The most that a valid run has cost for each millisecond of its `--time`, in milliseconds. */
-	cost: number;
+	/** Of the valid runs that the planner has not heard of. */
+	durationsMs: Map<string, number>;
 	state: 'new' | 'started' | 'cannot-start';
 }
 
@@ -37,9 +40,15 @@ export class SeedSearch implements Search {
 		this.#state = state;
 		this.#onVerdict = onVerdict;
 		this.#runs = plan((test) => {
-			const { struck, cost, state: start } = this.#recordOf(test);
-			const timeMsMax = Math.min(state.leftMs, runTimeoutMs) / cost;
-			return { struck, timeMsMax, cannotStart: start === 'cannot-start' };
+			const record = this.#recordOf(test);
+			const { struck, durationsMs } = record;
+			record.durationsMs = new Map();
+			return {
+				struck,
+				durationsMs,
+				leftMs: Math.min(state.leftMs, runTimeoutMs / timeoutMargin),
+				cannotStart: record.state === 'cannot-start',
+			};
 		})[Symbol.iterator]();
 	}
 
@@ -79,14 +88,14 @@ export class SeedSearch implements Search {
 	#learn(run: ExecutedRun): void {
 		const record = this.#recordOf(testKey(run));
 		for (const key of run.struck ?? []) record.struck.add(key);
-		if (run.result === 'valid') record.cost = Math.max(record.cost, run.millis / run.options.timeMs);
+		if (run.result === 'valid') record.durationsMs.set(run.seed, run.millis);
 		if (run.result !== 'error') this.firstRunMs ??= run.cpuMs ?? 0;
 		if (run.result !== 'error') record.state = 'started';
 		else if (run.hasNotStarted && record.state === 'new') record.state = 'cannot-start';
 	}
 
 	#recordOf(test: string): TestRecord {
-		const record = this.#tests.get(test) ?? { struck: new Set(), cost: 0, state: 'new' };
+		const record = this.#tests.get(test) ?? { struck: new Set(), durationsMs: new Map(), state: 'new' };
 		this.#tests.set(test, record);
 		return record;
 	}

@@ -5,12 +5,14 @@
  */
 import { pending, rewrap, updateInner } from '../../generator/next.ts';
 import {
+	defaultTestOptions,
 	type FaultEvent,
 	type Generator,
 	homeOf,
 	type Nemesis,
 	type NodeId,
 	type ReachedCall,
+	type System,
 	type TestOptions,
 	type Workload,
 } from '../../model/index.ts';
@@ -33,8 +35,8 @@ export class Pace {
 	#rateFactor = 1;
 
 	/** @param contacts the nodes that clients contact */
-	constructor(options: TestOptions, workload: Workload, contacts: readonly NodeId[]) {
-		this.scale = scaleOf(options);
+	constructor(options: TestOptions, system: System, workload: Workload, contacts: readonly NodeId[]) {
+		this.scale = scaleOf(options, { ...defaultTestOptions, ...system.defaults, ...workload.defaults });
 		this.#options = options;
 		this.#hasClients = !workload.hasNoClients;
 		this.#progress = new Progress((process) => homeOf(process, options.concurrency, contacts));
@@ -68,9 +70,14 @@ export class Pace {
 		this.#evidence.begin();
 	}
 
-	/** The operations of the nemeses between these times. The generator does not end by itself. */
+	/**
+	 * The operations of the nemeses between these times. The generator does not end by itself. In half of the runs that are longer
+	 * than a span, the faults begin late, because a history grows faster without them.
+	 */
 	faults(nemeses: readonly Nemesis[], fromMs: number, untilMs: number): Generator {
-		const period = { from: Math.round(fromMs * 1e6), until: Math.round(untilMs * 1e6) };
+		const start = createRandom(this.#options.seed, 'first fault');
+		const delay = start.chance(1 / 2) ? start.next() * Math.max(0, (untilMs - fromMs) * 1e6 - this.scale.span) : 0;
+		const period = { from: Math.round(fromMs * 1e6 + delay), until: Math.round(untilMs * 1e6) };
 		const random = createRandom(this.#options.seed, 'turns');
 		this.#turns = new FaultTurns(nemeses, period, this.scale, this.#progress, random);
 		return this.#turns;

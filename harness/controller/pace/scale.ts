@@ -16,15 +16,19 @@ export interface Scale {
 	readonly meanGap: number;
 }
 
+type Load = Pick<TestOptions, 'concurrency' | 'rate'>;
+
 const spanMinMs = 1000;
 const beatsPerSpan = 50;
 const burstsPerSpan = 20;
 /** A few clients need as many operations to build a state as many do. */
 const burstMin = 10;
 
-export function scaleOf({ timeMs, recoveryMs, rate, concurrency }: TestOptions): Scale {
+/** @param usual the load of the system's definition. A rate above it adds operations in proportion */
+export function scaleOf({ timeMs, recoveryMs, rate, concurrency }: TestOptions, usual: Load): Scale {
 	const span = Math.min(timeMs, Math.max(recoveryMs, spanMinMs)) * 1e6;
 	const beat = span / beatsPerSpan;
 	const burst = Math.max(concurrency, burstMin);
-	return { span, patience: span / 4, beat, burst, burstGap: 1e9 / rate, meanGap: span / burstsPerSpan / burst };
+	const operations = burstsPerSpan * Math.max(burst, (Math.max(usual.concurrency, burstMin) * rate) / usual.rate);
+	return { span, patience: span / 4, beat, burst, burstGap: 1e9 / rate, meanGap: span / operations };
 }

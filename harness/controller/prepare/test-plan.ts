@@ -69,7 +69,7 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
 	// A program written against `NodeContext` starts at once. A given schedule has its own times. Only clients see a recovery.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
-	const pace = options.pace && new Pace(options, workload, contactsOf(program, test.nodes));
+	const pace = options.pace && new Pace(options, test.system, workload, contactsOf(program, test.nodes));
 	return {
 		nemeses: [...chosen, ...(options.heal === 'quorum' ? [minority] : []), ...idleCrashesOf(workload, chosen)],
 		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace),

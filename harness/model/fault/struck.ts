@@ -1,7 +1,7 @@
 /** What faults at places have tried, in one run and in the earlier runs of a campaign. */
 
 import { UsageError } from '../support/errors.ts';
-import { stateFrom } from '../support/seeded-random.ts';
+import { stateFrom } from '../support/hash-words.ts';
 import { type AimedFault, type FaultEvent, isAimed } from './fault.ts';
 import { describePlace } from './place.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { limit, nothing, repeat } from '../../generator/index.ts';
 import type { NodeContext } from '../node/node.ts';
 import { defineSystem } from './define-system.ts';
-import type { WorkloadOptions } from './system.ts';
+import type { WorkloadOptions } from './run-properties.ts';
 
 /** The replies have additional fields without a cast: this test also checks the types. */
 const createNode = (node: NodeContext) => ({

@@ -3,7 +3,7 @@ import type { Generator, GeneratorEvent } from '../generator.ts';
 import type { History } from '../history/history.ts';
 import type { Random } from '../random.ts';
 import type { RunOptionFields } from '../run/run-options.ts';
-import type { WorkloadOptions } from './system.ts';
+import type { WorkloadOptions } from './run-properties.ts';
 
 /**
  * Sequential operations that show how the system behaves without faults. If the run has crashes, each kind of them first hits the idle

@@ -14,6 +14,7 @@ import type { SuspectedRun } from './control-run.ts';
 import type { FinalCheck } from './final-check.ts';
 import type { Preparation } from './preparation.ts';
 import type { HasProgram, ServerProgram } from './program.ts';
+import type { WorkloadOptions } from './run-properties.ts';
 import type { ScenarioObjects } from './scenario-objects.ts';
 
 /** A system under test: its node program, its workloads, and everything else that the harness needs. */
@@ -220,16 +221,6 @@ export interface WorkloadOption {
 	 * checkers.
 	 */
 	apply(workload: Workload, value: JsonValue): Workload;
-}
-
-/** Properties of the run that a workload can use. */
-export interface WorkloadOptions {
-	readonly nodeCount: number;
-	/** 0 if the nodes are `n0`, `n1`, …; absent if they start at `n1`. */
-	readonly firstNode?: 0;
-	readonly concurrency: number;
-	/** Operations per second, over all clients. */
-	readonly rate: number;
 }
 
 /** A known bug seeded into a correct system, to test the harness itself. */

@@ -1,5 +1,6 @@
 import type { Random } from '../../../model/index.ts';
-import { randomOver, stateFrom } from '../../../model/support/seeded-random.ts';
+import { stateFrom } from '../../../model/support/hash-words.ts';
+import { randomOver } from '../../../model/support/seeded-random.ts';
 
 /** A time from which another seed applies. */
 export interface Branch {
