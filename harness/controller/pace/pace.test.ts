@@ -41,7 +41,7 @@ const nemeses = ['partition', 'crash-one', 'pause'];
 
 describe('--pace progress', () => {
 	it('lets most faults follow an acknowledgement, with few operations for each', async () => {
-		const run = await runOf({ system: 'raft', nemeses });
+		const run = await runOf({ system: 'raft', nemeses, rate: 100 });
 		const [faults, successes] = [injectionsOf(run), timesOf(run, 'ok')];
 		const afterProgress = faults.filter(({ time }, index) =>
 			successes.some((success) => success > (faults[index - 1]?.time ?? 0) && success <= time),
@@ -49,7 +49,7 @@ describe('--pace progress', () => {
 		expect(run.verdict.valid).toBe(true);
 		expect(afterProgress.length).toBeGreaterThan(Math.max(8, faults.length / 2));
 		expect(timesOf(run, 'invoke').length).toBeLessThan(1000);
-		expect((await runOf({ system: 'raft', nemeses })).verdict.traceHash).toBe(run.verdict.traceHash);
+		expect((await runOf({ system: 'raft', nemeses, rate: 100 })).verdict.traceHash).toBe(run.verdict.traceHash);
 	});
 
 	it.each([[[]], [nemeses]])('does work in proportion to --time: %s', async (nemeses) => {
@@ -58,6 +58,12 @@ describe('--pace progress', () => {
 		const factor = (await operationsIn(80_000)) / (await operationsIn(10_000));
 		expect(factor).toBeGreaterThan(4);
 		expect(factor).toBeLessThan(16);
+	});
+
+	it('has more operations at a rate above the usual one', async () => {
+		const operationsAt = async (rate: number) =>
+			timesOf(await runOf({ system: 'echo', nemeses: [], rate }), 'invoke').length;
+		expect(await operationsAt(800)).toBeGreaterThan(4 * (await operationsAt(100)));
 	});
 
 	it('has mostly short faults, and now and then one for most of the run', async () => {
