@@ -3,6 +3,7 @@ import {
 	type CampaignRun,
 	type CampaignSummary,
 	closingLine,
+	describeSkipped,
 	type PlannedRun,
 	placeTestOf,
 	type Registry,
@@ -13,10 +14,11 @@ import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { PlaceSearch } from './places/place-search.ts';
 import { placeTestsOf } from './places/place-tests.ts';
-import { countRuns, planRuns, runKey, runtimesOf } from './plan/plan.ts';
+import { combinationsOf, countRuns, planRuns, runKey, runtimesOf } from './plan/plan.ts';
 import { jobsOf, type ResolvedCampaign } from './plan/resolved-campaign.ts';
 import { ProgramFiles } from './program-files.ts';
 import { type RuntimeWork, runCampaign } from './scheduler/run-campaign.ts';
+import { hasNothingToTest } from './scheduler/seed-search.ts';
 import type { CampaignSession } from './session.ts';
 import { kindOfFailure, mainAnomaly, type Shrinker } from './shrink-failures.ts';
 import type { Executor, JobExecutor } from './workers/executor.ts';
@@ -77,7 +79,7 @@ export async function executeCampaign(
 			},
 		);
 		journal?.end(summary.millis);
-		const hasStarted = summary.runs.some(({ result }) => result !== 'error');
+		const hasStarted = summary.runs.some((run) => run.result !== 'error' && !hasNothingToTest(run));
 		if (!hasStarted && summary.runs.length > 0 && summary.runs.length < (runs ?? Number.POSITIVE_INFINITY))
 			note('The campaign ended early, because no test could run.');
 		const tried = new Set((summary.placeReports ?? []).map(placeTestOf));
@@ -103,7 +105,11 @@ function describeInterrupted(runs: readonly CampaignRun[]): string {
 		const what = anomaly === undefined ? run.reason : `invalid: ${anomaly.behavior ?? anomaly.kind ?? anomaly.type}`;
 		return `  ${what}\n    replay  ${run.replay}`;
 	});
-	return [`So far: ${closingLine(runs)}. Rerun the command to resume the campaign.`, ...lines].join('\n');
+	return [
+		`So far: ${closingLine(runs)}. Rerun the command to resume the campaign.`,
+		...lines,
+		...describeSkipped(runs),
+	].join('\n');
 }
 
 function workOf(
@@ -116,6 +122,8 @@ function workOf(
 	const tests = placeTestsOf(matrices, registry);
 	const runtimeOf = (name: RuntimeName) => createRuntime({ runtime: name });
 	return runtimesOf(matrices, only).map((runtime) => ({
+		runtime,
+		runsPerSeed: only?.length ?? combinationsOf(matrices).filter((row) => row.runtime === runtime).length,
 		plan: (experienceOf) =>
 			only === null
 				? planRuns(matrices, runtime, { registry, runtimeOf, shard, experienceOf })

@@ -317,7 +317,7 @@ export {
 	serverWords,
 	systemArguments,
 } from './run/system-choice.ts';
-export { describeTested, type Tested, testedIn } from './run/tested.ts';
+export { describeSkipped, describeTested, type Tested, testedIn } from './run/tested.ts';
 export type { Delays, Scenario, ScenarioFault, ScenarioOperation, SeedBranch, StoryStep } from './scenario.ts';
 export { forDisplay, maskCredentials, maskPattern } from './secrets/credentials.ts';
 export { addCommandSecrets, argumentsWithoutSecrets, commandWithoutSecrets } from './secrets/in-commands.ts';

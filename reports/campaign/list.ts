@@ -5,6 +5,7 @@ import {
 	type CampaignResult,
 	type CampaignRun,
 	countPlaces,
+	describeSkipped,
 	describeUnsimulated,
 	mergeUnsimulated,
 	type PlaceCount,
@@ -47,15 +48,16 @@ export const list: CampaignReporterChoice = {
 			},
 			onFound(run) {
 				if (isToReview(run)) writeToReview(run);
-				else write(`${describeLine(run, chalk)}  (recording it)`);
+				else write(`${describeLine(run, chalk)}  (recording it)\n    replay  ${escapeControl(run.replay)}`);
 				announced.add(run.replay);
 			},
 			onRunEnd(run) {
 				if (isToReview(run)) {
 					if (!announced.has(run.replay)) writeToReview(run);
-				} else if (run.result !== 'valid')
-					write(describeFailure(run, !isDiagnosedLater?.(run) && failures++ < detailedMax, chalk));
-				else if (named) write(describeLine(run, chalk));
+				} else if (run.result !== 'valid') {
+					const isDetailed = !isDiagnosedLater?.(run) && failures++ < detailedMax;
+					write(describeFailure(run, isDetailed, announced.has(run.replay) && run.result !== 'error', chalk));
+				} else if (named) write(describeLine(run, chalk));
 			},
 			onPlaces(reports) {
 				for (const { test, isComplete } of tally.update(reports)) {
@@ -67,6 +69,7 @@ export const list: CampaignReporterChoice = {
 			onEnd({ runs, placeReports = [] }) {
 				for (const coverage of placeCoverageOf(placeReports))
 					write(describePlaceCoverage(coverage).map(escapeControl).join('\n'));
+				for (const line of describeSkipped(runs)) write(escapeControl(line));
 				const places = countPlaces(runs);
 				if (places.length > 0) write(describePlaces(places, chalk));
 				const unsimulated = describeUnsimulated(mergeUnsimulated(runs.flatMap((run) => run.unsimulated ?? [])));
@@ -92,11 +95,15 @@ function describeLine(run: CampaignRun, chalk: ChalkInstance): string {
 	return `${paint(marks[run.result])} ${describeTest(run)}, seed ${escapeControl(run.seed)}${result}  ${time}`;
 }
 
-function describeFailure(run: CampaignRun, detailed: boolean, chalk: ChalkInstance): string {
-	const lines = [describeLine(run, chalk)];
+/** @param isAnnounced whether its line and its replay command have been printed */
+function describeFailure(run: CampaignRun, detailed: boolean, isAnnounced: boolean, chalk: ChalkInstance): string {
+	const state = run.directory === null ? 'was not recorded, because the budget ran out' : 'is recorded';
+	const lines = [
+		isAnnounced ? `  ${describeTest(run)}, seed ${escapeControl(run.seed)} ${state}` : describeLine(run, chalk),
+	];
 	if (detailed && run.text !== null) lines.push(...run.text.split('\n').map(escapeControl));
 	const told = detailed && run.text?.includes(run.replay) === true;
-	if (!told) lines.push(`replay  ${escapeControl(run.replay)}`);
+	if (!told && !isAnnounced) lines.push(`replay  ${escapeControl(run.replay)}`);
 	if (!told && run.directory !== null) lines.push(`folder  ${escapeControl(run.directory)}`);
 	return lines.map((line, index) => (index === 0 || line === '' ? line : `    ${line}`)).join('\n');
 }

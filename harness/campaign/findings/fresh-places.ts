@@ -38,7 +38,7 @@ export async function tryFreshPlaces(
 	const onPlaces = (reports: readonly PlaceReport[]): void =>
 		onProgress(`new seeds: ${tally.update(reports).map(describeCoverage).join()}`);
 	const { runs, placeReports = [] } = await runCampaign(
-		[{ plan: () => [], places: [new PlaceSearch(test, null)], jobs }],
+		[{ runtime: 'sim', plan: () => [], places: [new PlaceSearch(test, null)], jobs }],
 		{ budgetMs, bail: null, thresholds: defaultThresholds },
 		{ reporters: [{ onPlaces }], signal, run: (planned, leftMs) => executor.run(planned, leftMs) },
 	);

@@ -28,7 +28,7 @@ export interface EarlierRuns {
 
 /** What the searches of a campaign share: the executor, the results so far, and the time that is left. */
 export class CampaignState {
-	readonly placeReports: PlaceReport[] = [];
+	readonly placeReports: PlaceReport[];
 	/** The number of runs that are not valid. */
 	failures = 0;
 	/** The end of the current runtime's budget, in the time of `elapsedMs`. */
@@ -41,6 +41,7 @@ export class CampaignState {
 	/** @param bail the number of failures that ends the search */
 	constructor(environment: CampaignEnvironment, bail: number | null) {
 		this.#environment = environment;
+		this.placeReports = [...(environment.earlier?.placeReports ?? [])];
 		this.#bail = bail ?? Number.POSITIVE_INFINITY;
 		this.#startedAt = performance.now() - (environment.earlier?.millis ?? 0);
 	}
@@ -91,10 +92,6 @@ export class CampaignState {
 	/** Writes a new result to the journal. */
 	async keep(executed: ExecutedRun): Promise<void> {
 		await this.#environment.keep?.(executed, this.elapsedMs);
-	}
-
-	has(run: Pick<PlannedRun, 'options' | 'project' | 'mix'>): boolean {
-		return this.#runs.has(runKey(run));
 	}
 
 	/** Counts a run, or replaces its earlier result. */

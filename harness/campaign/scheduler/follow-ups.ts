@@ -86,7 +86,9 @@ export class FollowUps implements Search {
 			const recorded = executed === undefined ? run : reportedPart(executed);
 			if (this.#firsts.get(kindOfFailure(run)) === run) this.#firsts.set(kindOfFailure(run), recorded);
 			this.#state.end(recorded);
-			return executed?.cpuMs ?? 0;
+			// The cause of a new failure is what the user waits for, so it follows in the same job.
+			const isFirst = this.#firsts.get(kindOfFailure(run)) === recorded;
+			return (executed?.cpuMs ?? 0) + (isFirst && this.#mayShrink(recorded) ? await this.#shrink(recorded) : 0);
 		};
 	}
 

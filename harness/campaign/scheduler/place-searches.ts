@@ -81,7 +81,7 @@ export class PlaceSearches implements Search {
 		if (executed !== undefined) await state.keep(executed);
 		if (executed?.result === 'error') state.end(reportedPart(executed));
 		const report = before ?? executed?.placeReport;
-		if (report !== undefined) state.placeReports.push(report);
+		if (executed?.placeReport !== undefined) state.placeReports.push(executed.placeReport);
 		state.tell((reporter) => reporter.onPlaces?.(state.placeReports));
 		for (const failure of search.ended(index, report)) await this.#record(failure);
 		return executed?.cpuMs ?? 0;
@@ -90,11 +90,10 @@ export class PlaceSearches implements Search {
 	/** The run is short, and its slice has seen it fail. So it runs at once, also after the end of the budget. */
 	async #record(planned: PlannedRun): Promise<void> {
 		const state = this.#state;
-		const before = state.earlier?.runs.get(runKey(planned));
-		const executed =
-			before === undefined ? await state.execute('recording', planned, Number.POSITIVE_INFINITY) : undefined;
-		if (executed !== undefined) await state.keep(executed);
-		const run = before ?? (executed && reportedPart(executed));
-		if (run !== undefined) this.#onVerdict(run);
+		if (state.earlier?.runs.has(runKey(planned))) return;
+		const executed = await state.execute('recording', planned, Number.POSITIVE_INFINITY);
+		if (executed === undefined) return;
+		await state.keep(executed);
+		this.#onVerdict(reportedPart(executed));
 	}
 }

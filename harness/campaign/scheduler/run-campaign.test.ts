@@ -73,7 +73,7 @@ async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', sh
 		return { ...endedRun(1), options, mix, cpuMs: 80, ...failure };
 	};
 	const limits = { budgetMs, bail: null, thresholds: defaultThresholds };
-	const summary = await runCampaign([{ plan: () => runs, places, jobs }], limits, {
+	const summary = await runCampaign([{ runtime: 'sim', plan: () => runs, places, jobs }], limits, {
 		reporters: [],
 		run,
 		...(earlier && { earlier }),

@@ -1,4 +1,4 @@
-import type { CampaignPlan, CampaignRun, CampaignSummary, Thresholds } from '../../model/index.ts';
+import type { CampaignPlan, CampaignRun, CampaignSummary, RuntimeName, Thresholds } from '../../model/index.ts';
 import type { PlaceSearch } from '../places/place-search.ts';
 import { type CampaignEnvironment, CampaignState } from './campaign-state.ts';
 import { DeterminismChecks, type FailureShrinker, FollowUps } from './follow-ups.ts';
@@ -8,7 +8,10 @@ import { type RunPlanner, SeedSearch } from './seed-search.ts';
 
 /** The work in one runtime. */
 export interface RuntimeWork {
+	readonly runtime: RuntimeName;
 	readonly plan: RunPlanner;
+	/** The most runs that the plan has for one seed. Default: 1. */
+	readonly runsPerSeed?: number;
 	readonly places: readonly PlaceSearch[];
 	/** Without it, no failure is shrunk. */
 	readonly shrinker?: FailureShrinker | undefined;
@@ -42,7 +45,6 @@ export async function runCampaign(
 		state.deadlineMs = ((options.budgetMs ?? Number.POSITIVE_INFINITY) * (index + 1)) / runtimes.length;
 		await search(work, state, options, environment.signal);
 	}
-	addUnusedResults(state);
 	const { runs, placeReports, elapsedMs } = state;
 	return {
 		runs,
@@ -54,7 +56,7 @@ export async function runCampaign(
 }
 
 async function search(
-	{ plan, places, shrinker, jobs, capacity }: RuntimeWork,
+	{ runtime, plan, runsPerSeed = 1, places, shrinker, jobs, capacity }: RuntimeWork,
 	state: CampaignState,
 	{ runTimeoutMs = Number.POSITIVE_INFINITY }: CampaignOptions,
 	signal: AbortSignal | undefined,
@@ -63,11 +65,12 @@ async function search(
 		followUps.add(run);
 		checks.add(run);
 	};
-	const seeds = new SeedSearch(state, plan, runTimeoutMs, onVerdict);
+	const seeds = new SeedSearch(state, plan, { runTimeoutMs, runsPerSeed }, onVerdict);
 	const followUps = new FollowUps(state, seeds, shrinker, jobs);
 	const checks = new DeterminismChecks(state);
 	const trials = new PlaceSearches(state, places, seeds, onVerdict);
 	const scheduler = new Scheduler([seeds, trials, followUps, checks]);
+	for (const run of state.earlier?.runs.values() ?? []) if (run.runtime === runtime) onVerdict(run);
 	const running = new Tasks();
 	for (;;) {
 		// After an interruption, a job may still return what it has.
@@ -80,14 +83,6 @@ async function search(
 	}
 	signal?.throwIfAborted();
 	followUps.end();
-}
-
-/** A resumed campaign may end before it has come to all earlier results. */
-function addUnusedResults(state: CampaignState): void {
-	const { runs = new Map(), placeReports = [] } = state.earlier ?? {};
-	for (const run of runs.values()) if (!state.has(run)) state.end(run);
-	const used = new Set(state.placeReports);
-	state.placeReports.push(...placeReports.filter((report) => !used.has(report)));
 }
 
 /** Running tasks. `Promise.race` would keep a reaction on each of them for every task that ends. */

@@ -73,6 +73,7 @@ async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }:
 					for (let seed = 1; seed <= seeds && !experienceOf(testKey(plannedRun(1))).cannotStart; seed++)
 						yield plannedRun(seed);
 				},
+				runtime: 'sim',
 				...{ places: [], shrinker, jobs },
 			},
 		],
@@ -101,9 +102,8 @@ test('a repetition that differs replaces the valid run', async () => {
 
 test('a failure is announced with its verdict, and its follow-up leaves time for other runs', async () => {
 	const { events, runs } = await campaign({ seeds: 30, resultOf: () => lost });
-	expect(events.slice(0, 3)).toEqual(['run 1', 'found 1', 'record 1']);
+	expect(events.slice(0, 4)).toEqual(['run 1', 'found 1', 'record 1', 'shrink 1']);
 	expect(events.filter((event) => event.startsWith('shrink'))).toEqual(['shrink 1']);
-	expect(events.indexOf('shrink 1')).toBeLessThan(events.indexOf('run 5'));
 	expect(events.indexOf('record 2')).toBeGreaterThan(events.indexOf('run 12'));
 	expect(runs.map(({ directory }) => directory)).toEqual(Array(30).fill('folder'));
 });
@@ -137,9 +137,18 @@ test('after the budget, only the first failure of each kind is recorded, and all
 	]);
 });
 
-test('a resumed campaign records a failure that it had only announced', async () => {
-	const { events } = await campaign({ seeds: 1, earlier: [endedRun(1, lost)], resultOf: () => lost });
-	expect(events).toEqual(['found 1', 'record 1']);
+test('a resumed campaign counts its failures at once, and records one that it had only announced', async () => {
+	const { events } = await campaign({
+		seeds: 2,
+		earlier: [endedRun(2, lost)],
+		resultOf: (seed) => (seed === 2 ? lost : undefined),
+	});
+	expect(events.slice(0, 3)).toEqual(['found 2', 'run 1', 'record 2']);
+});
+
+test('a service whose API cannot be used gets no further run', async () => {
+	const tested = { faults: {}, nanos: 1, isVirtual: true, api: { system: 'api', tested: [], described: 3 } };
+	expect((await campaign({ seeds: 5, resultOf: () => ({ result: 'unknown', tested }) })).runs).toHaveLength(1);
 });
 
 test('a program that has never started gets no further run, but one that has does', async () => {

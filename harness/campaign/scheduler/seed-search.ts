@@ -29,14 +29,23 @@ export class SeedSearch implements Search {
 	readonly #onVerdict: (run: CampaignRun) => void;
 	readonly #tests = new Map<string, TestRecord>();
 	readonly #running = new Set<PlannedRun>();
-	#lastSeed = -1n;
+	readonly #runsPerSeed: number;
+	/** The seed of the latest run, and the number of its runs so far. */
+	#last = { seed: -1n, runs: 0 };
 	#isExhausted = false;
 
 	/**
 	 * @param runTimeoutMs the CPU time after which a run is aborted
-	 * @param onVerdict reports a run
+	 * @param runsPerSeed the most runs that the plan has for one seed
+	 * @param onVerdict reports a new run
 	 */
-	constructor(state: CampaignState, plan: RunPlanner, runTimeoutMs: number, onVerdict: (run: CampaignRun) => void) {
+	constructor(
+		state: CampaignState,
+		plan: RunPlanner,
+		{ runTimeoutMs, runsPerSeed }: { readonly runTimeoutMs: number; readonly runsPerSeed: number },
+		onVerdict: (run: CampaignRun) => void,
+	) {
+		this.#runsPerSeed = runsPerSeed;
 		this.#state = state;
 		this.#onVerdict = onVerdict;
 		this.#runs = plan((test) => {
@@ -59,7 +68,9 @@ export class SeedSearch implements Search {
 	/** Whether all runs up to this seed have ended. */
 	isPast(seed: string): boolean {
 		const isEarlier = ({ options }: PlannedRun): boolean => BigInt(options.seed) <= BigInt(seed);
-		return this.#lastSeed > BigInt(seed) && ![...this.#running].some(isEarlier);
+		const { seed: last, runs } = this.#last;
+		const haveBegun = last > BigInt(seed) || (last === BigInt(seed) && runs === this.#runsPerSeed);
+		return haveBegun && ![...this.#running].some(isEarlier);
 	}
 
 	next(): Job | undefined {
@@ -67,19 +78,23 @@ export class SeedSearch implements Search {
 		const { done, value: planned } = this.#runs.next();
 		this.#isExhausted = done === true;
 		if (done) return undefined;
-		this.#lastSeed = BigInt(planned.options.seed);
+		const seed = BigInt(planned.options.seed);
+		this.#last = { seed, runs: seed === this.#last.seed ? this.#last.runs + 1 : 1 };
 		return () => this.#run(planned);
 	}
 
 	async #run(planned: PlannedRun): Promise<number> {
-		this.#running.add(planned);
 		const before = this.#state.earlier?.runs.get(runKey(planned));
-		const executed: ExecutedRun | undefined =
-			before ?? (await this.#state.execute('running', planned, this.#state.leftMs));
+		if (before !== undefined) {
+			this.#learn(before);
+			return 0;
+		}
+		this.#running.add(planned);
+		const executed = await this.#state.execute('running', planned, this.#state.leftMs);
 		if (executed !== undefined) {
-			if (before === undefined) await this.#state.keep(executed);
+			await this.#state.keep(executed);
 			this.#learn(executed);
-			this.#onVerdict(before ?? reportedPart(executed));
+			this.#onVerdict(reportedPart(executed));
 		}
 		this.#running.delete(planned);
 		return executed?.cpuMs ?? 0;
@@ -89,9 +104,12 @@ export class SeedSearch implements Search {
 		const record = this.#recordOf(testKey(run));
 		for (const key of run.struck ?? []) record.struck.add(key);
 		if (run.result === 'valid') record.durationsMs.set(run.seed, run.millis);
-		if (run.result !== 'error') this.firstRunMs ??= run.cpuMs ?? 0;
-		if (run.result !== 'error') record.state = 'started';
-		else if (run.hasNotStarted && record.state === 'new') record.state = 'cannot-start';
+		if (run.hasNotStarted || hasNothingToTest(run)) {
+			if (record.state === 'new') record.state = 'cannot-start';
+		} else if (run.result !== 'error') {
+			record.state = 'started';
+			this.firstRunMs ??= run.cpuMs ?? 0;
+		}
 	}
 
 	#recordOf(test: string): TestRecord {
@@ -99,4 +117,9 @@ export class SeedSearch implements Search {
 		this.#tests.set(test, record);
 		return record;
 	}
+}
+
+/** Whether a service without faults let no operation of its API be tested, for example because it needs a login. */
+export function hasNothingToTest({ result, nemeses, tested, toReview }: CampaignRun): boolean {
+	return result === 'unknown' && toReview === undefined && nemeses.length === 0 && tested?.api?.tested.length === 0;
 }

@@ -10,6 +10,7 @@ import {
 	closingLine,
 	commandLine,
 	describeCoverage,
+	describeSkipped,
 	describeSystem,
 	describeTested,
 	failureKey,
@@ -118,7 +119,7 @@ function outcomeOfAll(summary: CampaignSummary): Outcome {
 			` Places of ${coverage.test}: ${coverage.obstacle === undefined ? describeCoverage(coverage) : 'none tried'}.`,
 	);
 	const reason = `No checker found an anomaly: ${closingLine(summary.runs)}. ${describeTested(summary.runs)}${places.join('')}`;
-	return outcomeWith({ verdict: 'valid', reason });
+	return outcomeWith({ verdict: 'valid', reason: [reason, ...describeSkipped(summary.runs)].join('\n') });
 }
 
 function outcomeOfFixed({ finding: { id, cleanRuns }, options: { system } }: Finding): Outcome {

@@ -52,7 +52,7 @@ test('the line counts a failure once, from its verdict on, and names the coverag
 	const struck = ['serving sync log\nkill', 'serving sync log\nEIO', 'recovery rename state\nkill'];
 	const run = { ...ended(planned('1', 'default'), 'invalid'), tested, struck };
 	const job = { phase: 'recording', planned: run } as const;
-	const results = '1 run: 0 valid, 1 invalid, 0 unknown; 2 kinds of faults, at 2 places';
+	const results = '1 run: 0 valid, 1 invalid, 0 unknown; covered 2 kinds of faults, 2 places';
 	view.reporter.onFound?.(run);
 	view.reporter.onJobBegin?.(job);
 	expect(view.results()).toBe(`${results}; now recording`);

@@ -5,7 +5,7 @@ import {
 	type CampaignRun,
 	closingLine,
 	defaultMix,
-	describeCoverage,
+	describePlace,
 	type PlaceReport,
 	PlaceTally,
 	placesMix,
@@ -109,15 +109,23 @@ export class CampaignView {
 		this.#ended.set(runKey(run), run);
 		if (run.result !== 'valid') this.#lastFailure = run;
 		for (const kind of Object.keys(run.tested?.faults ?? {})) this.#kindsOfFaults.add(kind);
-		for (const key of run.struck ?? []) this.#placesHit.add(`${run.system} ${key.split('\n', 1)[0]}`);
+		for (const key of run.struck ?? []) this.#placesHit.add(key.split('\n', 1).join());
 	}
 
+	/** Places count by their names, because only trials know their stacks. */
 	#coverage(): readonly string[] {
-		const hit = this.#placesHit.size === 0 ? '' : `, at ${countOf(this.#placesHit.size, 'place')}`;
-		const faults =
-			this.#kindsOfFaults.size === 0 ? [] : [`${countOf(this.#kindsOfFaults.size, 'kind')} of faults${hit}`];
-		const trials = this.#tally.update(this.#placeReports).filter(({ places }) => places.length > 0);
-		return [...faults, ...trials.map((coverage) => `trials: ${describeCoverage(coverage)}`)];
+		const tests = this.#tally.update(this.#placeReports);
+		const places = tests.flatMap((test) => test.places);
+		const tried = places.filter((place) => place.tried.length > 0);
+		const hit = new Set([...this.#placesHit, ...tried.map(describePlace)]);
+		const known = new Set([...hit, ...places.map(describePlace)]);
+		const trials = tests.reduce((sum, { states, runs }) => sum + states + runs, 0);
+		const parts = [
+			this.#kindsOfFaults.size > 0 && `${countOf(this.#kindsOfFaults.size, 'kind')} of faults`,
+			known.size > 0 && `${places.length === 0 ? '' : `${hit.size} of `}${countOf(known.size, 'place')}`,
+			trials > 0 && `${countOf(trials, 'trial')} of single faults`,
+		].filter((part) => part !== false);
+		return parts.length === 0 ? [] : [`covered ${parts.join(', ')}`];
 	}
 
 	#count(): string {

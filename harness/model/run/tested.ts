@@ -1,3 +1,4 @@
+import type { SkippedCheck } from '../checker/api-coverage.ts';
 import type { Verdict } from '../checker/verdict.ts';
 import { countOf, formatCount, formatDuration } from '../support/words.ts';
 import type { RunRecord } from './run.ts';
@@ -11,7 +12,13 @@ export interface Tested {
 	readonly nanos: number;
 	readonly isVirtual: boolean;
 	/** For a service: the operations of its API that were tested, and how many its description has, or 0. */
-	readonly api?: { readonly system: string; readonly tested: readonly string[]; readonly described: number };
+	readonly api?: {
+		readonly system: string;
+		readonly tested: readonly string[];
+		readonly described: number;
+		/** Absent if no check was skipped. */
+		readonly skipped?: readonly SkippedCheck[];
+	};
 }
 
 export function testedIn({ options, verdict, history, faults }: RunRecord): Tested {
@@ -25,6 +32,7 @@ export function testedIn({ options, verdict, history, faults }: RunRecord): Test
 		system: options.system,
 		tested: [...new Set(coverage.tested.flat().map(({ operation }) => operation))],
 		described: coverage.operations,
+		...(coverage.skipped.length > 0 && { skipped: coverage.skipped }),
 	};
 	return {
 		faults: counts,
@@ -48,6 +56,20 @@ export function describeTested(runs: readonly TestedRun[]): string {
 	// A history of another tool says nothing about its faults.
 	if (tested.length === 0) return `${succeeded}.`;
 	return `${succeeded} in ${timeOf(tested)}, ${faultsOf(tested)}.${apiOf(tested)}`;
+}
+
+/** A sentence for each check of an API that runs have skipped, except for operations that another run has tested. */
+export function describeSkipped(runs: readonly Pick<TestedRun, 'tested'>[]): readonly string[] {
+	const apis = runs.flatMap(({ tested }) => tested?.api ?? []);
+	const tested = new Set(apis.flatMap(({ system, tested }) => tested.map((operation) => `${system} ${operation}`)));
+	const lines = new Map<string, string>();
+	for (const { system, skipped = [] } of apis) {
+		for (const { subject, reason } of skipped) {
+			const key = `${system} ${subject}`;
+			if (!tested.has(key) && !lines.has(key)) lines.set(key, `Skipped ${subject}: ${reason}`);
+		}
+	}
+	return [...lines.values()];
 }
 
 function timeOf(tested: readonly Tested[]): string {
