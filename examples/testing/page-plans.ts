@@ -130,7 +130,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 	},
 	'docs/places.md': {
 		steps: {
-			'campaign redis': { needs: ['redis-server'], options: oneSeed, prints: 'Places of redis/set: ' },
+			'campaign redis': { needs: ['redis-server'], options: oneSeed, prints: 'Places of redis/store: ' },
 			'--steps 60': { needs: ['redis-server'], prints: 'VALID' },
 		},
 	},
@@ -274,7 +274,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			'--shell n4': { notRun: 'It needs a run of a server with such files. docs/test-your-service.md runs one' },
 			'--seeds 1..10': {
 				exitCode: 1,
-				options: '--seeds 1 --time 10s --shrink-budget 1s',
+				options: '--seeds 1..2 --time 20s --shrink-budget 1s',
 				prints: 'raft-stale-read',
 			},
 			'faultline verify': { exitCode: 1 },

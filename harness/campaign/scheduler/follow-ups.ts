@@ -16,7 +16,7 @@ export interface FailureShrinker {
 
 /**
  * What follows a run that is not valid. The first failure of each kind is recorded, and then shrunk and diagnosed. The others are
- * recorded after those. A recording repeats the run, and so confirms that it is deterministic.
+ * only recorded. A recording repeats the run, and so confirms that it is deterministic.
  */
 export class FollowUps implements Search {
 	readonly kind = 'followUps';
@@ -61,9 +61,26 @@ export class FollowUps implements Search {
 		const first = firsts.find((run) => this.#unrecorded.has(run));
 		if (first !== undefined) return this.#recording(first);
 		const recorded = firsts.find((run) => this.#mayShrink(run));
-		if (recorded !== undefined) return () => this.#shrink(recorded);
-		const [other] = this.#unrecorded;
-		return other !== undefined && this.#state.leftMs > 0 ? this.#recording(other, this.#state.leftMs) : undefined;
+		return recorded && (() => this.#shrink(recorded));
+	}
+
+	/** The recordings of failures whose kind is known. They add only a folder and a report. */
+	duplicates(): Search {
+		const waiting = (): CampaignRun | undefined => {
+			for (const run of this.#unrecorded) if (this.#firsts.get(kindOfFailure(run)) !== run) return run;
+			return undefined;
+		};
+		return {
+			kind: 'repeats',
+			isNeeded: true,
+			get advanceMs() {
+				return waiting()?.cpuMs ?? 0;
+			},
+			next: () => {
+				const run = waiting();
+				return run !== undefined && this.#state.leftMs > 0 ? this.#recording(run, this.#state.leftMs) : undefined;
+			},
+		};
 	}
 
 	/** Reports the failures for whose recording the budget had no time. */
@@ -118,7 +135,7 @@ const refundMs = 100;
 
 /** Repeats one valid simulation of each test, preferably one with faults. A different result is an error of that run. */
 export class DeterminismChecks implements Search {
-	readonly kind = 'determinism';
+	readonly kind = 'repeats';
 	readonly #state: CampaignState;
 	readonly #waiting = new Map<string, CampaignRun>();
 	readonly #checked = new Set<string>();

@@ -69,7 +69,7 @@ async function search(
 	const followUps = new FollowUps(state, seeds, shrinker, jobs);
 	const checks = new DeterminismChecks(state);
 	const trials = new PlaceSearches(state, places, seeds, onVerdict);
-	const scheduler = new Scheduler([seeds, trials, followUps, checks]);
+	const scheduler = new Scheduler([seeds, trials, followUps, checks, followUps.duplicates()]);
 	for (const run of state.earlier?.runs.values() ?? []) if (run.runtime === runtime) onVerdict(run);
 	const running = new Tasks();
 	for (;;) {

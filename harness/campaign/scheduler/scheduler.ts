@@ -1,7 +1,7 @@
 /*
  * The policy of a campaign.
  *
- * Four searches offer jobs. Whenever a worker is free, the search that has used the least CPU time for its weight gets it. This is
+ * Searches offer jobs. Whenever a worker is free, the search that has used the least CPU time for its weight gets it. This is
  * start-time fair queueing (Goyal, Vin and Cheng, SIGCOMM 1996).
  *
  * - Time is the CPU time that a worker reports for a job, so a busy host does not change the shares.
@@ -9,7 +9,7 @@
  * - A search without a job saves no time for later.
  * - Searches with equal accounts go in the order of the table, so a campaign begins with a run.
  * - A job that only prepares or checks is paid in advance, so that it does not come first: the first recording of places, and each
- *   check of determinism.
+ *   repeat.
  *
  * The seeds decide when a campaign ends: with the last seed, at the end of `--budget`, or with `--bail`. After the last seed, the
  * other searches get what they are owed. After `--budget` and `--bail`, only the first failure of each kind is still recorded.
@@ -21,10 +21,10 @@ const weights = {
 	seeds: 12,
 	/** Trials of one fault at one place. They are finite, and leave their share to the seeds when they are done. */
 	places: 4,
-	/** The recording, shrinking and diagnosis of failures. */
+	/** The recording, shrinking and diagnosis of the first failure of each kind. */
 	followUps: 6,
-	/** The repetition of a valid run. */
-	determinism: 1,
+	/** Each of the two searches that find nothing new: the check of determinism, and the recording of further failures of a kind. */
+	repeats: 1,
 } as const;
 
 /** Does a piece of work, and returns its CPU time in milliseconds. */
