@@ -31,7 +31,7 @@ test('a signal ends a run whose checker never returns', async () => {
 		if (running.exitCode !== null && running.exitCode !== undefined) throw new Error(said);
 	}
 	running.kill('SIGTERM');
-	expect((await running).signal).toBe('SIGTERM');
+	expect((await running).exitCode).toBe(130);
 });
 
 test.each([

@@ -1,4 +1,12 @@
-import { type CampaignRun, failureKey, type PlannedRun, type Registry, systemOf, traitsOf } from '../../model/index.ts';
+import {
+	type CampaignRun,
+	defaultMix,
+	failureKey,
+	type PlannedRun,
+	type Registry,
+	systemOf,
+	traitsOf,
+} from '../../model/index.ts';
 import type { FindingTest } from '../shrink/repro/finding-record.ts';
 import type { Executor } from '../workers/executor.ts';
 import { cleanRunsNeeded } from './clean-runs.ts';
@@ -23,12 +31,15 @@ export interface PlantedEnvironment {
  * Returns the planted bugs (mutants) that a test finds in three of three runs. A fix must not change that: `verify` compares it.
  * Undefined if it cannot be measured: the system has none, there are too few runs, or each takes real time.
  *
- * @param runs of the test without a planted bug. Anomalies that they show do not count, because the finding may cause them
+ * The faults of the default search differ in each run, so only its runs without faults can be compared.
+ *
+ * @param all the runs of the test without a planted bug. Anomalies that they show do not count, because the finding may cause them
  */
 export async function reliablyFound(
-	runs: readonly CampaignRun[],
+	all: readonly CampaignRun[],
 	environment: PlantedEnvironment,
 ): Promise<readonly string[] | undefined> {
+	const runs = all.filter(({ mix, nemeses }) => mix !== defaultMix || nemeses.length === 0);
 	const valid = runs.filter(({ result }) => result === 'valid');
 	const usable = valid.length < reliableRuns ? runs : valid;
 	const [first] = usable;
@@ -58,7 +69,7 @@ export async function missedNow(
 	const missed = await mapConcurrently(planted, jobs, async (mutant) => {
 		if (!there.includes(mutant)) return true;
 		for (let i = 0n; i < missesMax; i++) {
-			const options = { ...test.options, mutant };
+			const options = { ...test.options, mutant, ...(test.mix === defaultMix && { nemeses: [] }) };
 			const planned = freshTest({ ...test, options }, String(firstSeed + i), registry);
 			if (await isFound(planned, environment)) return false;
 		}
