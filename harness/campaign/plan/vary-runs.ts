@@ -39,9 +39,9 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 export interface Experience {
 	/** See `struckIn`. */
 	readonly struck: ReadonlySet<string>;
-	/** The wall time of the latest valid runs, by seed. */
+	/** The CPU time of the latest valid runs, by seed. */
 	readonly durationsMs: ReadonlyMap<string, number>;
-	/** The time that the next run may take: the rest of the budget, and well below `--run-timeout`. */
+	/** The CPU time that the next run may take: the rest of the budget, and well below `--run-timeout`. */
 	readonly leftMs: number;
 	/** Whether its program fails to start. The test then gets no further run. */
 	readonly cannotStart: boolean;

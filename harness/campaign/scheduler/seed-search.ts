@@ -33,6 +33,9 @@ export class SeedSearch implements Search {
 	/** The seed of the latest run, and the number of its runs so far. */
 	#last = { seed: -1n, runs: 0 };
 	#isExhausted = false;
+	/** Of all runs so far. Their ratio converts the budget, which is wall time. */
+	#cpuMs = 1;
+	#wallMs = 1;
 
 	/**
 	 * @param runTimeoutMs the CPU time after which a run is aborted
@@ -55,7 +58,7 @@ export class SeedSearch implements Search {
 			return {
 				struck,
 				durationsMs,
-				leftMs: Math.min(state.leftMs, runTimeoutMs / timeoutMargin),
+				leftMs: Math.min(state.leftMs * (this.#cpuMs / this.#wallMs), runTimeoutMs / timeoutMargin),
 				cannotStart: record.state === 'cannot-start',
 			};
 		})[Symbol.iterator]();
@@ -103,7 +106,9 @@ export class SeedSearch implements Search {
 	#learn(run: ExecutedRun): void {
 		const record = this.#recordOf(testKey(run));
 		for (const key of run.struck ?? []) record.struck.add(key);
-		if (run.result === 'valid') record.durationsMs.set(run.seed, run.millis);
+		if (run.result === 'valid') record.durationsMs.set(run.seed, run.cpuMs ?? 0);
+		this.#cpuMs += run.cpuMs ?? 0;
+		this.#wallMs += run.millis;
 		if (run.hasNotStarted || hasNothingToTest(run)) {
 			if (record.state === 'new') record.state = 'cannot-start';
 		} else if (run.result !== 'error') {
