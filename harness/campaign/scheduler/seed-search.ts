@@ -14,7 +14,7 @@ const timeoutMargin = 4;
 /** What the runs of one test have shown so far. */
 interface TestRecord {
 	readonly struck: Set<string>;
-	/** Of the valid runs that the planner has not heard of. */
+	/** The CPU time of each valid run since the last call of the planner, by seed. */
 	durationsMs: Map<string, number>;
 	state: 'new' | 'started' | 'cannot-start';
 }
