@@ -32,6 +32,7 @@ import {
 	text,
 } from '../command.ts';
 import { exitCodeOf } from '../exit-codes.ts';
+import { holdSignals } from '../lifecycle/interrupt.ts';
 import { printRun } from '../print/print-verdict.ts';
 import { accept } from '../review/accept.ts';
 import { detectProject, nothingToTest, withInherited, withRightPort } from '../run/detect-project.ts';
@@ -146,6 +147,7 @@ async function runLoaded(
 		if (args.accept) await accept(runs, loaded, output);
 		return exitCodeOf(valid);
 	}
+	using _ = holdSignals();
 	const record = await runTest(testOf(named?.system ?? onlySystemOf(loaded)), { out: args.out, registry, output });
 	const outcome = printRun(record, { registry, output }, moreSeeds(named ?? { system: config! }, args));
 	if (args.json) output.json({ ...record.verdict, directory: record.directory ?? null, outcomes: [outcome] });

@@ -12,10 +12,28 @@ export interface Interruptible<T> {
 }
 
 let hasBeenInterrupted = false;
+let isHeld = false;
 
 /** Whether a task of this process was interrupted. A command then prints what it has, and starts nothing new. */
 export function wasInterrupted(): boolean {
 	return hasBeenInterrupted;
+}
+
+/**
+ * Until the result is disposed, a signal between two tasks does not end the process, but aborts the next task. So a command can print
+ * what it has.
+ */
+export function holdSignals(): Disposable {
+	const release = handleSignals(() => {
+		isHeld = true;
+	});
+	return {
+		[Symbol.dispose]() {
+			hasBeenInterrupted ||= isHeld;
+			isHeld = false;
+			if (!hasBeenInterrupted) release();
+		},
+	};
 }
 
 /**
@@ -72,7 +90,7 @@ async function withSignal<T>(task: Task<T>, note: Note, { first, further, known 
 		abort();
 	}, known);
 	const poll = (): void => {
-		if (takeSignal()) abort();
+		if (takeSignal() || isHeld) abort();
 	};
 	using _ = watchInterruption(signal, poll);
 	try {

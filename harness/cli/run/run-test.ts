@@ -31,7 +31,7 @@ export interface RunTestOptions {
 	readonly explained?: ReadonlySet<string>;
 }
 
-/** Runs one test, diagnoses its failure, and shows the progress. */
+/** Runs one test, diagnoses its failure, and shows the progress. Use `holdSignals` until the verdict is printed. */
 export async function runTest(
 	given: PartialTestOptions,
 	{ out, registry, output, announce = announcer(output), explained }: RunTestOptions,
@@ -54,12 +54,7 @@ export async function runTest(
 		{ registry, output },
 		isInvalid ? undefined : { signature: open!.signature },
 	);
-	// A signal must not end the process before it has printed the verdict.
-	return interruptible(
-		() => {},
-		() => storeDiagnosis(run, diagnosis, registry),
-		{ keepsResult: true },
-	);
+	return storeDiagnosis(run, diagnosis, registry);
 }
 
 function announcer(output: Output): (test: PreparedTest) => void {

@@ -21,7 +21,7 @@ import {
 import { AbortedError, RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyNoLinuxSimulation } from '../../../runtimes/simulation/linux/index.ts';
 import { limitOfSimulationIn } from '../../../runtimes/simulation/services/not-simulated.ts';
-import { wasInterrupted } from '../../lifecycle/interrupt.ts';
+import { holdSignals, wasInterrupted } from '../../lifecycle/interrupt.ts';
 import { printRun } from '../../print/print-verdict.ts';
 import { type RunTestOptions, runTest } from '../run-test.ts';
 
@@ -105,6 +105,7 @@ async function runFaults(
 	const isChosen = nemesis !== undefined || schedule !== undefined;
 	for (const nemeses of isChosen ? [undefined] : [[], ...faultsOf(system).map((name) => [name])]) {
 		if (wasInterrupted()) throw new AbortedError('Interrupted');
+		using _ = holdSignals();
 		let record: RunRecord;
 		try {
 			record = await runTest({ ...test, ...(nemeses && { nemeses }) }, { ...options, announce() {}, explained: told });
