@@ -21,6 +21,8 @@ export interface Scenario {
 	readonly faults: readonly ScenarioFault[];
 	/** The earliest end of the run. */
 	readonly endMs: number;
+	/** Set if clients give up the requests that a fault has lost: how much longer than usual they wait after its healing. */
+	readonly giveUpMs?: number;
 }
 
 /** An operation of a client. It starts at its time, or as soon as the client is free. */

@@ -41,6 +41,7 @@ export class ClientProcess {
 	readonly #network: ClientNetwork;
 	/** Abandons the pending operation. */
 	#giveUp: (error: string) => void = () => {};
+	#invokedAt = 0;
 	#closed = false;
 	/** False if the client only uses messages. */
 	#usesPromises: boolean;
@@ -90,11 +91,17 @@ export class ClientProcess {
 		this.#giveUp(error);
 	}
 
+	/** Ends the pending operation in `info`, as a timeout. */
+	timeOut(afterMs: number = Math.round((this.#environment.cluster.clock.now() - this.#invokedAt) / 1e6)): void {
+		this.#giveUp(`no answer within ${afterMs} ms`);
+	}
+
 	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */
 	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
 		const { cluster, operationTimeoutMs } = this.#environment;
 		const operations = isDeterministic(cluster) ? cluster.clientOperations : undefined;
 		operations?.began(`c${this.#process}`, invocation.f);
+		this.#invokedAt = cluster.clock.now();
 		let open = true;
 		const finish = (completion: Completion): void => {
 			if (!open) return;
@@ -110,9 +117,7 @@ export class ClientProcess {
 			if (delay === 0) finish(completion);
 			else cluster.clock.setTimer(delay, () => finish(completion));
 		};
-		const cancelLimit = cluster.clock.setTimer(operationTimeoutMs * 1e6, () =>
-			this.#giveUp(`no answer within ${operationTimeoutMs} ms`),
-		);
+		const cancelLimit = cluster.clock.setTimer(operationTimeoutMs * 1e6, () => this.timeOut(operationTimeoutMs));
 		this.#giveUp = (error) => finish({ type: 'info', error });
 		this.#enter(() => this.#client.invoke(invocation, (completion) => outside(() => answer(completion))));
 		if (!this.#usesPromises || !isDeterministic(cluster)) return;

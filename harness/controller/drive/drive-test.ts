@@ -27,6 +27,7 @@ import { Recovery } from '../faults/recovery.ts';
 import { RefusalWatch } from '../faults/refusal-watch.ts';
 import { RunningActions } from '../faults/running-actions.ts';
 import { Strikes } from '../faults/strikes.ts';
+import { LostRequests } from '../pace/lost-requests.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { TestPlan } from '../prepare/test-plan.ts';
 import { Driver } from './driver.ts';
@@ -113,6 +114,10 @@ export async function driveTest(
 					pace && { clock: cluster.clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.patience },
 				)
 			: undefined;
+	let giveUp: (process: number) => void = () => {};
+	const giveUpMs = pace?.giveUpMs ?? options.scenario?.giveUpMs;
+	const lostRequests =
+		giveUpMs === undefined ? undefined : new LostRequests(cluster.clock, giveUpMs * 1e6, (process) => giveUp(process));
 	const record = (event: FaultEvent | RefusedFault): void => {
 		if (event.type !== 'refused') {
 			othersStruck = true;
@@ -121,6 +126,7 @@ export async function driveTest(
 			refusals?.hearFault(event);
 			struck.hear(event);
 			pace?.hearFault(event);
+			lostRequests?.hearFault(event);
 		}
 		recordFault(event);
 		tour?.strikes.hearFault(event);
@@ -189,6 +195,7 @@ export async function driveTest(
 					failover.hear(event);
 					refusals?.hear(event);
 					pace?.hear(event);
+					lostRequests?.hear(event);
 					recordEvent(event);
 				},
 			},
@@ -199,6 +206,7 @@ export async function driveTest(
 			finish();
 		});
 		fail = (error) => driver.stop(error);
+		giveUp = (process) => driver.timeOut(process);
 		reconnection?.attach(driver);
 		strikes.begin(cluster, {
 			failed,

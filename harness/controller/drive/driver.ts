@@ -105,6 +105,11 @@ export class Driver implements LoadTarget {
 		else this.#retire(process);
 	}
 
+	/** Ends the pending operation of a process as its timeout would. */
+	timeOut(process: number): void {
+		if (!this.#ended) this.#clients.get(process)?.timeOut();
+	}
+
 	/** Replaces all clients, whose connections a restart has broken. Pending operations end in `info` with this error. */
 	replaceClients(error: string): void {
 		const clients = [...this.#clients];

@@ -28,7 +28,7 @@ function echo(name: string, answers = Number.POSITIVE_INFINITY): System {
 }
 
 function runOf(given: PartialTestOptions): Promise<RunRecord> {
-	const own = { ...registry, systems: [echo('echo'), echo('tiring', 20), echo('mute', 0), ...registry.systems] };
+	const own = { ...registry, systems: [echo('echo'), echo('tiring', 12), echo('mute', 0), ...registry.systems] };
 	const usual = { pace: 'progress', nodeCount: 3, timeMs: 10_000, recoveryMs: 10_000, rate: 1000, seed: '1' } as const;
 	const options = resolveOptions({ ...usual, ...given }, own, () => '1');
 	return runTest(options, { registry: own, runtime: createSimulation({ keepTrace: false }), versions });
@@ -89,5 +89,22 @@ describe('--pace progress', () => {
 		expect(timesOf(correct, 'invoke').filter((time) => time > 1e9).length).toBeLessThan(50);
 		expect(timesOf(correct, 'invoke').at(-1)).toBeGreaterThan(9e9);
 		expect((await runOf({ system: 'tiring', ...test })).verdict.valid).not.toBe(true);
+	});
+});
+
+describe('a request that a fault has lost', () => {
+	const given = { system: 'echo', nemeses: ['crash-one'], nodeCount: 1, concurrency: 1, operationTimeoutMs: 30_000 };
+
+	it('does not block its client for the rest of the run', async () => {
+		const run = await runOf(given);
+		expect(run.verdict.valid).toBe(true);
+		expect(timesOf(run, 'info').filter((time) => time < 10e9).length).toBeGreaterThan(2);
+		expect(timesOf(run, 'ok').filter((time) => time < 10e9).length).toBeGreaterThan(50);
+	});
+
+	it('is given up in the scenario too', async () => {
+		const run = await runOf(given);
+		const again = await runOf({ ...given, nemeses: [], pace: undefined, scenario: recordScenario(run) });
+		expect(again.verdict.operations).toEqual(run.verdict.operations);
 	});
 });

@@ -21,11 +21,12 @@ import { Bursts } from './bursts.ts';
 import { Evidence } from './evidence.ts';
 import { FaultTurns } from './fault-turns.ts';
 import { type ClientEvent, Progress } from './progress.ts';
-import { type Scale, scaleOf } from './scale.ts';
+import { giveUpMsOf, type Scale, scaleOf } from './scale.ts';
 
 /** The pace of one run. It hears all events, and its generators decide by them. Times are in nanoseconds. */
 export class Pace {
 	readonly scale: Scale;
+	readonly giveUpMs: number;
 	readonly #options: TestOptions;
 	readonly #hasClients: boolean;
 	readonly #progress: Progress;
@@ -37,6 +38,7 @@ export class Pace {
 	/** @param contacts the nodes that clients contact */
 	constructor(options: TestOptions, system: System, workload: Workload, contacts: readonly NodeId[]) {
 		this.scale = scaleOf(options, { ...defaultTestOptions, ...system.defaults, ...workload.defaults });
+		this.giveUpMs = giveUpMsOf(options);
 		this.#options = options;
 		this.#hasClients = !workload.hasNoClients;
 		this.#progress = new Progress((process) => homeOf(process, options.concurrency, contacts));

@@ -25,10 +25,20 @@ const burstsPerSpan = 20;
 const burstMin = 10;
 
 /** @param usual the load of the system's definition. A rate above it adds operations in proportion */
-export function scaleOf({ timeMs, recoveryMs, rate, concurrency }: TestOptions, usual: Load): Scale {
-	const span = Math.min(timeMs, Math.max(recoveryMs, spanMinMs)) * 1e6;
+export function scaleOf(options: TestOptions, usual: Load): Scale {
+	const { rate, concurrency } = options;
+	const span = spanMsOf(options) * 1e6;
 	const beat = span / beatsPerSpan;
 	const burst = Math.max(concurrency, burstMin);
 	const operations = burstsPerSpan * Math.max(burst, (Math.max(usual.concurrency, burstMin) * rate) / usual.rate);
 	return { span, patience: span / 4, beat, burst, burstGap: 1e9 / rate, meanGap: span / operations };
+}
+
+/** The margin of `LostRequests`: one beat. */
+export function giveUpMsOf(options: TestOptions): number {
+	return spanMsOf(options) / beatsPerSpan;
+}
+
+function spanMsOf({ timeMs, recoveryMs }: TestOptions): number {
+	return Math.min(timeMs, Math.max(recoveryMs, spanMinMs));
 }

@@ -9,6 +9,7 @@ import {
 	type ScenarioOperation,
 	traitsOf,
 } from '../../model/index.ts';
+import { giveUpMsOf } from '../pace/scale.ts';
 
 /** Converts a finished run to a scenario. */
 export function recordScenario(run: RunRecord): Scenario {
@@ -26,6 +27,7 @@ export function recordScenario(run: RunRecord): Scenario {
 		finalOperations: final.map((event) => operationOf(event, finalPhaseAt, concurrency)),
 		faults: spansOf(run, endMs, !traitsOf(options.runtime).deterministic),
 		endMs: Math.min(endMs, finalFrom / 1e6),
+		...(options.pace !== undefined && { giveUpMs: giveUpMsOf(options) }),
 	};
 }
 

@@ -30,6 +30,7 @@ export const scenarioSchema: z.ZodType<unknown> = z.strictObject({
 		}),
 	),
 	endMs: time,
+	giveUpMs: time.optional(),
 });
 
 /** The schema of `Delays` in files. */
