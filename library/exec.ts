@@ -63,6 +63,7 @@ export async function exec(command: readonly string[], options: ExecOptions = {}
 	const checked = parseCheckOptions(options, (name) => name);
 	const input = checked === undefined ? () => readInput : repeatable(readInput);
 	const crashes = checked && (await checkCrashes({ ...common, ...checked, timeLimitMs, input }));
+	signal?.throwIfAborted();
 	const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
 	const result = await runCommand({
 		...common,

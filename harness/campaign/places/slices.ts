@@ -5,13 +5,14 @@
  * 2. Many bugs need a certain history as well as a place, so faults are repeated at other calls and in other recordings.
  * 3. Each kill gets a whole run, because it leaves more than a disk state has: files in /tmp, FIFOs, timestamps.
  *
- * Within a round, the kinds of faults take turns. Each begins with its basic faults, and with the phase in which the program serves.
+ * `inSearchOrder` orders the trials of a round.
  */
-import { type EffectKind, isConnectionEffect, kindOfEffect, type PlacePhase } from '../../model/index.ts';
-import { groupBy } from '../../runtimes/simulation/nodes/unsynced/change.ts';
+import { type EffectKind, isConnectionEffect, kindOfEffect } from '../../model/index.ts';
 import type { Recording } from './recording.ts';
 import {
 	type DetailedCall,
+	inSearchOrder,
+	isBasic,
 	isCrash,
 	isReadOnly,
 	type Opportunity,
@@ -47,8 +48,6 @@ const rounds: readonly Round[] = [
 
 /** This many disk states are in memory together. One repetition of the recording collects them. */
 const batchSize = 256;
-/** Most promises are made while a program serves. */
-const phaseOrder: readonly PlacePhase[] = ['serving', 'first-start', 'shutdown', 'recovery'];
 
 /** By the first recording and the kinds of faults. */
 const plans = new WeakMap<Recording, Map<string, Plan>>();
@@ -75,12 +74,6 @@ export async function planSlice(
 		left -= slices.length;
 	}
 	return undefined;
-}
-
-/** A crash with a common outcome after a call that changes something, or a failed sync. */
-export function isBasic({ effect, calls: [call] }: Opportunity): boolean {
-	if (!isCrash(effect)) return call!.at.call === 'sync';
-	return !isReadOnly(call!) && effect !== 'middle-page' && effect !== 'zeros' && effect !== 'one-file';
 }
 
 type Slices = readonly Omit<SlicePlan, 'recording'>[];
@@ -124,16 +117,14 @@ class Plan {
 			'whole-kills': ({ key, effect }: Opportunity) =>
 				effect === 'kill' && options.nodeCount === 1 && this.#isNew(`whole ${key}`),
 		}[round.faults];
-		const trialsOf = (opportunities: readonly Opportunity[]): readonly Trial[] =>
-			inOrderOfTime(opportunities.flatMap((one) => callsOf(one, round).map((call) => ({ call, effect: one.effect }))));
-		const chosen = all.filter(isChosen);
-		const trials = [true, false]
-			.flatMap((wanted) => trialsOf(chosen.filter((one) => basic.has(one) === wanted)))
+		const trials = all
+			.filter(isChosen)
+			.flatMap((one) => callsOf(one, round).map((call) => ({ call, effect: one.effect, isBasic: basic.has(one) })))
 			.filter(
 				({ call, effect }) =>
 					round.faults === 'whole-kills' || this.#isNew(`${round.recording} ${call.index} ${effect}`),
 			);
-		return inTurns([...groupBy(trials, ({ effect }) => kindOfEffect(effect)).values()]);
+		return inSearchOrder(trials);
 	}
 
 	#isNew(key: string): boolean {
@@ -153,18 +144,6 @@ function promisingCalls({ calls, effect }: Opportunity): readonly DetailedCall[]
 	if (calls[0]?.at.call !== 'sync' || kindOfEffect(effect) !== 'error') return calls;
 	const large = calls.filter(({ details }) => details.outcomes.includes('last-page'));
 	return large.length > 0 ? large : calls;
-}
-
-/** Neighbors often leave equal states. The few power failures after answers come first: they show the most common mistake. */
-function inOrderOfTime(trials: readonly Trial[]): readonly Trial[] {
-	const phaseOf = ({ call }: Trial): number => phaseOrder.indexOf(call.at.phase);
-	const isLater = ({ call, effect }: Trial): number => (call.at.call === 'answer' && effect === 'lost' ? 0 : 1);
-	return trials.toSorted((a, b) => phaseOf(a) - phaseOf(b) || isLater(a) - isLater(b) || a.call.index - b.call.index);
-}
-
-function inTurns(queues: readonly (readonly Trial[])[]): readonly Trial[] {
-	const turns = queues.flatMap((queue) => queue.map((trial, turn) => ({ trial, turn })));
-	return turns.sort((a, b) => a.turn - b.turn).map(({ trial }) => trial);
 }
 
 function batchesOf(trials: readonly Trial[]): ReadonlyMap<Trial, readonly Trial[]> {

@@ -73,7 +73,7 @@ export const exec: Command = defineCommand({
 			const timeLimitMs = givenLimit === undefined ? undefined : command.timeLimitMs;
 			return execCheck({ ...once, ...checked, timeLimitMs }, { output, json, options });
 		};
-		return interruptible(() => {}, start);
+		return interruptible(() => {}, start, { keepsResult: checked !== undefined });
 	},
 });
 

@@ -66,7 +66,7 @@ function describeCoverage(
 					`Not every call was tried: a place gets each crash at up to ${count(occurrences, 'call')}, and each error at fewer. --occurrences raises that.`,
 				]
 			: []),
-		...(hasStoppedEarly ? ['The test ended early, because each hang takes long.'] : []),
+		...(hasStoppedEarly ? ['The test ended early, after several hangs or an interruption.'] : []),
 	];
 }
 

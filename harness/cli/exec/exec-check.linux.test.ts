@@ -1,6 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { checkCrashes } from '../../campaign/places/command/check-crashes.ts';
+import { parseCheckOptions } from '../../options/exec-check-options.ts';
 import type { CrashFinding, CrashReport } from '../../runtimes/simulation/exec/check/report.ts';
 import { whyNoLinuxSimulation } from '../../runtimes/simulation/linux/index.ts';
 import { setUpProgram, stderrOf } from '../testing/program.ts';
@@ -37,6 +39,25 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		expect([finding!.folder!, folder].map((one) => readFileSync(join(one, 'value'), 'utf8'))).toEqual(['', 'old\n']);
 		const repeated = await paste(finding!.repeat.replace(' -- ', ' --out out -- '));
 		expect([repeated.exitCode, repeated.stdout]).toEqual([1, expect.stringContaining('possible on xfs, btrfs')]);
+	});
+
+	it('keeps its findings when it is interrupted', async () => {
+		write('value', 'old');
+		const before = process.cwd();
+		process.chdir(folder);
+		onTestFinished(() => process.chdir(before));
+		const controller = new AbortController();
+		const options = parseCheckOptions(
+			{ data: join(folder, 'value'), check: `test -s ${folder}/value`, out: folder },
+			String,
+		)!;
+		const report = await checkCrashes({
+			...{ ...options, args: ['sh', '-c', `echo new >${folder}/value`], seed: '1', env: {}, timeLimitMs: undefined },
+			signal: controller.signal,
+			input: () => async () => undefined,
+			progress: (_, __, failed) => failed > 0 && controller.abort(),
+		});
+		expect(report).toMatchObject({ valid: false, findings: { length: 1 }, coverage: { hasStoppedEarly: true } });
 	});
 
 	it('gives no verdict on a command that changes no data', async () => {

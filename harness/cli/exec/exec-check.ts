@@ -17,8 +17,11 @@ interface CheckRun {
 /** Checks the states that the command can leave, and prints the report. Returns the exit code. */
 export async function execCheck(test: Omit<CrashTest, 'input'>, { output, json, options }: CheckRun): Promise<number> {
 	const input = new HostInput();
-	const progress = (done: number, total: number): void => {
-		if (output.live) output.drawBelow(`${done} of ${total} faults`);
+	const progress = (done: number, total: number, failed: number): void => {
+		if (output.live)
+			output.drawBelow(
+				`${done} of ${total} faults${failed === 0 ? '' : `, ${failed} failed. Ctrl-C prints the findings so far`}`,
+			);
 	};
 	const report = await checkCrashes({ ...test, input: () => input.fromStart(), progress }).finally(() => {
 		if (output.live) output.drawBelow(undefined);

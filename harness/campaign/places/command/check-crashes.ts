@@ -15,6 +15,7 @@ const hangingMsMax = 30_000;
 /**
  * Checks each state of its files that a command can leave after a kill, a power failure or a failed syscall. The host's files never
  * change. Rejects with a `UsageError` if the command or the check fails without a fault, and otherwise like `runCommand`.
+ * After an interruption it returns the findings so far, if it has any.
  */
 export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	const runs = new Runs(test);
@@ -29,13 +30,25 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 			: undefined;
 
 	let done = 0;
-	for (const trial of reason === undefined ? planned : []) {
-		if (runs.hangingMs > hangingMsMax) break;
-		test.progress?.(done++, planned.length);
-		await trials.carryOut(trial);
+	const hangingMs = { crashes: 0, errors: 0 };
+	try {
+		for (const trial of reason === undefined ? planned : []) {
+			const kind = trial.error === undefined ? 'crashes' : 'errors';
+			if (hangingMs[kind] > hangingMsMax) continue;
+			const before = runs.hangingMs;
+			test.progress?.(done, planned.length, trials.failureCount);
+			await trials.carryOut(trial);
+			hangingMs[kind] += runs.hangingMs - before;
+			done++;
+		}
+	} catch (error) {
+		if (!test.signal?.aborted || trials.failureCount === 0) throw error;
 	}
 
-	const findings = await withStacks(findingsOf(trials.failures, baseline.final, test), runs, baseline);
+	const found = findingsOf(trials.failures(), baseline.final, test);
+	const findings = await withStacks(found, runs, baseline).catch((error) =>
+		test.signal?.aborted ? found : Promise.reject(error),
+	);
 	const places = survey.sites.map(({ place, calls, isTried }) => ({ place, calls, tried: isTried }));
 	return {
 		valid: reason === undefined ? findings.length === 0 : 'unknown',
@@ -55,16 +68,12 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	};
 }
 
-/** Crashes come first, because they need no further run of the command. */
+/** The power failures after the exit come first: they show the most common mistake. */
 function planOf({ only }: CrashTest, survey: PlaceSurvey): { planned: readonly PlannedFault[]; isSampled: boolean } {
 	if (only !== undefined) return { planned: [{ ...only, order: 0 }], isSampled: false };
 	const { trials, isSampled } = survey.plan();
 	const afterExit = powerOutcomes.map((crash) => ({ at: undefined, crash, order: Number.MAX_SAFE_INTEGER }));
-	const isCrash = ({ error }: PlannedFault): boolean => error === undefined;
-	return {
-		planned: [...trials.filter(isCrash), ...afterExit, ...trials.filter((trial) => !isCrash(trial))],
-		isSampled,
-	};
+	return { planned: [...afterExit, ...trials], isSampled };
 }
 
 function whyNothingToTest({ data }: CrashTest, states: readonly FileChanges[]): string | undefined {

@@ -1,4 +1,4 @@
-import type { InjectedError } from '../../../model/index.ts';
+import { type InjectedError, powerOutcomes } from '../../../model/index.ts';
 import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { type Baseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import {
@@ -23,23 +23,41 @@ export interface Failure extends Problem {
 
 /** Carries out trials, and collects their failures. */
 export class CommandTrials {
-	readonly failures: Failure[] = [];
 	/** See `CrashReport`. */
 	readonly undecided: string[] = [];
 	readonly judge: Judge;
 	errorCount = 0;
+	readonly #failures: Failure[] = [];
 	readonly #test: CrashTest;
 	readonly #runs: Runs;
 	readonly #baseline: Baseline;
 	readonly #states = new Map<PlannedFault, State>();
-	/** The series of failing kills that is still open. */
-	#window: { readonly first: number; readonly last: number } | undefined;
+	/** Whether a kill fails, by the `order` of its call. */
+	readonly #kills = new Map<number, boolean>();
 
 	constructor(test: CrashTest, runs: Runs, baseline: Baseline) {
 		this.#test = test;
 		this.#runs = runs;
 		this.#baseline = baseline;
 		this.judge = new Judge(test, runs, baseline);
+	}
+
+	get failureCount(): number {
+		return this.#failures.length;
+	}
+
+	/** The failures so far, in the order of their calls, and with the mildest fault at each call first. */
+	failures(): readonly Failure[] {
+		const windows = new Map<number, number>();
+		let first: number | undefined;
+		for (const [order, fails] of [...this.#kills].sort(([a], [b]) => a - b)) {
+			first = fails ? (first ?? order) : undefined;
+			if (first !== undefined) windows.set(order, first);
+		}
+		const severityOf = ({ trial: { crash } }: Failure): number => [undefined, 'kill', ...powerOutcomes].indexOf(crash);
+		return this.#failures
+			.map((one) => (one.trial.error === undefined ? { ...one, window: windows.get(one.trial.order) } : one))
+			.sort((a, b) => a.trial.order - b.trial.order || severityOf(a) - severityOf(b));
 	}
 
 	/** Derives the states of all crashes among the trials from one run of the command. */
@@ -77,10 +95,8 @@ export class CommandTrials {
 		let problem = await this.judge.check(state.changes);
 		if (this.#test.durable && succeeded !== undefined)
 			problem ??= await this.judge.durability(state.changes, succeeded);
-		if (trial.crash === 'kill')
-			this.#window = problem && { first: this.#window?.first ?? trial.order, last: trial.order };
-		const window = this.#window?.last === trial.order ? this.#window.first : undefined;
-		if (problem !== undefined) this.failures.push({ ...problem, trial, state, window });
+		if (trial.crash === 'kill') this.#kills.set(trial.order, problem !== undefined);
+		if (problem !== undefined) this.#failures.push({ ...problem, trial, state });
 	}
 
 	async #error(trial: PlannedFault, error: InjectedError): Promise<void> {
@@ -101,7 +117,7 @@ export class CommandTrials {
 		const alone = { ...trial, crash: undefined };
 		const state = states.get('kill');
 		if (state === undefined) {
-			this.failures.push({
+			this.#failures.push({
 				type: 'command-hangs',
 				message: `The command ${describeEnd(run)}.`,
 				run,
@@ -116,7 +132,7 @@ export class CommandTrials {
 			(hasSucceeded ? await this.judge.result(state.changes, run) : undefined);
 		if (problem === 'undecided') this.undecided.push(describeCommandFault(alone));
 		else if (problem !== undefined) {
-			this.failures.push({ ...problem, trial: alone, state });
+			this.#failures.push({ ...problem, trial: alone, state });
 			return;
 		}
 		states.delete('kill');

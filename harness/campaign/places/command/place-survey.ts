@@ -3,6 +3,8 @@ import type { PlaceVisit } from '../../../runtimes/place-observer.ts';
 import { type CommandFault, placeOf } from '../../../runtimes/simulation/exec/check/command-fault.ts';
 import {
 	type DetailedCall,
+	inSearchOrder,
+	isBasic,
 	isCrash,
 	isReadOnly,
 	opportunitiesOf,
@@ -64,19 +66,21 @@ export class PlaceSurvey {
 		this.#sites.get(key)!.calls++;
 	}
 
-	/** The trials, in the order of their calls. */
+	/** The trials in the order of a campaign: first each fault once at each place, and then at the other calls. */
 	plan(): { readonly trials: readonly PlannedFault[]; readonly isSampled: boolean } {
 		const late = [...this.#latest.values()].flatMap((one) => one.late ?? []);
 		const lists = [this.#examined, late]
 			.flatMap((calls) => opportunitiesOf(calls, ['kill', 'power-failure', 'error']))
-			.map(({ calls, effect }) => calls.map((call): Trial => ({ call, effect })));
+			.map((one) => one.calls.map((call) => ({ call, effect: one.effect, isBasic: isBasic(one), key: one.key })));
 		const crashes = lists.filter(([first]) => isCrash(first!.effect) && !isReadOnly(first!.call));
 		const errors = lists.filter(([first]) => !isCrash(first!.effect));
 		const total = this.#occurrences * crashesPerOccurrence;
-		const trials = [
+		const chosen = [
 			...choose(crashes, this.#occurrences, total),
 			...choose(errors, Math.ceil(this.#occurrences / crashesPerError), total / 4),
-		].sort((a, b) => a.call.index - b.call.index);
+		];
+		const untried = new Set(new Map(chosen.map((trial) => [trial.key, trial])).values());
+		const trials = [[...untried], chosen.filter((trial) => !untried.has(trial))].flatMap(inSearchOrder);
 		const isSampled = late.length > 0 || trials.length < [...crashes, ...errors].flat().length;
 		return { trials: trials.map((trial) => this.#faultOf(trial)), isSampled };
 	}

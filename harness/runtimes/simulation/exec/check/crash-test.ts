@@ -26,5 +26,5 @@ export interface CrashTest extends Pick<SimulatedCommand, 'args' | 'seed' | 'env
 	/** Returns a reader of the command's input, from its first byte. */
 	input(): SimulatedCommand['readInput'];
 	/** Called before each trial. */
-	progress?(done: number, total: number): void;
+	progress?(done: number, total: number, failed: number): void;
 }

@@ -31,7 +31,7 @@ export interface CrashCoverage {
 	readonly errors: number;
 	/** Whether calls were left out because a place has many, or because there are many places. */
 	readonly isSampled: boolean;
-	/** Whether the test ended early because several runs hung. */
+	/** Whether the test ended early because several runs hung, or because it was interrupted. */
 	readonly hasStoppedEarly: boolean;
 }
 
