@@ -51,6 +51,9 @@ export const list: CampaignReporterChoice = {
 				else write(`${describeLine(run, chalk)}  (recording it)\n    replay  ${escapeControl(run.replay)}`);
 				announced.add(run.replay);
 			},
+			onWithdrawn(run) {
+				write(`  ${describeTest(run)}, seed ${escapeControl(run.seed)} has its cause at an earlier place`);
+			},
 			onRunEnd(run) {
 				if (isToReview(run)) {
 					if (!announced.has(run.replay)) writeToReview(run);

@@ -5,6 +5,8 @@ import {
 	type PlaceFailure,
 	type PlaceFault,
 	type PlacePhase,
+	type PlaceReport,
+	type PlaceSlice,
 	type Signature,
 	type TestOptions,
 } from '../../model/index.ts';
@@ -31,13 +33,16 @@ interface OpenFailure extends PlaceFailure {
  * the cache has after the first time. So no slice needs to know what the others have found.
  */
 export class Failures {
+	suspect: PlaceReport['suspect'];
 	readonly #runs: Runs;
 	readonly #kinds: readonly EffectKind[];
+	readonly #announced: readonly string[] | undefined;
 	readonly #all: OpenFailure[] = [];
 	/** The failure of the recording itself. It explains every trial with the same anomalies. */
 	readonly #ofRecording: OpenFailure | undefined;
 
-	constructor(runs: Runs, kinds: readonly EffectKind[]) {
+	constructor(runs: Runs, { kinds, announced }: Pick<PlaceSlice, 'kinds' | 'announced'>) {
+		this.#announced = announced;
 		this.#runs = runs;
 		this.#kinds = kinds;
 		const { options, result } = runs.recording;
@@ -80,6 +85,11 @@ export class Failures {
 
 	/** Lists a trial under the earliest cause of a failed quick run. Returns false if an ordinary run does not confirm that cause. */
 	async #attribute(trial: Cause, failed: Cause, suspicion: Invalid): Promise<boolean> {
+		const { type } = this.#newIn(suspicion)[0]!;
+		if (this.#announced?.includes(type) === false) {
+			this.suspect = { options: this.#runs.optionsOf([faultOf(failed)]), fault: faultOf(failed), type };
+			return true;
+		}
 		const fails = async (cause: Cause): Promise<boolean> => {
 			const result = await this.#runs.quick([faultOf(cause)]);
 			if (result.kind !== 'invalid' || !this.#isAlike(result, suspicion)) return false;

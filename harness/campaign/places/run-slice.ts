@@ -30,6 +30,7 @@ interface Tried {
 	readonly failures: PlaceFailure[];
 	readonly undecided: UndecidedTrial[];
 	secondCrashes?: readonly string[];
+	suspect?: NonNullable<PlaceReport['suspect']>;
 }
 
 /**
@@ -48,10 +49,10 @@ export async function runSlice(options: TestOptions, slice: PlaceSlice, environm
 	if (obstacle !== undefined) return { ...tried, isLast: true, obstacle };
 
 	const plan = await planSlice(slice.index, kinds, recordingOf);
-	if (plan !== undefined) await new SliceRun(plan, kinds, environment, tried).run();
-	if (slice.second !== undefined) {
+	if (plan !== undefined) await new SliceRun(plan, { ...slice, kinds }, environment, tried).run();
+	if (slice.second !== undefined && tried.suspect === undefined) {
 		const first = await planSlice(slice.second.after, kinds, recordingOf);
-		await new SliceRun(first!, kinds, environment, tried).crashAgain(slice.second.id);
+		await new SliceRun(first!, { ...slice, kinds }, environment, tried).crashAgain(slice.second.id);
 	}
 	return { ...tried, isLast: plan === undefined, places: mergePlaces(tried.places) };
 }
@@ -82,9 +83,9 @@ class SliceRun {
 	readonly #tried: Tried;
 	readonly #failures: Failures;
 
-	constructor(plan: SlicePlan, kinds: readonly EffectKind[], environment: RunEnvironment, tried: Tried) {
+	constructor(plan: SlicePlan, slice: PlaceSlice, environment: RunEnvironment, tried: Tried) {
 		this.#plan = plan;
-		this.#kinds = kinds;
+		this.#kinds = slice.kinds;
 		this.#environment = environment;
 		this.#tried = tried;
 		this.#failures = new Failures(
@@ -94,7 +95,7 @@ class SliceRun {
 				quick: (faults) => this.#quick(faults),
 				verdict: (faults) => this.#run(faults, undefined),
 			},
-			kinds,
+			slice,
 		);
 	}
 
@@ -105,6 +106,7 @@ class SliceRun {
 		else if (state === undefined) this.#cover(trial, await this.#tryInWholeRun(trial));
 		// The first slice with a state stands for the others.
 		else if (batch!.find((one) => state.trials.includes(one)) === trial) await this.#tryState(state);
+		if (this.#failures.suspect !== undefined) this.#tried.suspect = this.#failures.suspect;
 		this.#tried.failures.push(...this.#failures.list());
 	}
 

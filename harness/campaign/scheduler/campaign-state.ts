@@ -101,6 +101,20 @@ export class CampaignState {
 		this.#runs.set(runKey(run), run);
 	}
 
+	/** Counts a failure that is not recorded yet, and reports it once. */
+	announce(run: CampaignRun): void {
+		const isNew = !this.#runs.has(runKey(run));
+		this.count(run);
+		if (isNew) this.tell((reporter) => reporter.onFound?.(run));
+	}
+
+	/** Takes back an announced failure. */
+	withdraw(run: CampaignRun): void {
+		this.#runs.delete(runKey(run));
+		this.failures--;
+		this.tell((reporter) => reporter.onWithdrawn?.(run));
+	}
+
 	/** Counts a run whose result is final, and reports it. */
 	end(run: CampaignRun): void {
 		this.count(run);

@@ -50,8 +50,7 @@ export class FollowUps implements Search {
 			return;
 		}
 		this.#unrecorded.add(run);
-		this.#state.count(run);
-		this.#state.tell((reporter) => reporter.onFound?.(run));
+		this.#state.announce(run);
 	}
 
 	next(): Job | undefined {

@@ -7,10 +7,18 @@ import {
 } from '../../model/index.ts';
 import type { PlaceSearch } from '../places/place-search.ts';
 import { runKey } from '../plan/plan.ts';
-import { reportedPart } from '../workers/run-planned.ts';
+import { type ExecutedRun, reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
 import type { Job, Search } from './scheduler.ts';
 import type { SeedSearch } from './seed-search.ts';
+
+interface Tried {
+	/** Undefined if the budget has ended the slice. */
+	readonly executed: ExecutedRun | undefined;
+	/** The failed trials that were announced on the way. */
+	readonly suspects: readonly CampaignRun[];
+	readonly cpuMs: number;
+}
 
 /**
  * The trials at the places of all tests. The tests share their CPU time equally, but begin one after the other: a recording tries
@@ -24,6 +32,8 @@ export class PlaceSearches implements Search {
 	readonly #onVerdict: (run: CampaignRun) => void;
 	/** The reports of an interrupted campaign, by index and test. */
 	readonly #earlier: ReadonlyMap<string, PlaceReport>;
+	/** The types of the anomalies that the trials of each test have shown. */
+	readonly #announced = new Map<PlaceSearch, readonly string[]>();
 	#recordingsMs = 0;
 
 	/**
@@ -77,14 +87,43 @@ export class PlaceSearches implements Search {
 		const state = this.#state;
 		const { index } = planned.slice!;
 		const before = this.#earlier.get(`${index} ${search.name}`);
-		const executed = before === undefined ? await state.execute(phase, planned, state.leftMs) : undefined;
+		const { executed, suspects = [], cpuMs = 0 } = before === undefined ? await this.#try(search, planned, phase) : {};
 		if (executed !== undefined) await state.keep(executed);
 		if (executed?.result === 'error') state.end(reportedPart(executed));
 		const report = before ?? executed?.placeReport;
 		if (executed?.placeReport !== undefined) state.placeReports.push(executed.placeReport);
 		state.tell((reporter) => reporter.onPlaces?.(state.placeReports));
-		for (const failure of search.ended(index, report)) await this.#record(failure);
-		return executed?.cpuMs ?? 0;
+		// The run at the earliest place replaces a suspect. Without one, the suspect is the result.
+		const isReplaced = report?.failures.some(({ fault, toReview }) => fault !== undefined && !toReview) === true;
+		const failures = search.ended(index, report);
+		for (const suspect of suspects) {
+			if (!isReplaced) this.#onVerdict(suspect);
+			else if (!failures.some((one) => runKey(one) === runKey(suspect))) state.withdraw(suspect);
+		}
+		for (const failure of failures) await this.#record(failure);
+		return cpuMs;
+	}
+
+	/** The search for the earliest place takes many runs. So the first failed trial of each type is announced before it. */
+	async #try(search: PlaceSearch, planned: PlannedRun, phase: CampaignJob['phase']): Promise<Partial<Tried>> {
+		const state = this.#state;
+		const suspects: CampaignRun[] = [];
+		for (let cpuMs = 0; ; ) {
+			const announced = this.#announced.get(search) ?? [];
+			const slice = { ...planned.slice!, announced };
+			const executed = await state.execute(phase, { ...planned, slice }, state.leftMs);
+			const suspect = executed?.placeReport?.suspect;
+			cpuMs += executed?.cpuMs ?? 0;
+			if (suspect === undefined) return { executed, suspects, cpuMs };
+			const { type, ...trial } = suspect;
+			if (this.#announced.get(search)?.includes(type)) continue;
+			this.#announced.set(search, [...(this.#announced.get(search) ?? []), type]);
+			const run = await state.execute(phase, { ...trial, project: planned.project, mix: planned.mix }, state.leftMs);
+			cpuMs += run?.cpuMs ?? 0;
+			if (run?.result !== 'invalid' || state.runs.some((one) => runKey(one) === runKey(run))) continue;
+			suspects.push(reportedPart(run));
+			state.announce(reportedPart(run));
+		}
 	}
 
 	/** The run is short, and its slice has seen it fail. So it runs at once, also after the end of the budget. */

@@ -81,6 +81,36 @@ async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', sh
 	return { summary, executed: executed.join(' '), coverage: placeCoverageOf(summary.placeReports ?? [])[0]! };
 }
 
+test.each([
+	['is replaced by the earliest place', true, ['found late', 'withdrawn late', 'end early']],
+	['is the result if the budget ends that search', false, ['found late', 'end late']],
+])('a failed trial is announced at once, and %s', async (_, ends, expected) => {
+	const events: string[] = [];
+	const [late, early] = [
+		{ ...options, schedule: 'late' },
+		{ ...options, schedule: 'early' },
+	];
+	const run = async (planned: PlannedRun) => {
+		const { slice, options, mix, repeats } = planned;
+		const failure = options.schedule && ({ result: 'invalid', directory: repeats ? 'folder' : null } as const);
+		if (slice === undefined) return { ...endedRun(1), options, mix, ...failure };
+		const report = reportOf({ ...planned, slice: { ...slice, index: 1 } });
+		const failures = report.failures.map((one) => ({ ...one, options: early, traceHash: 'a' }));
+		const suspect = slice.announced?.length === 0 && { suspect: { options: late, type: 'lost-write' } };
+		const placeReport = { ...report, failures, isLast: true, ...suspect };
+		return suspect || ends ? { ...endedRun(1), placeReport } : undefined;
+	};
+	const note = (what: string) => (one: PlannedRun) =>
+		one.options.schedule && events.push(`${what} ${one.options.schedule}`);
+	const places = [new PlaceSearch({ options, project: null, kinds: ['kill'], mode: 'all' }, null)];
+	const { runs } = await runCampaign(
+		[{ runtime: 'sim', plan: () => [], places, jobs: 1 }],
+		{ budgetMs: null, bail: null, thresholds: defaultThresholds },
+		{ run, reporters: [{ onFound: note('found'), onWithdrawn: note('withdrawn'), onRunEnd: note('end') }] },
+	);
+	expect([events, runs.length]).toEqual([expected, 1]);
+});
+
 const failuresOf = ({ runs }: CampaignSummary) => runs.flatMap(({ options }) => options.schedule ?? []);
 
 test('slices begin when the runs have paid for a recording, go on until none is left, and every seed still runs', async () => {

@@ -99,7 +99,8 @@ async function reportOn(
 	slice: PlaceSlice,
 	{ out: _, ...quiet }: RunEnvironment,
 ): Promise<PlaceReport> {
-	return { options, project, ...slice, ...(await runSlice(options, slice, { ...quiet, runtime: untraced })) };
+	const { announced: __, ...reported } = slice;
+	return { options, project, ...reported, ...(await runSlice(options, slice, { ...quiet, runtime: untraced })) };
 }
 
 async function execute({ options, repeats }: PlannedRun, environment: RunEnvironment): Promise<RunRecord> {

@@ -66,6 +66,9 @@ export class CampaignView {
 		onJobEnd: (job) => void this.#running.delete(job),
 		onFound: (run) => this.#add(run),
 		onRunEnd: (run) => this.#add(run),
+		onWithdrawn: (run) => {
+			if (this.#ended.delete(runKey(run)) && this.#planned !== null) this.#planned--;
+		},
 		onPlaces: (reports) => {
 			this.#placeReports = reports;
 		},

@@ -190,6 +190,8 @@ export interface CampaignReporter {
 	onJobEnd?(job: CampaignJob): void;
 	/** Called as soon as a simulation has a verdict other than valid. `onRunEnd` follows when the run is recorded. */
 	onFound?(run: CampaignRun): void;
+	/** Called instead of `onRunEnd` for a failure at a place, if the same fault at an earlier place stands for it. */
+	onWithdrawn?(run: CampaignRun): void;
 	/** Called again for a valid run whose repetition has another result. */
 	onRunEnd?(run: CampaignRun): void;
 	/** Called with all reports so far when a slice of the trials at places has ended. */

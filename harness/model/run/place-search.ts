@@ -27,6 +27,8 @@ export interface PlaceSlice {
 	readonly mode: PlacesMode;
 	/** A further trial: one of the `secondCrashes` in the report of the slice with the index `after`. */
 	readonly second?: { readonly after: number; readonly id: string };
+	/** The types of anomalies that the campaign has announced. With it, the slice ends at a `suspect` of any other type. */
+	readonly announced?: readonly string[];
 	/** Set until the shards are merged. A shard has only some of the slices. */
 	readonly isInShard?: true;
 }
@@ -38,7 +40,7 @@ export function kindsOfTrials({ nodeCount }: TestOptions, { kinds, mode }: Place
 }
 
 /** The result of a slice. It is plain JSON data, because workers send it and journals store it. */
-export interface PlaceReport extends PlaceSlice {
+export interface PlaceReport extends Omit<PlaceSlice, 'announced'> {
 	/** The first recorded run of the test. */
 	readonly options: TestOptions;
 	readonly project: string | null;
@@ -52,6 +54,8 @@ export interface PlaceReport extends PlaceSlice {
 	/** The ids of the crashes at places that only this slice's recovery reaches, and not the recording. */
 	readonly secondCrashes?: readonly string[];
 	readonly failures: readonly PlaceFailure[];
+	/** A trial that has failed, before the search for its earliest place. The rest of such a report is incomplete. */
+	readonly suspect?: Pick<PlaceFailure, 'options' | 'fault' | 'type'>;
 	/** Trials without a verdict. */
 	readonly undecided: readonly UndecidedTrial[];
 	/** Why the test has no trials, as a sentence. */
