@@ -49,9 +49,9 @@ test("the lengths follow Luby's sequence, in units of the recovery time", () => 
 	expect(luby(2 ** 20 - 2)).toBe(2 ** 19);
 });
 
-test('the rates of busy runs follow it too', () => {
+test('the rate stays within twice the usual one, which a correct system can serve', () => {
 	const busy = runsOf('etcd', { workload: 'register' }).filter(({ rate }) => rate > 100);
-	expect(busy.slice(0, 7).map(({ rate }) => rate / 200)).toEqual([1, 1, 2, 1, 1, 2, 4]);
+	expect(new Set(busy.map(({ rate }) => rate))).toEqual(new Set([200]));
 });
 
 test('a run is shortened if it might not end in time, but not below the shortest', () => {

@@ -2,8 +2,8 @@
  * The runs of a campaign that leaves the choice of faults to Faultline. Nobody knows what a bug needs, so cheap runs come first, and
  * everything comes sooner or later:
  *
- * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit. So do the rates
- *   of the runs with a busy load.
+ * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit. The load has one: a
+ *   higher rate would overload each correct system at some point.
  * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
  *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
  * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
@@ -79,7 +79,6 @@ export class RunVariation {
 	readonly #triedKinds = new Set<string>();
 	#firstSeed: string | undefined;
 	#position = 0;
-	#busyRuns = 0;
 	/** The size of each run, by seed. */
 	readonly #sizes = new Map<string, number>();
 	/** The longest that a run has taken for each unit of its size. */
@@ -150,18 +149,16 @@ export class RunVariation {
 		const shortestMs = hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
 		const load = this.#deal('load', ['usual', 'quiet', 'usual', 'busy'] as const);
 		let length = test.timeMs === undefined ? luby(this.#position) : 1;
-		let density = load === 'busy' && test.rate === undefined ? luby(this.#busyRuns++) : 1;
 		const sizeMax = this.#sizeMax(experience);
-		while (length > 1 && length * density > sizeMax) length /= 2;
-		while (density > 1 && density > sizeMax) density /= 2;
+		while (length > 1 && length > sizeMax) length /= 2;
 		this.#position++;
-		this.#sizes.set(test.seed!, length * density);
+		this.#sizes.set(test.seed!, length);
 		const { concurrency, rate } = { usual, ...loadsOf(usual) }[load];
 		return {
 			...test,
 			timeMs: test.timeMs ?? length * shortestMs,
 			pace: test.pace ?? (hasNoClients ? undefined : 'progress'),
-			rate: test.rate ?? density * rate,
+			rate: test.rate ?? rate,
 			// A workload with one client may rely on the order of its operations.
 			concurrency: test.concurrency ?? (usual.concurrency === 1 ? 1 : concurrency),
 		};
