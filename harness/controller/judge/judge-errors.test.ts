@@ -3,12 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defineSystem, type Message, run, type TestDefinition } from '../../../index.ts';
-import { flipFlop, repeat } from '../../generator/index.ts';
+import { fromFunction } from '../../generator/index.ts';
 import { reviewItemsOf } from '../../model/index.ts';
 
 interface Request {
 	readonly node: string;
 	readonly type: string;
+	/** Whether the node has already served this operation. */
+	readonly isRepeated: boolean;
 	/** The seconds since the node's restart; undefined before it. */
 	readonly since: number | undefined;
 	readonly now: number;
@@ -24,16 +26,18 @@ function failing(errorOf: (request: Request) => string | false) {
 		createNode(node) {
 			const isRestart = node.storage.list().length > 0;
 			const startedAt = node.monotonic();
+			const served = new Set<unknown>();
 			return {
 				start() {
 					node.storage.replace('started', [true]);
 					node.storage.sync(() => {});
 				},
 				receive(message: Message) {
-					const [{ type }, now] = [message.body, node.monotonic()];
+					const [{ type, value }, now] = [message.body as { type: string; value?: number }, node.monotonic()];
 					const since = isRestart ? (now - startedAt) / 1000 : undefined;
 					const chance = (probability: number) => node.random.chance(probability);
-					const error = errorOf({ node: node.id, type, since, now: now / 1000, chance });
+					const error = errorOf({ node: node.id, type, isRepeated: served.has(value), since, now: now / 1000, chance });
+					if (!error) served.add(value);
 					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
 					node.reply(message, { type: 'answer', error } as Message['body']);
 				},
@@ -43,14 +47,14 @@ function failing(errorOf: (request: Request) => string | false) {
 		createClient({ home, send }) {
 			let done: (error: string | false) => void = () => {};
 			return {
-				invoke({ f }, complete) {
-					done = (error) => complete(error ? { type: 'fail', error } : { type: 'ok', value: null });
-					send(home, { type: f });
+				invoke({ f, value }, complete) {
+					done = (error) => complete(error ? { type: 'fail', error } : { type: 'ok', value });
+					send(home, { type: f, value } as Message['body']);
 				},
 				receive: ({ body }) => done((body as { readonly error?: string }).error ?? false),
 			};
 		},
-		operations: () => flipFlop(repeat({ f: 'add', value: null }), repeat({ f: 'read', value: null })),
+		operations: () => fromFunction((_, index) => ({ f: index % 2 === 0 ? 'add' : 'read', value: index })),
 		check: [{ checker: 'statistics' }],
 		defaults: { timeMs: 2_000, recoveryMs: 8_000, rate: 60, concurrency: 3, operationTimeoutMs: 300 },
 	});
@@ -135,6 +139,15 @@ describe('errors that never end are invalid', () => {
 		['of one attempt in five', ({ since, chance }) => since !== undefined && chance(0.2) && 'status 500'],
 	])('%s', async (_, errorOf) => {
 		expect(await outcomeOf(errorOf)).toEqual([false, 'no-recovery']);
+	});
+
+	it('also if a probe can succeed only once, but not if only the repeated probes fail', async () => {
+		const until =
+			(end: number) =>
+			({ isRepeated, since, chance }: Request) =>
+				(isRepeated || (between(0, end, since) && chance(0.5))) && 'status 500';
+		expect(await outcomeOf(until(Infinity))).toEqual([false, 'no-recovery']);
+		expect(await outcomeOf(until(20))).not.toContain(false);
 	});
 
 	it('at one node without any fault', async () => {

@@ -32,7 +32,10 @@ export async function judgeOverload(
 	if (healedAt === undefined || isDecided || test.options.steps !== undefined) return results;
 	if (recovery !== undefined && (recovery.end !== 'recovered' || recovery.restarted.length > 0)) return results;
 	const failed = failedUntilEnd(attempts, healedAt, test.options.recoveryMs * 1e6);
-	if (failed.length === 0) return results;
+	const lastsWithoutLoad = run.probedErrors?.some(
+		(errors) => errors.isEndless && errors.failed.includes(failed.at(-1)!),
+	);
+	if (failed.length === 0 || lastsWithoutLoad) return results;
 	const withoutLoadMs = (Math.max(recovery?.endedAt ?? 0, failed.at(-1)!.to) - healedAt) / 1e6;
 	const openLoop = openLoopFor(attempts, run);
 	// A longer wait than without load rules out a timer as the reason.

@@ -45,7 +45,9 @@ class ProbeSeries {
 	hasEnded = false;
 	readonly #errors: SuspectErrors;
 	readonly #test: PreparedTest;
-	readonly #probes: readonly Attempt[];
+	readonly #probes: Attempt[];
+	/** Earlier failed attempts. They replace the probes that have had their effect. */
+	readonly #spares: Attempt[];
 	#sent = 0;
 	#seenAt: number;
 	/** The probes that have failed and were never served, those that were served, and those that were served after a failure. */
@@ -58,6 +60,7 @@ class ProbeSeries {
 		this.#test = test;
 		const succeeded = attempts.findLast((one) => one.isOk && kindAtNode(one) === kindAtNode(errors.failed[0]))!;
 		this.#probes = [succeeded, ...errors.failed.slice(-repeatedMax)];
+		this.#spares = errors.failed.slice(0, -repeatedMax);
 		this.#served.add(succeeded);
 		this.#seenAt = errors.failed.at(-1)!.from;
 	}
@@ -65,11 +68,13 @@ class ProbeSeries {
 	/** Sends probes until one fails, or the errors are shown to be over. */
 	round(wait: Probing, done: () => void, successes = 0): void {
 		const { clock } = wait.cluster;
-		const probe = this.#probes[this.#sent++ % this.#probes.length]!;
+		const index = this.#sent++ % this.#probes.length;
+		const probe = this.#probes[index]!;
 		const sentAt = clock.now();
 		const proof = this.#errors.proof!;
 		const hear = (completion: Completion): void => {
 			const isError = this.#hear(probe, completion);
+			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
 			if (isError) this.#seenAt = sentAt;
 			else this.hasEnded = successes + 1 >= proof.successes;
 			if (isError || this.hasEnded) done();
