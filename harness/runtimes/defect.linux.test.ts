@@ -1,7 +1,8 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { connect } from 'node:net';
+import { Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { TLSSocket } from 'node:tls';
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, describe, expect, it, vi } from 'vitest';
@@ -47,11 +48,11 @@ describe.skipIf(whyNoPython !== undefined)('a bug in Faultline is no verdict', (
 		await expect(running).rejects.toThrow(/\n\s+at /);
 	});
 
-	it('a client with `onread`, even if it catches the error', async () => {
+	it('a client that connects a `TLSSocket`, even if it catches the error', async () => {
 		const createClient = asyncClient(({ home, address }) => ({
 			async invoke() {
 				try {
-					connect({ ...address(home), onread: { buffer: Buffer.alloc(1), callback: () => true } });
+					new TLSSocket(new Socket()).connect(address(home));
 				} catch {
 					// Client libraries turn such errors into failed calls.
 				}
@@ -59,7 +60,7 @@ describe.skipIf(whyNoPython !== undefined)('a bug in Faultline is no verdict', (
 			},
 		}));
 		const system = { ...serverWith('correct'), createClient };
-		await expect(run({ system, ...restart })).rejects.toMatchObject(defect('onread'));
+		await expect(run({ system, ...restart })).rejects.toMatchObject(defect('TLSSocket'));
 	});
 });
 

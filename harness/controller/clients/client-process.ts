@@ -15,7 +15,7 @@ import { ClientNetwork } from './client-network.ts';
 import type { Load } from './load.ts';
 
 const waitsForRealTime =
-	'waits for something that does not happen in the simulation: no reply, timer or Node.js task is pending. If it is outside the simulation, use `--runtime docker`';
+	'waits for something that does not happen in the simulation: no reply, timer or Node.js task is pending. If clients share a connection pool, create one for each client. If it waits for something outside the simulation, use `--runtime docker`';
 
 export interface ClientEnvironment {
 	readonly cluster: Cluster;

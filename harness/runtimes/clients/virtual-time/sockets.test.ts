@@ -31,6 +31,20 @@ it.each([
 	expect(millis).toBeLessThan(100);
 });
 
+it('fills the buffer of `onread`, and pauses when its callback returns false', async () => {
+	const { result } = await inVirtualTime(echo, async ({ host, port }) => {
+		const reads: string[] = [];
+		const callback = (length: number, buffer: Uint8Array) =>
+			reads.push(Buffer.from(buffer.subarray(0, length)).toString()) !== 2;
+		const socket = connect({ host, port, onread: { buffer: Buffer.alloc(2), callback } }).end('hello');
+		await new Promise((resolve) => setTimeout(resolve, 1_000));
+		reads.push('resume');
+		await once(socket.resume(), 'close');
+		return reads;
+	});
+	expect(result).toEqual(['he', 'll', 'resume', 'o']);
+});
+
 it('reports refused connections, silence and ends as Node.js does', async () => {
 	const { result } = await inVirtualTime(
 		(peer) => () => peer.close(),

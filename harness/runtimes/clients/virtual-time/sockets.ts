@@ -8,10 +8,9 @@ import { connectVirtually } from './virtual-socket.ts';
 import { currentWorld, type World } from './world.ts';
 
 type Callback = () => void;
-type ConnectOptions = Omit<Partial<TcpSocketConnectOpts>, 'onread'> & {
+type ConnectOptions = Partial<TcpSocketConnectOpts> & {
 	/** `node:http` passes null. */
 	readonly path?: string | null;
-	readonly onread?: unknown;
 };
 
 /** Lets `net.Socket` connect to simulated nodes. `node:http` and nearly all client libraries are built on it. */
@@ -49,12 +48,11 @@ function connect(socket: Socket, world: World, options: ConnectOptions): void {
 	connectVirtually(socket, world, options.host ?? 'localhost', Number(options.port));
 }
 
-function refusalOf(socket: Socket, { path, onread }: ConnectOptions): Error | undefined {
+function refusalOf(socket: Socket, { path }: ConnectOptions): Error | undefined {
 	if (path)
 		return new UsageError(
 			`A client connects to the Unix socket \`${path}\`, which is outside the simulation. Use \`--runtime docker\``,
 		);
-	if (onread) return notSimulated('a socket with `onread`', 'its `data` event');
 	return 'encrypted' in socket ? notSimulated('`connect` of a `TLSSocket`', '`tls.connect`') : undefined;
 }
 

@@ -1,4 +1,4 @@
-import { type AddressInfo, Socket } from 'node:net';
+import { type AddressInfo, type OnReadOpts, Socket } from 'node:net';
 import { ConnectionError } from '../../../model/index.ts';
 import { cancelIdleTimeout, touchIdleTimeout } from './idle-timers.ts';
 import { Line, lines } from './line.ts';
@@ -114,6 +114,7 @@ export function connectVirtually(socket: Socket, world: World, host: string, por
 		failed: (error) => socket.destroy(error),
 	});
 	lines.set(socket, line);
+	serveOnRead(socket);
 	world.sockets.add(socket);
 	socket.once('close', () => world.sockets.delete(socket));
 	try {
@@ -122,6 +123,25 @@ export function connectVirtually(socket: Socket, world: World, host: string, por
 		const reason = error instanceof ConnectionError ? line.errorOf(error.code) : (error as Error);
 		process.nextTick(() => socket.destroy(reason));
 	}
+}
+
+/** Passes the data to the callback of the option `onread`, which the constructor of a socket keeps under symbols. */
+function serveOnRead(socket: Socket): void {
+	const field = (name: string) =>
+		Reflect.get(socket, Object.getOwnPropertySymbols(socket).find(({ description }) => description === name) ?? name);
+	const callback: OnReadOpts['callback'] | null = field('kBufferCb');
+	if (!callback) return;
+	socket.on('data', (bytes: Buffer) => {
+		for (let from = 0; from < bytes.length && !socket.destroyed; ) {
+			const buffer: Uint8Array = field('kBufferGen')?.() ?? field('kBuffer');
+			const length = bytes.copy(buffer, 0, from);
+			from += length;
+			if (callback.call(socket, length, buffer) === false) socket.pause();
+			if (!socket.isPaused()) continue;
+			if (from < bytes.length) socket.unshift(bytes.subarray(from));
+			return;
+		}
+	});
 }
 
 function lineOf(socket: Socket): Line {
