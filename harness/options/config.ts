@@ -11,7 +11,7 @@ import {
 import { isFaultline } from '../runtimes/shared/host/user-code.ts';
 import { checkConfig } from './check-config.ts';
 import type { FaultlineConfig, MatrixConfig } from './define-config.ts';
-import { importModule } from './import-module.ts';
+import { loadModule } from './import-module.ts';
 import { type GivenSystem, isOwnSystem } from './system-choice.ts';
 
 /** The names of the config in the current folder, in the order of precedence. */
@@ -45,12 +45,23 @@ export async function withConfig(
 	const file = named ?? configFiles.find((name) => existsSync(name));
 	if (file === undefined) return { config: {}, registry, file: null };
 	if (isComposeFile(file)) return withProject(registry, file);
-	const exported = await importModule(file, what);
-	if (typeof exported === 'function') return withClient(registry, exported as CreateClient, resolve(file));
-	if (what === 'client') {
+	const { exported, reload } = await loadModule(file, what);
+	if (what === 'client' && typeof exported !== 'function')
 		throw new UsageError(`Expected ${file} to export a client as its default: export default asyncClient(…)`);
-	}
-	return joinConfig(registry, checkConfig(exported, file), resolve(file));
+	const path = resolve(file);
+	const join = (base: Registry, given: unknown): LoadedConfig =>
+		typeof given === 'function'
+			? withClient(base, given as CreateClient, path)
+			: joinConfig(base, checkConfig(given, file), path);
+	const loaded = join(registry, exported);
+	if (reload === undefined) return loaded;
+	let isUsed = false;
+	const withFreshParts = (base: Registry): Registry => {
+		const fresh = isUsed ? join(base, reload()).registry : base;
+		isUsed = true;
+		return fresh;
+	};
+	return { ...loaded, registry: { ...loaded.registry, withFreshParts } };
 }
 
 /** Whether a file describes a Docker Compose project: `compose.yaml`. */

@@ -5,22 +5,35 @@ import { pathToFileURL } from 'node:url';
 import { UsageError } from '../model/index.ts';
 import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import { bundleUserCode } from '../runtimes/shared/host/user-code.ts';
+import { reloaderOf } from './reload-module.ts';
 
-/**
- * Returns the default export of a user's module, JavaScript or TypeScript. Throws a `UsageError` if the file does not
- * exist or cannot be loaded.
- */
+/** A user's module. */
+export interface UserModule {
+	/** Its default export. */
+	readonly exported: unknown;
+	/** Evaluates it and its packages again, and returns the default export. Absent if that is needless or impossible. */
+	reload?(): unknown;
+}
+
+/** The default export of `loadModule`. */
 export async function importModule(file: string, what: string): Promise<unknown> {
+	return (await loadModule(file, what)).exported;
+}
+
+/** Loads a user's module, JavaScript or TypeScript. Throws a `UsageError` if the file does not exist or cannot be loaded. */
+export async function loadModule(file: string, what: string): Promise<UserModule> {
 	const path = resolve(file);
 	if (!existsSync(path)) throw new UsageError(`Expected a ${what} in \`${file}\`: there is no such file`);
 	try {
-		return unwrapDefault(await loadForClients(() => importAny(path)));
+		return await loadForClients(() => importAny(path));
 	} catch (error) {
 		throw new UsageError(`Cannot load the ${what} ${file}: ${error instanceof Error ? error.message : error}`, {
 			cause: error,
 		});
 	}
 }
+
+const importBeside = '__faultline_import';
 
 interface Module {
 	readonly default?: unknown;
@@ -30,18 +43,20 @@ interface Module {
  * Imports the module as an ES module, even if its package is CommonJS, which could not import ES-only packages. The
  * bundle is written beside the module, because Node resolves packages from there.
  */
-async function importAny(path: string): Promise<Module> {
+async function importAny(path: string): Promise<UserModule> {
 	// Errors then name the user's file and line instead of those of the bundle.
 	process.setSourceMapsEnabled(true);
 	const code = await bundleUserCode(path);
 	const temporary = join(dirname(path), `.${basename(path)}.${randomUUID().slice(0, 8)}.mjs`);
 	try {
-		writeFileSync(temporary, code);
+		writeFileSync(temporary, `${code}\nexport const ${importBeside} = (specifier) => import(specifier);`);
 	} catch {
-		return importInPlace(path);
+		return { exported: unwrapDefault(await importInPlace(path)) };
 	}
 	try {
-		return await import(pathToFileURL(temporary).href);
+		const module = await import(pathToFileURL(temporary).href);
+		const reload = await reloaderOf(temporary, module[importBeside]);
+		return { exported: unwrapDefault(module), ...(reload && { reload: () => unwrapDefault(reload()) }) };
 	} finally {
 		rmSync(temporary, { force: true });
 	}

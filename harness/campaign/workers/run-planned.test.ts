@@ -69,7 +69,7 @@ describe('runPlanned', () => {
 	it('reports a failure that does not repeat as an error of determinism', async () => {
 		const run = await runOf({ systems: [forgetfulOfRuns()], checkers: [checkerThatSays(false)] }, false);
 		expect(run).toMatchObject({ result: 'error', nondeterministic: true, anomalies: [] });
-		expect(run.reason).toContain('The run is not deterministic');
+		expect(run.reason).toMatch(/^The run is not deterministic.* The program of n\d differed first/);
 	});
 
 	it('also compares a valid run with its repetition', async () => {

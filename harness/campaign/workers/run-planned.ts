@@ -11,14 +11,19 @@ import {
 	reviewItemsOf,
 	reviewReason,
 	struckIn,
+	type TestOptions,
 	testedIn,
 	textOfError,
 	traitsOf,
 	UsageError,
 	type Verdict,
 } from '../../model/index.ts';
+import { isClient } from '../../model/node/message.ts';
+import { formatDuration } from '../../model/support/words.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { measureSimulation } from '../../runtimes/shared/host/cpu-time.ts';
+import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { runSlice } from '../places/run-slice.ts';
 
 const untraced = createSimulation({ keepTrace: false });
@@ -115,21 +120,46 @@ async function execute({ options, repeats }: PlannedRun, environment: RunEnviron
 					if (out !== undefined && !environment.signal?.aborted) await record();
 					throw error;
 				});
-	if (repeats !== undefined) compare(repeats, run);
+	if (repeats === undefined) return run;
+	if (repeats.traceHash !== run.verdict.traceHash)
+		throw new NondeterminismError(
+			`The run is not deterministic: the same seed gave the trace hash ${repeats.traceHash}, then ${run.verdict.traceHash}. ${await firstDifference(options, quiet)}`,
+		);
+	compareVerdicts(repeats, run);
 	return run;
 }
 
-/**
- * Throws a `NondeterminismError` unless both runs and their verdicts are equal. A checker that timed out in one of
- * them is not compared.
- */
-function compare(first: NonNullable<PlannedRun['repeats']>, { verdict: second }: RunRecord): void {
-	if (first.traceHash !== second.traceHash) {
-		throw new NondeterminismError(
-			`The run is not deterministic: the same seed gave the trace hash ${first.traceHash}, then ${second.traceHash}. ` +
-				'Does the system keep state outside its nodes, read the real clock, or search a folder that contains `--out`?',
-		);
-	}
+/** Runs a test twice more, and says whether a client or a node is the first to act differently. */
+async function firstDifference(options: TestOptions, environment: RunEnvironment): Promise<string> {
+	const traceOf = async (): Promise<readonly string[]> => {
+		let trace = (): Iterable<string> => [];
+		const onDeployed = (cluster: Cluster): void => {
+			if (isDeterministic(cluster)) trace = () => cluster.trace();
+		};
+		await runTest(options, { ...environment, runtime: createSimulation(), checkers: [], onDeployed });
+		return [...trace()];
+	};
+	const [first, second] = [await traceOf(), await traceOf()];
+	const index = first.findIndex((line, i) => line !== second[i]);
+	const events = [first[index], second[index]].flatMap((line): TraceEvent[] => (line ? JSON.parse(line) : []));
+	const [event] = index === -1 ? [] : events.toSorted((a, b) => a.time - b.time);
+	const ofNodes = 'keep state outside its nodes, read the real clock, or search a folder that contains `--out`?';
+	if (event === undefined)
+		return `Two further runs were equal. Does a client keep state between runs? Does the system ${ofNodes}`;
+	const [actor = '', at] = [event.src ?? event.node, `at ${formatDuration(event.time)}`];
+	return isClient(actor)
+		? `The client ${actor} differed first, ${at}. Does it or its library keep state between runs, or use something outside the simulation?`
+		: `The program of ${actor} differed first, ${at}. Does it ${ofNodes}`;
+}
+
+interface TraceEvent {
+	readonly time: number;
+	readonly src?: string;
+	readonly node?: string;
+}
+
+/** Throws a `NondeterminismError` if equal runs have different verdicts. A checker that timed out in one of them is not compared. */
+function compareVerdicts(first: NonNullable<PlannedRun['repeats']>, { verdict: second }: RunRecord): void {
 	const [before, after] = [first.result, resultOf(second.valid)];
 	if (before !== 'unknown' && after !== 'unknown' && before !== after) {
 		throw new NondeterminismError(

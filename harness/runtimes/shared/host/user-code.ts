@@ -9,11 +9,10 @@ import type { BuildOptions, BuildResult, Loader, Plugin } from 'esbuild';
  * be bundled.
  */
 export function bundleUserCode(entry: string): Promise<string> {
-	const define = Object.fromEntries([...places.keys()].map((name) => [name, variableOf(name)]));
 	const plugins = [withoutPackages(dirname(resolve(entry))), withPlaces];
 	// Paths in the source map are relative to the folder of the bundle.
 	const map = { sourcemap: 'inline', sourcesContent: false, outfile: `${entry}.mjs` } as const;
-	return bundle({ entryPoints: [entry], define, plugins, banner: { js: withRequire }, ...map });
+	return bundle({ entryPoints: [entry], define: placeDefinitions, plugins, banner: { js: withRequire }, ...map });
 }
 
 /** CommonJS modules call `require`, which ES modules lack. A module that declares its own `require` gets another name for it. */
@@ -99,6 +98,11 @@ const places: ReadonlyMap<string, (path: string) => string> = new Map([
 	['__dirname', dirname],
 ]);
 
+/** The option `define` that goes with `withPlaces`. */
+export const placeDefinitions: Readonly<Record<string, string>> = Object.fromEntries(
+	[...places.keys()].map((name) => [name, variableOf(name)]),
+);
+
 function variableOf(name: string): string {
 	return `__faultline_${name.replaceAll('.', '_')}`;
 }
@@ -112,7 +116,7 @@ const loaders: Readonly<Record<string, Loader>> = {
 };
 
 /** Added to the first line, so that line numbers in errors stay correct. */
-const withPlaces: Plugin = {
+export const withPlaces: Plugin = {
 	name: 'with-places',
 	setup(build) {
 		build.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, ({ path }) => {
