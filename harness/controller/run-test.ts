@@ -25,7 +25,7 @@ import type { Results } from './judge/check.ts';
 import { judge } from './judge/judge.ts';
 import type { JudgeEnvironment } from './judge/judge-environment.ts';
 import { unusualErrorsOf } from './judge/unusual-logs.ts';
-import { prepareTest } from './prepare/prepare-test.ts';
+import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
 import { maskRun } from './secrets/mask-run.ts';
 import { RunFolder } from './store/run-folder.ts';
 
@@ -45,8 +45,7 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 	const environment = { ...given, cache: given.cache ?? new RunCache() };
 	let folder: RunFolder | undefined;
 	try {
-		const prepared = prepareTest(spec.options, environment.registry, environment.runtime);
-		await loadForClients(async () => prepared.system.loadClient?.());
+		const prepared = await prepareWithClients(spec, environment);
 		const test = await withSeparateLearning(spec, prepared, environment, runTest);
 		folder = await openFolder(spec.options, environment);
 		const startedAt = performance.now();
@@ -69,6 +68,18 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 	} finally {
 		folder?.close();
 	}
+}
+
+/** A simulation must not depend on what earlier runs have left in a client library. */
+async function prepareWithClients({ options }: RunSpec, { registry, runtime }: RunEnvironment): Promise<PreparedTest> {
+	const reload = runtime.traits.deterministic ? registry.withFreshParts : undefined;
+	const prepared = prepareTest(
+		options,
+		reload ? await loadForClients(async () => reload(registry)) : registry,
+		runtime,
+	);
+	await loadForClients(async () => prepared.system.loadClient?.());
+	return prepared;
 }
 
 /** Identifies the program only for a run that is stored: no other run is compared with a later build. */

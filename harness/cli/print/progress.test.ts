@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { reportBusy } from '../../model/support/busy-programs.ts';
 import type { Output } from './output.ts';
 import { startProgress } from './progress.ts';
 
@@ -12,4 +13,13 @@ test('a log gets a line when there is news, and otherwise one a minute', () => {
 	vi.advanceTimersByTime(100_000);
 	progress.stop();
 	expect(lines).toEqual(['0 runs, 10 s', '1 run, 30 s', '1 run, 90 s']);
+});
+
+test('the line names a busy thread, also while that keeps the timer from firing', () => {
+	const lines: (string | undefined)[] = [];
+	const output = { live: true, short: false, drawBelow: (text?: string) => void lines.push(text) } as Output;
+	const progress = startProgress(output, () => 'running');
+	reportBusy('thread 7 (blas) of python3 is busy in spin');
+	progress.stop();
+	expect(lines).toEqual(['running', 'running; thread 7 (blas) of python3 is busy in spin', undefined]);
 });

@@ -1,3 +1,4 @@
+import { hearBusy } from '../../model/support/busy-programs.ts';
 import type { Output } from './output.ts';
 
 /** The progress display of a long task. */
@@ -19,26 +20,47 @@ const silenceMsMax = 60_000;
  */
 export function startProgress(output: Output, describe: () => string, news: () => string = describe): Progress {
 	if (output.short) return { stop() {} };
-	return output.live ? redraw(output, describe) : append(output, describe, news);
+	let busy = { text: '', until: 0 };
+	const withBusy = (text: () => string) => () => `${text()}${performance.now() < busy.until ? `; ${busy.text}` : ''}`;
+	const display = output.live ? redraw(output, withBusy(describe)) : append(output, withBusy(describe), withBusy(news));
+	const stopHearing = hearBusy((text) => {
+		busy = { text: text.replace(/\p{Cc}/gu, '?'), until: performance.now() + appendMs };
+		display.update();
+	});
+	return {
+		stop() {
+			stopHearing();
+			display.stop();
+		},
+	};
 }
 
-function append(output: Output, describe: () => string, news: () => string): Progress {
+interface Display extends Progress {
+	/** Does what is due. A busy program may keep the timer from firing. */
+	update(): void;
+}
+
+function append(output: Output, describe: () => string, news: () => string): Display {
 	let told: string | undefined;
 	let silenceMs = 0;
-	const timer = setInterval(() => {
+	let dueAt = performance.now() + appendMs;
+	const tick = (): void => {
+		dueAt = performance.now() + appendMs;
 		silenceMs += appendMs;
 		if (news() === told && silenceMs < silenceMsMax) return;
 		[told, silenceMs] = [news(), 0];
 		output.line(describe());
-	}, appendMs);
-	return { stop: () => clearInterval(timer) };
+	};
+	const timer = setInterval(tick, appendMs);
+	return { stop: () => clearInterval(timer), update: () => performance.now() > dueAt && tick() };
 }
 
-function redraw(output: Output, describe: () => string): Progress {
+function redraw(output: Output, describe: () => string): Display {
 	const draw = (): void => output.drawBelow(describe());
 	const timer = setInterval(draw, redrawMs);
 	draw();
 	return {
+		update: draw,
 		stop() {
 			clearInterval(timer);
 			output.drawBelow(undefined);

@@ -93,6 +93,20 @@ describe.skipIf(whyNot !== undefined)('the same seed gives the same run', () => 
 		});
 	});
 
+	it.each([
+		['rdtsc', 50_000],
+		['clock', 600_000],
+	])('with a loop that reads %s, which ends after few reads', async (clock, readsMax) => {
+		const command = [await compile('clock-spin.c', '-O1'), clock];
+		const { stdout, traceHash } = await exec(command);
+		expect(Number(String(stdout))).toBeLessThan(readsMax);
+		const withoutFastPath = await withSyscallLog(
+			() => {},
+			() => exec(command),
+		);
+		expect(withoutFastPath).toMatchObject({ stdout, traceHash });
+	});
+
 	it('with and without the syscall log, which includes the syscalls that the kernel handles', async () => {
 		const command = ['sh', '-c', 'echo hello | cat; sleep 1'];
 		const log: LoggedSyscall[] = [];

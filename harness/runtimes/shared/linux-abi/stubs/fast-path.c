@@ -81,6 +81,7 @@ ASSEMBLY(fastPath,
 	"	subq $2, %c[back](%%rdx)\n"
 	"	jmp 4f\n"
 	"3:	incl %c[used](%%rdx)\n"
+	"	incl %c[clockReads](%%rdx)\n"
 	"	addq %[readNanos], %c[now](%%rdx)\n"
 	"4:	popf\n"
 	"	mov %c[stack](%%rdx), %%rsp\n"
@@ -95,6 +96,7 @@ ASSEMBLY(fastPath,
 	[loggedBefore] "i"(offsetof(struct state, loggedBefore)),
 	[faultEntry] "i"(OFFSET_FAULT_ENTRY - OFFSET_FAST_PATH),
 	[used] "i"(offsetof(struct state, used)),
+	[clockReads] "i"(offsetof(struct state, clockReads)),
 	[budget] "i"(offsetof(struct state, budget)),
 	[now] "i"(OFFSET_CLOCK + (int)offsetof(struct clockPage, now) - OFFSET_STATE),
 	[stackTop] "i"(OFFSET_STACK_TOP - OFFSET_STATE),
@@ -346,6 +348,7 @@ STUB(fastPath) static i64 handle(i64 first, i64 second, i64 third, i64 fourth, i
 	else if ((u64)first < DESCRIPTORS_MAX && STATE->table != NULL) result = handleDescriptor(first, second, third, fourth, fifth, number);
 	if (result != UNHANDLED) {
 		STATE->used++;
+		STATE->clockReads = 0;
 		NOW += SYSCALL_NANOS;
 	}
 	return result;

@@ -26,7 +26,7 @@ int main(void) {
 	GROUP(stateWords, "Indexes of 32-bit words in `struct state`.",
 		WORD(state, budget); WORD(state, used); WORD(state, generation); WORD(state, logged); WORD(state, table);
 		WORD(state, locksAreAwaited); WORD(state, waiterCount); WORD(state, waiters); WORD(state, limit);
-		WORD(state, unpolled); WORD(state, stopsAtFiles));
+		WORD(state, unpolled); WORD(state, stopsAtFiles); WORD(state, clockReads));
 	GROUP(descriptorWords, "Indexes of 32-bit words in `struct descriptor`.",
 		WORD(descriptor, kind); WORD(descriptor, generation); WORD(descriptor, at); WORD(descriptor, size);
 		WORD(descriptor, roomAndBlocking); VALUE(count, sizeof(struct descriptor) / 4));

@@ -60,6 +60,7 @@ export const stateWords = {
 	limit: 80,
 	unpolled: 82,
 	stopsAtFiles: 83,
+	clockReads: 84,
 } as const;
 
 /** Indexes of 32-bit words in `struct descriptor`. */

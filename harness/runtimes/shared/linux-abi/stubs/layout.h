@@ -71,6 +71,7 @@ struct state {
 	u64 limit; // The thread may exceed its budget until this time.
 	u32 unpolled; // 1 + the descriptor of a loopback socket whose input epoll has not reported yet, or 0.
 	u32 stopsAtFiles; // The tracer must see each access to a file: the program uses inotify, or the disk is full.
+	u32 clockReads; // How often the running thread has read a clock since its last syscall.
 };
 
 // The kernel serves the kinds up to KIND_OTHER. The tracer emulates the others.

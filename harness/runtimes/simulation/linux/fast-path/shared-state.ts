@@ -87,11 +87,12 @@ export class SharedState {
 	 * @param stops how many calls the thread may make until it yields
 	 * @param limit it goes on until this time of the clock
 	 */
-	begin({ process }: Thread, stops: number, limit: number): void {
+	begin({ process, clockReads }: Thread, stops: number, limit: number): void {
 		const table = this.#stopsAtDescriptors ? 0 : process.table;
 		this.#refresh(process);
 		this.#set(state.budget, Math.max(0, stops - 1));
 		this.#set(state.used, 0);
+		this.#set(state.clockReads, Math.min(clockReads, 2 ** 30));
 		this.#set(state.limit, limit);
 		this.#set(state.limit + 1, limit / 2 ** 32);
 		this.#set(state.table, table === 0 ? 0 : sharedAddress + table);
@@ -139,7 +140,9 @@ export class SharedState {
 	}
 
 	/** Replays the log. Returns how many syscalls the fast path has handled. */
-	apply(program: ReplayTarget, process: Process): number {
+	apply(program: ReplayTarget, thread: Thread): number {
+		const { process } = thread;
+		thread.clockReads = this.#get(state.clockReads);
 		const used = this.#get(state.used);
 		const end = this.#get(state.logged);
 		if (end === 0) return used;

@@ -27,6 +27,12 @@ import { argumentRegisters, registers } from '../../../shared/linux-abi/x86-64/r
 export const stops = { trap: 5, fork: 0x105, execute: 0x405 } as const;
 
 const high = 2 ** 32;
+let stopCount = 0;
+
+/** The number of ptrace stops that this thread has waited for. Unlike CPU time, it hardly depends on the host. */
+export function countStops(): number {
+	return stopCount;
+}
 
 function setVector(index: number, value: number): void {
 	vectors.words[index * 2] = value;
@@ -55,6 +61,7 @@ export class Tracee {
 	/** Waits in the kernel until the thread stops or ends: this thread of Node.js does nothing else meanwhile. */
 	wait(options = 0): number | undefined {
 		const result = waitpid(this.tid, status.address, __WALL | options);
+		if (result > 0) stopCount++;
 		if (result > 0) return status.bytes.readInt32LE(0);
 		if (result === 0 || errno() !== linux.EINTR) return undefined;
 		return this.wait(options);

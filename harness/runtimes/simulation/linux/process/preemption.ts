@@ -7,7 +7,18 @@ const quantumMax = 100;
 /** Go's monitor sleeps for 20 µs again and again. */
 export const shortSleepNanos = 1_000_000;
 /** Clock reads until a thread is preempted. Some threads wait in a loop that only reads the clock. */
-const readingsMax = 1024;
+export const readingsMax: number = 1024;
+
+/** A thread that has read a clock this often without a syscall probably waits for the time to pass. */
+const spinningReads = 4096;
+
+/**
+ * How long a thread sleeps after its time slice, in nanoseconds, so that a loop which only reads the clock ends soon. The loop may also
+ * compute, so the sleep grows slowly and stays short.
+ */
+export function sleepOfSpinner({ clockReads }: { readonly clockReads: number }): number {
+	return Math.min(shortSleepNanos, 200 * Math.max(0, clockReads - spinningReads));
+}
 
 /** How often threads stall, and for how long. */
 interface StallProfile {

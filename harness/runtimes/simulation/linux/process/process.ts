@@ -360,6 +360,8 @@ export class Thread implements Stallable {
 	syncResult = 0;
 	/** When it was first found to wait for another thread in a loop; absent after its next syscall. */
 	spinsSince: number | undefined;
+	/** How often it has read a clock since its last syscall. */
+	clockReads = 0;
 	/** It was found spinning before, so the watchdog checks it sooner. */
 	hasSpun = false;
 	restedAt = 0;

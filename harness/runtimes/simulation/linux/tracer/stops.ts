@@ -22,6 +22,7 @@ import { linux } from '../kernel/errors.ts';
 import { mayBeFatal, setMask } from '../kernel/signals.ts';
 import type { Tracee } from '../kernel/tracee.ts';
 import { blocked, type Outcome, passthrough } from '../process/outcome.ts';
+import { sleepOfSpinner } from '../process/preemption.ts';
 import type { Thread } from '../process/process.ts';
 import { stopsProcess } from '../program/job-control.ts';
 import { ended, executed, forked } from '../program/lifecycle.ts';
@@ -32,6 +33,7 @@ import { locksAreAwaited } from '../syscalls/files/locks.ts';
 import type { Handler } from '../syscalls/handler.ts';
 import { callHandler, recoverInFastPath } from './bad-addresses.ts';
 import { armBreakpoints, handleBreakpoint } from './breakpoints.ts';
+import { lookIfBusy } from './busy-threads.ts';
 import { handleClockRead } from './clock-reads.ts';
 import { interrupt, interruptedResult, isInterruptedNow } from './interrupts.ts';
 import { pauseForOthers, sameStack, sameState, spins, waitForOthers } from './spin-detection.ts';
@@ -76,11 +78,11 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		const { hasOthers } = program.scheduler;
 		// A thread that never waits yields to the network, if there is no other thread.
 		const isPreempted =
-			thread.process.isStopped || (--thread.quantum <= 0 && (hasOthers || program.now > program.limit));
+			thread.process.isStopped ||
+			(--thread.quantum <= 0 && (hasOthers || program.now > program.limit || sleepOfSpinner(thread) > 0));
 		if (isPreempted && signal === 0 && !thread.isUrgent) {
 			thread.request = request;
-			program.scheduler.wake(program.now);
-			program.scheduler.makeReady(thread);
+			preempt(program, thread);
 			return;
 		}
 		thread.isUrgent = false;
@@ -90,7 +92,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 		else shared.begin(thread, thread.quantum, hasOthers ? 0 : program.limit);
 		const isAlive = tracee.resume(program.trace === undefined ? request : PTRACE_SYSCALL, signal);
 		const status = isAlive ? waitOutsideFastPath(program, thread, request, signal) : tracee.wait(1);
-		const answers = shared.apply(program, thread.process);
+		const answers = shared.apply(program, thread);
 		thread.quantum -= answers;
 		if (answers > 0) thread.spinsSince = undefined;
 		if (thread.changesReadiness) shared.forget();
@@ -100,6 +102,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 			return;
 		}
 		const stop = (status >> 8) & 0xff;
+		lookIfBusy(program, thread, stop === SIGSTOP);
 		const event = status >> 16;
 		signal = 0;
 		if (event === PTRACE_EVENT_SECCOMP) request = enter(program, thread);
@@ -134,12 +137,25 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	}
 }
 
+function preempt({ scheduler, now }: ProgramState, thread: Thread): void {
+	scheduler.wake(now);
+	const sleep = sleepOfSpinner(thread);
+	if (sleep === 0) scheduler.makeReady(thread);
+	else {
+		// The fast path does not update this field, so nothing may depend on it.
+		thread.call = -1;
+		thread.waiting = { until: now + sleep };
+		scheduler.makeWait(thread);
+	}
+}
+
 /** Emulates the trapped instruction if it is `rdtsc` or `rdtscp`. Returns whether it was. */
 function handleRdtsc({ clock, machine, trace }: ProgramState, thread: Thread): boolean {
 	const { tracee, process } = thread;
 	const instruction = emulateRdtsc(clock, tracee);
 	if (instruction === undefined) return false;
 	thread.spinsSince = undefined;
+	thread.clockReads++;
 	if (instruction === 'rdtsc' && trace === undefined) machine.shared.sites.patchRdtsc(tracee, process);
 	return true;
 }
@@ -264,6 +280,7 @@ function enter(program: ProgramState, thread: Thread): number {
 	thread.call = tracee.low(registers.originalRax);
 	const isRetry = restoreMask(thread);
 	program.exits.calls(thread);
+	if (thread.call !== call.sched_yield) thread.clockReads = 0;
 	thread.spinsSince = undefined;
 	thread.process.signalVersion++;
 	program.clock.now += nanos.syscall;

@@ -5,7 +5,7 @@ import { registers } from '../../../../shared/linux-abi/x86-64/registers.ts';
 import { isInVirtualClock } from '../../clock/clock-page.ts';
 import type { CpuClock } from '../../clock/cpu-clock.ts';
 import { blocked, type Outcome } from '../../process/outcome.ts';
-import { shortSleepNanos } from '../../process/preemption.ts';
+import { readingsMax, shortSleepNanos, sleepOfSpinner } from '../../process/preemption.ts';
 import type { Thread } from '../../process/process.ts';
 import { SysmonSleep, sysmonSleepNanos } from '../../process/sysmon-sleep.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -84,7 +84,9 @@ export const sleepSyscalls: Handlers = {
 	[call.sched_yield](program, thread) {
 		if (thread.deadline !== undefined) return 0;
 		const isReading = isInVirtualClock(thread.tracee.get(registers.rip));
-		if (isReading) thread.deadline = program.now + program.stall(thread, program.preemption.stall(thread), 'syscall');
+		thread.clockReads = isReading ? thread.clockReads + readingsMax : 0;
+		const stall = isReading ? program.stall(thread, program.preemption.stall(thread), 'syscall') : 0;
+		if (isReading) thread.deadline = program.now + Math.max(stall, sleepOfSpinner(thread));
 		else thread.deadline = program.scheduler.hasReady ? program.now : program.now + idleNanos;
 		return program.block(thread, { until: thread.deadline });
 	},
