@@ -4,6 +4,7 @@ import {
 	type CheckerResult,
 	defineChecker,
 	type History,
+	type ReviewItem,
 	UsageError,
 } from '../../../harness/model/index.ts';
 import { setFullForms } from '../../forms/built-in-forms.ts';
@@ -24,7 +25,7 @@ const worstMax = 8;
  * The checker `set-full`, after Jepsen's: a grow-only set with `add` of one element and `read` of all. A known
  * element that is missing in all later reads is lost. A read must not list an element twice, nor one that was never
  * added. With `linearizable: true`, every read that begins after an element is known must contain it. Without it such
- * an element is stale, and counted.
+ * an element is stale, and counted. With `linearizable: 'review'` it is also a behavior to review.
  *
  * `unknown` if no element was ever permanently visible, because nothing was tested.
  */
@@ -43,7 +44,7 @@ interface Judged {
 	readonly outcome: Outcome;
 }
 
-function judge(history: History, linearizable: boolean): Omit<CheckerResult, 'millis'> {
+function judge(history: History, linearizable: boolean | 'review'): Omit<CheckerResult, 'millis'> {
 	const { elements, reads } = evidenceOf(history);
 	const judged = elements.map((element) => ({ element, outcome: outcomeOf(element) }));
 	const attempted = judged.filter(({ element }) => element.add !== undefined);
@@ -60,7 +61,7 @@ function judge(history: History, linearizable: boolean): Omit<CheckerResult, 'mi
 	collector.addEach(missed, lostElement);
 	collector.addEach(duplicated, ({ element }) => duplicatedElement(element));
 	collector.addEach(unexpected, ({ element }) => unexpectedElement(element));
-	if (linearizable) {
+	if (linearizable === true) {
 		collector.addEach(byLatency(stale), (one) => staleElement(one.element, latencyOf(one)));
 	}
 	const nothingRead =
@@ -70,6 +71,7 @@ function judge(history: History, linearizable: boolean): Omit<CheckerResult, 'mi
 	const untested = stable.length > 0 ? undefined : nothingRead;
 	return {
 		...verdictOf(collector, untested),
+		...(linearizable === 'review' && stale.length > 0 && { toReview: [staleReads(stale)] }),
 		statistics: {
 			attempted: attempted.length,
 			acknowledged: attempted.filter(({ element }) => element.add?.type === 'ok').length,
@@ -88,6 +90,16 @@ function judge(history: History, linearizable: boolean): Omit<CheckerResult, 'mi
 	};
 }
 
+function staleReads(stale: readonly Judged[]): ReviewItem {
+	const worst = byLatency(stale)[0]!;
+	return {
+		behavior: 'stale-element',
+		anomaly: staleElement(worst.element, latencyOf(worst)),
+		reason: 'A service may read from a cache or a replica by design',
+		count: stale.length,
+	};
+}
+
 function byLatency(judged: readonly Judged[]): Judged[] {
 	return judged.toSorted((a, b) => latencyOf(b) - latencyOf(a));
 }
@@ -96,10 +108,10 @@ function latencyOf({ outcome }: Judged): number {
 	return outcome.kind === 'never-read' ? 0 : outcome.latency;
 }
 
-function resolve({ linearizable = false, ...unknown }: CheckerParameters): { linearizable: boolean } {
+function resolve({ linearizable = false, ...unknown }: CheckerParameters): { linearizable: boolean | 'review' } {
 	refuseOptions('set-full', unknown);
-	if (typeof linearizable === 'boolean') return { linearizable };
+	if (typeof linearizable === 'boolean' || linearizable === 'review') return { linearizable };
 	throw new UsageError(
-		`Expected the option linearizable of set-full to be true or false, got ${JSON.stringify(linearizable)}`,
+		`Expected the option linearizable of set-full to be true, false or 'review', got ${JSON.stringify(linearizable)}`,
 	);
 }

@@ -23,6 +23,7 @@ const kafka: System = defineSystem({
 	},
 	bootstrap: ({ http }) => http('app', 'POST', '/read/null'),
 	createClient,
+	allow: ['stale-element'],
 	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	tolerates: ['cut', 'loss', 'delay', 'pause', 'connection-reset', 'connection-lost-answer', 'connection-late-answer'],
 	hasLeader: false,

@@ -55,6 +55,7 @@ const patroni: System = defineSystem({
 	},
 	bootstrap: (context) => Promise.any(['db-1', 'db-2'].map((db) => query(context, db, 'CREATE TABLE ids (id int)'))),
 	createClient,
+	allow: ['stale-element'],
 	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	tolerates: ['cut', 'crash', 'pause', 'stop'],
 	defaults: { rate: 2, concurrency: 2, timeMs: 40_000, recoveryMs: 15_000 },

@@ -12,6 +12,7 @@ const prometheus: System = defineSystem({
 			return { type: 'ok', value: f === 'add' ? value : JSON.parse(text) };
 		},
 	})),
+	allow: ['stale-element'],
 	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	actions: {
 		snapshot: {

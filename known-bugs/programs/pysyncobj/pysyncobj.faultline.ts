@@ -20,6 +20,7 @@ const pysyncobj: System = defineSystem({
 		],
 	},
 	createClient,
+	allow: ['stale-element'],
 	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	hasLeader: false,
 	nemeses: ['partition', 'crash-one', 'pause'],

@@ -20,6 +20,7 @@ const raft: System = defineSystem({
 			return { type: 'ok', value: f === 'add' ? value : JSON.parse(`[${text.slice(1)}]`) };
 		},
 	})),
+	allow: ['stale-element'],
 	workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
 	replicaData: {
 		read: async ({ node, http }) => ({ data: { list: JSON.parse((await http(node, 'GET', '/state')).text).list } }),

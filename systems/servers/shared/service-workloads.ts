@@ -66,7 +66,7 @@ export const serviceWorkloads: readonly Workload[] = [
 	account,
 	inventory,
 	register,
-	set,
+	{ ...set, checkers: [{ checker: 'set-full', options: { linearizable: 'review' } }, ...set.checkers.slice(1)] },
 	queue,
 	{ ...lock, description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?' },
 	storeWorkload,
