@@ -42,6 +42,12 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 			expect((await runWith(`${upgrade}; at 2s downgrade for 100ms`, 'one-way')).verdict.valid).toBe(false);
 		});
 
+		it('start the new build at once without `for`', async () => {
+			const { verdict } = await runWith('at 2s upgrade');
+			const { verdict: explicit } = await runWith('at 2s upgrade for 100ms');
+			expect([verdict.valid, verdict.traceHash]).toEqual([true, explicit.traceHash]);
+		});
+
 		it('upgrade all nodes of roles', async () => {
 			const { verdict } = await runWith('at 2s upgrade all for 100ms', 'new-format');
 			expect(verdict.valid).toBe(false);

@@ -62,6 +62,8 @@ export function parseSchedule(
 /** A repeated fault with a shorter period would leave no time for anything else. */
 const periodMsMin = 1;
 
+/** How long a node is down for an upgrade without `for`. */
+const restartMs = 100;
 /** How long the fault of a trigger on a program's call lasts by default, in milliseconds. */
 const triggeredMs = 1000;
 
@@ -247,7 +249,8 @@ class Parser {
 		if (name === 'heal') return { kind: 'heal', what: this.#takes('all') ? undefined : this.#optionalWord() };
 		if (name === 'cut') return this.#cut(timing);
 		const target = this.#endsHere() || this.#isNext('for') ? undefined : this.#target(timing);
-		return { kind: 'nemesis', name, target, forMs: this.#lasting() };
+		const restartsAtOnce = name === 'upgrade' || name === 'downgrade';
+		return { kind: 'nemesis', name, target, forMs: this.#lasting() ?? (restartsAtOnce ? restartMs : undefined) };
 	}
 
 	/** Checked first, or the error would point to the word after a misspelled action. */
