@@ -7,6 +7,7 @@ import {
 	type ConnectionAction,
 	type ConnectionFaultKind,
 	httpErrorStatuses,
+	isDnsKind,
 	type Nemesis,
 	type Random,
 } from '../harness/model/index.ts';
@@ -45,6 +46,36 @@ export const connectionHttpError: Nemesis = onRequests(
 	'answers HTTP requests to external nodes with status 429, 500 or 503',
 );
 
+/** Holds back the requests on some connections until the fault is healed, so that they arrive after their retries. */
+export const connectionLateRequest: Nemesis = onRequests(
+	'connection-late-request',
+	'holds back the requests on some connections until the fault is healed',
+);
+
+/** Ends connections between nodes within a request. */
+export const connectionTruncatedRequest: Nemesis = onRequests(
+	'connection-truncated-request',
+	'ends connections between nodes within a request',
+);
+
+/** Ends connections between nodes within an answer. */
+export const connectionTruncatedAnswer: Nemesis = onRequests(
+	'connection-truncated-answer',
+	'ends connections between nodes within an answer',
+);
+
+/** Makes external nodes refuse all requests until the fault is healed. */
+export const connectionOutage: Nemesis = onRequests('connection-outage', 'makes external nodes refuse all requests');
+
+/** Makes the names of other nodes fail to resolve. */
+export const dnsError: Nemesis = onRequests('dns-error', 'makes the names of other nodes fail to resolve');
+
+/** Holds back the answers of the name server until the fault is healed. */
+export const dnsSlow: Nemesis = onRequests(
+	'dns-slow',
+	'holds back the answers of the name server until the fault is healed',
+);
+
 const kinds: readonly Nemesis[] = [
 	connectionReset,
 	connectionLostAnswer,
@@ -52,6 +83,12 @@ const kinds: readonly Nemesis[] = [
 	connectionLateAnswer,
 	connectionSplit,
 	connectionHttpError,
+	connectionLateRequest,
+	connectionTruncatedRequest,
+	connectionTruncatedAnswer,
+	connectionOutage,
+	dnsError,
+	dnsSlow,
 ];
 
 /** One of the faults of connections, chosen at random each time. */
@@ -65,12 +102,17 @@ export const connections: readonly Nemesis[] = [...kinds, anyConnection];
 
 /** The nemesis has the name of its fault. By default it hits all nodes, because some of them may get no requests. */
 function onRequests(kind: ConnectionFaultKind, description: string): Nemesis {
+	const hitsAll = kind === 'connection-outage' || isDnsKind(kind);
 	return nodeNemesis({
 		name: kind,
 		description,
 		kinds: [kind],
 		choice: 'all',
-		faultOn: (nodes, { random }) => ({ ...actionOf(kind, random), nodes, probability: random.pick([0.02, 0.1, 0.3]) }),
+		faultOn: (nodes, { random }) => ({
+			...actionOf(kind, random),
+			nodes,
+			probability: hitsAll ? 1 : random.pick([0.02, 0.1, 0.3]),
+		}),
 	});
 }
 

@@ -38,6 +38,16 @@ export const crashSamePids: Nemesis = nodeNemesis({
 	faultOn: (nodes) => ({ kind: 'crash', nodes, samePids: true }),
 });
 
+/** Suspends the machine of one random node. Unlike a paused one, it accepts no connection and acknowledges nothing. */
+export const freeze: Nemesis = nodeNemesis({
+	name: 'freeze',
+	description: 'suspends the whole machine of one random node, with its kernel; only for simulated servers',
+	kinds: ['pause'],
+	deployment: 'freeze',
+	choice: 'one',
+	faultOn: (nodes) => ({ kind: 'pause', nodes, freezesMachine: true }),
+});
+
 /** Sets the clocks of some nodes back, by an hour to 30 days. The healing is a step forward of the same size. */
 export const clockRewind: Nemesis = leap('clock-rewind', 'back');
 
@@ -71,6 +81,7 @@ export const deployments: readonly Nemesis[] = [
 	stop,
 	newAddress,
 	crashSamePids,
+	freeze,
 	clockRewind,
 	clockLeap,
 	clockSetback,

@@ -1,5 +1,5 @@
 /**
- * A pause stops the node's process (SIGSTOP), like a long garbage collection or a suspended virtual machine, and
+ * A pause stops the node's process (SIGSTOP), like a long garbage collection, and
  * resumes it later. The node loses no data, but its leases, its term and its view of the leader may have expired
  * unnoticed.
  */

@@ -119,6 +119,10 @@ export {
 	httpErrorStatuses,
 	isConnectionEffect,
 	isConnectionKind,
+	isDnsKind,
+	needsExternalNode,
+	needsLongDuration,
+	needsPeer,
 } from './fault/connection-fault.ts';
 export type { Distribution } from './fault/distribution.ts';
 export type {
@@ -410,6 +414,7 @@ export {
 } from './system/roles.ts';
 export type { WorkloadOptions } from './system/run-properties.ts';
 export type { KnownObjects, ObjectResolver, RecordedObjects, ScenarioObjects } from './system/scenario-objects.ts';
+export { type Pair, primariesOf, type StandbySupport } from './system/standby.ts';
 export type {
 	MembershipOperations,
 	Mutant,

@@ -35,6 +35,8 @@ export interface Cluster {
 	random(purpose: string): Random;
 	/** The address of a node for clients, or undefined if the node is not a server with a client port. */
 	address(node: NodeId): Address | undefined;
+	/** The node that has the name of each role with a standby. A change takes effect at once. Absent if names cannot move. */
+	readonly primaries?: Map<string, NodeId>;
 	/** Registers a client, which can then send messages to nodes. Links of clients are never faulty. */
 	connect(client: ClientId, receive: (message: Message) => void): Connection;
 	/** Injects a fault. `done` is called when it has taken effect, or with the reason why it failed. */

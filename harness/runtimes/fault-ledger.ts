@@ -1,4 +1,4 @@
-import type { ClusterFault, Link, LinkFault, NodeId } from '../model/index.ts';
+import { type ClusterFault, isConnectionFault, type Link, type LinkFault, type NodeId } from '../model/index.ts';
 import {
 	type Change,
 	type ClockCondition,
@@ -123,6 +123,7 @@ function worsen(condition: LinkCondition, fault: LinkFault): LinkCondition {
 }
 
 function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeCondition {
+	if (isConnectionFault(fault)) return condition;
 	const { clock, disk, treason } = condition;
 	switch (fault.kind) {
 		case 'crash':
@@ -159,12 +160,6 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 		case 'disk-truncate':
 		case 'disk-wipe':
 		case 'syscall-error':
-		case 'connection-reset':
-		case 'connection-lost-answer':
-		case 'connection-half-open':
-		case 'connection-late-answer':
-		case 'connection-split':
-		case 'connection-http-error':
 			return condition;
 	}
 }

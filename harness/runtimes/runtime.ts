@@ -2,6 +2,7 @@ import {
 	type ClusterFaultKind,
 	type FaultKind,
 	isConnectionKind,
+	needsExternalNode,
 	needsOf,
 	type Program,
 	type RuntimeName,
@@ -43,7 +44,7 @@ export function supportOf(
 }
 
 function anyProgramFor(kind: FaultKind): Program {
-	if (kind === 'connection-http-error') {
+	if (needsExternalNode(kind)) {
 		return {
 			kind: 'roles',
 			roles: [{ nodes: ['stub'], server: anyServer, after: [], isExternal: true, isContact: false }],

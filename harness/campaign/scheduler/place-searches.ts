@@ -97,7 +97,7 @@ export class PlaceSearches implements Search {
 		const isReplaced = report?.failures.some(({ fault, toReview }) => fault !== undefined && !toReview) === true;
 		const failures = search.ended(index, report);
 		for (const suspect of suspects) {
-			if (!isReplaced) this.#onVerdict(suspect);
+			if (!isReplaced) await state.keep(suspect).then(() => this.#onVerdict(suspect));
 			else if (!failures.some((one) => runKey(one) === runKey(suspect))) state.withdraw(suspect);
 		}
 		for (const failure of failures) await this.#record(failure);
@@ -111,7 +111,11 @@ export class PlaceSearches implements Search {
 		for (let cpuMs = 0; ; ) {
 			const announced = this.#announced.get(search) ?? [];
 			const slice = { ...planned.slice!, announced };
-			const executed = await state.execute(phase, { ...planned, slice }, state.leftMs);
+			const executed = await state.execute(phase, { ...planned, slice }, state.leftMs).catch(async (error) => {
+				// The campaign is interrupted, and keeps what it has.
+				for (const run of suspects) await state.keep(run);
+				throw error;
+			});
 			const suspect = executed?.placeReport?.suspect;
 			cpuMs += executed?.cpuMs ?? 0;
 			if (suspect === undefined) return { executed, suspects, cpuMs };

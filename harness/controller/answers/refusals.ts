@@ -68,7 +68,7 @@ export function isServerError(error: string): boolean {
 
 /** Whether the client got no answer, or lost its connection. */
 export function isUnreachable(error: string): boolean {
-	return /\bno (?:answer|connection)\b|\btimed? ?out\b|\bE(?:CONN|PIPE|TIMEDOUT|HOST)|\bhang up\b|\bconnection (?:was |is )?(?:closed|lost|reset|terminated)/i.test(
+	return /\bno (?:answer|connection)\b|\btimed? ?out\b|\bE(?:CONN|PIPE|TIMEDOUT|HOST)|\bhang up\b|\bother side closed\b|\bconnection (?:was |is )?(?:closed|ended|lost|reset|terminated)/i.test(
 		error,
 	);
 }

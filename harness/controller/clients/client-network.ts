@@ -57,7 +57,7 @@ export class ClientNetwork {
 	}
 
 	address(node: NodeId): Address {
-		const address = this.#options.cluster.address(node);
+		const address = this.#options.cluster.address(this.#nodeNamed(node));
 		if (address !== undefined) return address;
 		throw new UsageError(
 			`Expected a server with an address, got \`${node}\`. Only a system whose program has a \`port\` has addresses; send messages to other nodes`,
@@ -65,7 +65,12 @@ export class ClientNetwork {
 	}
 
 	connect(node: NodeId, port: number = this.address(node).port): Promise<ByteConnection> {
-		return openConnection(this.#dialerOf(), node, port);
+		return openConnection(this.#dialerOf(), this.#nodeNamed(node), port);
+	}
+
+	/** The name of a role with a standby stands for its primary. */
+	#nodeNamed(name: string): NodeId {
+		return this.#options.cluster.primaries?.get(name) ?? name;
 	}
 
 	sleep(ms: number): Promise<void> {

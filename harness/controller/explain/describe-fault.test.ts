@@ -174,6 +174,36 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'for the next request to an external node, and 10% of the later ones, the request is refused with status 429',
 		'later requests from and to n1 pass again',
 	],
+	[
+		{ kind: 'connection-late-request', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the request is held back',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-truncated-request', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the connection ends within the request',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-truncated-answer', nodes, probability: 0.1 },
+		'for the next request from or to n1, and 10% of the later ones, the connection ends within the answer',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'connection-outage', nodes, probability: 1 },
+		'the third party is unavailable',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'dns-error', nodes, probability: 1 },
+		'for n1, names do not resolve',
+		'later requests from and to n1 pass again',
+	],
+	[
+		{ kind: 'dns-slow', nodes, probability: 1 },
+		'for n1, the answers of the name server are held back',
+		'later requests from and to n1 pass again',
+	],
 	[{ kind: 'client-crash', share: 0.25 }, '25% of the clients crash during an operation', 'clients stop crashing'],
 ];
 

@@ -8,8 +8,11 @@ import {
 	type Fault,
 	type FaultEvent,
 	isAimed,
+	isConnectionFault,
+	isDnsKind,
 	type Link,
 	type NodeId,
+	needsExternalNode,
 } from '../../model/index.ts';
 import { countOf, formatSeconds, listOf, percentOf } from '../../model/support/words.ts';
 
@@ -45,6 +48,7 @@ function describeFileSystems(byNode: NonNullable<FaultEvent['fileSystems']>): st
 }
 
 function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
+	if (isConnectionFault(fault)) return describeConnectionFault(fault);
 	switch (fault.kind) {
 		case 'cut':
 			return describeCut(fault.links, nodes);
@@ -58,14 +62,6 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 			return `${percentOf(fault.probability)} of the messages are held back for ${fault.holdMs} ms ${where(fault.links, nodes)}`;
 		case 'bandwidth':
 			return `only ${fault.bytesPerSecond} bytes per second pass ${where(fault.links, nodes)}`;
-		case 'connection-reset':
-		case 'connection-lost-answer':
-		case 'connection-half-open':
-		case 'connection-late-answer':
-		case 'connection-split':
-		case 'connection-http-error':
-			if (isAimed(fault)) return describeStrike(fault);
-			return `for the next request ${describeEnds(fault)}, and ${percentOf(fault.probability)} of the later ones, ${describeAction(fault)}`;
 		case 'crash':
 			return isAimed(fault)
 				? describeStrike(fault)
@@ -79,7 +75,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'syscall-error':
 			return describeStrike(fault);
 		case 'pause':
-			return these(fault, 'is paused', 'are paused');
+			return fault.freezesMachine ? these(fault, 'is frozen', 'are frozen') : these(fault, 'is paused', 'are paused');
 		case 'clock-step':
 			return `the clock of ${listOf(fault.nodes)} jumps by ${describeOffset(fault.offsetMs)}`;
 		case 'clock-skew':
@@ -124,6 +120,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 }
 
 function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
+	if (isConnectionFault(fault)) return `later requests from and to ${listOf(fault.nodes)} pass again`;
 	switch (fault.kind) {
 		case 'cut': {
 			const alone = cutOff(fault.links, nodes);
@@ -135,13 +132,6 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'reorder':
 		case 'bandwidth':
 			return `the network ${where(fault.links, nodes)} recovers`;
-		case 'connection-reset':
-		case 'connection-lost-answer':
-		case 'connection-half-open':
-		case 'connection-late-answer':
-		case 'connection-split':
-		case 'connection-http-error':
-			return `later requests from and to ${listOf(fault.nodes)} pass again`;
 		case 'crash':
 			return `${these(fault, 'restarts', 'restart')}${fault.samePids ? ' with the same process ids' : ''}`;
 		case 'stop':
@@ -192,8 +182,13 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 	}
 }
 
-function describeEnds({ kind, nodes }: ConnectionFault): string {
-	return kind === 'connection-http-error' ? 'to an external node' : `from or to ${listOf(nodes)}`;
+function describeConnectionFault(fault: ConnectionFault): string {
+	const { kind, nodes, probability } = fault;
+	if (isAimed(fault)) return describeStrike(fault);
+	if (kind === 'connection-outage') return describeAction(fault);
+	if (isDnsKind(kind)) return `for ${listOf(nodes)}, ${describeAction(fault)}`;
+	const ends = needsExternalNode(kind) ? 'to an external node' : `from or to ${listOf(nodes)}`;
+	return `for the next request ${ends}, and ${percentOf(probability)} of the later ones, ${describeAction(fault)}`;
 }
 
 function describeUnsynced({ nodes, unsynced }: Extract<Fault, { readonly kind: 'crash' }>): string {

@@ -8,6 +8,7 @@ import {
 	isPossibleWith,
 	listsFault,
 	type Nemesis,
+	needsPeer,
 	nemesesFor,
 	nodesOfAction,
 	ownNodesOf,
@@ -35,9 +36,7 @@ export function promisedNemeses(
 ): readonly Nemesis[] {
 	const known = nemesesFor(system, registry.nemeses);
 	return [
-		...servedNemeses(system, registry, runtime).filter(
-			(nemesis) => hitsConnections(nemesis) || fitsCluster(nemesis, system, nodeCount),
-		),
+		...servedNemeses(system, registry, runtime).filter((nemesis) => fitsCluster(nemesis, system, nodeCount)),
 		...deploymentNemeses(system, registry, runtime, nodeCount),
 		...possibleActions(system, nodeCount).map((name) => findNemesis(known, name)),
 	];
@@ -53,6 +52,7 @@ export function servedNemeses(system: System, registry: Registry, runtime: Runti
 
 /** Whether a cluster of this size has a target for the nemesis, and tolerates its traitors. */
 export function fitsCluster(nemesis: Nemesis, system: System, nodeCount: number): boolean {
+	if (hitsConnections(nemesis)) return nodeCount > 1 || !nemesis.kinds.every(needsPeer);
 	const toleratesTraitors = (system.traitorsMax?.(nodeCount) ?? 0) > 0;
 	return findsTarget(nemesis, targetCountOf(system, nodeCount)) && (toleratesTraitors || !needsTraitors(nemesis));
 }

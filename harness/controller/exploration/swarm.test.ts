@@ -30,7 +30,7 @@ function isOfDeployment(drawn: string): boolean {
 
 it('draws each fault that a correct deployment must survive, and no other', () => {
 	expect(new Set(mixesOf().flat().filter(isOfDeployment))).toEqual(
-		new Set(['stop', 'upgrade', 'crash-same-pids', 'clock-rewind', 'clock-setback', 'new-address:store']),
+		new Set(['stop', 'upgrade', 'crash-same-pids', 'freeze', 'clock-rewind', 'clock-setback', 'new-address:store']),
 	);
 });
 

@@ -78,7 +78,8 @@ export function drawSwarm(
 	const isLonelyServer = targetCountOf(system, nodeCount) === 1 && programTraitsOf(programOf(system)).hasOwnFiles;
 	const full = isLonelyServer ? withKill(mix, possible, createRandom(seed, 'swarm:kill')) : mix;
 	const deployed = withDeploymentFaults(full, deploymentNemeses(system, registry, runtime, nodeCount), system, seed);
-	const faults = [...deployed, ...drawConnectionFaults(all.filter(hitsConnections), full.length === 0, seed)];
+	const ofConnections = all.filter((one) => hitsConnections(one) && fitsCluster(one, system, nodeCount));
+	const faults = [...deployed, ...drawConnectionFaults(ofConnections, full.length === 0, seed)];
 	const nemeses = [...faults.map(({ name }) => name), ...drawActions(system, nodeCount, seed)];
 	return { nemeses, nodeCount, ...drawLoad(system, seed) };
 }

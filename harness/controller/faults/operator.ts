@@ -83,7 +83,8 @@ export class Operator {
 
 	#contextOf(context: ScriptContext, where: ScriptOptions): ActionContext {
 		const nodes = nodesOfAction(where, context.nodes);
-		return { ...context, nodes, node: where.node, healsOnlyQuorum: this.#healsOnlyQuorum };
+		const { primaries = new Map() } = this.#cluster;
+		return { ...context, nodes, node: where.node, primaries, healsOnlyQuorum: this.#healsOnlyQuorum };
 	}
 }
 

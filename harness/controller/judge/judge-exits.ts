@@ -5,6 +5,7 @@ import {
 	decisionOn,
 	type FaultEvent,
 	type FaultKind,
+	isConnectionFault,
 	isDamage,
 	quoted,
 	type ReviewDecisions,
@@ -131,7 +132,7 @@ function awaitsDependency(exit: Exit, injections: readonly FaultEvent[], run: Re
 	const { node, time, failedStartAfter } = exit;
 	if (failedStartAfter === undefined || run.test.nodes.length === 1) return false;
 	const hitsOthers = ({ fault }: FaultEvent): boolean =>
-		!('nodes' in fault) || fault.kind.startsWith('connection-') || fault.nodes.some((other) => other !== node);
+		!('nodes' in fault) || isConnectionFault(fault) || fault.nodes.some((other) => other !== node);
 	const disturbedUntil = Math.max(
 		...injections.filter(hitsOthers).map((event) => endOf(event, run)),
 		...run.exits.filter((other) => other.node !== node && other.time <= time).map((other) => other.time),

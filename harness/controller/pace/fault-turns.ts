@@ -8,6 +8,7 @@ import {
 	isAimed,
 	type Nemesis,
 	type Next,
+	needsLongDuration,
 	type Random,
 } from '../../model/index.ts';
 import type { Progress } from './progress.ts';
@@ -198,7 +199,7 @@ export class FaultTurns implements Generator {
 		this.#requeue(turn);
 		turn.state = 'active';
 		turn.since = time;
-		turn.at = fault.kind === 'syscall-error' ? time : time + this.#drawDuration();
+		turn.at = fault.kind === 'syscall-error' ? time : time + this.#drawDuration(fault);
 		this.#pause(time, restarts ? restartBeats * beat : beat);
 		if (!this.#random.chance(restarts && isAimed(fault) ? hastyShareAtPlaces : hastyShare)) return;
 		if (restarts) this.#interrupted = turn.nemesis.name;
@@ -212,10 +213,11 @@ export class FaultTurns implements Generator {
 	}
 
 	/** The ratio of two uniform numbers has a heavy tail: a fault that is ten times as long is ten times as rare. */
-	#drawDuration(): number {
+	#drawDuration({ kind }: Fault): number {
 		const { from, until } = this.#period;
 		const ratio = this.#random.next() / (1 - this.#random.next());
-		return Math.min((ratio * this.#scale.beat) / 2, ((until - from) * 3) / 4);
+		const median = needsLongDuration(kind) ? this.#scale.patience : this.#scale.beat / 2;
+		return Math.min(ratio * median, ((until - from) * 3) / 4);
 	}
 }
 

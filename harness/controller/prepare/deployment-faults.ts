@@ -3,15 +3,16 @@ import { resolve } from 'node:path';
 import { type Nemesis, type Program, programTraitsOf, serversOf, UsageError } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
 
-/** Why the nemesis cannot decide the next start of this program; undefined if it can, or does not need to. */
+/** Why a fault of deployments is impossible for this program; undefined if it is possible, and for other nemeses. */
 export function whyNoRestart(
 	{ deployment, nodes }: Nemesis,
 	program: Program,
 	{ traits }: Runtime,
 ): string | undefined {
+	const isSimulatedServer = traits.deterministic && programTraitsOf(program).hasAddresses;
+	if (deployment === 'freeze' && !isSimulatedServer) return 'only the simulation of a server can stop its kernel';
 	if (deployment !== 'same-pids' && deployment !== 'upgrade' && deployment !== 'downgrade') return undefined;
-	if (!traits.deterministic || !programTraitsOf(program).hasAddresses)
-		return 'only the simulation of a server decides the build and the process ids of a start';
+	if (!isSimulatedServer) return 'only the simulation of a server decides the build and the process ids of a start';
 	if (deployment === 'same-pids') return undefined;
 	const servers =
 		program.kind === 'roles' && nodes !== undefined && nodes.length > 0

@@ -14,6 +14,7 @@ import {
 	type Generator,
 	type GeneratorEvent,
 	type Nemesis,
+	needsLongDuration,
 	type Preparation,
 	preparationLimitMs,
 	type Random,
@@ -143,12 +144,13 @@ function drawnSchedule(
 ): Generator {
 	const leftMs = Math.max(0, timeMs - beganMs);
 	if (pace !== undefined) return timeLimitMs(leftMs, pace.faults(nemeses, beganMs, timeMs));
-	const schedules = nemeses.map(({ name, retryMs }) => {
+	const schedules = nemeses.map(({ name, kinds, retryMs }) => {
 		const random = createRandom(seed, `pace:${name}`);
 		return nemesisSchedule({
 			name,
 			intervalMs: drawPace(random, leftMs),
-			durationMs: drawPace(random, leftMs),
+			durationMs:
+				kinds.every(needsLongDuration) && kinds.length > 0 ? [leftMs / 4, leftMs / 2] : drawPace(random, leftMs),
 			retryMs,
 		});
 	});

@@ -49,7 +49,7 @@ export function calmPeriodsOf(
 
 /** The name of an upgrade, a downgrade or an action. Undefined for any other fault. */
 export function changeOf(fault: Fault): string | undefined {
-	if (fault.kind === 'action') return fault.name;
+	if (fault.kind === 'action') return fault.interruptsService ? undefined : fault.name;
 	if (fault.kind !== 'stop' || fault.build === undefined) return undefined;
 	return fault.build === 'new' ? 'upgrade' : 'downgrade';
 }

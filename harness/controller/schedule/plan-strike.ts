@@ -14,8 +14,16 @@ export interface PlannedStrike {
 
 /** The default time from a strike to its healing, in milliseconds. */
 const defaultForMs = 100;
-/** A late answer outlasts the common timeouts of up to 10 s. */
-const lateAnswerMs = 12_000;
+/**
+ * A late message outlasts the common timeouts of up to 10 s, and a slow lookup ends before the resolver gives up. An outage outlasts
+ * most retries. After a longer one, a correct exponential backoff would take longer than a workload waits.
+ */
+const longerForMs: Partial<Record<AimedFault['kind'], number>> = {
+	'connection-late-answer': 12_000,
+	'connection-late-request': 12_000,
+	'dns-slow': 4_000,
+	'connection-outage': 60_000,
+};
 
 /** The fault of a statement that waits for a place, and a nemesis that describes it. */
 export function planStrike(
@@ -28,7 +36,7 @@ export function planStrike(
 		strike: {
 			name,
 			fault,
-			forMs: statement.forMs ?? (fault.kind === 'connection-late-answer' ? lateAnswerMs : defaultForMs),
+			forMs: statement.forMs ?? longerForMs[fault.kind] ?? defaultForMs,
 		},
 		nemesis: {
 			name,
@@ -71,7 +79,8 @@ export function triggeredStrikes({ timing, action }: Statement, name: string): r
 function faultOf({ node, at, effect }: PlaceStatement): AimedFault {
 	const nodes = [node];
 	if (effect.kind === 'fail') return { kind: 'syscall-error', nodes, error: effect.error, at };
-	if (effect.kind === 'connection') return { ...connectionActions[effect.name], nodes, probability: 0, at };
+	if (effect.kind === 'connection')
+		return { ...connectionActions[effect.name], nodes, probability: effect.name === 'outage' ? 1 : 0, at };
 	if (effect.kind === 'kill') return { kind: 'crash', nodes, at };
 	const { outcome } = effect;
 	return { kind: 'crash', nodes, unsynced: outcome === 'lost' ? 'lost' : 'torn', ...(outcome && { outcome }), at };

@@ -8,8 +8,14 @@ import type { NodeId } from '../node/message.ts';
  * - `connection-half-open`: the request arrives. Instead of the answer, only the server gets a reset. The sender learns of it
  *   when it sends more data or a keepalive probe, or when the healed system has shown that it serves without this connection.
  * - `connection-late-answer`: the answer, and all that follows it, arrives when the fault is healed.
+ * - `connection-late-request`: the request, and all that follows it, arrives when the fault is healed.
+ * - `connection-truncated-request`, `connection-truncated-answer`: only the start of the message arrives, and then a FIN. The other end
+ *   gets a reset. Only connections between nodes are hit.
  * - `connection-split`: a write arrives in several parts, a few milliseconds apart.
  * - `connection-http-error`: an HTTP/1 request to an external node gets an error status.
+ * - `connection-outage`: each request to an external node gets status 503, or a reset, until the fault is healed.
+ * - `dns-error`: each query for the name of another node gets SERVFAIL until the fault is healed.
+ * - `dns-slow`: the answers to such queries arrive when the fault is healed.
  */
 export type ConnectionFaultKind = (typeof connectionFaultKinds)[number];
 export const connectionFaultKinds = [
@@ -17,9 +23,34 @@ export const connectionFaultKinds = [
 	'connection-lost-answer',
 	'connection-half-open',
 	'connection-late-answer',
+	'connection-late-request',
+	'connection-truncated-request',
+	'connection-truncated-answer',
 	'connection-split',
 	'connection-http-error',
+	'connection-outage',
+	'dns-error',
+	'dns-slow',
 ] as const;
+
+/** Whether faults of this kind hit only requests to third parties. */
+export function needsExternalNode(kind: string): boolean {
+	return kind === 'connection-http-error' || kind === 'connection-outage';
+}
+
+/** Whether faults of this kind hit only what a node sends to another one. */
+export function needsPeer(kind: string): boolean {
+	return kind.startsWith('connection-truncated-') || isDnsKind(kind);
+}
+
+/** Whether faults of this kind show something only if they outlast a timeout or a retry. */
+export function needsLongDuration(kind: string): boolean {
+	return kind.startsWith('connection-late-') || kind === 'connection-outage' || kind === 'dns-slow';
+}
+
+export function isDnsKind(kind: string): boolean {
+	return kind === 'dns-error' || kind === 'dns-slow';
+}
 
 /** With status 500 the request has taken effect. With 429 and 503 it has not arrived. */
 export type HttpErrorStatus = (typeof httpErrorStatuses)[number];
@@ -50,6 +81,12 @@ export const connectionActions: Readonly<Record<ConnectionEffect, ConnectionActi
 	split: { kind: 'connection-split' },
 	'late-answer': { kind: 'connection-late-answer' },
 	'half-open': { kind: 'connection-half-open' },
+	'late-request': { kind: 'connection-late-request' },
+	'truncated-request': { kind: 'connection-truncated-request' },
+	'truncated-answer': { kind: 'connection-truncated-answer' },
+	outage: { kind: 'connection-outage' },
+	'dns-error': { kind: 'dns-error' },
+	'dns-slow': { kind: 'dns-slow' },
 };
 
 /** The name of a `ConnectionAction` at a place. */
@@ -58,7 +95,13 @@ export type ConnectionEffect =
 	| 'lost-answer'
 	| 'half-open'
 	| 'late-answer'
+	| 'late-request'
+	| 'truncated-request'
+	| 'truncated-answer'
 	| 'split'
+	| 'outage'
+	| 'dns-error'
+	| 'dns-slow'
 	| `http-${HttpErrorStatus}`;
 export const connectionEffects = Object.keys(connectionActions) as readonly ConnectionEffect[];
 
@@ -81,6 +124,12 @@ const consequences: Readonly<Record<ConnectionEffect, string>> = {
 	'lost-answer': 'the request arrives, but the connection is reset before the answer does',
 	'half-open': 'the request arrives, but no answer does, and the connection is left half-open',
 	'late-answer': 'the answer is held back',
+	'late-request': 'the request is held back',
+	'truncated-request': 'the connection ends within the request',
+	'truncated-answer': 'the connection ends within the answer',
+	outage: 'the third party is unavailable',
+	'dns-error': 'names do not resolve',
+	'dns-slow': 'the answers of the name server are held back',
 	split: 'the data arrives in several reads',
 	'http-429': 'the request is refused with status 429',
 	'http-500': 'the request takes effect, but is answered with status 500',

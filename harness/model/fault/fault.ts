@@ -73,7 +73,12 @@ export type ProcessFault =
 	 */
 	| { readonly kind: 'new-address'; readonly nodes: readonly NodeId[] }
 	/** SIGSTOP. Healing resumes the node, which then receives all messages that arrived meanwhile. */
-	| { readonly kind: 'pause'; readonly nodes: readonly NodeId[] };
+	| {
+			readonly kind: 'pause';
+			readonly nodes: readonly NodeId[];
+			/** The kernel stops too, as in a suspended virtual machine: it accepts no connection and acknowledges nothing. */
+			readonly freezesMachine?: true;
+	  };
 
 /** Clock faults. */
 export type ClockFault =
@@ -203,6 +208,8 @@ export interface ActionFault {
 	readonly kind: 'action';
 	readonly name: string;
 	readonly nodes: readonly NodeId[];
+	/** See `Action`. */
+	readonly interruptsService?: true;
 }
 
 /** Faults of clients. */
@@ -256,6 +263,12 @@ const families = {
 	'connection-late-answer': 'connection',
 	'connection-split': 'connection',
 	'connection-http-error': 'connection',
+	'connection-late-request': 'connection',
+	'connection-truncated-request': 'connection',
+	'connection-truncated-answer': 'connection',
+	'connection-outage': 'connection',
+	'dns-error': 'connection',
+	'dns-slow': 'connection',
 	crash: 'process',
 	'crash-loop': 'process',
 	stop: 'process',

@@ -42,6 +42,11 @@ export interface NodeProgram<Body extends MessageBody = MessageBody> {
 	 * A program without this function loses writes that were not synced, as in a power failure.
 	 */
 	killed?(): ((message: Message) => void) | undefined;
+	/**
+	 * Stops a server as SIGSTOP does, or continues it. It still gets all messages and timers, for its kernel. Without this function they
+	 * wait until the pause ends.
+	 */
+	setPaused?(isPaused: boolean): void;
 	/** Asks a Linux program to shut down. It calls `exited` when it has, and is not restarted by its supervisor. */
 	stop?(exited: () => void): void;
 	/** The simulation calls it when a fault changes the clock of the node, or when that fault heals. */

@@ -10,6 +10,8 @@ import { countOf } from '../support/words.ts';
 export interface ActionContext extends ScriptContext {
 	/** The node on which the operator acts. */
 	readonly node: NodeId;
+	/** The node that has the name of each role with a standby. A failover changes it. */
+	readonly primaries: Map<string, NodeId>;
 	/** Whether the system must serve without a minority (`--heal quorum`). An action must then leave its voters as they are. */
 	readonly healsOnlyQuorum: boolean;
 }
@@ -35,6 +37,8 @@ export interface Action {
 	readonly nodeCountMin?: number;
 	/** The largest number of these nodes with which it is possible. Default: any. */
 	readonly nodeCountMax?: number;
+	/** Operations may fail while it runs, as during a fault. */
+	readonly interruptsService?: true;
 	/** The time after which it counts as failed, in milliseconds. Default: 10,000. */
 	readonly timeoutMs?: number;
 	/**
@@ -100,7 +104,7 @@ export function isPossibleWith({ nodeCountMin = 1, nodeCountMax = Infinity }: Ac
  * The actions of the server of a role, for its nodes: `vacuum` of the role `db` becomes `db-vacuum`. Backups are left out,
  * because the history of a deployment does not say what its servers must contain.
  */
-export function actionsOfRole(role: string, server: HasActions): Actions {
+export function actionsOfRole(role: string, server: HasActions): Readonly<Record<string, Action>> {
 	const names = Object.keys(server.actions ?? {}).filter((name) => actionOf(server, name).restore === undefined);
 	return Object.fromEntries(names.map((name) => [`${role}-${name}`, { ...actionOf(server, name), role }]));
 }
@@ -156,7 +160,14 @@ function nemesisOf(system: HasActions, name: string, actions: readonly string[],
 		choose(view) {
 			for (const action of view.random.shuffle(actions)) {
 				const nodes = candidatesOf(actionOf(system, action), view, choice);
-				if (nodes.length > 0) return { kind: 'action', name: action, nodes: [view.random.pick(nodes)] };
+				if (nodes.length === 0) continue;
+				const { interruptsService } = actionOf(system, action);
+				return {
+					kind: 'action',
+					name: action,
+					nodes: [view.random.pick(nodes)],
+					...(interruptsService && { interruptsService }),
+				};
 			}
 			return undefined;
 		},

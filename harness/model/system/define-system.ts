@@ -10,6 +10,7 @@ import { ownNodesOf } from './program-traits.ts';
 import { promiseOf } from './promise.ts';
 import { knownServersOf, readRoles } from './read-roles.ts';
 import type { RoleDefinitions } from './role-definition.ts';
+import { actionsWithStandby } from './standby.ts';
 import type { System, Workload } from './system.ts';
 import type { SimpleNode, SystemDefinition } from './system-definition.ts';
 
@@ -119,7 +120,10 @@ function withRoles({ nodes, ...definition }: SystemDefinition & { readonly nodes
 	);
 	const inherited = [...knownServersOf(nodes)]
 		.filter(([role]) => program.roles.some(({ name, isExternal }) => name === role && !isExternal))
-		.map(([role, server]) => actionsOfRole(role, server));
+		.map(([role, server]) => {
+			const { standby } = program.roles.find(({ name }) => name === role)!;
+			return standby === undefined ? actionsOfRole(role, server) : actionsWithStandby(role, server, standby);
+		});
 	const withClients = [definition, ...knownServersOf(nodes).values()];
 	return {
 		swarmNodeCounts: [program.roles.flatMap((role) => role.nodes).length],

@@ -20,6 +20,7 @@ const system: Fields<SystemDefinition> = {
 	module: true,
 	program: true,
 	dependencyProgram: true,
+	standbySupport: true,
 	nodes: true,
 	createNode: true,
 	bootstrap: true,
@@ -107,13 +108,14 @@ const action: Fields<Action> = {
 	among: true,
 	nodeCountMin: true,
 	nodeCountMax: true,
+	interruptsService: true,
 	timeoutMs: true,
 	restore: true,
 	writes: true,
 };
 
 const roleOptions = { replicas: true, dependsOn: true, external: true } as const;
-const serverRole: Fields<ServerRole> = { ...roleOptions, server: true };
+const serverRole: Fields<ServerRole> = { ...roleOptions, server: true, standby: true };
 const commandRole: Fields<CommandRole> = { ...roleOptions, ...programs.server, sidecars: true };
 
 /** Throws a `UsageError` for a field that does not exist: many systems are written without a type checker. */

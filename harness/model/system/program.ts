@@ -146,6 +146,8 @@ export interface Role {
 	readonly isExternal: boolean;
 	/** Whether the `home` of a client may be one of its nodes. */
 	readonly isContact: boolean;
+	/** Set if its two nodes are a primary and a standby. Its name then resolves only to the primary. */
+	readonly standby?: 'synchronous' | 'asynchronous';
 }
 
 /** What differs in another build of a server. */

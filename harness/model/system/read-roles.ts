@@ -29,6 +29,7 @@ export function readRoles(nodes: RoleDefinitions): RolesProgram {
 			name,
 			nodes: nodesOf(name),
 			server: 'server' in role ? knownServer(name, role.server, nodesOf(name).length) : commandServer(name, role),
+			...('server' in role && withStandby(name, role)),
 			after: (role.dependsOn ?? []).flatMap(nodesOf),
 			isExternal: role.external === true,
 			isContact: contacts.includes(name),
@@ -65,7 +66,7 @@ function definitionsOf(nodes: RoleDefinitions): Definitions {
 
 function replicasOf(name: string, role: CommandRole | ServerRole): number {
 	const { nodeCountMin: min = 1, nodeCountMax: max = replicasMax } = 'server' in role ? role.server : {};
-	const { replicas = min } = role;
+	const { replicas = 'server' in role && role.standby ? 2 : min } = role;
 	if (Number.isInteger(replicas) && replicas >= min && replicas <= max) return replicas;
 	const range = min === max ? min : `from ${min} to ${max}`;
 	throw new UsageError(`Expected \`replicas\` of the role \`${name}\` to be ${range}, got ${replicas}`);
@@ -117,6 +118,19 @@ function knownServer(name: string, system: KnownServerSystem, replicas: number):
 	// A single node is always the leader, and each poll costs CPU time.
 	const { inspect: _, ...single } = program;
 	return replicas === 1 ? single : program;
+}
+
+function withStandby(name: string, { server, standby = false, replicas }: ServerRole): Partial<Role> {
+	if (standby === false) return {};
+	if (standby !== true && standby !== 'asynchronous')
+		throw new UsageError(
+			`Expected \`standby\` of the role \`${name}\` to be true or 'asynchronous', got \`${standby}\``,
+		);
+	if (replicas !== undefined)
+		throw new UsageError(`Expected the role \`${name}\` to have \`standby\` or \`replicas\`, got both`);
+	if (server.standbySupport === undefined)
+		throw new UsageError(`Expected \`standby\` only for \`postgresql\` and \`redis\`, got it for \`${server.name}\``);
+	return { server: server.standbySupport.program, standby: standby === true ? 'synchronous' : standby };
 }
 
 function commandServer(name: string, role: CommandRole): ServerProgram {

@@ -1,5 +1,7 @@
+import { UsageError } from '../support/errors.ts';
 import type { Actions } from './actions.ts';
 import type { HasProgram, Place, ServerProgram } from './program.ts';
+import type { StandbySupport } from './standby.ts';
 
 /** A server that Faultline knows how to start, such as `postgresql` from `faultline/systems`. */
 export interface KnownServerSystem extends HasProgram {
@@ -8,6 +10,7 @@ export interface KnownServerSystem extends HasProgram {
 	readonly nodeCountMax?: number;
 	/** The program with the server's ordinary settings, if `program` has others for the tests of the server itself. */
 	readonly dependencyProgram?: ServerProgram;
+	readonly standbySupport?: StandbySupport;
 	readonly actions?: Actions;
 	loadClient?(): Promise<unknown>;
 }
@@ -35,6 +38,11 @@ export interface CommandRole extends RoleOptions, Omit<ServerProgram, 'kind' | '
 /** A role that runs a built-in server. */
 export interface ServerRole extends RoleOptions {
 	readonly server: KnownServerSystem;
+	/**
+	 * Adds a standby and the action `ROLE-failover`, for PostgreSQL and Redis. The name of the role resolves to the primary. After a
+	 * failover the old primary is read-only. With `'asynchronous'`, a failover loses the latest writes.
+	 */
+	readonly standby?: boolean | 'asynchronous';
 }
 
 /** One entry of `nodes`. A built-in server is the short form of `{ server }`. */
@@ -45,5 +53,10 @@ export type RoleDefinitions = Readonly<Record<string, RoleDefinition>>;
 
 /** Expands the short form of a role. */
 export function longFormOf(role: RoleDefinition): CommandRole | ServerRole {
-	return 'name' in role && ('program' in role || 'createNode' in role) ? { server: role } : (role as CommandRole);
+	if (!('name' in role && ('program' in role || 'createNode' in role))) return role as CommandRole;
+	const option = ['standby', 'replicas', 'dependsOn', 'external'].find((field) => field in role);
+	if (option === undefined) return { server: role };
+	throw new UsageError(
+		`Expected \`{ server: ${role.name}, ${option}: … }\`, got \`${option}\` among the fields of the server`,
+	);
 }

@@ -16,6 +16,7 @@ import type { Preparation } from './preparation.ts';
 import type { HasProgram, ServerProgram } from './program.ts';
 import type { WorkloadOptions } from './run-properties.ts';
 import type { ScenarioObjects } from './scenario-objects.ts';
+import type { StandbySupport } from './standby.ts';
 
 /** A system under test: its node program, its workloads, and everything else that the harness needs. */
 export interface System extends HasProgram {
@@ -34,6 +35,8 @@ export interface System extends HasProgram {
 	readonly module?: string;
 	/** For a server: its program as a role of a deployment, if `program` has settings that only its own tests need. */
 	readonly dependencyProgram?: ServerProgram;
+	/** For a server: how it runs in a role with `standby`. */
+	readonly standbySupport?: StandbySupport;
 	/**
 	 * Runs once, when all servers are ready and before the first operation or fault: it creates tables, or forms a
 	 * cluster. If it rejects or takes more than 60 s, the run ends with an error and without a verdict.

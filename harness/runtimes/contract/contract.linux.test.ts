@@ -1,13 +1,16 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { isUnreachable } from '../../controller/answers/refusals.ts';
+import { driveCall } from '../../controller/clients/call-once.ts';
 import type { Deployment } from '../deployment.ts';
 import { simulation } from '../index.ts';
 import type { Runtime } from '../runtime.ts';
 import { whyNoLinuxSimulation } from '../simulation/linux/index.ts';
 import { describeExecutableContract } from './executables.ts';
-import { describeExitContract } from './exits.ts';
+import { describeExitContract, type ExitContract } from './exits.ts';
 import { describeRuntimeContract, newRunId } from './node-programs.ts';
+import { describeSignalContract } from './signals.ts';
 
 const executable = fileURLToPath(new URL('../fixtures/echo-node.mjs', import.meta.url));
 
@@ -34,11 +37,38 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('Linux programs in the sim
 		leftovers: () => [],
 	});
 	describeExecutableContract(simulation, newRunId);
-	describeExitContract({
+	const ofServers: ExitContract = {
 		runtime: simulation,
 		fileServer: async () => ({ kind: 'server', port: 3001 }),
 		node: process.execPath,
 		newRunId,
+	};
+	describeExitContract(ofServers);
+	describeSignalContract(ofServers);
+
+	it.each([
+		[{}, 'returned'],
+		[{ freezesMachine: true }, 'timed-out'],
+	] as const)('accepts a connection during a pause, unless the machine is frozen: %o', async (more, type) => {
+		const command = () => [process.execPath, '-e', "require('net').createServer().listen(3001)"];
+		const program = { kind: 'server', port: 3001, command } as const;
+		const cluster = await simulation.deploy({ runId: newRunId(), seed: '1', nodes: ['n1'], program });
+		onTestFinished(() => cluster.shutdown());
+		await cluster.drive((finish) => cluster.inject({ kind: 'pause', nodes: ['n1'], ...more }, finish));
+		const client = { cluster, process: 1, home: 'n1', subject: 'The test', timeoutMs: 5_000 };
+		expect(await driveCall(({ connect }) => connect('n1'), client)).toMatchObject({ type });
+	});
+
+	it('does not take the start of a response for the whole if the server is killed', async () => {
+		const script =
+			"require('net').createServer((s) => s.on('error', () => {}).on('data', () => s.write('HTTP/1.0 200 OK\\r\\n\\r\\n1'))).listen(3001)";
+		const program = { kind: 'server', port: 3001, command: () => [process.execPath, '-e', script] } as const;
+		const cluster = await simulation.deploy({ runId: newRunId(), seed: '1', nodes: ['n1'], program });
+		onTestFinished(() => cluster.shutdown());
+		cluster.clock.setTimer(1e9, () => cluster.inject({ kind: 'crash', nodes: ['n1'] }, () => {}));
+		const client = { cluster, process: 1, home: 'n1', subject: 'The test', timeoutMs: 5_000 };
+		const result = await driveCall(({ http }) => http('n1', 'GET', '/'), client);
+		expect(result.type === 'threw' && isUnreachable(result.error)).toBe(true);
 	});
 
 	// The contract shuts clusters down twice. A child that may not read the processor's clock ends with SIGSEGV.

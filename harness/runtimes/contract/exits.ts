@@ -3,7 +3,7 @@ import type { ClusterFault, ServerProgram } from '../../model/index.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Runtime } from '../runtime.ts';
 
-interface ExitContract {
+export interface ExitContract {
 	readonly runtime: Runtime;
 	/** A server whose image, if it needs one, has Node.js. */
 	fileServer(): Promise<ServerProgram>;
@@ -48,7 +48,7 @@ export function describeExitContract(contract: ExitContract): void {
 	});
 }
 
-function untilLogged(cluster: Cluster, text: string): Promise<void> {
+export function untilLogged(cluster: Cluster, text: string): Promise<void> {
 	return cluster.drive(function look(finish) {
 		if (cluster.logTail('n1', 5).some((line) => line.endsWith(text))) finish();
 		else cluster.clock.setTimer(100e6, () => look(finish));

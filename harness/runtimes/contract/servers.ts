@@ -4,6 +4,7 @@ import type { Cluster } from '../cluster.ts';
 import { askFileServer } from '../fixtures/file-server.ts';
 import type { Runtime } from '../runtime.ts';
 import { describeExitContract } from './exits.ts';
+import { describeSignalContract } from './signals.ts';
 
 export interface ServerContract {
 	readonly runtime: Runtime;
@@ -29,6 +30,7 @@ const cutBoth: ClusterFault = {
 export function describeServerContract(contract: ServerContract): void {
 	describe('a cluster of servers', () => describeCluster(contract));
 	describe('a server that exits', () => describeExitContract(contract));
+	describe('a server that gets a signal', () => describeSignalContract(contract));
 	describe('a server that cannot be deployed', () => describeFailures(contract));
 }
 

@@ -6,6 +6,9 @@ export const faultsOfConnections: readonly FaultKind[] = [
 	'connection-lost-answer',
 	'connection-half-open',
 	'connection-late-answer',
+	'connection-late-request',
+	'connection-truncated-request',
+	'connection-truncated-answer',
 	'connection-split',
 ];
 

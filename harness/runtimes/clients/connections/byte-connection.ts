@@ -1,4 +1,4 @@
-import type { ByteConnection, ConnectionError, NodeId } from '../../../model/index.ts';
+import { type ByteConnection, ConnectionError, type NodeId } from '../../../model/index.ts';
 import type { Dialer, Stream } from './stream.ts';
 
 /** Opens a TCP connection. Resolves when it is open, and rejects with a `ConnectionError`. */
@@ -11,7 +11,8 @@ export function openConnection(dialer: Dialer, node: NodeId, port: number): Prom
 				dialer.promisesResolved();
 			},
 			data: (bytes) => connection.arrived(bytes),
-			ended: () => connection.finished(undefined),
+			// The last line of a server that has died may be incomplete.
+			ended: (hasPeerDied) => connection.finished(hasPeerDied ? new ConnectionError('ECONNRESET') : undefined),
 			failed(error) {
 				reject(error);
 				connection.finished(error);

@@ -67,9 +67,9 @@ class PooledStream implements Stream, StreamEvents {
 		else this.events.data(bytes);
 	}
 
-	ended(): void {
+	ended(hasPeerDied?: boolean): void {
 		if (this.events === undefined) this.#drop();
-		else this.events.ended();
+		else this.events.ended(hasPeerDied);
 	}
 
 	failed(error: ConnectionError): void {

@@ -60,7 +60,7 @@ function sendRequest(dialer: Dialer, request: HttpRequest): Promise<HttpResponse
 			});
 		const stream: Stream = (kept ?? dialer).dial(node, port, {
 			data: (bytes) => settle(() => parser.push(bytes)),
-			ended: () => settle(() => parser.end()),
+			ended: (hasPeerDied) => settle(() => parser.end(hasPeerDied)),
 			failed: fail,
 		});
 		stream.write(Buffer.from(format(request)));
@@ -72,10 +72,11 @@ function sendRequest(dialer: Dialer, request: HttpRequest): Promise<HttpResponse
 	});
 }
 
-function format({ node, port, method, path, body, options, kept }: HttpRequest): string {
+/** A development server, such as that of Django, Rails or Vite, refuses any other `Host`. */
+function format({ port, method, path, body, options, kept }: HttpRequest): string {
 	const hasBody = body !== undefined || method === 'POST' || method === 'PUT';
 	const headers = {
-		Host: `${node}:${port}`,
+		Host: `localhost:${port}`,
 		...(kept === undefined && { Connection: 'close' }),
 		...(hasBody && { 'Content-Length': String(Buffer.byteLength(body ?? '')) }),
 		...options.headers,

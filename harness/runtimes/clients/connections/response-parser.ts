@@ -41,10 +41,10 @@ export class ResponseParser {
 		);
 	}
 
-	/** Call it when the connection has ended. This completes a response that has no length. */
-	end(): HttpResponse {
+	/** Call it when the connection has ended. This completes a response that has no length, unless the server has died. */
+	end(hasServerDied = false): HttpResponse {
 		this.#hasEnded = true;
-		this.#parser.finish();
+		if (!hasServerDied) this.#parser.finish();
 		if (this.#response !== undefined) return this.#response;
 		throw new ConnectionError('ECONNRESET', 'the connection ended before the response');
 	}

@@ -4,7 +4,8 @@ import type { ConnectionError } from '../../../model/index.ts';
 export interface StreamEvents {
 	opened?(): void;
 	data(bytes: Uint8Array): void;
-	ended(): void;
+	/** @param hasPeerDied whether the FIN is due to the end of the server. Only the simulation knows that */
+	ended(hasPeerDied?: boolean): void;
 	failed(error: ConnectionError): void;
 }
 

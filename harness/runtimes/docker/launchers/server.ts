@@ -1,7 +1,7 @@
 import type { ClusterFaultKind, Servers } from '../../../model/index.ts';
 import type { Launcher } from '../../launcher.ts';
 import { RealCluster } from '../../shared/real-time/real-cluster.ts';
-import { supportOfRoles, supportOfTargets } from '../../shared/servers/each-role.ts';
+import { supportInRealTime, supportOfTargets } from '../../shared/servers/each-role.ts';
 import { hasOwnDisk, supportsOnServer } from '../../shared/servers/server-faults.ts';
 import { type Support, supported, unsupported } from '../../support.ts';
 import { ServerBackend } from '../servers/server-backend.ts';
@@ -12,7 +12,7 @@ import { withEngine } from './with-engine.ts';
 /** Each server runs in a pod, with a network for its peers and clients. */
 export const serverInDocker: Launcher<Servers['kind'], DockerRuntimeOptions> = {
 	runs: (program, options) =>
-		supportOfRoles(program, ({ image = options.image }) =>
+		supportInRealTime(program, ({ image = options.image }) =>
 			image === undefined ? unsupported('its program has no `image`') : supported,
 		),
 	supports,

@@ -1,7 +1,7 @@
 import type { ClusterFaultKind, Servers } from '../../../model/index.ts';
 import type { Launcher } from '../../launcher.ts';
 import { RealCluster } from '../../shared/real-time/real-cluster.ts';
-import { supportOfRoles, supportOfTargets } from '../../shared/servers/each-role.ts';
+import { supportInRealTime, supportOfTargets } from '../../shared/servers/each-role.ts';
 import type { Support } from '../../support.ts';
 import { LocalServers } from '../servers/server-backend.ts';
 import { noPowerFailure, runsServer, supportsOnProcesses } from '../servers/supports.ts';
@@ -10,7 +10,7 @@ import { type ProcessRuntimeOptions, serverReadyTimeoutMs } from './options.ts';
 /** Each node is a server of the host, in network and mount namespaces of its own. */
 export const serverAsProcess: Launcher<Servers['kind'], ProcessRuntimeOptions> = {
 	inheritedVariables: ['HOME', 'PATH'],
-	runs: (program) => supportOfRoles(program, runsServer),
+	runs: (program) => supportInRealTime(program, runsServer),
 	supports,
 	supportsPowerFailure: () => noPowerFailure,
 	deploy(deployment) {

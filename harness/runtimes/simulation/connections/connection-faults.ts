@@ -1,12 +1,15 @@
-import type {
-	ClientId,
-	ConnectionEffect,
-	ConnectionFault,
-	ConnectionFaultKind,
-	MessageBody,
-	NodeId,
-	Random,
+import {
+	type ClientId,
+	type ConnectionEffect,
+	type ConnectionFault,
+	type ConnectionFaultKind,
+	isDnsKind,
+	type MessageBody,
+	type NodeId,
+	needsPeer,
+	type Random,
 } from '../../../model/index.ts';
+import { isClient } from '../../../model/node/message.ts';
 import type { RequestHit } from '../../place-observer.ts';
 import { isPacket, type Packet } from '../os/network/packet.ts';
 import type { OutgoingRequest, SentBytes } from '../os/program-places.ts';
@@ -16,6 +19,8 @@ import { type Treatment, treatmentOf } from './treatments.ts';
 
 export interface ConnectionFaultsEnvironment {
 	readonly externalNodes: readonly NodeId[];
+	/** The nodes of roles with a standby. Only a failover connects to them as a client, and none of its commands may arrive late. */
+	readonly managedNodes: readonly NodeId[];
 	readonly random: Random;
 	readonly insert: InsertPacket;
 	onHit?(hit: Omit<RequestHit, 'time'>): void;
@@ -34,7 +39,17 @@ interface Treated {
 }
 
 const httpRequestLine = /^[A-Z]{3,7} \/\S*(?: HTTP\/1\.|$)/;
-const needingAnswer: readonly ConnectionEffect[] = ['lost-answer', 'half-open', 'late-answer', 'http-500'];
+const needingAnswer: readonly ConnectionEffect[] = [
+	'lost-answer',
+	'half-open',
+	'late-answer',
+	'truncated-answer',
+	'http-500',
+];
+const dnsEffects: readonly ConnectionEffect[] = ['dns-error', 'dns-slow'];
+
+/** A query of the name server. A fault that is aimed at it hits all queries of its node until it is healed. */
+export const dnsQuery: OutgoingRequest = { possible: dnsEffects, effective: () => dnsEffects, aim() {} };
 
 /**
  * Injects the faults of TCP connections, as a proxy between all machines would. It sees each packet when it arrives, and
@@ -47,6 +62,8 @@ export class ConnectionFaults {
 	readonly #treated = new Map<Flow, Treated>();
 	/** The faults that are not healed, and whether each has chosen a request. */
 	readonly #active = new Map<ConnectionFault, boolean>();
+	/** The DNS queries that a fault holds back. */
+	readonly #heldQueries = new Map<ConnectionFault, (() => void)[]>();
 	readonly #hasHit = new Map<ConnectionFaultKind, boolean>();
 
 	constructor(environment: ConnectionFaultsEnvironment) {
@@ -63,13 +80,23 @@ export class ConnectionFaults {
 		this.#hasHit.set(fault.kind, this.#hasHit.get(fault.kind) === true);
 	}
 
-	/** A fault at a place still waits for the answer to its request, unless it is to delay that answer until now. */
+	/** A fault at a place still waits for the answer to its request, unless it is to delay a message until now. */
 	heal(fault: ConnectionFault): void {
 		this.#active.delete(fault);
-		const endsNow = fault.at === undefined || fault.kind === 'connection-late-answer';
+		const endsNow = fault.at === undefined || fault.kind.startsWith('connection-late-');
 		for (const [flow, treated] of this.#treated)
 			if (endsNow && treated.fault === fault && treated.watch === undefined) this.#release(flow, treated);
 		this.#releaseHalfOpen();
+		for (const retry of this.#heldQueries.get(fault) ?? []) retry();
+		this.#heldQueries.delete(fault);
+	}
+
+	/** Decides when the name server of a node answers a query for another node, and whether with an error. */
+	resolve(node: NodeId, respond: (fails: boolean) => void): void {
+		const fault = [...this.#active.keys()].find(({ kind, nodes }) => isDnsKind(kind) && nodes.includes(node));
+		if (fault !== undefined) this.#hasHit.set(fault.kind, true);
+		if (fault?.kind !== 'dns-slow') respond(fault !== undefined);
+		else this.#heldQueries.set(fault, [...(this.#heldQueries.get(fault) ?? []), () => this.resolve(node, respond)]);
 	}
 
 	began(client: ClientId, f: string): void {
@@ -87,7 +114,11 @@ export class ConnectionFaults {
 		if (tracked === undefined) return undefined;
 		const { flow } = tracked;
 		const http = this.#canGetHttpError(flow, seq, start) ? (['http-500', 'http-503', 'http-429'] as const) : [];
-		const possible = ['lost-answer', ...http, 'reset', 'split', 'late-answer', 'half-open'] as const;
+		const outage = this.#isExternal(flow) ? (['outage'] as const) : [];
+		const possible = [
+			...(['lost-answer', ...http, 'reset', 'truncated-answer', 'late-request', ...outage] as const),
+			...(['split', 'late-answer', 'half-open', 'truncated-request'] as const),
+		];
 		return {
 			possible,
 			effective: () => possible.filter((effect) => flow.answeredUpTo > seq || !needingAnswer.includes(effect)),
@@ -143,16 +174,22 @@ export class ConnectionFaults {
 		return undefined;
 	}
 
-	#mayHit({ kind, nodes, at }: ConnectionFault, flow: Flow, { seq, text, base64 = '' }: Packet): boolean {
-		if (at !== undefined || !(nodes.includes(flow.client.machine) || nodes.includes(flow.server.machine))) return false;
-		return kind !== 'connection-http-error' || this.#canGetHttpError(flow, seq, text ?? atob(base64));
+	#mayHit({ kind, nodes, at }: ConnectionFault, flow: Flow, request: Packet): boolean {
+		const [client, server] = [flow.client.machine, flow.server.machine];
+		if (isDnsKind(kind) || !(nodes.includes(client) || nodes.includes(server))) return false;
+		if (isClient(client) && this.#environment.managedNodes.includes(server)) return false;
+		if (kind === 'connection-outage') return this.#isExternal(flow) && !isClient(client);
+		if (at !== undefined || (needsPeer(kind) && isClient(client))) return false;
+		return kind !== 'connection-http-error' || this.#canGetHttpError(flow, request.seq, startOf(request));
+	}
+
+	#isExternal({ server }: Flow): boolean {
+		return this.#environment.externalNodes.includes(server.machine);
 	}
 
 	/** With a pipelined request, the client would take the error for the answer to an earlier one. */
-	#canGetHttpError({ server, answeredUpTo }: Flow, seq: number, start: string): boolean {
-		return (
-			this.#environment.externalNodes.includes(server.machine) && answeredUpTo >= seq && httpRequestLine.test(start)
-		);
+	#canGetHttpError(flow: Flow, seq: number, start: string): boolean {
+		return this.#isExternal(flow) && flow.answeredUpTo >= seq && httpRequestLine.test(start);
 	}
 
 	#treat(flow: Flow, fault: ConnectionFault, request: Packet): void {
@@ -164,7 +201,8 @@ export class ConnectionFaults {
 			if (next === undefined) this.#treated.delete(flow);
 			else this.#treated.set(flow, { fault, treatment: next, ...(next.isHalfOpen && { watch: new ServiceWatch() }) });
 		};
-		const treatment = treatmentOf(fault, request, { flow, random: this.#environment.random, hit });
+		const isHttp = this.#canGetHttpError(flow, request.seq, startOf(request));
+		const treatment = treatmentOf(fault, request, { flow, random: this.#environment.random, isHttp, hit });
 		this.#treated.set(flow, { fault, treatment });
 	}
 
@@ -184,11 +222,11 @@ export class ConnectionFaults {
 	}
 }
 
-function hitOf(
-	{ client, server }: Flow,
-	fault: ConnectionFault,
-	{ text, base64 = '' }: Packet,
-): Omit<RequestHit, 'time'> {
-	const request = httpRequestLine.exec(text ?? atob(base64))?.[0].replace(/ HTTP\/1\.$/, '');
+function startOf({ text, base64 = '' }: Packet): string {
+	return text ?? atob(base64);
+}
+
+function hitOf({ client, server }: Flow, fault: ConnectionFault, packet: Packet): Omit<RequestHit, 'time'> {
+	const request = httpRequestLine.exec(startOf(packet))?.[0].replace(/ HTTP\/1\.$/, '');
 	return { fault, from: client.machine, to: server.machine, request };
 }

@@ -1,6 +1,6 @@
 import type { ConnectionAction, HttpErrorStatus, Random } from '../../../model/index.ts';
 import { bytesOf, type Packet, payloadOf } from '../os/network/packet.ts';
-import type { Flow } from './flow.ts';
+import type { Flow, Side } from './flow.ts';
 
 /** What a fault does with the packets of one connection, from the request that it has chosen. */
 export interface Treatment {
@@ -14,6 +14,8 @@ export interface Treatment {
 export interface TreatmentContext {
 	readonly flow: Flow;
 	readonly random: Random;
+	/** Whether the request can get an HTTP error. */
+	readonly isHttp: boolean;
 	/** The fault has changed what an end receives. The connection gets the next treatment, or none. */
 	hit(next?: Treatment): void;
 }
@@ -37,6 +39,17 @@ export function treatmentOf(action: ConnectionAction, request: Packet, context: 
 			return atAnswer(request, context, () => leaveHalfOpen(context));
 		case 'connection-late-answer':
 			return atAnswer(request, context, (answer) => holdBack(answer, context));
+		case 'connection-late-request':
+			return atOnce(() => holdBack(request, context));
+		case 'connection-truncated-request':
+			return atOnce(() => truncate(request, context));
+		case 'connection-truncated-answer':
+			return atAnswer(request, context, (answer) => truncate(answer, context));
+		case 'connection-outage':
+			return atOnce(() => (context.isHttp ? respondWith(503, request, context) : reset(context)));
+		case 'dns-error':
+		case 'dns-slow':
+			throw new Error(`Expected a fault of a TCP connection, got ${action.kind}`);
 		case 'connection-split':
 			return splitExchange(request, context);
 		case 'connection-http-error': {
@@ -91,11 +104,12 @@ function leaveHalfOpen({ flow, hit }: TreatmentContext): void {
 	});
 }
 
-function holdBack(answer: Packet, { flow, hit }: TreatmentContext): void {
-	const held = [answer];
+/** Holds back a packet, and what its sender sends after it. */
+function holdBack(first: Packet, { flow, hit }: TreatmentContext): void {
+	const held = [first];
 	hit({
 		passes(packet) {
-			const isHeld = flow.senderOf(packet) === 'server' && packet.kind !== 'ack';
+			const isHeld = flow.senderOf(packet) === flow.senderOf(first) && packet.kind !== 'ack';
 			if (isHeld) held.push(packet);
 			return !isHeld;
 		},
@@ -103,6 +117,14 @@ function holdBack(answer: Packet, { flow, hit }: TreatmentContext): void {
 			for (const packet of held) flow.resend(packet);
 		},
 	});
+}
+
+/** Passes on the start of a packet, and closes the connection as a proxy does that has lost the sender. Half of the cuts are near the end. */
+function truncate(packet: Packet, context: TreatmentContext): void {
+	const { flow, random } = context;
+	const bytes = bytesOf(packet);
+	const length = random.integer(random.chance(1 / 2) ? Math.floor(bytes.length * 0.9) : 0, bytes.length - 1);
+	closeAfter(flow.senderOf(packet) === 'client' ? 'server' : 'client', packet.seq, bytes.subarray(0, length), context);
 }
 
 /** Splits the request, and then the start of its answer. */
@@ -130,18 +152,23 @@ function split(packet: Packet, { flow, random }: TreatmentContext): void {
 	}
 }
 
-/** Answers as a gateway does, closes the connection, and acknowledges what the client still sends. */
-function respondWith(status: HttpErrorStatus, request: Packet, { flow, hit }: TreatmentContext): void {
+/** Answers as a gateway does. */
+function respondWith(status: HttpErrorStatus, request: Packet, context: TreatmentContext): void {
 	const retry = status === 500 ? '' : 'Retry-After: 1\r\n';
 	const head = `HTTP/1.1 ${status} ${reasonPhrases[status]}\r\n${retry}Content-Length: 0\r\nConnection: close\r\n\r\n`;
-	const end = request.ack + head.length;
-	flow.sendTo('server', 'reset');
-	flow.sendTo('client', 'data', request.ack, Buffer.from(head));
-	flow.sendTo('client', 'fin', end);
+	closeAfter('client', request.ack, Buffer.from(head), context);
+}
+
+/** Sends one end its last bytes and a FIN, and acknowledges what it still sends. The other end gets a reset. */
+function closeAfter(side: Side, seq: number, bytes: Uint8Array, { flow, hit }: TreatmentContext): void {
+	const end = seq + bytes.length;
+	flow.sendTo(side === 'client' ? 'server' : 'client', 'reset');
+	if (bytes.length > 0) flow.sendTo(side, 'data', seq, bytes);
+	flow.sendTo(side, 'fin', end);
 	hit({
 		passes(packet) {
-			const needsAck = flow.senderOf(packet) === 'client' && packet.kind !== 'ack' && packet.kind !== 'reset';
-			if (needsAck) flow.sendTo('client', 'ack', end + 1);
+			const needsAck = flow.senderOf(packet) === side && packet.kind !== 'ack' && packet.kind !== 'reset';
+			if (needsAck) flow.sendTo(side, 'ack', end + 1);
 			return false;
 		},
 	});

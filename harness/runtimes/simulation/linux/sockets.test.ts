@@ -56,6 +56,7 @@ describe.skipIf(whyNoPython !== undefined)('sockets between simulated machines',
 			})),
 			workloads: serviceWorkloads,
 			defaultWorkload: 'set',
+			allow: ['stale-element'],
 		});
 		const schedule = 'at 500ms crash-lost n2 for 200ms';
 		const { verdict } = await run({ system, runtime: 'sim', schedule, time: '1s', recovery: '2s', rate: 10, seed: 1 });

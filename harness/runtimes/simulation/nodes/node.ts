@@ -76,7 +76,7 @@ export interface NodeEnvironment {
  * One node: its program while it is up, and the disk and the clock that outlive the program.
  *
  * All events of a program go through `#run`. So a restarted program receives no event of an earlier one, and events
- * during a pause wait, in order, until the node resumes.
+ * during a pause wait, in order, until the node resumes. A server handles a pause itself, unless its machine is frozen.
  */
 export class SimulatedNode {
 	readonly id: NodeId;
@@ -99,6 +99,9 @@ export class SimulatedNode {
 	/** Counts restarts. An event from before a restart is ignored. */
 	#life = 0;
 	#paused = false;
+	/** The number of active pauses that freeze the whole machine. */
+	#freezes = 0;
+	#defersEvents = false;
 	#isDying = false;
 	/** Whether it is down because of a disk error, not because of a kill. */
 	#endedByDisk = false;
@@ -136,6 +139,7 @@ export class SimulatedNode {
 
 	start(): void {
 		this.#life++;
+		this.#timers.clear();
 		this.#record('start', '', null);
 		this.#environment.network.attach(this.id, (message) => this.#receive(message));
 		this.#endedByDisk = false;
@@ -159,7 +163,7 @@ export class SimulatedNode {
 		if (isPowerFailure) this.disk.withoutPower(() => this.#die());
 		else {
 			this.disk.finishSyncs();
-			this.#die();
+			this.#die(true);
 		}
 		const crashed = this.#environment.disks?.beforeCrash(this.id, this.disk);
 		const fileSystems = isPowerFailure ? this.disk.crash(unsynced, outcome) : undefined;
@@ -192,14 +196,26 @@ export class SimulatedNode {
 		if (this.#stops.length > 0) return;
 		this.#record('pause', '', null);
 		this.#paused = true;
+		this.#program?.setPaused?.(true);
+		this.#updateDeferral();
 	}
 
 	resume(): void {
 		this.#record('resume', '', null);
 		this.#paused = false;
-		const deferred = this.#deferred;
-		this.#deferred = [];
-		for (const task of deferred) task();
+		this.#updateDeferral();
+		if (this.#program?.setPaused !== undefined) this.run(this.#life, () => this.#program?.setPaused?.(false));
+	}
+
+	/** Call it before the pause of a fault that freezes the machine, and after its end. */
+	setFrozen(isFrozen: boolean): void {
+		this.#freezes += isFrozen ? 1 : -1;
+		this.#updateDeferral();
+	}
+
+	#updateDeferral(): void {
+		this.#defersEvents = this.#paused && (this.#freezes > 0 || this.#program?.setPaused === undefined);
+		if (!this.#defersEvents) for (const task of this.#deferred.splice(0)) task();
 	}
 
 	setClock(condition: ClockCondition): void {
@@ -260,7 +276,7 @@ export class SimulatedNode {
 
 	/** Like `#run`, but without a closure for each message. */
 	#receive(message: Message): void {
-		if (this.#paused) {
+		if (this.#defersEvents) {
 			this.#deferred.push(() => this.#receive(message));
 			return;
 		}
@@ -280,7 +296,7 @@ export class SimulatedNode {
 
 	run(life: number, task: () => void): void {
 		if (life !== this.#life) return;
-		if (this.#paused) {
+		if (this.#defersEvents) {
 			this.#deferred.push(() => this.run(life, task));
 			return;
 		}
@@ -318,17 +334,20 @@ export class SimulatedNode {
 		if (!hasOwnFiles) exited(this.id, { process: 'server', log, lastLines: log, ...facts });
 	}
 
-	#die(): void {
+	/** @param keepsMachine whether the timers that `dispose` sets still fire */
+	#die(keepsMachine = false): void {
 		this.#life++;
+		this.#timers.clear();
 		this.#environment.network.detach(this.id);
 		// Disposing of a program closes its sockets. A machine without power sends no FIN, and retransmits nothing.
 		this.#isDying = true;
 		this.dispose();
 		this.#isDying = false;
-		this.#timers.clear();
+		if (!keepsMachine) this.#timers.clear();
 		this.#seen = {};
 		this.#inspection = {};
 		this.#paused = false;
+		this.#defersEvents = false;
 		this.#deferred = [];
 		this.disk.abandonSyncs();
 		this.#stopped();

@@ -1,16 +1,20 @@
-import type { ClusterFault, NodeId } from '../../../model/index.ts';
+import { type ClusterFault, isDnsKind, type NodeId, primariesOf } from '../../../model/index.ts';
+import type { Deployment } from '../../deployment.ts';
 import { movedAddressOf } from './network/addresses.ts';
 
-/** What faults have decided about the next start of each server: its build, its address and its process ids. */
+/** What faults have decided about the next start of each server: its build, its address, its names and its process ids. */
 export class NextStarts {
-	/** Whether addresses may change in this run. The name server then resolves other nodes, instead of `/etc/hosts`. */
-	readonly mayMove: boolean;
+	/** Whether the name server resolves other nodes, instead of `/etc/hosts`. Their names can then move or fail. */
+	readonly usesNameServer: boolean;
+	/** The node that has the name of each role with a standby. */
+	readonly primaries: Map<string, NodeId>;
 	readonly #moves = new Map<NodeId, number>();
 	readonly #upgraded = new Set<NodeId>();
 	readonly #samePids = new Set<NodeId>();
 
-	constructor(mayMove: boolean) {
-		this.mayMove = mayMove;
+	constructor({ program, faults = [] }: Pick<Deployment, 'program' | 'faults'>) {
+		this.usesNameServer = program.kind === 'roles' || faults.some((kind) => kind === 'new-address' || isDnsKind(kind));
+		this.primaries = primariesOf(program);
 	}
 
 	/** Call it for each fault that is injected. */
@@ -29,9 +33,8 @@ export class NextStarts {
 		return movedAddressOf(node, this.#moves.get(node) ?? 0);
 	}
 
-	/** Whether the node has moved, and this is not its new address. */
-	hasLeft(node: NodeId, ip: string): boolean {
-		return this.#moves.has(node) && ip !== this.addressOf(node);
+	hasMoved(node: NodeId): boolean {
+		return this.#moves.has(node);
 	}
 
 	isUpgraded(node: NodeId): boolean {

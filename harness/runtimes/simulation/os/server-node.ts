@@ -15,7 +15,6 @@ import { logLinesRead } from '../../../model/support/log-excerpt.ts';
 import type { ClientLoop } from '../../clients/virtual-time/client-loop.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
-import { hostsFile } from '../../shared/hosts-file.ts';
 import { type Unreachable, whyUnreachable } from '../../shared/open-ports.ts';
 import { filesOf } from '../../shared/server-files.ts';
 import { portlessStartMs, restartDelayMs, Supervisor } from '../../shared/supervisor.ts';
@@ -23,8 +22,8 @@ import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
 import { ExitReporter } from './exit-reporter.ts';
 import { FirstStarts } from './first-starts.ts';
+import { HostNames } from './host-names.ts';
 import { parseAddress } from './network/addresses.ts';
-import { type HostEntry, parseHosts } from './network/name-server.ts';
 import { NetworkStack } from './network/network-stack.ts';
 import { isPacket, type Packet } from './network/packet.ts';
 import type { NextStarts } from './next-starts.ts';
@@ -43,6 +42,8 @@ export interface ServerEnvironment extends RestartEnvironment {
 	readonly nextStarts: NextStarts;
 	/** Sets a timer that does not belong to a node. Returns a function that cancels it. */
 	later(delayMs: number, then: () => void): () => void;
+	/** See `ConnectionFaults`. */
+	resolve(node: NodeId, respond: (fails: boolean) => void): void;
 	/** Whether clients wait until this node can serve them. */
 	isAwaited(node: NodeId): boolean;
 	/** See `SimulationSettings`. */
@@ -95,6 +96,7 @@ class ServerNode implements NodeProgram {
 	readonly #loaded: LoadedProgram;
 	readonly #options: ServerNodeOptions & SharedByNodes;
 	readonly #network: NetworkStack;
+	readonly #names: HostNames;
 	readonly #stalls: ConnectionStalls | undefined;
 	readonly #monitor: ServerMonitor;
 	readonly #supervisor: Supervisor;
@@ -110,6 +112,9 @@ class ServerNode implements NodeProgram {
 	#hasServed = false;
 	/** When the running program started, in milliseconds. */
 	#startedAt = 0;
+	/** What must happen when the pause ends. Undefined unless the program is paused. */
+	#afterPause: (() => void)[] | undefined;
+	#wasKilled = false;
 	/** Set during a clean stop. */
 	#exited: (() => void) | undefined;
 
@@ -136,16 +141,39 @@ class ServerNode implements NodeProgram {
 			() => this.#continue(),
 		);
 		this.#network = network;
-		if (options.nextStarts.mayMove) network.udp.movingHosts = () => this.#otherHosts();
+		this.#names = new HostNames(id, options.hostNames, options.nextStarts);
+		network.udp.peers = {
+			hosts: () => this.#names.entries,
+			resolve: (respond) => options.resolve(id, (fails) => this.#monitor.isClosed || respond(fails)),
+		};
 		if (program.hasStalls) this.#stalls = new ConnectionStalls(context, (src, packet) => network.receive(src, packet));
 		this.#monitor = new ServerMonitor({ context, network, members, addressOf, portOf, loop, later });
 		this.#supervisor = new Supervisor({ now: monotonic, healthyFor });
 	}
 
 	start(): void {
-		this.#launch();
-		if (this.#readiness === undefined && this.#options.isAwaited(this.#context.id)) this.#pollUntilReady();
-		if (this.#options.program.inspect !== undefined) this.#scheduleInspection();
+		this.#unlessPaused(() => {
+			this.#launch();
+			if (this.#readiness === undefined && this.#options.isAwaited(this.#context.id)) this.#pollUntilReady();
+			if (this.#options.program.inspect !== undefined) this.#scheduleInspection();
+		});
+	}
+
+	/** The kernel goes on: it accepts connections, acknowledges and buffers. */
+	setPaused(isPaused: boolean): void {
+		if (isPaused) {
+			this.#afterPause ??= [];
+			return;
+		}
+		const tasks = this.#afterPause ?? [];
+		this.#afterPause = undefined;
+		this.#resume();
+		for (const task of tasks) task();
+	}
+
+	#unlessPaused(task: () => void): void {
+		if (this.#afterPause === undefined) task();
+		else this.#afterPause.push(task);
 	}
 
 	receive({ src, body }: Message): void {
@@ -153,7 +181,12 @@ class ServerNode implements NodeProgram {
 			throw new UsageError(`Expected clients to use \`http\` or \`connect\`, got the message \`${body.type}\``);
 		this.#context.places?.report({ kind: 'received', peer: src, packet: body });
 		const { nextStarts } = this.#options;
-		if (nextStarts.mayMove && !isClient(src) && nextStarts.hasLeft(this.#context.id, parseAddress(body.to).ip)) return;
+		if (
+			nextStarts.hasMoved(this.#context.id) &&
+			!isClient(src) &&
+			parseAddress(body.to).ip !== nextStarts.addressOf(this.#context.id)
+		)
+			return;
 		if (this.#running === undefined || !this.#stalls?.holds(src, body)) this.#network.receive(src, body);
 	}
 
@@ -168,15 +201,18 @@ class ServerNode implements NodeProgram {
 	askNow(then: (state: Inspection) => void): void {
 		const { inspect } = this.#options.program;
 		if (inspect === undefined) return;
-		this.#monitor.ask(inspect, inspectionIntervalMs, (state) => {
-			if (state !== undefined) then(state);
-		});
+		this.#unlessPaused(() =>
+			this.#monitor.ask(inspect, inspectionIntervalMs, (state) => {
+				if (state !== undefined) then(state);
+			}),
+		);
 	}
 
-	/** The machine refuses connections from now on. */
+	/** The kernel closes the sockets, and refuses connections from now on. */
 	killed(): (message: Message) => void {
 		this.#options.firstStarts.killed(this.#context.id, this.#network.isUsed);
-		this.#network.abortAll();
+		this.#wasKilled = true;
+		this.#network.closeAll();
 		return (message) => this.receive(message);
 	}
 
@@ -214,6 +250,7 @@ class ServerNode implements NodeProgram {
 		this.#monitor.close();
 		this.#running?.dispose();
 		this.#running = undefined;
+		if (this.#wasKilled) this.#network.restartTimer();
 	}
 
 	get #port(): number {
@@ -254,7 +291,7 @@ class ServerNode implements NodeProgram {
 		};
 		const extraLines = extraHosts.map(([name, ip]) => `${ip} ${name}\n`).join('');
 		const provided = new Map([
-			['/etc/hosts', this.#hostsFile((node) => node === id || !nextStarts.mayMove) + extraLines],
+			['/etc/hosts', this.#names.file + extraLines],
 			['/etc/nsswitch.conf', 'hosts: files dns\n'],
 			...fromDefinition('files', () => filesOf(program, this.#monitor.place)),
 		]);
@@ -280,23 +317,14 @@ class ServerNode implements NodeProgram {
 		this.#settle();
 	}
 
-	#hostsFile(isListed: (node: NodeId) => boolean): string {
-		const { hostNames, nextStarts } = this.#options;
-		return hostsFile(new Map([...hostNames].filter(([node]) => isListed(node))), (node) => nextStarts.addressOf(node));
-	}
-
-	#otherHosts(): readonly HostEntry[] {
-		const hosts = parseHosts(this.#hostsFile((node) => node !== this.#context.id));
-		return hosts.filter(({ ip }) => ip.startsWith('10.')).map((host) => ({ ...host, ttlSeconds: 1 }));
-	}
-
 	/** Something has arrived, or can be sent. */
 	#continue(): void {
 		this.#monitor.pump();
-		if (this.#running?.wait?.isReady?.()) this.#resume();
+		if (this.#afterPause === undefined && this.#running?.wait?.isReady?.()) this.#resume();
 	}
 
 	#resume(): void {
+		if (this.#afterPause !== undefined) return;
 		this.#noteUptime();
 		this.#running?.resume();
 		this.#settle();
@@ -345,8 +373,13 @@ class ServerNode implements NodeProgram {
 		if (delayMs === undefined) throw this.#gaveUp(describeEnd(end));
 		log(`(${describeEnd(end)}, starts again in ${delayMs / 1000} s)`);
 		cancelTimer('program');
-		this.#network.abortAll();
-		setTimer('restart', delayMs, () => this.#launch());
+		this.#network.closeAll();
+		setTimer('restart', delayMs, () =>
+			this.#unlessPaused(() => {
+				this.#network.abortAll();
+				this.#launch();
+			}),
+		);
 	}
 
 	/** In milliseconds; undefined if the server has exited too often. */
@@ -376,7 +409,7 @@ class ServerNode implements NodeProgram {
 	#scheduleInspection(): void {
 		this.#context.setTimer('inspect', inspectionIntervalMs, () => {
 			this.#scheduleInspection();
-			if (this.#readiness?.isReady === false && !this.#listens) return;
+			if (this.#afterPause !== undefined || (this.#readiness?.isReady === false && !this.#listens)) return;
 			this.askNow((inspection) => {
 				this.#inspection = inspection;
 			});

@@ -6,6 +6,7 @@ import {
 	type FaultPlace,
 	type InjectedError,
 	isConnectionFault,
+	isDnsKind,
 	type MessageBody,
 	type NodeId,
 	type ReachedCall,
@@ -14,9 +15,10 @@ import { isClient } from '../../../model/node/message.ts';
 import type { CapturedStack } from '../../captured-stack.ts';
 import type { CrashState, PlaceObserver, ProgramEvent, SyscallResult } from '../../place-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
-import type { ConnectionFaults } from '../connections/connection-faults.ts';
+import { type ConnectionFaults, dnsQuery } from '../connections/connection-faults.ts';
 import type { SimulatedDisk } from '../nodes/disk.ts';
 import { clientAt, nodeAt } from '../os/network/addresses.ts';
+import { nameInQuery, nameServer } from '../os/network/name-server.ts';
 import { isPacket } from '../os/network/packet.ts';
 import type { CallSite, ProgramCall, ProgramPlaces, ReachedPlace, SentBytes } from '../os/program-places.ts';
 import { ArmedFaults, type WaitingFault } from './armed-faults.ts';
@@ -162,6 +164,7 @@ export class NodePlaces implements ProgramPlaces {
 	): ProgramCall | undefined {
 		const client = clientAt(ip);
 		if (client !== undefined) return this.#answer(client);
+		if (ip === nameServer.ip) return this.#query(nameInQuery(Buffer.from(start, 'latin1')));
 		const node = nodeAt(ip, this.#environment.nodes);
 		if (node === undefined || node === this.#id) return undefined;
 		const outgoing = bytes && this.#environment.connections?.requestOf(bytes, start);
@@ -231,8 +234,11 @@ export class NodePlaces implements ProgramPlaces {
 			this.#environment.strike(waiting);
 			return;
 		}
-		const reason =
-			outgoing === undefined ? 'on a TCP connection that this node has opened' : 'in HTTP/1 to an external node';
+		const reason = isDnsKind(effect)
+			? 'to the name server'
+			: outgoing === undefined || outgoing === dnsQuery
+				? 'on a TCP connection that this node has opened'
+				: `${effect === 'outage' ? '' : 'in HTTP/1 '}to an external node`;
 		const message = `\`${effect}\` cannot hit call ${fault.at.occurrence} at "${describePlace(fault.at)}" on ${this.#id}: it is not a request ${reason}`;
 		this.#environment.abort(new RuntimeError('fault-not-injected', message));
 	}
@@ -289,6 +295,12 @@ export class NodePlaces implements ProgramPlaces {
 
 	#answer(client: ClientId): ProgramCall {
 		return { call: 'answer', target: this.#environment.operationOf(client) ?? 'none', errors: [], client };
+	}
+
+	/** Only the names of other nodes and of their roles count. */
+	#query(name: string | undefined): ProgramCall | undefined {
+		const isPeer = (node: NodeId): boolean => node !== this.#id && [node, node.replace(/-\d+$/, '')].includes(name!);
+		return this.#environment.nodes.some(isPeer) ? { ...this.#request(`DNS ${name}`), outgoing: dnsQuery } : undefined;
 	}
 
 	#request(target: string): ProgramCall {

@@ -72,6 +72,9 @@ export class Connection implements Socket {
 	readonly settings: SocketSettings;
 	/** Whether this end sent its FIN before it got the peer's. It then enters TIME-WAIT. */
 	hasClosedFirst = false;
+	/** Whether the peer's FIN is due to the end of its program. Only Faultline's own `http` and `connect` may know that. */
+	hasPeerDied = false;
+	#isOfDeadProgram = false;
 	readonly #environment: ConnectionEnvironment;
 	readonly #from: string;
 	readonly #to: string;
@@ -301,6 +304,13 @@ export class Connection implements Socket {
 		}
 	}
 
+	/** Closes the socket of a program that has ended. */
+	closeAtExit(): void {
+		if (this.#state === 'accepting') this.abort();
+		this.#isOfDeadProgram ||= !this.#endsWriting;
+		this.close();
+	}
+
 	/** Ends a handshake that is in progress, as `shutdown` does. */
 	cancelConnect(): void {
 		this.#fail(errno.connectionReset);
@@ -316,6 +326,7 @@ export class Connection implements Socket {
 	receive(packet: Packet): void {
 		this.#heardAt = this.#environment.now();
 		this.#probes = 0;
+		this.hasPeerDied ||= packet.isAtExit === true;
 		this.#changed();
 		if (packet.kind === 'reset') this.#wasReset(packet);
 		else if (this.#state === 'connecting') this.#connected(packet);
@@ -525,6 +536,7 @@ export class Connection implements Socket {
 		};
 		if (segment?.repeatedAt !== undefined) packet.repeatedAt = segment.repeatedAt;
 		if (this.#echo !== undefined) packet.echo = this.#echo;
+		if (kind === 'fin' && this.#isOfDeadProgram) packet.isAtExit = true;
 		if (payload === undefined) return packet;
 		if ('text' in payload) packet.text = payload.text;
 		else packet.base64 = payload.base64;

@@ -5,7 +5,7 @@ export const nameServer: SocketAddress = { ip: '127.0.0.11', port: 53 };
 
 const headerSize = 12;
 const types = { A: 1, PTR: 12 } as const;
-const codes = { success: 0, formatError: 1, noSuchName: 3 } as const;
+const codes = { success: 0, formatError: 1, serverFailure: 2, noSuchName: 3 } as const;
 /** A response from an authority that also offers recursion. */
 const responseFlags = 0x8480;
 const recursionDesired = 0x0100;
@@ -27,14 +27,23 @@ export function parseHosts(text: string): readonly HostEntry[] {
 	});
 }
 
-/** Returns the response, which is `NXDOMAIN` for an unknown name. Returns undefined if the bytes are not a query. */
-export function answerQuery(bytes: Uint8Array, hosts: readonly HostEntry[]): Uint8Array | undefined {
+/** The name that a query asks for; undefined if the bytes are not a query. */
+export function nameInQuery(bytes: Uint8Array): string | undefined {
+	return bytes.length < headerSize ? undefined : questionOf(Buffer.from(bytes))?.name;
+}
+
+/**
+ * Returns the response, which is `NXDOMAIN` for an unknown name. Returns undefined if the bytes are not a query.
+ *
+ * @param fails answers with `SERVFAIL`, which is a temporary error
+ */
+export function answerQuery(bytes: Uint8Array, hosts: readonly HostEntry[], fails = false): Uint8Array | undefined {
 	const query = Buffer.from(bytes);
 	if (query.length < headerSize || query[2]! >= 0x80) return undefined;
 	const question = questionOf(query);
-	const records = question && recordsFor(question.name, question.type, hosts);
+	const records = fails ? [] : question && recordsFor(question.name, question.type, hosts);
 	const code = question === undefined ? codes.formatError : records === undefined ? codes.noSuchName : codes.success;
-	const flags = responseFlags | (query.readUInt16BE(2) & recursionDesired) | code;
+	const flags = responseFlags | (query.readUInt16BE(2) & recursionDesired) | (fails ? codes.serverFailure : code);
 	const header = words(query.readUInt16BE(0), flags, question === undefined ? 0 : 1, records?.length ?? 0, 0, 0);
 	return Buffer.concat([header, query.subarray(headerSize, question?.end ?? headerSize), ...(records ?? [])]);
 }

@@ -201,12 +201,25 @@ export class NetworkStack {
 		this.#changed();
 	}
 
-	/** The program has ended: the machine resets its connections. Like a restarted container, the next program finds all ports free. */
+	/** The program has ended, and the kernel closes its sockets. A peer gets a FIN, or a reset if its data was not read. */
+	closeAll(): void {
+		for (const listener of this.#listeners.all) listener.close();
+		for (const connection of [...this.#connections.values()]) connection.closeAtExit();
+		for (const socket of this.udp.ports.all) socket.close();
+	}
+
+	/** Resets the connections that are left. Like a restarted container, the next program finds all ports free. */
 	abortAll(): void {
 		for (const connection of [...this.#connections.values()]) connection.abort();
-		for (const listener of this.#listeners.all) listener.close();
-		for (const socket of this.udp.ports.all) socket.close();
+		this.closeAll();
 		this.#closed.clear();
+	}
+
+	/** Call it if the machine has lost its timers. */
+	restartTimer(): void {
+		const deadline = this.#alarm;
+		this.#alarm = Number.POSITIVE_INFINITY;
+		this.#schedule(deadline);
 	}
 
 	#take(machine: string, packet: Packet): void {

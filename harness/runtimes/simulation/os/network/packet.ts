@@ -21,6 +21,8 @@ export interface Packet extends MessageBody {
 	readonly repeatedAt?: number;
 	/** `repeatedAt` of the packet that this one acknowledges (RFC 7323, section 4). */
 	readonly echo?: number;
+	/** Set for the FIN of a socket that its program has not closed itself. */
+	readonly isAtExit?: true;
 	/** Set if the sender of a datagram has chosen it. */
 	readonly ttl?: number;
 	readonly tos?: number;

@@ -148,7 +148,7 @@ class SimulatedStream implements Stream {
 		else if (count > 0) this.#events.data(Buffer.from(arriving.subarray(0, count)));
 		else {
 			this.close();
-			this.#events.ended();
+			this.#events.ended(this.#connection.hasPeerDied);
 		}
 	}
 

@@ -8,7 +8,7 @@ import {
 	type SocketAddress,
 } from './addresses.ts';
 import { type DatagramEnvironment, type DatagramHeader, DatagramSocket } from './datagram-socket.ts';
-import { answerQuery, type HostEntry, nameServer } from './name-server.ts';
+import { answerQuery, type HostEntry, nameInQuery, nameServer } from './name-server.ts';
 import { bytesOf, type Packet, payloadOf } from './packet.ts';
 import { conflicts, Ports } from './ports.ts';
 import type { SocketSettings } from './settings.ts';
@@ -31,8 +31,8 @@ export interface UdpEnvironment {
 export class Udp {
 	/** The names that the name server knows. */
 	hosts: readonly HostEntry[] = [];
-	/** Further names that the name server knows, whose addresses may change. */
-	movingHosts: () => readonly HostEntry[] = () => [];
+	/** The names of other nodes, if the name server resolves them. Their addresses may change, and faults may hit their queries. */
+	peers: { hosts(): readonly HostEntry[]; resolve(respond: (fails: boolean) => void): void } | undefined;
 	/** Whether a program has chosen a port, or has sent a datagram that is not a DNS query. */
 	isUsed = false;
 	readonly ports: Ports<DatagramSocket> = new Ports();
@@ -58,11 +58,20 @@ export class Udp {
 		const [from, to, bytes] = [parseAddress(packet.from), parseAddress(packet.to), bytesOf(packet)];
 		const socket = this.ports.find(to, from);
 		if (packet.kind === 'unreachable') socket?.refused({ from: to, to: from, bytes });
-		else if (isNameServer(to)) {
-			const answer = answerQuery(bytes, [...this.hosts, ...this.movingHosts()]);
-			if (answer !== undefined) this.#stack.send(machine, packetOf('datagram', to, from, answer));
-		} else if (socket !== undefined) socket.arrive({ from, to, bytes, ttl: packet.ttl, tos: packet.tos });
+		else if (isNameServer(to))
+			this.#answer(bytes, (answer) => this.#stack.send(machine, packetOf('datagram', to, from, answer)));
+		else if (socket !== undefined) socket.arrive({ from, to, bytes, ttl: packet.ttl, tos: packet.tos });
 		else this.#stack.send(machine, packetOf('unreachable', to, from, bytes.subarray(0, quotedMax)));
+	}
+
+	#answer(query: Uint8Array, send: (answer: Uint8Array) => void): void {
+		const respond = (fails: boolean): void => {
+			const answer = answerQuery(query, [...this.hosts, ...(this.peers?.hosts() ?? [])], fails);
+			if (answer !== undefined) send(answer);
+		};
+		const asked = nameInQuery(query);
+		if (this.peers?.hosts().some(({ name }) => name === asked)) this.peers.resolve(respond);
+		else respond(false);
 	}
 
 	#choose({ ip, port }: SocketAddress, settings: SocketSettings): SocketAddress | Refusal {

@@ -15,7 +15,7 @@ export const sockets: Family = {
 		),
 		simulated(
 			'bind listen accept accept4 connect shutdown getsockname getpeername',
-			'A killed server resets its connections, where Linux closes those without unread data. It finds all ports free after its restart, as in a new container. Within one run of a program, TIME-WAIT lasts 60 s.',
+			'A killed server finds all ports free after its restart, as in a new container. Within one run of a program, TIME-WAIT lasts 60 s.',
 		),
 		passed('socketpair'),
 		partial(
