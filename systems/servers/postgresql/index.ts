@@ -7,6 +7,7 @@ import { postgresqlClient, replicaReadingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { type Isolation, postgresqlServer } from './program.ts';
 import { postgresqlReplicas } from './replicas.ts';
+import { postgresqlStandby } from './standby.ts';
 import { storeWorkloads } from './store.ts';
 
 export type { Isolation };
@@ -29,6 +30,7 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 		program: postgresqlServer({ isolation, synchronousCommit: 'on' }),
 		...(isolation === 'serializable' && {
 			dependencyProgram: postgresqlServer({ isolation: 'read committed', synchronousCommit: 'on' }),
+			standbySupport: postgresqlStandby,
 		}),
 		nodeCount: 1,
 		loadClient,

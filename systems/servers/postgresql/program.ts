@@ -50,6 +50,52 @@ export function postgresqlServer(settings: PostgresqlSettings): ServerProgram {
 	};
 }
 
+/** A node restarts its server if this file exists at the exit. */
+export const restartFile = '/tmp/restart';
+
+/** A primary and a standby. The file `standby.signal` says which a node is, and each streams from the other while it is a standby. */
+export function postgresqlPair(settings: PostgresqlSettings): ServerProgram {
+	const { inspect: _, documentedExits = [], ...server } = postgresqlServer(settings);
+	return {
+		...server,
+		command(place) {
+			const other = place.nodes.find((node) => node !== place.node)!;
+			const own = [
+				`primary_conninfo=host=${other} user=postgres`,
+				'wal_keep_size=256MB',
+				'wal_retrieve_retry_interval=500ms',
+			];
+			const options = optionsOf({ ...place, nodes: [place.node] }, settings);
+			return asOwner(pairScript(place), ...options, ...own.flatMap((setting) => ['-c', setting]));
+		},
+		// The WAL receiver also exits when its standby is promoted, and while the other server is behind it.
+		documentedExits: [
+			...documentedExits,
+			'terminating walreceiver process due to administrator command',
+			'is behind recovery timeline',
+			'could not start WAL streaming',
+		],
+		async isReady({ node, address }) {
+			const [row] = await ask(address(node), 'SELECT pg_is_in_recovery() AS follows');
+			if (row?.['follows'] === false) await ask(address(node), createTable);
+			return true;
+		},
+	};
+}
+
+function pairScript({ node, nodes }: Place): string {
+	const becomeStandby = '[ -e has-started ] || { : >standby.signal && sync . && : >has-started && sync . || exit; }';
+	return `${enterFolder}
+${node === nodes[0] ? '' : becomeStandby}
+${removeEmptyLock}
+trap 'kill $!; wait $!; exit' TERM
+while :; do
+	postgres -D . "$@" &
+	wait $! && [ -e ${restartFile} ] || exit
+	rm ${restartFile}
+done`;
+}
+
 function asOwner(script: string, ...args: readonly string[]): readonly string[] {
 	return ['sh', '-c', prepareScript, 'sh', 'sh', '-c', script, 'sh', ...args];
 }
@@ -72,10 +118,12 @@ function startScript({ node, nodes, address }: Place): string {
 	return `${enterFolder}
 [ -s PG_VERSION ] || {${node === primary ? initialize : copyFrom(address(primary))}}
 ${node === primary ? '' : ': >standby.signal'}
-# A power failure may leave an empty lock file. PostgreSQL does not start while it exists.
-[ ! -e postmaster.pid ] || [ -s postmaster.pid ] || rm postmaster.pid
+${removeEmptyLock}
 exec postgres -D . "$@"`;
 }
+
+const removeEmptyLock = `# A power failure may leave an empty lock file. PostgreSQL does not start while it exists.
+[ ! -e postmaster.pid ] || [ -s postmaster.pid ] || rm postmaster.pid`;
 
 const enterFolder = `
 PATH="$PATH:/usr/lib/postgresql/15/bin"

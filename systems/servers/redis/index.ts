@@ -8,6 +8,7 @@ import { redisClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { redisServer } from './program.ts';
 import { redisReplicas } from './replicas.ts';
+import { redisStandby } from './standby.ts';
 import { users } from './users.ts';
 
 const trusting = redisClient({ replicas: 0 });
@@ -18,6 +19,7 @@ export const redis: System = {
 	name: 'redis',
 	description: 'Redis 7: a primary with replicas and Sentinel, or one server (`--nodes 1`)',
 	program: redisServer('always'),
+	standbySupport: redisStandby,
 	nodeCount: 3,
 	loadClient,
 	createClient: trusting,

@@ -27,6 +27,20 @@ export function redisServer(appendfsync: AppendFsync): ServerProgram {
 	};
 }
 
+/** A primary and a standby, without Sentinels. A failover rewrites their config files. */
+export function redisPair(): ServerProgram {
+	const { inspect: _, ...server } = redisServer('always');
+	const scriptAt = (place: Place): string =>
+		['cd /data', writeOnce('redis.conf', serverSettings(place, 'always')), prepareFiles, start].join('\n');
+	return {
+		...server,
+		command: (place) => ['sh', '-c', scriptAt(place), 'sh'],
+		isReady: (place, signal) => isReady({ ...place, nodes: [place.node] }, signal),
+	};
+}
+
+const start = 'exec redis-server redis.conf "$@"';
+
 /**
  * A power failure can leave zeros in the unsynced end of the append-only file. Redis then refuses to start, and asks for this repair,
  * which cuts the file there. Other damage is not repaired, because the cut would lose synced writes.
@@ -42,7 +56,6 @@ const createUsersFile = '[ -e users.acl ] || : >users.acl';
 /** Servers and Sentinels rewrite their config files, which survive a restart. */
 function startScript(place: Place, appendfsync: AppendFsync): string {
 	const server = writeOnce('redis.conf', serverSettings(place, appendfsync));
-	const start = 'exec redis-server redis.conf "$@"';
 	if (place.nodes.length === 1) return ['cd /data', server, createUsersFile, prepareFiles, start].join('\n');
 	const sentinel = writeOnce('sentinel.conf', sentinelSettings(place));
 	const startSentinel = `([ -s sentinel.conf ] || { ${waitForReplicas(place)}; ${sentinel}; }; exec redis-server sentinel.conf --sentinel) &`;
