@@ -8,6 +8,7 @@ import { versions } from '../../controller/store/versions.ts';
 import type { System } from '../../model/index.ts';
 import { joinConfig } from '../../options/config.ts';
 import { createLocalExecutor } from '../workers/executor.ts';
+import { cleanRunsNeeded } from './clean-runs.ts';
 import { type Finding, findingsIn, readFinding } from './finding-files.ts';
 import { createTill } from './fixtures/till.ts';
 import { type Verification, verify } from './verify.ts';
@@ -60,10 +61,13 @@ describe('a finding', () => {
 	});
 
 	it('becomes known, fixed after enough clean runs, and is back when it shows again', async () => {
-		expect((await night(broken, '21..32'))[0]?.finding).toMatchObject({ state: 'known', cleanRuns: 0 });
+		const { finding: known } = (await night(broken, '21..32'))[0]!;
+		expect(known).toMatchObject({ state: 'known', cleanRuns: 0 });
 		expect((await night(correct, '41..41'))[0]?.finding).toMatchObject({ state: 'known', cleanRuns: 1 });
 		expect((await night(correct, '41..41'))[0]?.finding.cleanRuns).toBe(1);
-		expect((await night(correct, '51..80'))[0]?.finding).toMatchObject({ state: 'fixed' });
+		expect((await night(correct, `51..${49 + cleanRunsNeeded(known.rate)}`))[0]?.finding).toMatchObject({
+			state: 'fixed',
+		});
 		expect((await night(broken, '1..12'))[0]?.finding).toMatchObject({ state: 'back' });
 	});
 });
