@@ -67,7 +67,9 @@ export interface ProgramPlaces {
 	/** Whether a trigger waits for the text of a call. */
 	readonly needsTexts: boolean;
 	/** Set if the busy time of a recovery is limited. Its methods throw at the limit. */
-	readonly spinWatch: { ran(virtualNanos: number): void; computed(realMs: number): void } | undefined;
+	readonly spinWatch:
+		| { ran(virtualNanos: number): void; skipsSpin(virtualNanos: number): void; computed(realMs: number): void }
+		| undefined;
 	/** A program starts. Each start but the first begins the phase `recovery`. */
 	started(): void;
 	/** Shows an event to the observer, if there is one. */

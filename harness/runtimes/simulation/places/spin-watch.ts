@@ -30,6 +30,7 @@ export class SpinWatch {
 	#busyNanos = 0;
 	#peakNanos = 0;
 	#lastRunAt = 0;
+	#spinsUntil = 0;
 
 	constructor(options: SpinWatchOptions) {
 		this.#options = options;
@@ -54,6 +55,13 @@ export class SpinWatch {
 		this.#lastRunAt = now;
 		if (this.#busyNanos < this.#busyNanosMax) return;
 		this.#spins(`repeated syscalls or clock reads for ${formatSeconds(this.#busyNanosMax)} of virtual time`);
+	}
+
+	/** A thread that spins on a clock sleeps for this virtual time instead. That counts as busy, but only once for several threads. */
+	skipsSpin(nanos: number): void {
+		const now = this.#options.now();
+		this.#busyNanos += Math.max(0, now + nanos - Math.max(now, this.#spinsUntil));
+		this.#spinsUntil = Math.max(this.#spinsUntil, now + nanos);
 	}
 
 	/** A thread has computed for this real CPU time without a syscall. Throws a `RuntimeError` at the limit. */

@@ -137,11 +137,12 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	}
 }
 
-function preempt({ scheduler, now }: ProgramState, thread: Thread): void {
+function preempt({ scheduler, now, host }: ProgramState, thread: Thread): void {
 	scheduler.wake(now);
 	const sleep = sleepOfSpinner(thread);
 	if (sleep === 0) scheduler.makeReady(thread);
 	else {
+		host.places?.spinWatch?.skipsSpin(sleep);
 		// The fast path does not update this field, so nothing may depend on it.
 		thread.call = -1;
 		thread.waiting = { until: now + sleep };
