@@ -14,6 +14,7 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 		readonly time?: string;
 		readonly mutant?: string;
 		readonly nemesis?: string;
+		readonly schedule?: string;
 	}) {
 		const { default: system } = await import('./go-service/service.faultline.ts');
 		const { verdict } = await run({ system, runtime: 'sim', ...options });
@@ -32,10 +33,13 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 		expect(await judge({ ...unsynced, nemesis: 'crash-lost' })).toMatchObject({ valid: false });
 	});
 
-	it.each([
-		{ mutant: 'old-cache', seed: '5' },
-		{ mutant: 'no-fence', seed: '1' },
-	])('answers wrongly with the bug $mutant', async ({ mutant, seed }) => {
-		expect(await judge({ seed, mutant })).toMatchObject({ valid: false });
+	it('answers wrongly with the bug old-cache, when a leader is elected again', async () => {
+		const changing = { seed: '1', time: '6s', schedule: 'every 1500ms pause-leader for 1s' };
+		expect(await judge({ ...changing, mutant: 'old-cache' })).toMatchObject({ valid: false });
+		expect(await judge(changing)).toMatchObject({ valid: true });
+	});
+
+	it('answers wrongly with the bug no-fence', async () => {
+		expect(await judge({ seed: '1', mutant: 'no-fence' })).toMatchObject({ valid: false });
 	});
 });
