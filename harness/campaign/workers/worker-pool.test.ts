@@ -87,3 +87,11 @@ it('starts no thread after it is closed, when that of an aborted run exits late'
 	await setImmediate();
 	expect(exits).toHaveLength(count);
 });
+
+it('imports the worker, because ending a thread in `require` of an ES module aborts the process', async () => {
+	const file = join(folder, 'stack.mjs');
+	writeFileSync(file, 'const { stack } = new Error(); export default () => stack;');
+	const pool = createWorkerPool(file, 1, 60_000);
+	onTestFinished(() => pool.close());
+	expect(await pool.call('default', {}, signal)).not.toMatch(/ForRequire|cjs\/loader/);
+});

@@ -86,7 +86,9 @@ export function createWorkerPool(file: string, jobs: number, runTimeoutMs: numbe
 async function startPool(file: string, jobs: number): Promise<Piscina> {
 	const { Piscina } = await import('piscina');
 	return new Piscina({
-		filename: file,
+		// Node.js aborts the process if a thread is terminated in `require` of an ES module. Piscina uses `import` only if `require`
+		// fails, which it does for this form of the path.
+		filename: `${file}/.`,
 		minThreads: 1,
 		maxThreads: jobs,
 		idleTimeout: 10_000,

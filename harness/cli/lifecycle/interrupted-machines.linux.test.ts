@@ -14,7 +14,7 @@ describeInSimulation(redis, () => {
 		const inThreads = () => machines().filter((folder) => !/-0-\d+$/.test(folder));
 		await expect.poll(inThreads, { timeout: 60_000 }).not.toEqual([]);
 		running.kill('SIGINT');
-		await running;
-		expect(machines()).toEqual([]);
+		const { exitCode, signal, stderr } = await running;
+		expect(machines(), `It ended with ${exitCode ?? signal}: ${stderr}`).toEqual([]);
 	});
 });
