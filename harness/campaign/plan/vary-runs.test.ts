@@ -86,6 +86,12 @@ test('each value of each choice comes early', () => {
 	expect(valuesOf(early, hasFaultPoints)).toEqual(new Set([true, false]));
 });
 
+test('a run with faults at fault points has all actions or none', () => {
+	const nemeses = etcd.filter(hasFaultPoints).flatMap((run) => run.nemeses);
+	expect(nemeses).toContain('action');
+	expect(nemeses).not.toContain('defragment');
+});
+
 test('the choices are independent', () => {
 	const runs = runsOf('etcd', { seeds: '1..400', workload: 'register' });
 	const combinations = valuesOf(runs, (run) =>

@@ -34,6 +34,7 @@ import {
 	type Workload,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
+import { anyActionName } from '../../model/system/actions.ts';
 
 /** What the earlier runs of a test have shown. */
 export interface Experience {
@@ -218,10 +219,16 @@ export class RunVariation {
 		if (atFaultPoints.length === 0 || drawn.some(movesNode)) return options;
 		const isTimedCrash = ({ kinds, deployment }: Nemesis): boolean =>
 			deployment === undefined && kinds.some((kind) => kind === 'crash' || kind === 'crash-loop');
-		const kept = options.nemeses.filter((_, index) => !isTimedCrash(drawn[index]!));
+		// Each action has fault points of its own, so a swarm gets all actions instead of one or two.
+		const { system, workload } = this.#partsOf(test);
+		const isDrawn = mixOf(test, system, workload).includes(swarmName);
+		const kept = options.nemeses.flatMap((name, index) => {
+			if (isTimedCrash(drawn[index]!)) return [];
+			return isDrawn && Object.hasOwn(system.actions ?? {}, name) ? anyActionName : name;
+		});
 		return {
 			...options,
-			nemeses: [...atFaultPoints, ...kept],
+			nemeses: [...atFaultPoints, ...new Set(kept)],
 			idleNemeses: 'allowed',
 			...(triedFaults.size > 0 && { triedFaults: encodeTriedFaults(triedFaults, options.seed) }),
 		};

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run, type TestDefinition } from '../../../index.ts';
+import { isAimed } from '../../model/index.ts';
 import { whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { recordScenario } from '../recorded-run/record-scenario.ts';
 import { ledger } from './fixtures/ledger.ts';
@@ -34,6 +35,16 @@ describe.skipIf(whyNoPython !== undefined)('an action', () => {
 		expect(faults).toContainEqual(
 			expect.objectContaining({ fault: expect.objectContaining({ at: expect.anything() }) }),
 		);
+	});
+
+	it('is interrupted at its fault points, although it blocks all clients', async () => {
+		const settings = { nemesis: ['fault-point-kill', 'compact'], pace: 'progress', time: '1s', rate: 100 } as const;
+		for (const seed of [1, 2]) {
+			const { verdict, faults } = await test(ledger('correct'), { ...settings, seed });
+			expect(verdict.valid).toBe(true);
+			expect(faults.map(({ fault }) => isAimed(fault) && fault.at.target)).toContain('new');
+			expect((await test(ledger('compacts-in-place'), { ...settings, seed })).verdict.valid).toBe(false);
+		}
 	});
 
 	it('may fail while its node is down', async () => {

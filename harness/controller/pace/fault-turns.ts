@@ -191,6 +191,15 @@ export class FaultTurns implements Generator {
 		else this.#dueAt = this.#passedOn;
 		turn.state = isArmed ? 'armed' : retryMs === undefined ? 'free' : 'aiming';
 		turn.at = time + (isArmed ? armedBeats * beat : retryMs === undefined ? beat : Math.max(1, retryMs) * 1e6);
+		if (isArmed && this.#progress.isMade) this.#startAction(time);
+	}
+
+	/** Actions reach the rarest fault points, but only for a moment. So one begins when a nemesis begins to wait for a call. */
+	#startAction(time: number): void {
+		const turn = this.#turns.find(({ nemesis, state }) => state === 'free' && nemesis.kinds.includes('action'));
+		if (turn === undefined) return;
+		turn.state = 'aiming';
+		turn.at = time;
 	}
 
 	#injected(turn: Turn, fault: Fault, time: number): void {

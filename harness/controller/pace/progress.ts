@@ -38,7 +38,9 @@ export class Progress {
 		else this.failures++;
 	}
 
+	/** The system need not recover from an action. Many block all clients, so a fault that waited for a success could never hit them. */
 	hearFault({ type, fault, time }: FaultEvent): void {
+		if (fault.kind === 'action') return;
 		this.changedAt = time;
 		if (type === 'heal') this.#healedAt = time;
 		if (type === 'heal' && !isAimed(fault)) return;

@@ -81,7 +81,7 @@ interface HasActions {
 }
 
 /** The nemesis that runs any action of the system. */
-const anyActionName = 'action';
+export const anyActionName = 'action';
 
 /** Throws a `UsageError` if the system has no such action. */
 export function actionOf({ name: system, actions = {} }: HasActions, name: string): Action {
