@@ -67,7 +67,7 @@ export async function statesOf(
 	return states.map(({ crash, positions }) => ({ crash, trials: positions.map((position) => crashGroup[position]!) }));
 }
 
-/** Repeats the recording, because only its end tells which calls get trials. */
+/** Repeats the recording, because only its end tells which calls get trials. The recording has been judged already. */
 async function collect({ options, visits, crashes }: StatesSpec, environment: RunEnvironment): Promise<Collected[]> {
 	const { system } = prepareTest(options, environment.registry, environment.runtime);
 	// Only a whole run restores the backups that were taken before the crash.
@@ -76,7 +76,7 @@ async function collect({ options, visits, crashes }: StatesSpec, environment: Ru
 	const byCall = groupBy([...crashes.entries()], ([, [index]]) => index);
 	const states = new Map<string, Collected>();
 	let count = 0;
-	await recordVisits(options, environment, (visit, moment) => {
+	await recordVisits(options, { ...environment, checkers: [] }, (visit, moment) => {
 		for (const [position, [, effect]] of byCall.get(count++) ?? []) {
 			if (!isCrash(effect) || moment.recording.faults.some(isBackup)) continue;
 			const state = visit.stateAfter(effect);
