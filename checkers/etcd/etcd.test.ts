@@ -202,3 +202,13 @@ function inputOf({ f, key, kind, number }: { f: string; key: string; kind: numbe
 	const condition = kind < 4 ? {} : { if: [kind < 6 ? { key, mod: number } : { key, version: number % 3 }] };
 	return { ...condition, do: [write], ...(kind === 5 && { else: [{ range: key }] }) };
 }
+
+it('counts the crashed operations instead of trying their orders, if revisions are skipped', async () => {
+	const crashed = Array.from({ length: 30 }, (_, i) => ({
+		...lost(i + 1, 'x'),
+		input: { do: [{ put: `k${i}`, value: 'x' }] },
+	}));
+	expect((await check(shortHistory(put(0, 'x', 2), ...crashed, put(0, 'y', 33)))).valid).toBe(true);
+	const { anomalies } = await check(shortHistory(put(0, 'x', 2), ...crashed, put(0, 'y', 34)));
+	expect(anomalies[0]?.message).toMatch(/no operation can have made revision 33/);
+});

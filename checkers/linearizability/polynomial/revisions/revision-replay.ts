@@ -106,6 +106,11 @@ export class RevisionReplay<State> {
 		if (this.#deepest === undefined || revision >= this.#deepest.revision) {
 			this.#deepest = { revision: revision + 1, before: state, used: new Set(this.#used) };
 		}
+		if (this.#lacksMakers(revision + 1)) {
+			const [first] = this.#choices;
+			if (first !== undefined) this.#firstChoice = { revision: first.revision, before: first.before, used: new Set() };
+			return undefined;
+		}
 		for (let choice = this.#choices.pop(); choice !== undefined; choice = this.#choices.pop()) {
 			const { made, before, others } = choice;
 			this.#used.delete(made);
@@ -123,6 +128,27 @@ export class RevisionReplay<State> {
 		return undefined;
 	}
 
+	/**
+	 * Whether the revisions up to this one need more crashed operations than had been invoked by then. No other choice can help then,
+	 * and trying them all would take factorial time.
+	 */
+	#lacksMakers(revision: number): boolean {
+		const needed = [...this.#choices, { revision }].filter((one) => this.#statedMakersOf(one.revision).length === 0);
+		const last = this.#rows.crashed[needed.length - 1];
+		return needed.length > 0 && (last === undefined || this.#table.invoked[last]! > this.#seenAt(revision));
+	}
+
+	/** The operations that returned this revision, and may have changed the state. */
+	#statedMakersOf(revision: number): readonly number[] {
+		const stating = this.#rows.at.get(revision) ?? [];
+		return stating.filter((row) => this.#domain.hasChanged(this.#rows.operation(row)) !== false);
+	}
+
+	/** The first return of this revision or a higher one. */
+	#seenAt(revision: number): number {
+		return this.#rows.returnAbove(revision - 1);
+	}
+
 	/** The operation that returned this revision and certainly changed the state. */
 	#knownMaker(revision: number): number | undefined {
 		return this.#rows.at.get(revision)?.find((row) => this.#domain.hasChanged(this.#rows.operation(row)) === true);
@@ -130,10 +156,9 @@ export class RevisionReplay<State> {
 
 	/** The operations that can have created a revision whose creator is unknown: those that returned it, then crashed ones. */
 	*#makersOf(revision: number): Generator<number, undefined> {
-		const { invoked, completed } = this.#table;
-		const stating = this.#rows.at.get(revision) ?? [];
-		for (const row of stating) if (this.#domain.hasChanged(this.#rows.operation(row)) !== false) yield row;
-		const end = Math.min(this.#rows.returnAbove(revision), ...stating.map((row) => completed[row]!));
+		const { invoked } = this.#table;
+		yield* this.#statedMakersOf(revision);
+		const end = this.#seenAt(revision);
 		for (const row of this.#rows.crashed) {
 			if (invoked[row]! > end) return undefined;
 			if (!this.#used.has(row) && this.#isPossible(row, revision)) yield row;
