@@ -6,7 +6,7 @@ import {
 	type JsonValue,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import { holderPauseMs } from '../shared/workloads.ts';
+import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
 import { completionOf } from './errors.ts';
 import { type Answer, post } from './gateway.ts';
 
@@ -20,7 +20,6 @@ const lockKey = btoa('lock');
 const listKey = btoa('list');
 /** The minimum TTL that etcd grants with its default timeouts. */
 const leaseSeconds = 2;
-const askAgainMs = 50;
 
 type Ask = (method: string, body: object) => Promise<Answer>;
 
@@ -68,8 +67,8 @@ async function acquire(ask: Ask, sleep: ClientContext['sleep']): Promise<string 
 		compare: [{ key: lockKey, target: 'CREATE', createRevision: 0 }],
 		success: [{ requestPut: { key: lockKey, lease } }],
 	};
-	while ((await ask('kv/txn', create)).succeeded !== true) {
-		await sleep(askAgainMs);
+	for (let attempts = 0; (await ask('kv/txn', create)).succeeded !== true; attempts++) {
+		await sleep(lockBackoffMs(attempts));
 		await ask('lease/keepalive', { ID: lease });
 	}
 	return lease;

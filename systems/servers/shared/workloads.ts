@@ -76,6 +76,14 @@ export const lock: Workload = {
 	defaults: { operationTimeoutMs: 15_000, concurrency: 5 },
 };
 
+/**
+ * The backoff of a client that has found the lock taken this many times before. Frequent polls would take most of the CPU time of a
+ * run. The longest is well below the time of a lease.
+ */
+export function lockBackoffMs(attempts: number): number {
+	return 100 << Math.min(attempts, 3);
+}
+
 /** The time that the holder of the lock pauses before it writes the list with this element. */
 export function holderPauseMs(element: number): number {
 	return element % 40 === 20 ? 4_000 : 0;

@@ -7,7 +7,7 @@ import {
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { connectedClient } from '../shared/connected-client.ts';
-import { holderPauseMs } from '../shared/workloads.ts';
+import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
 import { catchUp, write } from './client.ts';
 import { type Connection, connect } from './connection.ts';
 import { completionOf } from './errors.ts';
@@ -15,7 +15,6 @@ import { errorCodes, hasCode, type Session } from './session.ts';
 
 const lockPath = '/lock';
 const listPath = '/list';
-const askAgainMs = 50;
 
 /**
  * Adds to a list under a lock: an ephemeral znode. A paused client sends no pings, so its session expires, and with it
@@ -46,13 +45,13 @@ async function perform(
 
 /** Creates the lock znode once it is free. */
 async function acquire(session: Session, sleep: ClientContext['sleep']): Promise<void> {
-	for (;;) {
+	for (let attempts = 0; ; attempts++) {
 		try {
 			await session.create(lockPath, '', { isEphemeral: true });
 			return;
 		} catch (error) {
 			if (!hasCode(error, errorCodes.nodeExists)) throw error;
-			await sleep(askAgainMs);
+			await sleep(lockBackoffMs(attempts));
 		}
 	}
 }
