@@ -73,7 +73,7 @@ async function performBankOperation(connection: Connection, { f, value }: Invoca
 }
 
 /** Commits if the work ends with `ok`. */
-async function transaction(connection: Connection, work: () => Promise<Completion>): Promise<Completion> {
+export async function transaction(connection: Connection, work: () => Promise<Completion>): Promise<Completion> {
 	let completion: Completion;
 	try {
 		await connection.query('BEGIN');

@@ -7,6 +7,7 @@ import { bankClient, mariadbClient, mixingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { ids } from './ids.ts';
 import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
+import { storeRows } from './store-rows.ts';
 import { checkTables } from './tables.ts';
 
 const safe: MariadbSettings = { isolation: 'SERIALIZABLE', flushLog: 'at-commit', syncWait: true };
@@ -31,7 +32,7 @@ export const mariadb: System = {
 	nodeCount: 1,
 	loadClient,
 	createClient: mixingClient,
-	workloads: [...workloadsAt('strict-serializable'), ids],
+	workloads: [...workloadsAt('strict-serializable'), ids, storeRows],
 	defaultWorkload: 'list-append',
 	nemeses: ['crash', 'pause'],
 	forbid: ['exit'],

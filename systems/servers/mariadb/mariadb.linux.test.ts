@@ -49,6 +49,18 @@ describeInSimulation(mariadb, () => {
 		expect(checkers['integrity']?.anomalies[0]?.message).toMatch(/test\.hours/);
 	});
 
+	it('keeps values with thousands of rows through a kill, and names an index that misses rows', async () => {
+		const rows = { ...options, workload: 'store-rows', setting: 'small-buffers', time: '1s' } as const;
+		expect((await run({ ...rows, schedule: 'at 700ms crash-one for 100ms' })).verdict.valid).toBe(true);
+		const system = withDamage(mariadb, (context) =>
+			withConnection(context, (connection) => connection.query('DELETE FROM test.letters WHERE place > 15')),
+		);
+		const { checkers } = (await run({ ...rows, system, schedule: 'at 900ms damage' })).verdict;
+		expect(checkers['store']?.anomalies[0]?.message).toMatch(
+			/the first 15 bytes of .* \(read through the index letters/,
+		);
+	});
+
 	it('forms a Galera cluster, whose members get their data by rsync', async () => {
 		const short = { time: '1s', recovery: '500ms' };
 		const { verdict } = await run({ system: 'galera', runtime: 'sim', schedule: 'at 200ms desync', seed: 1, ...short });

@@ -22,7 +22,13 @@ const galeraLibrary = '/usr/lib/galera/libgalera_smm.so';
 
 /** One server. */
 export function mariadbServer(settings: MariadbSettings): ServerProgram {
-	return { ...galeraServer(settings), executables: { mariadbd: 'mariadb-server' }, needs: {} };
+	return {
+		...galeraServer(settings),
+		executables: { mariadbd: 'mariadb-server' },
+		needs: {},
+		// Pages are then evicted, and a recovery needs several batches. This is the smallest size.
+		settings: { 'small-buffers': { env: { BUFFER_POOL_SIZE: '6M' } } },
+	};
 }
 
 /** A Galera cluster. */

@@ -51,7 +51,7 @@ if [ "$(id -u)" = 0 ]; then
 fi
 start() {
 	sync_when_up &
-	exec mariadbd --defaults-file=/tmp/my.cnf "$@"
+	exec mariadbd --defaults-file=/tmp/my.cnf \${BUFFER_POOL_SIZE:+--innodb-buffer-pool-size=$BUFFER_POOL_SIZE} "$@"
 }
 # A power failure must not lose what another node has sent: rsync leaves it to the kernel, which writes it up to 30 s later.
 sync_when_up() {

@@ -11,6 +11,7 @@ export const postgresqlActions: Actions = {
 	vacuum: onPrimary((client) => onEachTable(client, 'VACUUM (FREEZE, ANALYZE)')),
 	'vacuum-full': onPrimary((client) => onEachTable(client, 'VACUUM FULL')),
 	reindex: onPrimary((client) => onEachTable(client, 'REINDEX TABLE')),
+	'reindex-concurrently': ofOwnServer(reindexConcurrently),
 	cluster: ofOwnServer((client) => client.query('CLUSTER items USING items_pkey')),
 	'build-index': ofOwnServer(buildIndex),
 	'alter-table': ofOwnServer(alterTable),
@@ -36,6 +37,11 @@ async function onEachTable(client: Client, command: string): Promise<void> {
 		"SELECT relid::regclass::text AS name FROM pg_stat_user_tables WHERE schemaname NOT LIKE 'pg_temp%' ORDER BY 1",
 	);
 	for (const { name } of rows) await client.query(`${command} ${name}`);
+}
+
+/** It includes the indexes of TOAST tables. Versions before 12 can only block the writes meanwhile. */
+async function reindexConcurrently(client: Client): Promise<void> {
+	await onEachTable(client, (await versionOf(client)) < 12 ? 'REINDEX TABLE' : 'REINDEX TABLE CONCURRENTLY');
 }
 
 /** A value of `store` is too long for an entry of a B-tree. */

@@ -5,7 +5,6 @@ import {
 	type Completion,
 	type CreateClient,
 	type Invocation,
-	type JsonValue,
 	type Random,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
@@ -78,8 +77,9 @@ async function recover(client: Client, error: Error): Promise<boolean> {
 	return true;
 }
 
-async function transact(client: Client, work: () => Promise<JsonValue>): Promise<JsonValue> {
-	let done: JsonValue;
+/** Does the work in a transaction. An error before the commit is a `NotCommitted`. */
+export async function transact<Result>(client: Client, work: () => Promise<Result>): Promise<Result> {
+	let done: Result;
 	try {
 		await client.query('BEGIN');
 		done = await work();

@@ -11,6 +11,7 @@ import { type Isolation, postgresqlServer, usualSettings } from './program.ts';
 import { postgresqlReplicas } from './replicas.ts';
 import { postgresqlStandby } from './standby.ts';
 import { storeWorkloads } from './store.ts';
+import { storeRows } from './store-rows.ts';
 
 export type { Isolation };
 
@@ -51,6 +52,7 @@ export function postgresqlWith(isolation: Isolation, checkedAt: string = promise
 				createClient: replicaReadingClient,
 			},
 			...storeWorkloads,
+			storeRows,
 			ids,
 		],
 		defaultWorkload: 'list-append',

@@ -29,7 +29,12 @@ describeInSimulation(postgresql, () => {
 	} as const;
 
 	it('has serializable transactions during each action, a complete backup, and intact indexes', async () => {
-		const { verdict, faults } = await run({ ...options, schedule: everyAction(postgresql, 200), time: '2s', rate: 30 });
+		const { verdict, faults } = await run({
+			...options,
+			schedule: everyAction(postgresql, 200),
+			time: '2200ms',
+			rate: 30,
+		});
 		const checkers = { backups: { valid: true }, integrity: { valid: true } };
 		expect(verdict).toMatchObject({ valid: true, runtime: 'sim', checkers });
 		expect(succeededIn(faults)).toEqual(Object.keys(postgresql.actions!).sort());
@@ -52,6 +57,16 @@ describeInSimulation(postgresql, () => {
 		});
 		expect(verdict.checkers['linearizability']?.anomalies?.[0]?.missed).toBeDefined();
 		expect(story?.likelyCause?.text).toMatch(/before n1 acknowledged|n1 acknowledged .* before/);
+	});
+
+	it('keeps values with thousands of rows through a power failure, and names an index that misses rows', async () => {
+		const rows = { ...options, workload: 'store-rows', time: '1s' } as const;
+		expect((await run({ ...rows, schedule: 'at 700ms crash-lost for 100ms' })).verdict.valid).toBe(true);
+		const system = withDamage(postgresql, ({ address, node, signal }) =>
+			withConnection(address(node), signal, (client) => client.query('DELETE FROM letters WHERE place > 15')),
+		);
+		const { checkers } = (await run({ ...rows, system, schedule: 'at 900ms damage' })).verdict;
+		expect(checkers['store']?.anomalies[0]?.message).toMatch(/the first 15 bytes of .* \(read through the index/);
 	});
 
 	it('keeps a prepared transaction through a power failure', async () => {

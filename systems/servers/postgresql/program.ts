@@ -36,8 +36,8 @@ export function postgresqlServer(settings: PostgresqlSettings): ServerProgram {
 		port: 5_432,
 		dataFolder,
 		command: (context) => asOwner(startScript(context), ...optionsOf(context, settings)),
-		// Backends then write pages between checkpoints.
-		settings: { 'small-buffers': { args: ['-c', 'shared_buffers=1MB'] } },
+		// Backends then write pages between checkpoints, and a sort or a `VACUUM` needs several passes.
+		settings: { 'small-buffers': { args: ['--shared_buffers=1MB', '--work_mem=64kB', '--maintenance_work_mem=1MB'] } },
 		// In the simulation all nodes begin with the same files, so replicas need no base backup.
 		setup: () => asOwner(`set -e\n${enterFolder}${initialize}`),
 		clonesSetup: true,
