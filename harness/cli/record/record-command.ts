@@ -4,7 +4,6 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import type { ServedSystem } from '../../controller/execute/serve.ts';
 import { truncate, UsageError } from '../../model/index.ts';
-import { withRdtsc } from '../../runtimes/shared/linux-abi/libc.ts';
 import { HttpTap } from './http-tap.ts';
 import { Recording } from './recording.ts';
 
@@ -61,7 +60,7 @@ export async function recordCommand(
 
 /** The command gets a process group, so that its children end with it. */
 function start(command: string) {
-	const child = withRdtsc(() => spawn(command, { shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }));
+	const child = spawn(command, { shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
 	const output: string[] = [];
 	for (const input of [child.stdout, child.stderr]) {
 		createInterface({ input }).on('line', (line) => {

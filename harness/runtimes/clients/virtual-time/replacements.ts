@@ -30,6 +30,8 @@ export class Replacements {
 			writable: true,
 		});
 		this.#undo.push(() => {
+			// Other code has wrapped the replacement, and must keep its wrapper.
+			if (target[name] !== value) return;
 			if (own === undefined) delete target[name];
 			else Object.defineProperty(target, name, own);
 		});

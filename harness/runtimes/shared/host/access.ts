@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, lstatSync, mkdirSync, readdirSync, rmSync, type Stats, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { withRdtsc } from '../linux-abi/libc.ts';
 import { realPathOf } from './paths-in-root.ts';
 
 /* The supervisor changes a program's files only with these functions and `restore`. None of them follows a link out of `root`. */
@@ -88,7 +87,7 @@ export function removeFolder(path: string): void {
 		rmSync(path, { recursive: true, force: true });
 	} catch {
 		// Node.js fails on paths beyond PATH_MAX, and on names that are not UTF-8.
-		withRdtsc(() => execFileSync('sh', ['-c', 'chmod -fR u+rwx -- "$1"; rm -rf -- "$1"', 'sh', path]));
+		execFileSync('sh', ['-c', 'chmod -fR u+rwx -- "$1"; rm -rf -- "$1"', 'sh', path]);
 	}
 }
 

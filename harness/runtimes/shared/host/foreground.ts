@@ -1,14 +1,13 @@
 import { spawn } from 'node:child_process';
 import { constants } from 'node:os';
 import { UsageError } from '../../../model/index.ts';
-import { withRdtsc } from '../linux-abi/libc.ts';
 
 /**
  * Runs a host command in the foreground, with this process's terminal and stdio. Ctrl-C goes only to the command.
  * Returns its exit code, as a shell does. Throws a `UsageError` if the program does not exist.
  */
 export async function inForeground([file, ...args]: readonly [string, ...string[]], folder?: string): Promise<number> {
-	const child = withRdtsc(() => spawn(file, args, { stdio: 'inherit', ...(folder !== undefined && { cwd: folder }) }));
+	const child = spawn(file, args, { stdio: 'inherit', ...(folder !== undefined && { cwd: folder }) });
 	using _interrupts = interruptsFor(() => child.kill('SIGKILL'));
 	return new Promise((resolve, reject) => {
 		child.on('error', ({ message }) => reject(new UsageError(`\`${file}\` cannot start: ${message}`)));

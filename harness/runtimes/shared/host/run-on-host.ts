@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { RestoreContext } from '../../../model/index.ts';
-import { withRdtsc } from '../linux-abi/libc.ts';
 
 const timeoutMs = 60_000;
 
@@ -14,9 +13,13 @@ export const runOnHost: RestoreContext['runOnHost'] = (script, files = {}) => {
 		for (const [name, bytes] of Object.entries(files)) writeFileSync(join(cwd, name), bytes);
 		// Other variables of the user could point a tool to a real server.
 		const env = { PATH: process.env['PATH'] };
-		const { status, signal, stdout, stderr, error } = withRdtsc(() =>
-			spawnSync('sh', ['-c', script], { cwd, env, encoding: 'utf8', timeout: timeoutMs, maxBuffer: Infinity }),
-		);
+		const { status, signal, stdout, stderr, error } = spawnSync('sh', ['-c', script], {
+			cwd,
+			env,
+			encoding: 'utf8',
+			timeout: timeoutMs,
+			maxBuffer: Infinity,
+		});
 		if (status === 0) return stdout;
 		const lastLines = stderr?.trim().split('\n').slice(-3).join(' ');
 		throw error ?? new Error(`the script ended with ${signal ?? `code ${status}`}: ${lastLines}`);

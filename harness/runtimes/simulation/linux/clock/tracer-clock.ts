@@ -1,5 +1,7 @@
+import childProcess from 'node:child_process';
 import { closeSync, openSync, readFileSync, readSync, writeSync } from 'node:fs';
-import { allocate, errno, mmap, sigaction, syscall, tsc, viewAt } from '../../../shared/linux-abi/libc.ts';
+import { syncBuiltinESMExports } from 'node:module';
+import { allocate, errno, mmap, sigaction, syscall, tsc, viewAt, withRdtsc } from '../../../shared/linux-abi/libc.ts';
 import { MAP_ANONYMOUS, MAP_PRIVATE, PROT_EXEC, PROT_READ, PROT_WRITE } from '../../../shared/linux-abi/mman.ts';
 import { SIGSEGV } from '../../../shared/linux-abi/signal.ts';
 import {
@@ -23,12 +25,13 @@ export function disableRdtsc(): void {
 	if (!isPatched) {
 		patchOwnVdso();
 		installRdtscHandler();
+		exemptChildren();
 	}
 	isPatched = true;
 	setTsc(true);
 }
 
-/** Call it once for each `disableRdtsc`. Children of this thread inherit the setting. */
+/** Call it once for each `disableRdtsc`. */
 export function restoreRdtsc(): void {
 	if (--users === 0) setTsc(false);
 }
@@ -37,6 +40,17 @@ export function restoreRdtsc(): void {
 function setTsc(isForbidden: boolean): void {
 	syscall(call.prctl, 26, isForbidden ? 2 : 1);
 	tsc.isForbidden = isForbidden;
+}
+
+/** A child would inherit the trap and crash. Libraries and the user's tests start children too, so this wraps every way to start one. */
+function exemptChildren(): void {
+	const wrap = (owner: object, name: string): void => {
+		const apply = (...call: Parameters<typeof Reflect.apply>): unknown => withRdtsc(() => Reflect.apply(...call));
+		Reflect.set(owner, name, new Proxy(Reflect.get(owner, name), { apply }));
+	};
+	wrap(childProcess.ChildProcess.prototype, 'spawn');
+	for (const name of ['spawnSync', 'execSync', 'execFileSync']) wrap(childProcess, name);
+	syncBuiltinESMExports();
 }
 
 function patchOwnVdso(): void {
@@ -61,15 +75,12 @@ function patchOwnVdso(): void {
 
 /** The size of `struct sigaction`. Its first field is the handler. */
 const actionSize = 152;
-let isInstalled = false;
 
 /**
  * Installs `rdtsc-handler.c`, so that this process survives `rdtsc` in a thread where it traps. Node.js executes that instruction since
  * version 24: a library in V8 measures how long locks wait.
  */
 function installRdtscHandler(): void {
-	if (isInstalled) return;
-	isInstalled = true;
 	const action = allocate(actionSize);
 	sigaction(SIGSEGV, 0, action.address);
 	const page = mmap(0, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);

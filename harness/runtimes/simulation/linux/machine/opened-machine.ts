@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { makeFolder, removeFolder } from '../../../shared/host/access.ts';
 import { inForeground } from '../../../shared/host/foreground.ts';
 import { TIOCSPGRP } from '../../../shared/linux-abi/fs.ts';
-import { syscall, transfer, withRdtsc } from '../../../shared/linux-abi/libc.ts';
+import { syscall, transfer } from '../../../shared/linux-abi/libc.ts';
 import { SIG_BLOCK, SIG_SETMASK, SIGTTOU } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { ChangedFile, NodeFiles } from '../../node-view.ts';
@@ -68,7 +68,7 @@ export class OpenedMachine implements NodeFiles {
 		this.#volatile = afterFailure === undefined ? machine.root : join(this.#own, 'empty');
 		if (afterFailure === undefined) return;
 		for (const name of emptyFolders) mkdirSync(join(this.#volatile, name), { recursive: true });
-		withRdtsc(() => execFileSync('cp', ['-a', machine.changes, this.#files]));
+		execFileSync('cp', ['-a', machine.changes, this.#files]);
 		machine.disk.restoreIn(this.#files, afterFailure);
 	}
 
