@@ -11,6 +11,8 @@ export const readingsMax: number = 1024;
 
 /** A thread that has read a clock this often without a syscall probably waits for the time to pass. */
 const spinningReads = 4096;
+/** The clock reads between two sleeps of such a thread. With a prime, the clock jumps at each read of its loop in turn. */
+const spinnerReadings = 1021;
 
 /**
  * How long a thread sleeps after its time slice, in nanoseconds, so that a loop which only reads the clock ends soon. The loop may also
@@ -96,8 +98,8 @@ export class Preemption {
 	}
 
 	/** Call it when a thread has used up its clock reads. Returns the stall in nanoseconds. */
-	stall(thread: Stallable): number {
-		this.#renew();
+	stall(thread: Stallable & { readonly clockReads: number }): number {
+		this.#renew(sleepOfSpinner(thread) > 0 ? spinnerReadings : readingsMax);
 		return this.#lose(thread, this.#profile.stallMax);
 	}
 
@@ -126,8 +128,8 @@ export class Preemption {
 		return false;
 	}
 
-	#renew(): void {
+	#renew(limit: number = readingsMax): void {
 		const [min, max] = this.#profile.readings;
-		this.#clock.left = this.#random.integer(min, max);
+		this.#clock.left = Math.min(limit, this.#random.integer(min, max));
 	}
 }
