@@ -25,7 +25,10 @@ const tags = {
 const sendToName = 6;
 
 /** Resolves with the value of the expression, or with its exception, as Erlang prints it. */
-export async function evaluate({ connect, node, random }: ActionContext, expression: string): Promise<string> {
+export async function evaluate(
+	{ connect, node, random }: Pick<ActionContext, 'connect' | 'node' | 'random'>,
+	expression: string,
+): Promise<string> {
 	const connection = await connect(node, distributionPort);
 	try {
 		const reader = new ByteReader(connection);

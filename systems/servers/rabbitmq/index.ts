@@ -9,7 +9,7 @@ import { rabbitmqServer } from './program.ts';
 /** RabbitMQ: quorum queues, mirrored queues, and queues in memory. */
 export const rabbitmq: System = {
 	name: 'rabbitmq',
-	description: 'RabbitMQ 3: a message broker',
+	description: 'RabbitMQ: a message broker',
 	program: rabbitmqServer,
 	nodeCount: 3,
 	loadClient,
@@ -20,7 +20,7 @@ export const rabbitmq: System = {
 			...queue,
 			name: 'queue-mirrored',
 			expectsAnomalies: true,
-			description: 'The same with a classic queue that is mirrored to every node',
+			description: 'The same with a classic queue that is mirrored to every node. It needs RabbitMQ 3',
 			createClient: rabbitmqClient('mirrored'),
 		},
 		{

@@ -14,7 +14,6 @@ const files = {
 /** This queue is declared on the first node once it is ready. The others see it as soon as they have joined the cluster. */
 const probe = 'ready';
 
-/** Classic queues whose name begins with `mirrored` are mirrored to every node. */
 const definitions = {
 	users: [
 		{
@@ -27,16 +26,6 @@ const definitions = {
 	],
 	vhosts: [{ name: '/' }],
 	permissions: [{ user: 'guest', vhost: '/', configure: '.*', write: '.*', read: '.*' }],
-	policies: [
-		{
-			vhost: '/',
-			name: 'mirrored',
-			pattern: '^mirrored',
-			'apply-to': 'queues',
-			definition: { 'ha-mode': 'all', 'ha-sync-mode': 'automatic' },
-			priority: 0,
-		},
-	],
 };
 
 /** The first folder in the code path. */
