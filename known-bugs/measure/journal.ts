@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CampaignLine } from '../../harness/campaign/journal/records.ts';
 import type { CampaignRun } from '../../harness/model/index.ts';
+import type { Bug } from '../program.ts';
 
 /** The lines of a journal that a campaign is still writing. Its last line may be incomplete. */
 export function readJournal(file: string): readonly CampaignLine[] {
@@ -13,8 +14,17 @@ export function runsIn(lines: readonly CampaignLine[]): readonly CampaignRun[] {
 	return lines.flatMap((line) => (line.type === 'run' ? [line.run] : []));
 }
 
+type ShownRun = Pick<CampaignRun, 'replay' | 'anomalies' | 'directory'>;
+
+/** A run without a folder has neither faults nor logs in its text, so it cannot show that a line is absent. */
+export function bugsShownBy(run: ShownRun, bugs: readonly Bug[]): readonly Bug[] {
+	const text = textOf(run);
+	const isDecidable = ({ source }: RegExp): boolean => run.directory !== null || !source.includes('(?!');
+	return bugs.filter(({ symptoms }) => symptoms.every((symptom) => isDecidable(symptom) && symptom.test(text)));
+}
+
 /** The text against which the symptoms of a bug are matched: see `Bug.symptoms`. */
-export function textOf({ replay, anomalies, directory }: CampaignRun): string {
+function textOf({ replay, anomalies, directory }: ShownRun): string {
 	const linesOf = (kind: string, file: string): readonly string[] =>
 		readFileSync(file, 'utf8')
 			.split('\n')

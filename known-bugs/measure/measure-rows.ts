@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
+import { aims } from '../aims.ts';
 import type { Bug, Program, Row } from '../program.ts';
-import { readResult, type SearchResult, writeResult } from './results.ts';
+import { readResult, type SearchResult, writeAimedResult, writeResult } from './results.ts';
 import { type Search, search } from './search.ts';
 
 /** The CPU seconds for a version with a bug. */
 export const faultySeconds = 300;
-/** The same for a corrected version, and for a hunt. */
-const [correctedSeconds, huntSeconds] = [120, 600];
+/** The same for a corrected version, for an aimed search, and for a hunt. */
+const [correctedSeconds, aimedSeconds, huntSeconds] = [120, 120, 600];
 const firstSeed = Number(process.env['FAULTLINE_BENCH_FIRST_SEED'] ?? 1);
 
 /** Measures the faulty versions of these rows, and stores the results. Rows of one version share a search. */
@@ -15,7 +16,7 @@ export async function measureFaulty(program: Program, rows: readonly Row[]): Pro
 		const own = rows.filter((row) => row.version === version);
 		const isHunt = own.some(({ kind }) => kind === 'hunt');
 		const bugs = isHunt ? [] : bugsIn(own);
-		const commit = execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
+		const commit = currentCommit();
 		const result = await reported(program, version, bugs, isHunt ? huntSeconds : faultySeconds);
 		for (const row of own)
 			writeResult(program, row, { ...readResult(program, row), commit, faulty: resultOf(result, row.id, version) });
@@ -33,13 +34,32 @@ export async function measureCorrected(program: Program, rows: readonly Row[]): 
 	}
 }
 
+/** The same for the faulty versions with the options in `aims.ts`. */
+export async function measureAimed(program: Program, rows: readonly Row[]): Promise<void> {
+	for (const bug of bugsIn(rows)) {
+		const [aim, commit] = [aims[bug.id], currentCommit()];
+		if (aim === undefined) continue;
+		const result = await reported(program, bug.version, [bug], aimedSeconds, [
+			...aim,
+			'--fault-points=off',
+			'--shrink-budget=0s',
+		]);
+		writeAimedResult(bug, { aim, commit, ...resultOf(result, bug.id, bug.version) });
+	}
+}
+
+function currentCommit(): string {
+	return execFileSync('git', ['rev-parse', '--short', 'HEAD'], { encoding: 'utf8' }).trim();
+}
+
 async function reported(
 	program: Program,
 	version: string,
 	bugs: readonly Bug[],
 	cpuSecondsMax: number,
+	aim: readonly string[] = [],
 ): Promise<Search> {
-	const result = await search(program, { version, bugs, cpuSecondsMax, firstSeed });
+	const result = await search(program, { version, bugs, cpuSecondsMax, firstSeed, aim });
 	console.error(`The runs of ${program.name} ${version} are in ${result.folder}`);
 	return result;
 }

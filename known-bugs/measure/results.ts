@@ -28,21 +28,30 @@ export type RowResult = {
 
 /** Returns undefined if the row was not measured, or if it or its definition has changed since. */
 export function readResult(program: Program, row: Row): RowResult | undefined {
-	const result: RowResult | undefined = existsSync(fileOf(row))
-		? JSON.parse(readFileSync(fileOf(row), 'utf8'))
-		: undefined;
+	const result = read<RowResult>(fileOf(row));
 	return result?.definition === hashOf(program, row) ? result : undefined;
 }
 
 export function writeResult(program: Program, row: Row, result: Omit<RowResult, 'definition'>): void {
-	const text = `${JSON.stringify({ ...result, definition: hashOf(program, row) }, null, '\t')}\n`;
+	const text = jsonOf({ ...result, definition: hashOf(program, row) });
 	writeFileSync(fileOf(row), text);
-	if (row.kind === 'blind' && readBlindResult(row) === undefined) writeFileSync(blindFileOf(row), text);
+	if (isScored(row) && readFirstResult(row) === undefined) writeFileSync(fileOf(row, 'first'), text);
 }
 
-/** The first result of a blind row. No later search replaces it, because that search may be tuned. */
-export function readBlindResult(row: Row): RowResult | undefined {
-	return existsSync(blindFileOf(row)) ? JSON.parse(readFileSync(blindFileOf(row), 'utf8')) : undefined;
+/** The result that counts for a score. No later search replaces it, because that search may be tuned. */
+export function readFirstResult(row: Row): RowResult | undefined {
+	return read(fileOf(row, 'first'));
+}
+
+/** The content of `results/ID.aimed.json`. */
+export type AimedResult = SearchResult & { readonly aim: readonly string[]; readonly commit: string };
+
+export function readAimedResult(row: Row): AimedResult | undefined {
+	return read(fileOf(row, 'aimed'));
+}
+
+export function writeAimedResult(row: Row, result: AimedResult): void {
+	writeFileSync(fileOf(row, 'aimed'), jsonOf(result));
 }
 
 /** The lines of a program's definition that are not empty. */
@@ -52,12 +61,20 @@ export function linesOf(program: Program): number {
 		.filter((line) => line.trim() !== '').length;
 }
 
-function fileOf({ id }: Row): string {
-	return `known-bugs/results/${id}.json`;
+function isScored({ kind }: Row): boolean {
+	return kind === 'blind' || kind === 'published';
 }
 
-function blindFileOf({ id }: Row): string {
-	return `known-bugs/results/${id}.blind.json`;
+function fileOf({ id }: Row, search?: 'first' | 'aimed'): string {
+	return `known-bugs/results/${id}${search ? `.${search}` : ''}.json`;
+}
+
+function read<Result>(file: string): Result | undefined {
+	return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
+}
+
+function jsonOf(result: RowResult | AimedResult): string {
+	return `${JSON.stringify(result, null, '\t')}\n`;
 }
 
 /** White space does not count, so that a formatter keeps results valid. */

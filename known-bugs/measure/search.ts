@@ -10,7 +10,7 @@ import {
 	kindOfFailure,
 } from '../../harness/model/index.ts';
 import type { Bug, Program } from '../program.ts';
-import { describeRun, readJournal, runsIn, textOf } from './journal.ts';
+import { bugsShownBy, describeRun, readJournal, runsIn } from './journal.ts';
 import { cacheFolder, releaseOf } from './releases.ts';
 import { measureProcessTree } from './tree-cpu-time.ts';
 
@@ -23,6 +23,8 @@ export interface SearchOptions {
 	readonly cpuSecondsMax: number;
 	/** Default: 1. */
 	readonly firstSeed?: number;
+	/** Options that aim the campaign at a bug. */
+	readonly aim?: readonly string[];
 	/** The script of the command line. Default: that of `npm run build`. */
 	readonly commandLine?: string;
 }
@@ -52,7 +54,7 @@ export async function search(program: Program, options: SearchOptions): Promise<
 	const cpuMs = measureProcessTree();
 	const cpuSeconds = (): number => Math.round(cpuMs(false) / 1000);
 	const limits = ['--seeds', `${firstSeed}..`, '--budget', '10h', '--jobs', '1'];
-	const args = [commandLine, 'campaign', ...program.campaign, ...upgrade, ...limits];
+	const args = [commandLine, 'campaign', ...program.campaign, ...upgrade, ...(options.aim ?? []), ...limits];
 	const env = { PATH: `${release}/bin:${process.env['PATH']}` };
 	const campaign = execa(process.execPath, args, { cwd: folder, env, reject: false });
 	/** Symptoms are in the logs, and a campaign stores only the first runs of a finding. Two bugs may be one finding. */
@@ -76,10 +78,7 @@ export async function search(program: Program, options: SearchOptions): Promise<
 			if (ended !== undefined && (runs.length === 0 || runs.some(({ result }) => result !== 'error')))
 				throw new Error(`The campaign of ${program.name} ${version} ended early: ${ended.stderr}`);
 			for (const run of runs.slice(judged).filter(({ result }) => result !== 'valid')) {
-				const text = run.result === 'invalid' ? textOf(await withFolder(run, runs)) : undefined;
-				const shown = bugs.filter(
-					({ symptoms }) => text !== undefined && symptoms.every((symptom) => symptom.test(text)),
-				);
+				const shown = run.result === 'invalid' ? bugsShownBy(await withFolder(run, runs), bugs) : [];
 				if (shown.length === 0) others.add(describeRun(run));
 				for (const { id } of shown)
 					if (!found.has(id)) found.set(id, { cpuSeconds: cpuSeconds(), run: describeRun(run) });

@@ -1,10 +1,15 @@
 import { findByName } from '../../harness/model/index.ts';
 import { whyNoLinuxSimulation } from '../../harness/runtimes/simulation/linux/index.ts';
-import { measureCorrected, measureFaulty } from '../../known-bugs/measure/measure-rows.ts';
-import { linesOf, readBlindResult, readResult } from '../../known-bugs/measure/results.ts';
+import { measureAimed, measureCorrected, measureFaulty } from '../../known-bugs/measure/measure-rows.ts';
+import {
+	linesOf,
+	type RowResult,
+	readAimedResult,
+	readFirstResult,
+	readResult,
+} from '../../known-bugs/measure/results.ts';
 import type { Program, Row } from '../../known-bugs/program.ts';
 import { programs } from '../../known-bugs/programs/index.ts';
-import { publishedBugs } from '../../known-bugs/published.ts';
 import { type Measurement, median } from './measurement.ts';
 
 const all = programs.flatMap((program) => program.rows.map((row) => ({ name: row.id, program, row })));
@@ -23,10 +28,11 @@ export async function* bench(): AsyncGenerator<Measurement> {
 			rows.filter((row) => versions.includes(part) && (named !== undefined || !readResult(program, row)?.[part]));
 		await measureFaulty(program, lacking('faulty'));
 		await measureCorrected(program, lacking('corrected'));
+		if (versions.includes('aimed')) await measureAimed(program, rows);
 		yield* rows.map((row) => measurementOf(program, row));
 	}
-	yield blindScore();
-	yield score();
+	yield scoreOf('blind-score', blind);
+	yield scoreOf('score', published);
 }
 
 function measurementOf(program: Program, row: Row): Measurement {
@@ -42,40 +48,30 @@ function measurementOf(program: Program, row: Row): Measurement {
 	};
 }
 
-/** Only the first search of a row counts. `foundLater` has the misses that a later search has found. */
-function blindScore(): Measurement {
-	const missed = blind.filter(({ row }) => readBlindResult(row)?.faulty.found === null);
+/** Only the first search of a row counts. The other lists have the misses that a later or an aimed search has found. */
+function scoreOf(name: string, rows: typeof all): Measurement {
+	const namesOf = (some: typeof all): readonly string[] => some.map((one) => one.name);
+	const first = (state: State) => rows.filter((one) => stateOf(one, readFirstResult(one.row)) === state);
+	const missed = first('missed');
 	return {
-		bench: 'known-bugs/blind-score',
-		value: blind.filter(({ row }) => readBlindResult(row)?.faulty.found).length,
-		unit: `of ${blind.length} bugs`,
-		missed: missed.map(({ name }) => name),
-		foundLater: missed.filter(({ program, row }) => readResult(program, row)?.faulty.found).map(({ name }) => name),
-		notMeasured: blind.filter(({ row }) => readBlindResult(row) === undefined).map(({ name }) => name),
-	};
-}
-
-/** The median is that of the programs which are not built in. */
-function score(): Measurement {
-	const ids = Object.keys(publishedBugs);
-	const idsOf = (state: State): readonly string[] => ids.filter((id) => stateOf(id) === state);
-	return {
-		bench: 'known-bugs/score',
-		value: idsOf('found').length,
-		unit: `of ${ids.length} bugs`,
-		missed: idsOf('missed'),
-		notMeasured: idsOf('not measured'),
-		medianDefinitionLines: median([...new Set(published.map(({ program }) => program))].map(linesOf).filter(Boolean)),
+		bench: `known-bugs/${name}`,
+		value: first('found').length,
+		unit: `of ${rows.length} bugs`,
+		missed: namesOf(missed),
+		foundLater: namesOf(missed.filter((one) => stateOf(one, readResult(one.program, one.row)) === 'found')),
+		foundWhenAimed: namesOf(missed.filter(({ row }) => readAimedResult(row)?.found)),
+		notMeasured: namesOf(first('not measured')),
+		// Built-in servers have no lines, and do not count.
+		medianDefinitionLines: median([...new Set(rows.map(({ program }) => program))].map(linesOf).filter(Boolean)),
 	};
 }
 
 type State = 'found' | 'missed' | 'not measured';
 
 /** A bug counts only if its corrected version, where one exists, was searched and lacks the symptom. */
-function stateOf(id: string): State {
-	const known = published.find(({ name }) => name === id);
-	const result = known && readResult(known.program, known.row);
-	if (known === undefined || result === undefined) return 'not measured';
-	if (result.faulty.found === null || result.corrected?.found) return 'missed';
-	return 'corrected' in known.row && result.corrected === undefined ? 'not measured' : 'found';
+function stateOf({ program, row }: (typeof all)[number], result: RowResult | undefined): State {
+	if (result === undefined) return 'not measured';
+	const corrected = readResult(program, row)?.corrected ?? result.corrected;
+	if (result.faulty.found === null || corrected?.found) return 'missed';
+	return 'corrected' in row && corrected === undefined ? 'not measured' : 'found';
 }
