@@ -13,10 +13,8 @@ export const aims: Readonly<Record<string, readonly string[]>> = {
 	'etcd-19557': paced('upgrade', '--setting=joined-as-learners --time=5s'),
 	'kafka-17754': paced('connection-late-request', '--time=20s'),
 	'mariadb-40728': paced('fault-point-kill,optimize,alter-table', '--workload=set --time=15s'),
-	'nats-7549': scheduled(
-		'at 3s disk-truncate n1 for 100ms; every 1s step-down for 100ms',
-		'--time=8s --recovery=5s --rate=20',
-	),
+	'medusa-16823': ['--nemesis=none', '--rate=20', '--time=500ms', '--recovery=100ms'],
+	'nats-7549': paced('disk-bit-flip:n1,step-down', '--time=8s --recovery=5s --rate=20'),
 	'patroni-2779': scheduled('at 2s freeze primary for 36s; at 24s freeze primary for 30s', '--time=55s'),
 	'postgresql-2pc-replay': scheduled(
 		'when n1 syncs /pg_twophase.0/: crash it for 50ms',
@@ -31,8 +29,8 @@ export const aims: Readonly<Record<string, readonly string[]>> = {
 		'--recovery=50ms',
 	],
 	'postgresql-fsync': scheduled(
-		`${[24, 26, 28, 30, 32].map(failedTableSync).join('; ')}; every 150ms checkpoint; at 1500ms crash-lost for 100ms`,
-		'--workload=store --time=1700ms --rate=20',
+		`${[25, 27, 29, 31].map(failedTableSync).join('; ')}; every 300ms checkpoint; at 7s crash-lost for 100ms`,
+		'--workload=store --time=7200ms --rate=2',
 	),
 	'raft-695': paced('pause-leader,coup-pause', '--time=30s'),
 	'river-1559': scheduled(
