@@ -40,11 +40,13 @@ export function etcdLockClient(holder: LockHolder): CreateClient {
 	}));
 }
 
+/** A holder whose own pause has cost it the lease tries again. Its error would look like one of etcd that never ends. */
 async function addUnderLock(
 	ask: Ask,
 	holder: LockHolder,
 	element: number,
 	{ sleep }: Pick<ClientContext, 'sleep'>,
+	pauseMs: number = holderPauseMs(element),
 ): Promise<Completion> {
 	let lease: string | undefined;
 	let list: readonly JsonValue[];
@@ -54,10 +56,13 @@ async function addUnderLock(
 	} catch (error) {
 		return { ...completionOf(error as Error), type: 'fail' };
 	}
-	await sleep(holderPauseMs(element));
+	await sleep(pauseMs);
 	const isWritten = await writeList(ask, [...list, element], holder === 'fenced' ? lease : undefined);
 	await ask('lease/revoke', { ID: lease }).catch(() => {});
-	return isWritten ? { type: 'ok', value: element } : { type: 'fail', error: 'the lease has expired' };
+	if (isWritten) return { type: 'ok', value: element };
+	return pauseMs > 0
+		? addUnderLock(ask, holder, element, { sleep }, 0)
+		: { type: 'fail', error: 'the lease has expired' };
 }
 
 /** Creates the lock key once it is free. Resolves with its lease. */
