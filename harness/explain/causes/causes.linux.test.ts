@@ -45,6 +45,7 @@ const bugs: readonly (readonly [string, string, RegExp])[] = [
 	['short-msync', at('answer put', 4, 'power-failure lost'), /^The msync of journal covered only bytes 0 to 4095, /],
 	['buffers', at('answer put', 2, 'kill'), /^n1 acknowledged the put of \S+ before it had written it to a file/],
 	['two-steps', at('rename first', 1, 'kill'), /^The crash interrupted a change of several steps/],
+	['hides-snapshot', at('rename hidden', 1, 'kill'), /^The crash interrupted a change of several steps/],
 	['lock-file', at('answer put', 2, 'kill'), /^The crash left the empty file lock behind/],
 ];
 

@@ -42,6 +42,26 @@ export async function undoes(
 	return restored !== undefined && (await repeat.withDisk(crash, restored)) === 'gone';
 }
 
+/** Whether the anomaly goes without what the node has done to other files after the destruction. The mistake is then among those changes. */
+export async function needsLaterChanges(
+	evidence: Evidence,
+	{ crash, change }: Destruction,
+	repeat: Counterfactuals,
+): Promise<boolean> {
+	const isLater = ({ order, call }: FileChange): boolean => order > change.order && call?.path !== change.call?.path;
+	const later = new Set<unknown>(
+		changesBefore(evidence, crash)
+			.filter(isLater)
+			.map(({ record }) => record),
+	);
+	if (later.size === 0) return false;
+	const earlier = Object.entries(crash.before).map(([file, records]) => [
+		file,
+		records.filter((one) => !later.has(one)),
+	]);
+	return (await repeat.withDisk(crash, Object.fromEntries(earlier))) === 'gone';
+}
+
 function findDestructions(evidence: Evidence, crash: Crash): readonly Destruction[] {
 	const changes = changesBefore(evidence, crash);
 	const found = new Map<string, Destruction>();

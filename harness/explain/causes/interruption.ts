@@ -5,7 +5,7 @@ import { filesIn } from '../files/disk-state.ts';
 import { lossOf } from '../files/file-losses.ts';
 import type { Counterfactuals } from './counterfactuals.ts';
 import { suspectOf } from './destroyed-file.ts';
-import { destructionsBefore, undoes } from './destructions.ts';
+import { destructionsBefore, needsLaterChanges, undoes } from './destructions.ts';
 import { changesBefore, type Evidence, isDuring, isLog, isNamed, isWrite, lastRest } from './evidence.ts';
 import { type FileCause, stepOf } from './finding.ts';
 import { leftoverFile } from './leftover-file.ts';
@@ -35,6 +35,7 @@ async function destroyedFile(
 	const suspects = destructionsBefore(evidence, crash).flatMap((one) => suspectOf(evidence, one) ?? []);
 	for (const { destruction, finding, isAboutTiming } of suspects.slice(0, triesMax)) {
 		if (!(await undoes(destruction, crash.before, repeat))) continue;
+		if (isAboutTiming && (await needsLaterChanges(evidence, destruction, repeat))) continue;
 		// An old log also makes up for a snapshot that is read wrongly. A later crash does not.
 		const later = isAboutTiming ? await repeat.withLaterCrash(crash) : 'unclear';
 		if (later === 'stays' || (later === 'unclear' && !(await staysAfterReboot(crash, repeat)))) continue;
