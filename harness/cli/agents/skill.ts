@@ -24,7 +24,7 @@ import { defineSystem } from 'faultline';
 import { serviceWorkloads } from 'faultline/systems';
 import { createNode } from './node.ts';
 
-export default defineSystem({ name: 'store', createNode, workloads: serviceWorkloads, defaultWorkload: 'register' });
+export default defineSystem({ name: 'store', createNode, workloads: serviceWorkloads.filter(({ name }) => name === 'register') });
 \`\`\`
 
 A client sends \`{ type, key, value }\` to a node, and expects \`{ type: type + '_ok', value }\`. The ready workloads, also for services, are \`register\`

@@ -24,6 +24,10 @@ describe('defineSystem', () => {
 		expect(defineSystem({ name: 'a', createNode, operations, check, nemeses: [] }).nemeses).toEqual([]);
 	});
 
+	it('rejects workloads that are not in an array', () => {
+		expect(() => defineSystem({ name: 'b', createNode, workloads: JSON.parse('{}') })).toThrow(/to be an array/);
+	});
+
 	it('rejects operations together with workloads', () => {
 		const workload = { name: 'adds', description: '', operations, checkers: check };
 		expect(defineSystem({ name: 'b', createNode, workloads: [workload] })).toMatchObject({

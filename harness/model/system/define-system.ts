@@ -44,6 +44,8 @@ export function defineSystem(definition: SystemDefinition): System {
 	if ('nodes' in definition) return defineSystem(withRoles(definition));
 	if ('program' in definition) assertProgramFields(programOf({ name: definition.name, program: definition.program }));
 	assertActions(definition);
+	if (!Array.isArray(definition.workloads ?? []))
+		throw new UsageError(`Expected the \`workloads\` of \`${definition.name}\` to be an array`);
 	for (const mutant of definition.mutants ?? []) {
 		assertMutantFields(mutant);
 		assertProgramFields(programOf(mutant));
