@@ -57,40 +57,78 @@ export async function search(program: Program, options: SearchOptions): Promise<
 	const args = [commandLine, 'campaign', ...program.campaign, ...upgrade, ...(options.aim ?? []), ...limits];
 	const env = { PATH: `${release}/bin:${process.env['PATH']}` };
 	const campaign = execa(process.execPath, args, { cwd: folder, env, reject: false });
-	/** Symptoms are in the logs, and a campaign stores only the first runs of a finding. Two bugs may be one finding. */
-	const withFolder = async (run: CampaignRun, runs: readonly CampaignRun[]): Promise<CampaignRun> => {
-		const alike = runs.filter((other) => kindOfFailure(other) === kindOfFailure(run)).map(({ replay }) => replay);
-		if (run.directory !== null || [...new Set(alike)].indexOf(run.replay) < foldersPerFinding) return run;
+	const replayed = async (run: CampaignRun): Promise<CampaignRun> => {
 		const out = mkdtempSync(join(folder, 'replay-'));
 		const command = `${run.replay.replace(/^npx faultline /, '"$0" "$1" ')} --out "$2"`;
 		const quick = { cwd: folder, env: { ...env, FAULTLINE_EXPLAIN: 'off' }, reject: false };
 		await execa('sh', ['-c', command, process.execPath, commandLine, out], quick);
 		return { ...run, directory: join(out, 'latest') };
 	};
-	const found = new Map<string, { cpuSeconds: number; run: string }>();
-	const others = new Set<string>();
-	let judged = 0;
+	const sightings = new Sightings(bugs);
+	let [judged, usedSeconds] = [0, 0];
 	try {
-		while (cpuSeconds() < cpuSecondsMax && (bugs.length === 0 || found.size < bugs.length)) {
+		while (usedSeconds < cpuSecondsMax && !sightings.areComplete) {
 			const ended = await Promise.race([campaign, sleep(pollMs)]);
 			const runs = runsIn(readJournal(journal));
 			// A release that its definition cannot start is a miss, and must not drop out of a score.
 			if (ended !== undefined && (runs.length === 0 || runs.some(({ result }) => result !== 'error')))
 				throw new Error(`The campaign of ${program.name} ${version} ended early: ${ended.stderr}`);
-			for (const run of runs.slice(judged).filter(({ result }) => result !== 'valid')) {
-				const shown = run.result === 'invalid' ? bugsShownBy(await withFolder(run, runs), bugs) : [];
-				if (shown.length === 0) others.add(describeRun(run));
-				for (const { id } of shown)
-					if (!found.has(id)) found.set(id, { cpuSeconds: cpuSeconds(), run: describeRun(run) });
-			}
-			judged = runs.length;
+			for (const run of runs.slice(judged).filter(({ result }) => result !== 'valid'))
+				sightings.add(isNeverStored(run, runs) ? await replayed(run) : run, cpuSeconds());
+			[judged, usedSeconds] = [runs.length, cpuSeconds()];
 			if (ended !== undefined) break;
 		}
-		return { cpuSeconds: cpuSeconds(), found, ...coverageOf(journal), others: [...others], folder };
 	} finally {
 		cpuMs();
 		campaign.kill('SIGINT');
 		await campaign;
+	}
+	await sightings.settle(replayed);
+	return { cpuSeconds: usedSeconds, found: sightings.found, ...coverageOf(journal), others: sightings.others, folder };
+}
+
+/** Symptoms are in the logs, and a campaign stores only the first runs of a finding. Two bugs may be one finding. */
+function isNeverStored(run: CampaignRun, runs: readonly CampaignRun[]): boolean {
+	const alike = runs.filter((other) => kindOfFailure(other) === kindOfFailure(run)).map(({ replay }) => replay);
+	return lacksFolder(run) && [...new Set(alike)].indexOf(run.replay) >= foldersPerFinding;
+}
+
+function lacksFolder({ result, directory }: CampaignRun): boolean {
+	return result === 'invalid' && directory === null;
+}
+
+/** Assigns the runs that are not valid to bugs. A campaign announces such a run first, and stores it later. */
+class Sightings {
+	readonly found = new Map<string, { readonly cpuSeconds: number; readonly run: string }>();
+	readonly #bugs: readonly Bug[];
+	/** By the replay command, with the time of the announcement. */
+	readonly #others = new Map<string, { readonly cpuSeconds: number; readonly run: CampaignRun }>();
+
+	constructor(bugs: readonly Bug[]) {
+		this.#bugs = bugs;
+	}
+
+	/** A hunt has no bugs, and is never complete. */
+	get areComplete(): boolean {
+		return this.#bugs.length > 0 && this.found.size === this.#bugs.length;
+	}
+
+	get others(): readonly string[] {
+		return [...new Set([...this.#others.values()].map(({ run }) => describeRun(run)))];
+	}
+
+	add(run: CampaignRun, nowSeconds: number): void {
+		const cpuSeconds = this.#others.get(run.replay)?.cpuSeconds ?? nowSeconds;
+		const shown = run.result === 'invalid' ? bugsShownBy(run, this.#bugs) : [];
+		if (shown.length === 0) this.#others.set(run.replay, { cpuSeconds, run });
+		else this.#others.delete(run.replay);
+		for (const { id } of shown) if (!this.found.has(id)) this.found.set(id, { cpuSeconds, run: describeRun(run) });
+	}
+
+	/** Judges the runs that were announced within the budget, but not stored. */
+	async settle(replayed: (run: CampaignRun) => Promise<CampaignRun>): Promise<void> {
+		for (const { run, cpuSeconds } of [...this.#others.values()])
+			if (lacksFolder(run) && this.found.size < this.#bugs.length) this.add(await replayed(run), cpuSeconds);
 	}
 }
 
