@@ -13,7 +13,12 @@ export const aims: Readonly<Record<string, readonly string[]>> = {
 	'etcd-19557': paced('upgrade', '--setting=joined-as-learners --time=5s'),
 	'kafka-17754': paced('connection-late-request', '--time=20s'),
 	'mariadb-40728': paced('fault-point-kill,optimize,alter-table', '--workload=set --time=15s'),
+	'mariadb-40756': scheduled(
+		'every 2s crash-one for 100ms',
+		'--workload=store-rows --setting=small-buffers --rate=20 --time=7s --recovery=1s',
+	),
 	'medusa-16823': ['--nemesis=none', '--rate=20', '--time=500ms', '--recovery=100ms'],
+	'nats-6888': paced('crash-one,crash-same-pids', '--time=10s --recovery=5s --rate=20'),
 	'nats-7549': paced('disk-bit-flip:n1,step-down', '--time=8s --recovery=5s --rate=20'),
 	'patroni-2779': scheduled('at 2s freeze primary for 36s; at 24s freeze primary for 30s', '--time=55s'),
 	'postgresql-2pc-replay': scheduled(
@@ -31,6 +36,10 @@ export const aims: Readonly<Record<string, readonly string[]>> = {
 	'postgresql-fsync': scheduled(
 		`${[25, 27, 29, 31].map(failedTableSync).join('; ')}; every 300ms checkpoint; at 7s crash-lost for 100ms`,
 		'--workload=store --time=7200ms --rate=2',
+	),
+	'postgresql-toast-reindex': scheduled(
+		'every 200ms reindex-concurrently',
+		'--workload=store --concurrency=5 --rate=200 --time=2s --recovery=500ms',
 	),
 	'raft-695': paced('pause-leader,coup-pause', '--time=30s'),
 	'river-1559': scheduled(
