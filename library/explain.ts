@@ -33,6 +33,6 @@ export async function explain(source: RunRecord | string, options: ExplainOption
 		return testRunOf(withStoryOf(await shrinkAndExplain(run, environment, { budgetMs }, true), run), registry);
 	const story = await explainRun(run, environment, {}, true);
 	const explained = { ...run, ...(story && { story }) };
-	if (run.directory !== undefined) await storeStory({ ...explained, directory: run.directory }, registry);
+	if (run.directory !== undefined) storeStory({ ...explained, directory: run.directory }, registry);
 	return testRunOf(explained, registry);
 }

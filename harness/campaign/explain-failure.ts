@@ -73,7 +73,7 @@ export async function shrinkAndExplain(
 	const shrunk = withStory(await explainRun(run, environment, { ...about, onStory }, repeats));
 	if (file !== undefined) writeFileOf('the repro', file, formatRepro(shrunk.repro));
 	if (directory !== undefined && file !== undefined)
-		await storeStory({ ...withStoryOf(shrunk, original), directory }, environment.registry, {
+		storeStory({ ...withStoryOf(shrunk, original), directory }, environment.registry, {
 			repro: shrunk.repro,
 			file,
 		});
@@ -124,14 +124,14 @@ export async function explainRun(
 }
 
 /** Writes `story.json` and a new report into the folder of a run. */
-export async function storeStory(
+export function storeStory(
 	run: RunRecord & { readonly directory: string },
 	registry: Registry,
 	smallest?: Parameters<typeof reportWithRepro>[1],
-): Promise<void> {
+): void {
 	const { story } = run;
 	if (story !== undefined)
 		writeFileOf('the story', join(run.directory, storyName), `${JSON.stringify(story, null, 2)}\n`);
-	const page = await reportWithRepro(run, smallest, registry);
+	const page = reportWithRepro(run, smallest, registry);
 	writeFileOf('the report', join(run.directory, 'report.html'), page);
 }

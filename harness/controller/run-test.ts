@@ -15,7 +15,6 @@ import {
 } from '../model/index.ts';
 import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import { claimOwnException, withBugReport } from '../runtimes/defect.ts';
-import { withRunnable } from '../runtimes/simulation/browser/runnable.ts';
 import { cached, type RunEnvironment, unobserved } from './execute/environment.ts';
 import { execute, type RecordedRun } from './execute/execute.ts';
 import { withSeparateLearning } from './execute/learning-run.ts';
@@ -177,6 +176,6 @@ async function store(
 	const stored = maskRun({ ...record, ...(hasHashes(build) && { build }), directory: folder.path, trace });
 	folder.writeVerdict(stored.verdict);
 	if (stored.story) folder.writeStory(stored.story);
-	folder.writeFile('report.html', registry.reports.html(await withRunnable(stored, registry)));
+	folder.writeFile('report.html', registry.reports.html(stored));
 	return stored;
 }

@@ -288,9 +288,6 @@ export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from '.
 export { allowedRecoveryMs, slowRecovery, usualRecoveryMs } from './run/recovery-limit.ts';
 export type {
 	HistorySource,
-	Runnable,
-	RunnableProgram,
-	RunnableRun,
 	RunRecord,
 	ShrunkRun,
 	TestOptions,

@@ -14,13 +14,7 @@ export function html(run: RunRecord): string {
 	return inflateSync(Buffer.from(packedPage, 'base64'))
 		.toString()
 		.replace('<title>Faultline</title>', () => `<title>${escapeHtml(`${data.validity}: ${data.title}`)}</title>`)
-		.replace('<!--faultline:data-->', () => embed(data) + embedRunnable(run));
-}
-
-function embedRunnable({ runnable }: RunRecord): string {
-	return runnable === undefined
-		? ''
-		: `<script type="application/json" id="runnable">${jsonForScript(runnable)}</script>`;
+		.replace('<!--faultline:data-->', () => embed(data));
 }
 
 function embed(data: ReportData): string {

@@ -33,8 +33,6 @@ const sharedSources = [
 	...Object.values(scripts),
 	'reports/html/report-data.ts',
 	...readdirSync(join(root, 'reports/html/trace')).map((name) => `reports/html/trace/${name}`),
-	'reports/html/player/indexed-trace.ts',
-	'reports/html/player/frame.ts',
 	'tools/scripts/build-report-page.mjs',
 ];
 const libraries = ['preact', 'uplot', 'vite', 'vite-plugin-singlefile'];
@@ -108,9 +106,7 @@ async function bundleScripts() {
 function withContentSecurityPolicy(page) {
 	const policy = [
 		"default-src 'none'",
-		// The worker that runs the simulation has this policy too. It compiles WebAssembly, and functions that copy messages.
-		`script-src ${hashesOf(page, 'script')} 'unsafe-eval'`,
-		'worker-src blob:',
+		`script-src ${hashesOf(page, 'script')}`,
 		`style-src ${hashesOf(page, 'style')}`,
 		'img-src data:',
 		"base-uri 'none'",

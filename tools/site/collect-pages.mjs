@@ -39,7 +39,7 @@ function placeOf(file) {
 }
 
 function withReports(page) {
-	const { link, hash } = pagesWithReports[page];
+	const { link } = pagesWithReports[page];
 	const { introduction, sections } = sectionsOf(page);
 	const shown = sections.filter(
 		({ name, command }) => command === undefined || existsSync(`${reportsFolder}/${name}.html`),
@@ -48,7 +48,7 @@ function withReports(page) {
 		if (command === undefined) return text;
 		const withSeed = text.replace(command, () => readFileSync(`${reportsFolder}/${name}.txt`, 'utf8'));
 		// With a target, VitePress leaves the link to the browser, and does not add the path of the site.
-		const address = `${process.env.SITE_BASE ?? '/'}runs/${name}.html${hash}`;
+		const address = `${process.env.SITE_BASE ?? '/'}runs/${name}.html`;
 		return `${withSeed.trimEnd()}\n\n[${link}](${address}){target="_self"}\n\n`;
 	});
 	return introduction + texts.join('');

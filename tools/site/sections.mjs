@@ -7,9 +7,8 @@ export const reportsFolder = `${site}.cache/reports`;
 
 /** The pages whose sections have a report, with the exit codes that their commands may have. */
 export const pagesWithReports = {
-	'tools/site/pages/playground.md': { exitCodes: [0], link: 'Open the playground', hash: '#run' },
-	'tools/site/pages/gallery.md': { exitCodes: [0, 1], link: 'Open the report', hash: '' },
-	'docs/bugs-found.md': { exitCodes: [1], link: 'Open the report of the run', hash: '' },
+	'tools/site/pages/gallery.md': { exitCodes: [0, 1], link: 'Open the report' },
+	'docs/bugs-found.md': { exitCodes: [1], link: 'Open the report of the run' },
 };
 
 /** Splits a page at its headings. The name of a section is also that of its report. A section without a `command` has no report. */

@@ -5,8 +5,7 @@ import { type Repro, readRepro } from '../../campaign/shrink/repro/repro.ts';
 import { writeFileOf } from '../../campaign/write-file.ts';
 import { loadRun } from '../../controller/store/load-run.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type Registry, UsageError } from '../../model/index.ts';
-import { withConfig } from '../../options/config.ts';
+import { UsageError } from '../../model/index.ts';
 import { chooseRun, endedRun } from '../arguments/newest.ts';
 import type { CommandEnvironment } from '../command.ts';
 import { exitCodes } from '../exit-codes.ts';
@@ -20,20 +19,9 @@ export async function rewriteReport(
 	const folder = chooseRun(named, endedRun, output);
 	const path = join(folder, 'report.html');
 	const run = loadRun(folder);
-	const withSystem = await registryOf(run.options.config, registry);
-	writeFileOf('the report', path, await reportWithRepro(run, shrunkBeside(folder, output), withSystem));
+	writeFileOf('the report', path, reportWithRepro(run, shrunkBeside(folder, output), registry));
 	output.line(path);
 	return exitCodes.valid;
-}
-
-/** A missing config must not prevent the report. The page then explains why it cannot run the simulation. */
-async function registryOf(config: string | undefined, builtIn: Registry): Promise<Registry> {
-	try {
-		return (await withConfig(builtIn, config)).registry;
-	} catch (error) {
-		if (!(error instanceof UsageError)) throw error;
-		return builtIn;
-	}
 }
 
 /** Reads the result of `shrink` from the run's folder. An unreadable file must not prevent the report. */

@@ -81,7 +81,11 @@ export async function printSmallestRun(
 			const explained = { ...run, ...(story && { story }), directory: run.directory! };
 			line('');
 			print(story);
-			await storeStory(explained, registry).catch(({ message }) => output.note(message));
+			try {
+				storeStory(explained, registry);
+			} catch (writeError) {
+				output.note((writeError as Error).message);
+			}
 			return registry.reports.outcome(explained);
 		}
 	};

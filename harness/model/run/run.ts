@@ -85,8 +85,6 @@ export interface RunRecord {
 	readonly shrunk?: ShrunkRun;
 	/** How the run failed, or how the smallest run with the same failure did. Absent if it has no anomaly and nothing to review. */
 	readonly story?: Story;
-	/** What the report needs to rerun the simulation in the browser. Set only while the report is written. */
-	readonly runnable?: Runnable;
 	/**
 	 * The library call that replays the run. Set if its system, a nemesis or a checker exists only in the calling
 	 * program.
@@ -100,26 +98,6 @@ export interface RunRecord {
 export interface ShrunkRun {
 	/** The repro for `faultline replay`. */
 	readonly file: string;
-}
-
-/** What a report needs to run its simulation in the browser, or why it cannot. */
-export type Runnable = RunnableProgram | { readonly reason: string };
-
-/** The simulation and the system under test, bundled for a web worker. */
-export interface RunnableProgram {
-	/** Deflate-compressed JavaScript, in base64. The worker runs these scripts in order. */
-	readonly scripts: readonly string[];
-	/** Deflate-compressed WebAssembly programs in base64, by file name. */
-	readonly files: Readonly<Record<string, string>>;
-	/** The runs that the reader can choose. The first is that of the report. */
-	readonly runs: readonly RunnableRun[];
-}
-
-/** A run, and the trace hash that it had in Node.js. */
-export interface RunnableRun {
-	readonly name: string;
-	readonly options: TestOptions;
-	readonly traceHash: string | null;
 }
 
 /** A history that another tool recorded, for `faultline check`. */

@@ -15,7 +15,7 @@ export interface ProgramTraits<Kind extends ProgramKind = ProgramKind> {
 	readonly hasOwnFiles: boolean;
 	/** Nodes listen on ports and speak a protocol of their own. Otherwise they exchange JSON messages. */
 	readonly hasAddresses: boolean;
-	/** The simulation runs it as Linux processes, which is slower and impossible in a browser. */
+	/** The simulation runs it as Linux processes, which is slower. */
 	readonly isLinuxProgram: boolean;
 	/** Its files always come from container images, never from the host. */
 	readonly needsImages: boolean;

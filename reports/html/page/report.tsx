@@ -1,4 +1,3 @@
-import type { Runnable } from '../../../harness/model/index.ts';
 import { Text } from '../../page/text.tsx';
 import { formatCount, formatDuration } from '../../text/format.ts';
 import type { ReportData } from '../report-data.ts';
@@ -12,14 +11,13 @@ import { Faults } from './faults-context.ts';
 import { mainAnomaly, useLinkTarget } from './link-target.ts';
 import { SequencePanel } from './messages/sequence-panel.tsx';
 import { OperationTable } from './operation-table.tsx';
-import { Player } from './player/player.tsx';
 import { Conclusions } from './story/conclusions.tsx';
 import { Story } from './story/story.tsx';
 import { RunOverTime } from './timeline/run-over-time.tsx';
 import { Operations, useOperations } from './use-operations.ts';
 
 /** The whole page, from the verdict to the details. */
-export function Report({ data, runnable }: { data: ReportData; runnable: Runnable | null }) {
+export function Report({ data }: { data: ReportData }) {
 	const place = useLinkTarget(data);
 	const main = mainAnomaly(data);
 	const operations = useOperations(data.operations);
@@ -42,7 +40,6 @@ export function Report({ data, runnable }: { data: ReportData; runnable: Runnabl
 						<Checkers data={data} />
 						{data.coverage !== null && <Coverage coverage={data.coverage} />}
 						{data.serverErrors.length > 0 && <ServerErrors errors={data.serverErrors} />}
-						{runnable !== null && <Player runnable={runnable} />}
 						{trace !== null && (
 							<SequencePanel
 								trace={trace}

@@ -26,7 +26,6 @@ export default defineConfig({
 		outline: [2, 3],
 		nav: [
 			{ text: 'Docs', link: '/docs/getting-started' },
-			{ text: 'Playground', link: '/playground' },
 			{ text: 'Gallery', link: '/gallery' },
 			{ text: 'Bugs found', link: '/docs/bugs-found' },
 			{ text: 'API', link: '/api/index.html', target: '_self' },
@@ -36,7 +35,6 @@ export default defineConfig({
 				Overview: '/overview',
 				'Getting started': '/docs/getting-started',
 				Glossary: '/docs/glossary',
-				Playground: '/playground',
 			}),
 			group('Test', {
 				'Your service': '/docs/test-your-service',

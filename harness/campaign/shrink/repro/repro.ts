@@ -178,8 +178,7 @@ export async function reproOf(
 	return { ...reproWithoutBuild(record, found, extent), ...(hasHashes(build) && { build }), ...(share && { share }) };
 }
 
-/** The part of `reproOf` that reads no files. */
-export function reproWithoutBuild(record: RunRecord, found: Signature, extent: Extent): Repro {
+function reproWithoutBuild(record: RunRecord, found: Signature, extent: Extent): Repro {
 	const { checker, type, f = null, behavior } = found;
 	const { system, server, workload, mutant, nodeCount, seed, envFileNames } = record.options;
 	const { firstNode, nodeNames, delays, branches, scenario, runtime, image, compose, config } =
