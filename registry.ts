@@ -15,7 +15,6 @@ import {
 	campaignJson,
 	campaignReporters,
 	html,
-	nightsPage,
 	outcome,
 	reviewLines,
 	terminal,
@@ -59,7 +58,6 @@ export const registry: Registry = {
 		toReview: reviewLines,
 		campaign: campaignReporters,
 		campaignJson,
-		nights: nightsPage,
 		benchmark: { html: benchmarkHtml, text: benchmarkText },
 	},
 };

@@ -12,7 +12,6 @@ export { type CampaignFailure, type CampaignJson, campaignJson } from './campaig
 export { junitXml } from './campaign/junit.ts';
 export { campaignPage } from './campaign/page/page.tsx';
 export { html } from './html/html.ts';
-export { nightsPage } from './nights/page.tsx';
 export { outcome } from './outcome.ts';
 export { type AsciiHistoryOptions, asciiHistory } from './terminal/ascii-history.ts';
 export { terminal } from './terminal/terminal.ts';

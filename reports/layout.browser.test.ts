@@ -8,10 +8,8 @@ import { wrongClocks } from './fixtures/clocks.ts';
 import { brokenInvariant, writeSkew } from './fixtures/cycle.ts';
 import { layoutProblems } from './fixtures/layout-problems.ts';
 import { lostElement } from './fixtures/lost-element.ts';
-import { nights } from './fixtures/nights.ts';
 import { staleReadWithTrace } from './fixtures/trace.ts';
 import { html } from './html/html.ts';
-import { nightsPage } from './nights/page.tsx';
 
 describe.runIf(hasBrowser)('every text can be read at every width', () => {
 	let browser: ReportBrowser;
@@ -27,7 +25,6 @@ describe.runIf(hasBrowser)('every text can be read at every width', () => {
 		['the report of a violated invariant', () => html(brokenInvariant())],
 		['the report of a valid run', () => html(wrongClocks())],
 		['the page of a campaign', () => campaignPage(summaryOf([invalid, error, unknown, valid]))],
-		['the page over nights', () => nightsPage(nights)],
 		['the benchmark', () => benchmarkHtml(benchmark)],
 	])('%s', async (_, write) => {
 		const { page } = await browser.open(write(), 'main');

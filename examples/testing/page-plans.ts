@@ -196,11 +196,6 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 				options: '--seeds 1..2 --time 20s --shrink-budget 1s',
 				prints: 'raft-stale-read',
 			},
-			'--budget 1h': {
-				// Clean runs would change the state of the finding that the next command verifies.
-				replace: { '--findings findings': '--findings nightly-findings' },
-				options: `--system raft ${oneSeed}`,
-			},
 			'faultline verify': { exitCode: 1 },
 			'faultline bisect': ownProject,
 		},

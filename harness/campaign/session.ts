@@ -37,7 +37,6 @@ export interface SessionOptions {
 	readonly decide?: (run: PlannedRun) => PlannedRun;
 	/** Starts over instead of resuming an interrupted campaign. */
 	readonly fresh: boolean;
-	readonly started?: CampaignHeader['started'];
 	/** Prints a note for the user, for example that a campaign resumes. */
 	readonly note: (text: string) => void;
 }
@@ -126,11 +125,9 @@ async function headerOf(
 	const only = again === null || record === undefined ? null : lastFailed(record, again).map(decide);
 	const plan = planIdentity({ version: versions.faultline, code, matrices: only === null ? matrices : [], only });
 	const builds = await identifyBuilds(matrices, only, options.registry);
-	const { started } = options;
 	return {
 		format: 1,
 		plan,
-		...(started && { started }),
 		builds,
 		versions,
 		shard,

@@ -175,7 +175,6 @@ function refuseUnwritable({ out, output }: Readonly<Record<string, unknown>>): v
 const replacedCommands: ReadonlyMap<string, string> = new Map([
 	['show-report', 'report --open'],
 	['merge-reports', 'report --merge'],
-	['nights', 'report --trend'],
 ]);
 
 function checkCommandName(argv: readonly string[]): void {

@@ -71,7 +71,6 @@ describe('a wrong call exits with 254 and a remedy', () => {
 		[['shrink', good], `Expected a run's folder, got \`${good}\`: it is a file`],
 		[['show-report'], '`show-report` is now `npx faultline report --open`'],
 		[['merge-reports', 'shards'], '`merge-reports` is now `npx faultline report --merge`'],
-		[['nights', 'results'], '`nights` is now `npx faultline report --trend`'],
 		[['report', '--open', 'nowhere'], 'Expected a report in `nowhere`'],
 		[
 			['campaign', '--reporter', 'html', '--compare', 'nowhere'],

@@ -282,7 +282,6 @@ export {
 	kindsOfTrials,
 	mergeFaultPoints,
 } from './run/fault-point-search.ts';
-export type { FindingOverNights, Night, Nights } from './run/nights.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from './run/program-identity.ts';
 export { allowedRecoveryMs, slowRecovery, usualRecoveryMs } from './run/recovery-limit.ts';

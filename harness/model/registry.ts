@@ -5,7 +5,6 @@ import type { Nemesis } from './fault/nemesis.ts';
 import type { OperationReader } from './history/operation-reader.ts';
 import type { Benchmark, BenchmarkFault } from './run/benchmark.ts';
 import type { CampaignReporterChoice, CampaignSummary } from './run/campaign.ts';
-import type { Nights } from './run/nights.ts';
 import type { Outcome } from './run/outcome.ts';
 import type { RunRecord } from './run/run.ts';
 import type { Story } from './run/story.ts';
@@ -70,8 +69,6 @@ export interface Registry {
 		readonly campaign: readonly CampaignReporterChoice[];
 		/** Returns a campaign as data for `--json`. */
 		campaignJson(summary: CampaignSummary): object;
-		/** Formats many campaigns as one HTML page. */
-		nights(nights: Nights): string;
 		/** Formats benchmarks as an HTML page and as a table for a terminal. */
 		benchmark: {
 			html(benchmark: Benchmark): string;

@@ -127,7 +127,7 @@ export interface RunsOfTest {
 }
 
 /** The runs of the test that found a finding. */
-export function runsOfFinding(finding: Finding, all: readonly CampaignRun[]): RunsOfTest {
+function runsOfFinding(finding: Finding, all: readonly CampaignRun[]): RunsOfTest {
 	const { options, mix } = finding.finding.test;
 	return runsOf({ ...options, options, mix }, finding.found, all);
 }

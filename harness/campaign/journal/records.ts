@@ -52,9 +52,6 @@ const share = z.number().min(0).max(1);
 const header = z.object({
 	format: z.literal(formatVersion),
 	plan: z.string(),
-	started: z
-		.object({ at: z.iso.datetime(), commit: z.string().optional(), dirty: z.literal(true).optional() })
-		.optional(),
 	builds: z.record(z.string(), identitySchema).optional(),
 	versions: z.object({ faultline: z.string(), node: z.string() }),
 	shard: z.object({ index: z.int().positive(), of: z.int().positive() }).nullable(),

@@ -1,7 +1,6 @@
 import { chooseReporters } from '../../campaign/choose-reporters.ts';
 import { executeCampaign } from '../../campaign/execute-campaign.ts';
 import { checkFaultPoints } from '../../campaign/fault-points/fault-point-tests.ts';
-import { codeVersion } from '../../campaign/findings/code-version.ts';
 import { readBaseline } from '../../campaign/journal/read-baseline.ts';
 import { changesDuring } from '../../campaign/plan/builds.ts';
 import { checkPlan, checkRuns, planFrom, replayPlanFrom } from '../../campaign/plan/campaign-plan.ts';
@@ -164,7 +163,6 @@ export const campaign: Command = defineCommand({
 			again,
 			decide: (run) => withDecisionsOf(loaded, run),
 			fresh: args.fresh,
-			started: { at: new Date().toISOString(), ...(await codeVersion()) },
 			note: output.note,
 		});
 		checkRuns(session.header.only ?? [], loaded);

@@ -1,47 +1,40 @@
-import { defaultFolder } from '../../campaign/findings/finding-files.ts';
 import { defaultOut } from '../arguments/newest.ts';
 import { type Command, commonOptions, defineCommand, flag, text } from '../command.ts';
 import { mergeShards } from '../report/merge-shards.ts';
 import { chooseMode } from '../report/modes.ts';
 import { rewriteReport } from '../report/rewrite-report.ts';
 import { serveReport } from '../report/serve-report.ts';
-import { writeTrendPage } from '../report/trend-page.ts';
 
 const mode = (describe: string) => ({ ...flag(describe), group: 'Modes (at most one):' });
 
 export const report: Command = defineCommand({
 	usage: 'report [paths..]',
-	description: 'Regenerate or open an HTML report, merge shards, or show the trend over many campaigns',
+	description: 'Regenerate or open an HTML report, or merge shards',
 	positionals: {
 		paths: {
 			type: 'string',
 			array: true,
-			describe: `A run's folder or an --out folder [default: the newest in ${defaultOut}]. See also --merge and --trend`,
+			describe: `A run's folder or an --out folder [default: the newest in ${defaultOut}]. See also --merge`,
 		},
 	},
 	options: {
 		open: mode('Open the report of a run, a campaign or a benchmark in the browser, and serve it until Ctrl-C'),
 		serve: mode('Like --open, but only print the URL'),
 		merge: mode('Merge the shards of a campaign. The paths are blob files, or folders that contain them'),
-		trend: mode('Write one page over many campaigns. The path is a folder with the --out of each campaign'),
 		port: text('With --open or --serve: the port on 127.0.0.1 [default: any free port]'),
 		reporter: text('With --merge: list, html, json, junit, github [default: list,html]'),
 		out: text(`With --merge: output folder for reports and failing runs [default: ${defaultOut}]`),
 		'shrink-budget': text('With --merge: time limit for shrinking one failure of each kind; 0s: off [default: 60s]'),
 		json: flag('With --merge: print only JSON on stdout'),
-		output: text('With --trend: the page to write [default: index.html in the given folder]'),
-		findings: text(
-			`The findings folder that --merge updates or --trend shows [default: the config's; --trend: else ${defaultFolder}]`,
-		),
-		config: text('With --merge or --trend: config file [default: faultline.config.ts, if it exists]'),
+		findings: text("With --merge: the findings folder to update [default: the config's]"),
+		config: text('With --merge: config file [default: faultline.config.ts, if it exists]'),
 		debug: commonOptions.debug,
 	},
-	usual: ['open', 'serve', 'port', 'merge', 'trend', 'reporter', 'out'],
+	usual: ['open', 'serve', 'port', 'merge', 'reporter', 'out'],
 	examples: [
 		['$0 report', 'regenerate the report of the newest run'],
 		['$0 report --open', 'open the newest report'],
 		['$0 report --merge shards --out merged --reporter list,html,junit', 'after `$0 campaign --shard`'],
-		['$0 report --trend results', 'after `$0 campaign --out results/2026-03-01`'],
 	],
 	run(args, environment) {
 		const paths = args.paths ?? [];
@@ -51,8 +44,6 @@ export const report: Command = defineCommand({
 				return serveReport(paths[0], args, environment.output);
 			case 'merge':
 				return mergeShards(paths, { ...args, out: args.out ?? defaultOut }, environment);
-			case 'trend':
-				return writeTrendPage(paths[0]!, args, environment);
 			case undefined:
 				return rewriteReport(paths[0], environment);
 		}

@@ -6,7 +6,6 @@ it.each([
 	[[], { open: true, port: '80' }, 'open'],
 	[['a'], { serve: true, port: '80' }, 'serve'],
 	[['a', 'b'], { merge: true, json: true, out: 'c', findings: 'd' }, 'merge'],
-	[['a'], { trend: true, output: 'b', findings: 'c' }, 'trend'],
 ])('report %j %j selects the mode %s', (paths, args, mode) => {
 	expect(chooseMode(paths, args)).toBe(mode);
 });
@@ -14,11 +13,10 @@ it.each([
 it.each([
 	[['a'], { merge: true, open: true }, 'got `--open` and `--merge`'],
 	[[], { port: '80' }, 'Expected `--port` only with `--open` or `--serve`'],
-	[['a'], { trend: true, out: 'b' }, 'Expected `--out` only with `--merge`'],
+	[['a'], { open: true, out: 'b' }, 'Expected `--out` only with `--merge`'],
 	[['a'], { json: true }, 'Expected `--json` only with `--merge`'],
 	[['a', 'b'], {}, 'Expected one path, got 2. Only `--merge` takes several'],
 	[[], { merge: true }, '`faultline report --merge <paths..>`'],
-	[[], { trend: true }, '`faultline report --trend <path>`'],
 ])('report %j %j is refused', (paths, args, message) => {
 	expect(() => chooseMode(paths, args)).toThrow(message);
 });

@@ -1,6 +1,6 @@
 import { UsageError } from '../../model/index.ts';
 
-const modes = ['open', 'serve', 'merge', 'trend'] as const;
+const modes = ['open', 'serve', 'merge'] as const;
 
 /** The flag that selects what `faultline report` does. Without one, it regenerates the report of a run. */
 export type Mode = (typeof modes)[number];
@@ -12,9 +12,8 @@ const modesOfOption: Readonly<Record<string, readonly Mode[]>> = {
 	out: ['merge'],
 	'shrink-budget': ['merge'],
 	json: ['merge'],
-	output: ['trend'],
-	findings: ['merge', 'trend'],
-	config: ['merge', 'trend'],
+	findings: ['merge'],
+	config: ['merge'],
 };
 
 /** Returns the selected mode. Throws a `UsageError` for several modes, an option of another mode, or a wrong number of paths. */
@@ -35,8 +34,6 @@ export function chooseMode(paths: readonly string[], args: Readonly<Record<strin
 function checkPaths(paths: readonly string[], mode: Mode | undefined): void {
 	if (paths.length === 0 && mode === 'merge')
 		throw new UsageError('Expected the folders of the shards: `faultline report --merge <paths..>`');
-	if (paths.length === 0 && mode === 'trend')
-		throw new UsageError('Expected a folder of campaigns: `faultline report --trend <path>`');
 	if (paths.length > 1 && mode !== 'merge')
 		throw new UsageError(`Expected one path, got ${paths.length}. Only \`--merge\` takes several`);
 }

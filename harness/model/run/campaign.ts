@@ -44,8 +44,6 @@ export interface CampaignHeader {
 	 * different builds.
 	 */
 	readonly plan: string;
-	/** The time as ISO 8601, and the commit. `dirty`: the working tree had uncommitted changes. */
-	readonly started?: { readonly at: string; readonly commit?: string; readonly dirty?: true };
 	/** The builds of the tested programs, by program. Absent if all systems are built in. */
 	readonly builds?: { readonly [program: string]: ProgramIdentity };
 	readonly versions: { readonly faultline: string; readonly node: string };
