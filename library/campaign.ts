@@ -72,10 +72,7 @@ export async function campaign(
 	});
 	const shrunk = await shrinker.shrinkRest(summary.runs, { registry, signal });
 	const folder = loaded.config.findings;
-	if (folder !== undefined) {
-		const createExecutor = () => createLocalExecutor({ registry, versions, signal });
-		await recordCampaign(summary, shrunk, { folder, registry, jobs: 1, createExecutor });
-	}
+	if (folder !== undefined) await recordCampaign(summary, shrunk, { folder, registry });
 	for (const reporter of reporters) reporter.onEnd?.({ ...summary, smallest: shrunk.map(smallestRunOf) });
 	return { ...summary, passed: campaignExitCode(summary) === 0, shrunk };
 }

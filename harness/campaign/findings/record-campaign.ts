@@ -7,15 +7,12 @@ import {
 	isSameFailure,
 	mainAnomaly,
 	type Registry,
-	type RuntimeName,
 	type Story,
 } from '../../model/index.ts';
-import { jobsDefault } from '../plan/resolved-campaign.ts';
 import type { FindingDiagnosis } from '../shrink/repro/finding-record.ts';
 import type { Repro } from '../shrink/repro/repro.ts';
 import type { ShrunkFailure } from '../shrink-failures.ts';
-import type { Executor } from '../workers/executor.ts';
-import { afterCampaign, type Identified, testKeyOf } from './after-campaign.ts';
+import { afterCampaign, type Identified } from './after-campaign.ts';
 import { codeVersion } from './code-version.ts';
 import { evidenceOf, hasInvariant } from './evidence.ts';
 import { type Finding, findingsIn, writeFinding } from './finding-files.ts';
@@ -28,19 +25,14 @@ import {
 	type ShrunkIdentity,
 	sharedSymptoms,
 } from './identity.ts';
-import { reliablyFound } from './planted.ts';
 import { failingVariants } from './variants.ts';
 
 export interface RecordOptions {
 	/** The folder of the findings. */
 	readonly folder: string;
 	readonly registry: Registry;
-	/** The number of parallel simulations. Default: one per core. */
-	readonly jobs: number | null;
 	/** Called for a type of anomaly that gets no finding, because it is a symptom of the finding with this id. */
 	onSymptom?(type: string, id: string): void;
-	/** Creates the executor that measures which planted bugs a test finds. */
-	createExecutor(runtime: RuntimeName): Executor;
 }
 
 /** Updates a folder of findings after a campaign. Returns the findings that have changed. */
@@ -66,7 +58,7 @@ export async function recordCampaign(
 		const failure = identified.find(({ about }) => about.id === finding.finding.id);
 		const isNew = known.every((old) => old.finding.id !== finding.finding.id);
 		const varied = failure === undefined ? finding : await withVariants(finding, registry);
-		const complete = isNew && failure !== undefined ? await withProofs(varied, failure, runs, options) : varied;
+		const complete = isNew && failure !== undefined ? await withProofs(varied, failure, registry) : varied;
 		writeFinding(complete, folder);
 		changed.push(complete);
 	}
@@ -163,28 +155,12 @@ async function withVariants(finding: Finding, registry: Registry): Promise<Findi
 }
 
 /** Adds what `verify` needs to notice that a test became weaker. */
-async function withProofs(
-	finding: Finding,
-	{ run, shrunk }: ShrunkFailure,
-	runs: readonly CampaignRun[],
-	{ registry, jobs, createExecutor }: RecordOptions,
-): Promise<Finding> {
+async function withProofs(finding: Finding, { run, shrunk }: ShrunkFailure, registry: Registry): Promise<Finding> {
 	const evidence = await evidenceOf(shrunk.run, finding.found, registry);
-	const judged = runs.filter(({ result }) => result === 'valid' || result === 'invalid');
-	const sameTest = judged.filter((other) => testKeyOf(other) === testKeyOf(run));
-	const executor = createExecutor(run.runtime);
-	try {
-		const environment = { registry, executor, jobs: jobs ?? jobsDefault(run.runtime) };
-		const planted = await reliablyFound(sameTest, environment);
-		const { checker, type } = finding.found;
-		const isInvariant = checker === 'invariants' && hasInvariant(run.options, type, registry);
-		const proofs = {
-			...(planted && { planted }),
-			...(evidence && { evidence }),
-			...(isInvariant && { invariant: type }),
-		};
-		return { ...finding, finding: { ...finding.finding, ...proofs } };
-	} finally {
-		await executor.close();
-	}
+	const { checker, type } = finding.found;
+	const isInvariant = checker === 'invariants' && hasInvariant(run.options, type, registry);
+	return {
+		...finding,
+		finding: { ...finding.finding, ...(evidence && { evidence }), ...(isInvariant && { invariant: type }) },
+	};
 }

@@ -40,7 +40,7 @@ describe('a finding', () => {
 	beforeAll(async () => {
 		const [finding, ...others] = await night(broken, '1..12');
 		expect(others).toEqual([]);
-		expect(finding?.finding).toMatchObject({ state: 'new', shape: ['a restart'], planted: ['stale'], cleanRuns: 0 });
+		expect(finding?.finding).toMatchObject({ state: 'new', shape: ['a restart'], cleanRuns: 0 });
 	});
 
 	it.each([
@@ -48,7 +48,6 @@ describe('a finding', () => {
 		['fixed without the bug', correct, 'fixed'],
 		['not fixed by a checker that sees less', createTill({ forgets: true, checker: 'statistics' }), 'weaker'],
 		['present even if the test writes nothing now', createTill({ forgets: true, writes: 0 }), 'present'],
-		['not proven to be fixed by such a test', createTill({ writes: 0 }), 'weaker'],
 	])('is %s', async (_, system, conclusion) => {
 		expect((await verifyWith(system)).conclusion).toBe(conclusion);
 	});

@@ -15,6 +15,7 @@ import {
 	isConnectionFault,
 	isSameFailure,
 	MissingVariableError,
+	type Registry,
 	showsFailure,
 	traitsOf,
 } from '../../model/index.ts';
@@ -24,16 +25,16 @@ import { runCampaign } from '../scheduler/run-campaign.ts';
 import { assertRunnable, optionsOf } from '../shrink/repro/repro.ts';
 import { repeat, reproductionRateOf } from '../shrink/trials/repeat.ts';
 import { type ReproductionRate, runsUntilShown } from '../shrink/trials/reproduction-rate.ts';
+import type { Executor } from '../workers/executor.ts';
 import { awaitsRecording, repetitionOf } from '../workers/run-planned.ts';
 import { chanceOfNone, cleanRunsNeeded, errorMax } from './clean-runs.ts';
 import { hasInvariant, rejects } from './evidence.ts';
 import type { Finding } from './finding-files.ts';
 import { freshTest } from './fresh-test.ts';
-import { mapConcurrently, missedNow, type PlantedEnvironment } from './planted.ts';
 import { variantOf } from './variants.ts';
 
 /**
- * `fixed`: gone with 95% confidence, and the test is as strong as before. `present`: it still occurs. `weaker`: the test can no
+ * `fixed`: gone with 95% confidence, and its check is still there. `present`: it still occurs. `weaker`: the test can no
  * longer find it. `unclear`: too few runs, or runs without a verdict.
  */
 export type Conclusion = 'fixed' | 'present' | 'weaker' | 'unclear';
@@ -45,8 +46,6 @@ export interface Verification {
 	readonly recorded?: ReproductionRate;
 	/** New runs of the test that found it. */
 	readonly fresh: FreshRuns;
-	/** Absent if the finding has no record of planted bugs. */
-	readonly planted?: { readonly checked: number; readonly missed: readonly string[] };
 	/** Whether the checkers still reject the recorded history. Absent if none was recorded. */
 	readonly rejectsHistory?: boolean;
 	/** Reasons against `fixed`, as sentences. */
@@ -70,7 +69,11 @@ export interface FreshRuns {
 	readonly faultPoints?: string;
 }
 
-export interface VerifyEnvironment extends PlantedEnvironment {
+export interface VerifyEnvironment {
+	readonly registry: Registry;
+	readonly executor: Pick<Executor, 'run'>;
+	/** The number of parallel runs. */
+	readonly jobs: number;
 	readonly signal: AbortSignal;
 	/** The first of the new seeds. */
 	readonly firstSeed: bigint;
@@ -94,12 +97,9 @@ export async function verify(finding: Finding, environment: VerifyEnvironment): 
 		finding.finding.evidence &&
 		(await rejects(finding.finding.evidence, finding.found, finding.finding.test.options, registry));
 	const fresh = (recorded?.shown ?? 0) > 0 ? noRuns(finding, environment) : await runFresh(finding, environment);
-	const isGone = fresh.shown.length === 0 && (recorded?.shown ?? 0) === 0;
-	const planted = isGone ? await checkPlanted(finding, environment) : undefined;
 	const result = {
 		...(recorded && { recorded }),
 		fresh,
-		...(planted && { planted }),
 		...(rejectsHistory !== undefined && { rejectsHistory }),
 	};
 	return { ...result, ...conclude(result) };
@@ -108,18 +108,13 @@ export async function verify(finding: Finding, environment: VerifyEnvironment): 
 function conclude({
 	recorded,
 	fresh,
-	planted,
 	rejectsHistory,
 }: Omit<Verification, 'conclusion' | 'reasons'>): Pick<Verification, 'conclusion' | 'reasons'> {
 	if ((recorded?.shown ?? 0) > 0) return { conclusion: 'present', reasons: ['The recorded run still fails.'] };
 	if (fresh.shown.length > 0) return { conclusion: 'present', reasons: ['New runs still reproduce it.'] };
-	const weaker = [
-		...(rejectsHistory === false ? ['The checker accepts the history that it rejected before.'] : []),
-		...(planted !== undefined && planted.missed.length > 0
-			? [`The test no longer finds planted bugs: ${planted.missed.join(', ')}.`]
-			: []),
-	];
-	if (weaker.length > 0) return { conclusion: 'weaker', reasons: weaker };
+	if (rejectsHistory === false) {
+		return { conclusion: 'weaker', reasons: ['The checker accepts the history that it rejected before.'] };
+	}
 	const unclear = [
 		...(fresh.others.length > 0 ? ['New runs show a different anomaly, which the change may have caused.'] : []),
 		...(fresh.undecided.length > 0 ? [`${fresh.undecided.length} new runs ended without a verdict.`] : []),
@@ -198,11 +193,7 @@ async function runFresh(finding: Finding, environment: VerifyEnvironment): Promi
 			environment.onProgress(`new seeds: ${runs.length} of ${needed}`);
 		}
 	};
-	await mapConcurrently(
-		Array.from({ length: jobs }, (_, index) => index),
-		jobs,
-		lane,
-	);
+	await Promise.all(Array.from({ length: jobs }, (_, index) => lane(index)));
 	const shown = runs.filter(isShown);
 	const others = runs.filter((run) => run.result === 'invalid' && !isShown(run) && !environment.isKnown(run));
 	const undecided = runs.filter(({ result }) => result === 'unknown' || result === 'error');
@@ -239,28 +230,13 @@ export function shows({ anomalies }: CampaignRun, { found }: Finding): boolean {
 	return anomalies.some((one) => isSameFailure(one, found, 'type'));
 }
 
-async function checkPlanted(finding: Finding, environment: VerifyEnvironment): Promise<Verification['planted']> {
-	const { planted = [], test } = finding.finding;
-	if (planted.length === 0) return undefined;
-	environment.onProgress(`checking that ${planted.length} planted bugs are still found`);
-	const missed = await missedNow(planted, test, environment.firstSeed, environment);
-	return { checked: planted.length, missed };
-}
-
-interface FreshFaultPointsEnvironment extends PlantedEnvironment {
-	readonly signal: AbortSignal;
-	readonly firstSeed: bigint;
-	readonly budgetMs: number | null;
-	onProgress(text: string): void;
-}
-
 /**
  * Tries all fault points of a finding's test in new recordings, because a fix may only have moved the bug to another fault point.
  * Returns the runs that fail. The coverage is undefined if no batch has finished.
  */
 async function tryFreshFaultPoints(
 	finding: Finding,
-	{ executor, jobs, signal, firstSeed, budgetMs, onProgress }: FreshFaultPointsEnvironment,
+	{ executor, jobs, signal, firstSeed, budgetMs, onProgress }: VerifyEnvironment,
 ): Promise<{ readonly runs: readonly CampaignRun[]; readonly coverage: FaultPointCoverage | undefined }> {
 	const { schedule: _, ...recorded } = finding.finding.test.options;
 	const kills = recorded.restarts === 'off' ? [] : (['kill'] as const);

@@ -1,48 +1,35 @@
 import { cleanRunsNeeded } from '../../campaign/findings/clean-runs.ts';
 import type { Finding } from '../../campaign/findings/finding-files.ts';
 import { recordCampaign } from '../../campaign/findings/record-campaign.ts';
-import { jobsDefault } from '../../campaign/plan/resolved-campaign.ts';
 import { firstOfEachKind, type ShrunkFailure } from '../../campaign/shrink-failures.ts';
-import { createExecutor } from '../../campaign/workers/executor.ts';
-import { versions } from '../../controller/store/versions.ts';
 import { type CampaignSummary, commandLine, describeConfirmation, faultPointsMix } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
-import type { LoadedConfig } from '../../options/config.ts';
 import type { PostProcessing } from '../agents/campaign-outcomes.ts';
 import type { CommandEnvironment } from '../command.ts';
 import { interruptible } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
 
-export interface RecordingEnvironment extends CommandEnvironment {
-	readonly loaded: LoadedConfig;
+export interface RecordingEnvironment extends Pick<CommandEnvironment, 'registry' | 'output'> {
 	/** The folder of the findings. */
 	readonly folder: string;
-	/** The number of parallel simulations; `null` for one per core. */
-	readonly jobs: number | null;
-	readonly runTimeoutMs: number;
 }
 
 /** Updates the folder of findings after a campaign, and prints what has changed. */
 export async function recordAndPrint(
 	summary: CampaignSummary,
 	failures: readonly ShrunkFailure[],
-	{ loaded, folder, jobs, runTimeoutMs, output, workerFile }: RecordingEnvironment,
+	{ registry, folder, output }: RecordingEnvironment,
 ): Promise<PostProcessing['findings']> {
-	const { registry, file } = loaded;
 	const left = firstOfEachKind(summary.runs).length - failures.filter(({ toReview }) => toReview === undefined).length;
 	if (left > 0)
 		output.note(
 			`${countOf(left, 'kind')} of failures not recorded in ${folder}: a finding needs a shrunk run. If time ran out, increase --shrink-budget`,
 		);
-	const changed = await interruptible(output.note, (signal) => {
-		const common = { registry, versions, signal, workerFile, configFile: file, runTimeoutMs };
-		return recordCampaign(summary, failures, {
-			...{ folder, registry, jobs },
-			onSymptom: (type, id) =>
-				output.line(`\`${type}\` counts as a symptom of ${id}: it occurs in every run of that finding.`),
-			createExecutor: (runtime) => createExecutor(runtime, { ...common, jobs: jobs ?? jobsDefault(runtime) }),
-		});
-	});
+	const onSymptom = (type: string, id: string): void =>
+		output.line(`\`${type}\` counts as a symptom of ${id}: it occurs in every run of that finding.`);
+	const changed = await interruptible(output.note, () =>
+		recordCampaign(summary, failures, { folder, registry, onSymptom }),
+	);
 	if (!output.short) printFindings(changed, folder, output);
 	return { folder, changed };
 }

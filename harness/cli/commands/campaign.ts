@@ -182,7 +182,7 @@ export const campaign: Command = defineCommand({
 		const record = async () =>
 			folder === undefined || isPart
 				? undefined
-				: recordAndPrint(summary, failures, { ...environment, loaded, folder, ...resolved });
+				: recordAndPrint(summary, failures, { registry: loaded.registry, folder, output });
 		const compared = { ...summary, ...(baseline && { baseline }) };
 		const exitCode = await endCampaign(compared, { ...ending, record });
 		if (args.accept) await accept(summary.runs, loaded, output);

@@ -31,7 +31,7 @@ const exitCodeOf: Readonly<Record<Conclusion, ExitCode>> = {
 
 export const verify: Command = defineCommand({
 	usage: 'verify <finding>',
-	description: 'Check that a finding is fixed, and that its test has not been weakened',
+	description: 'Check that a finding is fixed, and that its check has not been weakened',
 	positionals: {
 		finding: { type: 'string', demandOption: true, describe: 'Finding id, id prefix, or file' },
 	},

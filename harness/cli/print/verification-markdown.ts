@@ -18,7 +18,7 @@ const titles: Readonly<Record<Conclusion, string>> = {
 export function verificationMarkdown(finding: Finding, result: Verification, command: string): string {
 	const { id, kind, rate } = finding.finding;
 	const { system } = finding.options;
-	const rows = rowsOf(finding, result);
+	const rows = rowsOf(result);
 	return [
 		`### ${titles[result.conclusion]}: \`${id}\``,
 		'',
@@ -32,10 +32,11 @@ export function verificationMarkdown(finding: Finding, result: Verification, com
 	].join('\n');
 }
 
-function rowsOf(
-	{ finding }: Finding,
-	{ recorded, fresh, planted, rejectsHistory }: Verification,
-): readonly (readonly [check: string, result: string])[] {
+function rowsOf({
+	recorded,
+	fresh,
+	rejectsHistory,
+}: Verification): readonly (readonly [check: string, result: string])[] {
 	const rows: [string, string][] = [];
 	if (recorded !== undefined) {
 		rows.push([
@@ -54,10 +55,6 @@ function rowsOf(
 	for (const other of fresh.others.slice(0, 3)) {
 		rows.push(['another anomaly', `${other.anomalies[0]?.type ?? ''} with seed ${other.seed}: \`${other.replay}\``]);
 	}
-	if (planted !== undefined) {
-		rows.push(['planted bugs', `${planted.checked - planted.missed.length} of ${planted.checked} still found`]);
-	} else if (finding.planted === undefined && fresh.clean > 0)
-		rows.push(['planted bugs', 'not measured: there are none, or each run takes real time']);
 	if (rejectsHistory !== undefined)
 		rows.push(['the recorded history', rejectsHistory ? 'still rejected' : 'accepted now']);
 	return rows;

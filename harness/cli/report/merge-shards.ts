@@ -4,7 +4,6 @@ import { chooseReporters } from '../../campaign/choose-reporters.ts';
 import { Journal } from '../../campaign/journal/journal.ts';
 import { checkMergeable, differentPrograms, mergeRecords } from '../../campaign/journal/merge.ts';
 import { type CampaignRecord, readRecord } from '../../campaign/journal/read-record.ts';
-import { runTimeoutMsDefault } from '../../campaign/plan/resolved-campaign.ts';
 import { type CampaignRun, type CampaignSummary, UsageError } from '../../model/index.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseDurationMs, parseList } from '../../options/parse.ts';
@@ -48,9 +47,8 @@ export async function mergeShards(
 	for (const run of summary.runs) for (const reporter of reporters) reporter.onRunEnd?.(run);
 	const shrunk = await shrinkRest(summary.runs, createShrinker(budgetMs, output), { registry, output });
 	const folder = args.findings ?? config.findings;
-	const recording = { ...environment, loaded, jobs: null, runTimeoutMs: runTimeoutMsDefault };
 	const record = async () =>
-		folder === undefined ? undefined : recordAndPrint(summary, shrunk, { ...recording, folder });
+		folder === undefined ? undefined : recordAndPrint(summary, shrunk, { registry, folder, output });
 	return endCampaign(summary, { ...args, reporters, registry, output, shrunk, record });
 }
 

@@ -40,8 +40,6 @@ export interface FindingRecord {
 	readonly test: FindingTest;
 	/** Variants of the recorded run that fail too. Absent outside the simulation. */
 	readonly variants?: readonly RunVariant[];
-	/** Planted bugs that the test finds reliably. Absent if it was not measured. */
-	readonly planted?: readonly string[];
 	/** A short history that the checker rejects, used to detect a weakened check. */
 	readonly evidence?: readonly Omit<HistoryEvent, 'index'>[];
 	/** The invariant that it violates, used to detect its removal. */
@@ -129,7 +127,8 @@ export const findingSchema: z.ZodType<unknown> = z.strictObject({
 	counted: z.string(),
 	test: z.preprocess(withCurrentNames, z.strictObject({ mix: z.string(), options: runOptionsSchema })),
 	variants: z.array(z.strictObject({ seed: z.string().regex(/^\d+$/), stretch: z.number().positive() })).optional(),
-	planted: z.array(z.string()).optional(),
+	// Findings that an earlier build wrote have this field. Nothing reads it.
+	planted: z.unknown().optional(),
 	evidence: z.array(event).optional(),
 	invariant: z.string().optional(),
 });
