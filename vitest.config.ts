@@ -25,7 +25,7 @@ const isolated = [
 	'harness/runtimes/{shared/node-runner/inspection-reporter,clients/virtual-time/*}.test.ts',
 ];
 const isolatedReal = [
-	'**/{go-service,shop,go,init,find-start,bisect,setup,tls}.*.test.ts',
+	'**/{go-service,shop,go,init,find-start,setup,tls}.*.test.ts',
 	'harness/runtimes/simulation/linux/**/{endless-programs,folders,path,postgresql,fast-path}.test.ts',
 ];
 

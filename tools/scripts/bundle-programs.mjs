@@ -42,7 +42,6 @@ export async function bundlePrograms(outdir, { forCoverage = false, libraryHash 
 		entryPoints: [
 			{ in: 'bin/faultline.ts', out: 'faultline' },
 			{ in: 'bin/campaign-worker.ts', out: 'campaign-worker' },
-			{ in: 'bin/commit-worker.ts', out: 'commit-worker' },
 			{ in: 'bin/queue-runner.ts', out: 'queue-runner' },
 			...(libraryHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
 		],

@@ -12,18 +12,6 @@ export interface CodeVersion {
 export async function codeVersion(): Promise<CodeVersion | undefined> {
 	const head = await execa('git', ['rev-parse', '--verify', 'HEAD'], { reject: false });
 	if (head.exitCode !== 0) return undefined;
-	const changes = await changedFiles();
-	return { commit: head.stdout.trim(), ...(changes.length > 0 && { dirty: true as const }) };
-}
-
-/** The files with uncommitted changes, relative to the repository root. */
-export async function changedFiles(): Promise<readonly string[]> {
-	const status = await execa('git', ['status', '--porcelain', '--untracked-files=no'], {
-		reject: false,
-		stripFinalNewline: true,
-	});
-	return status.stdout
-		.split('\n')
-		.filter((line) => line !== '')
-		.map((line) => line.slice(3));
+	const changes = await execa('git', ['status', '--porcelain', '--untracked-files=no'], { reject: false });
+	return { commit: head.stdout.trim(), ...(changes.stdout !== '' && { dirty: true as const }) };
 }

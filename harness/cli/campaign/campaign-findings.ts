@@ -46,8 +46,7 @@ function printFindings(changed: readonly Finding[], folder: string, output: Outp
 	if (fresh === undefined) return;
 	const { id } = fresh.finding;
 	const inFolder = folder === 'findings' ? [] : ['--findings', folder];
-	output.line(`find the commit    ${commandLine('bisect', id, ...inFolder, '--good', 'REVISION')}`);
-	output.line(`after a fix        ${commandLine('verify', id, ...inFolder)}`);
+	output.line(`after a fix  ${commandLine('verify', id, ...inFolder)}`);
 }
 
 /** The cause of a finding that is not fixed, or else its first wrong answer, and the result of its trial on Linux. */

@@ -1,6 +1,5 @@
 import type { Command } from '../command.ts';
 import { bench } from './bench.ts';
-import { bisect } from './bisect.ts';
 import { build } from './build.ts';
 import { campaign } from './campaign.ts';
 import { check } from './check.ts';
@@ -28,7 +27,6 @@ export const commands: readonly Command[] = [
 	check,
 	exec,
 	verify,
-	bisect,
 	list,
 	docs,
 	doctor,
