@@ -14,7 +14,8 @@ describeWithEngine('faultline/containers', () => {
 		return settings.Networks[project.name]?.IPAddress ?? '';
 	};
 	const reach = async (from: string, to: string): Promise<string> => {
-		const [host, peer] = [await hostOf(from), await hostOf(to)];
+		const host = await hostOf(from);
+		const peer = await hostOf(to);
 		return askFileServer({ address: () => ({ host, port: 8_080 }) }, from, `reach/${peer}`);
 	};
 

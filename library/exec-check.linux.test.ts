@@ -17,7 +17,8 @@ const summaryOf = ({ findings }: CrashReport): readonly string[] =>
 
 describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () => {
 	beforeEach(() => {
-		const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'faultline-test-'))];
+		const before = process.cwd();
+		const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'));
 		mkdirSync(join(folder, 'project'));
 		process.chdir(join(folder, 'project'));
 		writeFileSync('value', 'old\n');

@@ -64,7 +64,8 @@ export async function exec(command: readonly string[], options: ExecOptions = {}
 	const input = checked === undefined ? () => readInput : repeatable(readInput);
 	const crashes = checked && (await checkCrashes({ ...common, ...checked, timeLimitMs, input }));
 	signal?.throwIfAborted();
-	const [stdout, stderr] = [new CapturedOutput(), new CapturedOutput()];
+	const stdout = new CapturedOutput();
+	const stderr = new CapturedOutput();
 	const result = await runCommand({
 		...common,
 		timeLimitMs: timeLimitMs ?? timeLimitMaxMs,

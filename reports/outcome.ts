@@ -26,7 +26,8 @@ import { firstFound, witnessOf } from './verdict/witness.ts';
 
 const operationsMax = 12;
 /** In characters. */
-const [reasonMax, lineMax] = [1_000, 240];
+const reasonMax = 1_000;
+const lineMax = 240;
 
 /** A run for coding agents and scripts: verdict, cause, the operations that prove it, and the next command. */
 export function outcome(run: RunRecord): Outcome {

@@ -5,7 +5,8 @@ import { type Forced, ForcedAtKey } from './forced.ts';
 import { fuzzRuns, registersOf, sessions } from './testing/registers-of.ts';
 import { writersByKey } from './writers.ts';
 
-const [processes, writesEach] = [4, 4];
+const processes = 4;
+const writesEach = 4;
 const history = registersOf(
 	sessions(
 		...Array.from({ length: processes }, (_, p) => Array.from({ length: writesEach }, (_, i) => `w x ${10 * p + i}`)),

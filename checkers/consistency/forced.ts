@@ -89,7 +89,10 @@ export class ForcedAtKey {
 			for (let i = 0; i < bounds.length; i++) {
 				if (bounds[i]! <= known[i]!) continue;
 				const other = this.#last(i, bounds);
-				if (other > latest && other !== returned) [latest, at] = [other, i];
+				if (other > latest && other !== returned) {
+					latest = other;
+					at = i;
+				}
 			}
 			if (at === -1) return;
 			this.#into.push({ read, returned, other: latest });

@@ -141,7 +141,8 @@ class Interleaving {
 	}
 
 	#compare(one: number, other: number): number {
-		const [a, b] = [this.#due[one]!, this.#due[other]!];
+		const a = this.#due[one]!;
+		const b = this.#due[other]!;
 		return a === b ? one - other : a - b;
 	}
 

@@ -104,7 +104,8 @@ export function indicesOf(operations: readonly number[], history: RegisterHistor
 function sentenceOf(run: readonly Edge[], history: RegisterHistory): string {
 	const { from, cause } = run[0]!;
 	const { to } = run.at(-1)!;
-	const [earlier, later] = [name(from, history), name(to, history)];
+	const earlier = name(from, history);
+	const later = name(to, history);
 	if (run.length > 1) return `${earlier} before ${later} (by causality, in ${run.length} steps)`;
 	switch (cause.kind) {
 		case 'session':

@@ -122,6 +122,7 @@ function compare(found: JsonValue | undefined, expected: JsonValue, is: NonNulla
 	// Nothing can be said about the value of a key that does not exist.
 	if (found === undefined) return false;
 	if (is === '!=') return !same(found, expected);
-	const [a, b] = [found as number, expected as number];
+	const a = found as number;
+	const b = expected as number;
 	return is === '<' ? a < b : a > b;
 }

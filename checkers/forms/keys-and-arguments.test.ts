@@ -78,10 +78,8 @@ describe('keys', () => {
 	});
 
 	it('monotonic has a table for each key', async () => {
-		const [one, two] = [
-			{ val: 1, sts: 1 },
-			{ val: 2, sts: 2 },
-		];
+		const one = { val: 1, sts: 1 };
+		const two = { val: 2, sts: 2 };
 		const read = (key: string) =>
 			check('monotonic', [op('add', null, one, 'a'), op('add', null, two, key), op('read', null, [two], key)]);
 		expect([(await read('b'))?.valid, (await read('a'))?.valid]).toEqual([true, false]);
@@ -125,7 +123,8 @@ describe('names', () => {
 	const inherited = ['constructor', 'toString', '__proto__'];
 
 	it.each(inherited)('multi-register has a register %s', async (name) => {
-		const [write, readNil] = [txn([['w', name, 1]]), txn([['r', name, null]])];
+		const write = txn([['w', name, 1]]);
+		const readNil = txn([['r', name, null]]);
 		expect(await verdict('multi-register', readNil, write, txn([['r', name, 1]]))).toBe(true);
 		expect(await verdict('multi-register', write, readNil)).toBe(false);
 	});

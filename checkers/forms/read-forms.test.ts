@@ -52,10 +52,8 @@ function itJudges(cases: readonly Case[]): void {
 }
 
 describe('values are compared as written', () => {
-	const [one, other] = [
-		{ value: 5, by: 'a' },
-		{ value: 5, by: 'b' },
-	];
+	const one = { value: 5, by: 'a' };
+	const other = { value: 5, by: 'b' };
 	itJudges([
 		['maps with a field `value`', 'register', [write(one), read(one), write(other), read(other)], true],
 		['a stale map with the same `value`', 'register', [write(one), write(other), read(one)], false],

@@ -2,7 +2,8 @@ import type { EventColumns } from '../../harness/model/history/event-columns.ts'
 import type { History, JsonValue } from '../../harness/model/index.ts';
 
 /** Positions in `eventTypes`. */
-const [FAIL, INFO] = [2, 3] as const;
+const FAIL = 2;
+const INFO = 3;
 
 /** Changes to the events of a history. */
 export class Revision {

@@ -66,7 +66,8 @@ it('agrees with brute force on random models and histories', async () => {
 	let valids = 0;
 	for (let seed = 1; seed <= seeds; seed++) {
 		const random = createRandom(seed);
-		const [model, history] = [randomModel(random), randomHistory(random)];
+		const model = randomModel(random);
+		const history = randomHistory(random);
 		const expected = bruteForce(
 			model,
 			model.initial,

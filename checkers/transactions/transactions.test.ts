@@ -26,10 +26,8 @@ describe('transactions', () => {
 	});
 
 	it('compares values as data, whatever the order of their fields', async () => {
-		const [given, shown] = [
-			{ a: 1, b: 2 },
-			{ b: 2, a: 1 },
-		];
+		const given = { a: 1, b: 2 };
+		const shown = { b: 2, a: 1 };
 		const registers = inTurn([write('x', given)], [read('x', shown)]);
 		expect(await check(registers)).toMatchObject({ valid: true });
 		const lists = inTurn([append('x', given)], [read('x', [shown])]);

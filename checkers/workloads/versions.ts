@@ -116,7 +116,8 @@ function valueAfter({ f, isRead, input, output }: Answer): JsonValue {
 }
 
 function compare(a: Answer, b: Answer): number {
-	const [left, right] = [[a.version].flat(), [b.version].flat()];
+	const left = [a.version].flat();
+	const right = [b.version].flat();
 	return left.map((part, index) => part - (right[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
 }
 

@@ -93,7 +93,10 @@ export async function executeCampaign(
 		return summary;
 	} catch (error) {
 		environment.onInterrupted?.({
-			...{ runs: [...ended.values()], faultPointReports, thresholds, missing: ['The campaign was interrupted'] },
+			runs: [...ended.values()],
+			faultPointReports,
+			thresholds,
+			missing: ['The campaign was interrupted'],
 			millis: Math.round(performance.now() - startedAt),
 			smallest: environment.shrinker.shrunk.map(smallestRunOf),
 		});

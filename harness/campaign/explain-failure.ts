@@ -40,7 +40,8 @@ export interface ShrinkAndExplainOptions extends ShrinkOptions, Pick<ExplainOpti
 }
 
 /** The CPU time for the repetitions of one story: this much, or this many times as long as the run took. */
-const [budgetMsMin, budgetFactor] = [60_000, 5];
+const budgetMsMin = 60_000;
+const budgetFactor = 5;
 
 /** Whether commands and campaigns repeat a failed run for its story. A call of the library always does. */
 export function isExplainingOn(): boolean {

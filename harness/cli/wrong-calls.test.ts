@@ -5,7 +5,8 @@ import { afterAll, beforeAll, describe, expect, inject, test, vi } from 'vitest'
 import { registry } from '../../registry.ts';
 import { runCli } from './run-cli.ts';
 
-const [before, folder] = [process.cwd(), mkdtempSync(join(tmpdir(), 'faultline-wrong-calls-'))];
+const before = process.cwd();
+const folder = mkdtempSync(join(tmpdir(), 'faultline-wrong-calls-'));
 const workerFile = join(inject('programs'), 'campaign-worker.js');
 const good = 'good.jsonl';
 

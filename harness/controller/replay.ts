@@ -41,7 +41,8 @@ export function compare(recorded: RunRecord, replayed: RunRecord): string | null
 	const length = Math.max(recorded.history.length, replayed.history.length);
 	const difference = compareHistories(recorded.history, replayed.history, length);
 	if (difference !== null) return difference;
-	const [before, after] = [recorded.verdict.traceHash, replayed.verdict.traceHash];
+	const before = recorded.verdict.traceHash;
+	const after = replayed.verdict.traceHash;
 	return before === after ? null : `The trace hash was ${before}, but now is ${after}.`;
 }
 

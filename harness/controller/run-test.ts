@@ -123,7 +123,8 @@ function withStory(run: RunRecord, { test, trace }: RecordedRun): RunRecord {
 export function setupOf({ system, program, nodes, options }: PreparedTest): Setup {
 	const contacts = contactsOf(program, nodes);
 	return {
-		...{ system, nodes },
+		system,
+		nodes,
 		backends: nodes.filter((node) => !contacts.includes(node)),
 		isLinuxProgram: traitsOf(options.runtime).deterministic && programTraitsOf(program).isLinuxProgram,
 		isScenario: options.scenario !== undefined,
@@ -138,7 +139,12 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 	if ('idle' in end && end.missedDamage !== undefined && valid !== false) throw end.missedDamage;
 	if (afterRun.brokenAction !== undefined && valid === true) throw afterRun.brokenAction;
 	return {
-		...{ valid, system, workload, runtime, nemeses, mutant },
+		valid,
+		system,
+		workload,
+		runtime,
+		nemeses,
+		mutant,
 		seed: Number.isSafeInteger(Number(seed)) ? Number(seed) : seed,
 		traceHash,
 		operations: history.count(),
@@ -153,7 +159,11 @@ function recordOf(run: RecordedRun, verdict: Verdict, { versions, callOf }: RunE
 	const { spec, history, faults, refusedFaults, usedFiles, processor, postponedCrashAt } = run;
 	const assertions = run.assertions.reached;
 	return {
-		...{ options: spec.options, versions, verdict, history, faults },
+		options: spec.options,
+		versions,
+		verdict,
+		history,
+		faults,
 		...(refusedFaults.length > 0 && { refusedFaults }),
 		...(usedFiles.length > 0 && { usedFiles }),
 		...(processor && { processor }),

@@ -15,7 +15,8 @@ import { type TracedRun, type TraceOptions, traceCalls } from './trace-calls.ts'
 import { trailOf } from './trail/trail.ts';
 
 /** The CPU time of the search for a stall: this much, or that of this many repetitions of the run. */
-const [searchMsMin, searchFactor] = [15_000, 2];
+const searchMsMin = 15_000;
+const searchFactor = 2;
 /** The maximum number of calls on the time axis of the report. */
 const callsMax = 200;
 

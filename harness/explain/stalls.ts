@@ -32,7 +32,9 @@ export async function explainStalls(
 ): Promise<Partial<Story>> {
 	const { operations, to } = proofOf(anomaly, run.history);
 	const countBefore = (time: number): number => stalls.findLastIndex((stall) => stall.time < time) + 1;
-	const [none, early, all] = [countBefore(0), countBefore(operations[0]?.invokedAt ?? 0), countBefore(to)];
+	const none = countBefore(0);
+	const early = countBefore(operations[0]?.invokedAt ?? 0);
+	const all = countBefore(to);
 	if (all === none || !hasSeveralThreads([...calls, ...stalls])) return {};
 	using deadline = new Deadline(budgetMs, measureSimulation(), signal);
 	const fails: Fails = async (count, extraNanos = 0) => {
@@ -72,7 +74,8 @@ function stepOf({ time, node, thread, nanos }: TracedStall): StoryStep {
 
 /** @param failsIfLonger then the position of the thread matters, and not only the time at which it continues */
 function describe(stall: TracedStall, failsIfLonger: boolean): Partial<Story> {
-	const [step, { frames }] = [stepOf(stall), stall];
+	const step = stepOf(stall);
+	const { frames } = stall;
 	if (!failsIfLonger) {
 		const gap = 'The anomaly needs the stall, but also its length, so it is not known whether its position matters.';
 		return { steps: [step], gaps: [gap] };

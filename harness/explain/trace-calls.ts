@@ -38,7 +38,8 @@ export interface TracedRun {
 export type ClockRead = Pick<TracedCall, 'time' | 'node' | 'frames'>;
 
 /** The reads of the wall clock that are recorded: after one jump, and in a run. */
-const [clockReadsPerJump, clockReadsMax] = [200, 5_000];
+const clockReadsPerJump = 200;
+const clockReadsMax = 5_000;
 
 /** An event before the start of the run is known, and before its stack is resolved. */
 interface Seen {

@@ -6,7 +6,11 @@ import type { ByteSource } from './text/byte-source.ts';
 import { EdnReader } from './text/edn-reader.ts';
 import { MalformedText } from './text/malformed-text.ts';
 
-const [OPEN_LIST, CLOSE_LIST, OPEN_VECTOR, CLOSE_VECTOR, OPEN_MAP] = [0x28, 0x29, 0x5b, 0x5d, 0x7b] as const;
+const OPEN_LIST = 0x28;
+const CLOSE_LIST = 0x29;
+const OPEN_VECTOR = 0x5b;
+const CLOSE_VECTOR = 0x5d;
+const OPEN_MAP = 0x7b;
 
 /** Newer versions of Jepsen print an operation as a tagged record: `#jepsen.history.Op{…}`. */
 const recordTag = /^(jepsen\.history\.Op|knossos\.op\.\w+)$/;

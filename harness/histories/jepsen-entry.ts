@@ -5,7 +5,15 @@ import { ForeignRecord, MalformedText, type TextLocation } from './text/malforme
 import { isTransaction } from './transactions.ts';
 
 /** The relevant fields of an entry, each as a bit. */
-const [TYPE, PROCESS, F, KEY, VALUE, TIME, ERROR, INDEX, VERSION] = [1, 2, 4, 8, 16, 32, 64, 128, 256] as const;
+const TYPE = 1;
+const PROCESS = 2;
+const F = 4;
+const KEY = 8;
+const VALUE = 16;
+const TIME = 32;
+const ERROR = 64;
+const INDEX = 128;
+const VERSION = 256;
 
 /** Returns 0 for irrelevant fields. It is a `switch` for speed: it runs for each field of millions of entries. */
 function fieldOf(name: string): number {

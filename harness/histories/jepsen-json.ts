@@ -5,7 +5,10 @@ import { END } from './text/byte-reader.ts';
 import type { ByteSource } from './text/byte-source.ts';
 import { JsonReader } from './text/json-reader.ts';
 
-const [COMMA, OPEN_LIST, CLOSE_LIST, OPEN_OBJECT] = [0x2c, 0x5b, 0x5d, 0x7b] as const;
+const COMMA = 0x2c;
+const OPEN_LIST = 0x5b;
+const CLOSE_LIST = 0x5d;
+const OPEN_OBJECT = 0x7b;
 
 /**
  * Reads a Jepsen history in JSON: one array of operations, as elle-cli accepts it, or a sequence of operations.

@@ -24,7 +24,9 @@ const names = {
 } as const;
 
 /** The errors of MIT 6.5840's key-value server that are definite answers. Any other error leaves the outcome unknown. */
-const [noError, noKey, wrongVersion] = ['OK', 'ErrNoKey', 'ErrVersion'];
+const noError = 'OK';
+const noKey = 'ErrNoKey';
+const wrongVersion = 'ErrVersion';
 
 /** Whether the beginning of a JSON text contains operations with the times of their calls and returns. */
 export function hasOperationRecords(text: string): boolean {
@@ -133,7 +135,11 @@ function conditional(
 ): ForeignOperation {
 	const isRefused = error === wrongVersion || error === noKey;
 	return {
-		...{ location, process, calledAt, returnedAt, f },
+		location,
+		process,
+		calledAt,
+		returnedAt,
+		f,
 		key: pick(input, names.key),
 		input: { value: pick(input, names.value) ?? null, version },
 		output: isRefused ? false : typeof value === 'boolean' || isFields(value ?? null) ? value : true,

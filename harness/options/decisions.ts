@@ -40,6 +40,7 @@ export function decisionsFor(
 			});
 		return [...new Set(own.map(behaviorName))];
 	};
-	const [allow, forbid] = [namesIn('allow'), namesIn('forbid')];
+	const allow = namesIn('allow');
+	const forbid = namesIn('forbid');
 	return { ...(allow.length > 0 && { allow }), ...(forbid.length > 0 && { forbid }) };
 }

@@ -136,7 +136,8 @@ const shardsMax = 10_000;
 /** Parses `2/5`: the second of five shards. */
 export function parseShard(text: string): Shard {
 	const match = /^(\d+)\/(\d+)$/.exec(text.trim());
-	const [index, of] = [Number(match?.[1]), Number(match?.[2])];
+	const index = Number(match?.[1]);
+	const of = Number(match?.[2]);
 	if (match === null) throw expected('--shard', 'look like 2/5', text);
 	if (index < 1 || index > of)
 		throw expected('--shard', 'look like 2/5, with a shard from 1 to the number of shards', text);

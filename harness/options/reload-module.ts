@@ -49,7 +49,8 @@ interface Script {
 
 async function scriptOf(bundle: string): Promise<Script | undefined> {
 	const { build } = await import('esbuild');
-	const [ownImports, commonJsFiles] = [new Set<string>(), new Set<string>()];
+	const ownImports = new Set<string>();
+	const commonJsFiles = new Set<string>();
 	const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'silent', write: false } as const;
 	const resolving = Symbol('resolving');
 	let importsPackage = false;
@@ -69,9 +70,14 @@ async function scriptOf(bundle: string): Promise<Script | undefined> {
 		},
 	};
 	const { outputFiles } = await build({
-		...{ ...common, entryPoints: [bundle], format: 'cjs', define: modulePathDefinitions },
+		...common,
+		entryPoints: [bundle],
+		format: 'cjs',
+		define: modulePathDefinitions,
 		// Node.js knows neither the field nor the condition `module`.
-		...{ mainFields: ['main'], conditions: [], supported: { 'dynamic-import': false } },
+		mainFields: ['main'],
+		conditions: [],
+		supported: { 'dynamic-import': false },
 		plugins: [withEsModules, withModulePaths],
 	});
 	return importsPackage ? { code: outputFiles![0]!.text, ownImports, commonJsFiles } : undefined;

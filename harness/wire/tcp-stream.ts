@@ -68,8 +68,10 @@ export class TcpStream {
 
 	/** A fault may replace bytes on their way. The stream then has those that arrived. */
 	assemble(): AssembledStream {
-		const [sent, delivered] = [this.#sent.map(withBytes), this.#delivered.map(withBytes)];
-		const [sending, arriving] = [progressOf(sent), progressOf(delivered)];
+		const sent = this.#sent.map(withBytes);
+		const delivered = this.#delivered.map(withBytes);
+		const sending = progressOf(sent);
+		const arriving = progressOf(delivered);
 		const bytes = Buffer.alloc(sending.at(-1)?.end ?? 0);
 		for (const segment of [...sent, ...delivered])
 			if (segment.start < bytes.length) segment.bytes.copy(bytes, segment.start);
@@ -110,7 +112,8 @@ function progressOf(segments: readonly (Segment & { readonly bytes: Buffer })[])
 }
 
 function timeOf(progress: Progress, offset: number): number | undefined {
-	let [low, high] = [0, progress.length];
+	let low = 0;
+	let high = progress.length;
 	while (low < high) {
 		const middle = (low + high) >> 1;
 		if (progress[middle]!.end <= offset) low = middle + 1;

@@ -84,7 +84,8 @@ function isPacket(body: object | undefined): body is TracedPacket {
 
 /** Adds the conversations of a connection up to the first bytes that make no sense. Returns whether there were none. */
 function decode({ from, to, syn, requests, responses }: Connection, conversations: Conversation[]): boolean {
-	const [client, server] = [requests.assemble(), (responses ?? new TcpStream(0)).assemble()];
+	const client = requests.assemble();
+	const server = (responses ?? new TcpStream(0)).assemble();
 	if (client.bytes.length === 0) return true;
 	const decoder = decoders.find(({ recognizes }) => recognizes(client.bytes, server.bytes));
 	if (decoder === undefined) return false;

@@ -7,7 +7,9 @@ import { type Search, search } from './search.ts';
 /** The CPU seconds for a version with a bug. */
 export const faultySeconds = 300;
 /** The same for a corrected version, for an aimed search, and for a hunt. */
-const [correctedSeconds, aimedSeconds, huntSeconds] = [120, 120, 600];
+const correctedSeconds = 120;
+const aimedSeconds = 120;
+const huntSeconds = 600;
 const firstSeed = Number(process.env['FAULTLINE_BENCH_FIRST_SEED'] ?? 1);
 
 /** Measures the faulty versions of these rows, and stores the results. Rows of one version share a search. */
@@ -37,7 +39,8 @@ export async function measureCorrected(program: Program, rows: readonly Row[]): 
 /** The same for the faulty versions with the options in `aims.ts`. */
 export async function measureAimed(program: Program, rows: readonly Row[]): Promise<void> {
 	for (const bug of bugsIn(rows)) {
-		const [aim, commit] = [aims[bug.id], currentCommit()];
+		const aim = aims[bug.id];
+		const commit = currentCommit();
 		if (aim === undefined) continue;
 		const result = await reported(program, bug.version, [bug], aimedSeconds, [
 			...aim,

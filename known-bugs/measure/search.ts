@@ -65,7 +65,8 @@ export async function search(program: Program, options: SearchOptions): Promise<
 		return { ...run, directory: join(out, 'latest') };
 	};
 	const sightings = new Sightings(bugs);
-	let [judged, usedSeconds] = [0, 0];
+	let judged = 0;
+	let usedSeconds = 0;
 	try {
 		while (usedSeconds < cpuSecondsMax && !sightings.areComplete) {
 			const ended = await Promise.race([campaign, sleep(pollMs)]);
@@ -75,7 +76,8 @@ export async function search(program: Program, options: SearchOptions): Promise<
 				throw new Error(`The campaign of ${program.name} ${version} ended early: ${ended.stderr}`);
 			for (const run of runs.slice(judged).filter(({ result }) => result !== 'valid'))
 				sightings.add(isNeverStored(run, runs) ? await replayed(run) : run, cpuSeconds());
-			[judged, usedSeconds] = [runs.length, cpuSeconds()];
+			judged = runs.length;
+			usedSeconds = cpuSeconds();
 			if (ended !== undefined) break;
 		}
 	} finally {

@@ -7,18 +7,17 @@ import { figureText } from './figure-text.ts';
 
 const fault = 'partition-site';
 /** In SVG user units. The picture is narrow, so that its text is legible on a phone. */
-const [width, height] = [420, 330];
+const width = 420;
+const height = 330;
 const plot = { left: 58, right: 398, top: 16, bottom: 270 };
 const letterWidth = 6.6;
 const lineHeight = 17;
 const colors = ['#3d7eb8', '#d08a2e', '#4f9d69', '#a05fb4', '#c4544f', '#6b7a88'];
 /** The page's colours, with light-theme fallbacks for when the picture is a standalone file. */
-const [paper, ink, muted, line] = [
-	'var(--card, #fff)',
-	'var(--ink, #1f2328)',
-	'var(--muted, #66707b)',
-	'var(--line, #e4e2dd)',
-];
+const paper = 'var(--card, #fff)';
+const ink = 'var(--ink, #1f2328)';
+const muted = 'var(--muted, #66707b)';
+const line = 'var(--line, #e4e2dd)';
 
 /**
  * The CAP trade-off (Gilbert and Lynch 2002): under the same partition, one system refuses operations, another returns

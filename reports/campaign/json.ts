@@ -87,8 +87,12 @@ export function campaignJson(summary: CampaignSummary): CampaignJson {
 	const assertions = countAssertions(runs);
 	const unsimulated = mergeUnsimulated(runs.flatMap((run) => run.unsimulated ?? []));
 	const toReview = behaviorsToReview(runs).map(({ item: { anomaly, behavior, reason }, run, runs: own }) => ({
-		...{ system: run.system, behavior, message: anomaly.message, reason },
-		...{ runs: own.length, replay: run.replay },
+		system: run.system,
+		behavior,
+		message: anomaly.message,
+		reason,
+		runs: own.length,
+		replay: run.replay,
 	}));
 	return {
 		runs: runs.length,

@@ -17,7 +17,11 @@ import { overlapRows } from '../text/overlap-rows.ts';
 import type { FileData, FrameData, OverlapData, StackData, StoryData } from './story-data.ts';
 
 /** These limits keep the page small. `story.json` has everything. */
-const [stepsMax, framesMax, filesMax, linesMax, lineLengthMax] = [60, 24, 20, 40, 200];
+const stepsMax = 60;
+const framesMax = 24;
+const filesMax = 20;
+const linesMax = 40;
+const lineLengthMax = 200;
 const textMax = 1_000;
 
 /** Formats the story of a run for the page; `null` if there is none. */
@@ -66,7 +70,8 @@ function stackOf(frames: readonly SourceFrame[] = []): StackData | null {
 	const label = describeStack(frames, 3);
 	if (label === undefined) return null;
 	// The frames of libraries may be many, and must not displace those of the program.
-	const [half, own] = [framesMax / 2, frames.findIndex(({ origin }) => origin === undefined)];
+	const half = framesMax / 2;
+	const own = frames.findIndex(({ origin }) => origin === undefined);
 	const omitted: SourceFrame = { function: '…', origin: 'dependency' };
 	const shown = own > half + 1 ? [...frames.slice(0, half), omitted, ...frames.slice(own)] : frames;
 	return { label: oneLine(label), frames: shown.slice(0, framesMax).map(frameOf) };

@@ -11,7 +11,8 @@ import type { ReadTrace } from './trace/collect-trace.ts';
 
 /** The maximum number of events of each kind. The page has those that are nearest to the anomaly. */
 const eventsMax = 1_500;
-const [textMax, detailMax] = [400, 200];
+const textMax = 400;
+const detailMax = 200;
 
 /** Puts the faults, the decoded requests, the recorded calls and the logs of a run on one time axis. */
 export function collectTimeline(

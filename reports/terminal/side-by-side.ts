@@ -9,7 +9,9 @@ import { wrap } from '../text/wrap.ts';
 
 const timeWidth = 14;
 /** The report shows all rows, and longer texts. */
-const [rowsMax, textMax, resultMax] = [24, 200, 90];
+const rowsMax = 24;
+const textMax = 200;
+const resultMax = 90;
 
 /** Formats two transactions or requests in two columns, with time going down. `*` marks the decisive steps. */
 export function sideBySide(overlap: Overlap, chalk: ChalkInstance, width: number): string[] {

@@ -17,7 +17,8 @@ import type { TerminalOptions } from './terminal-options.ts';
 /** The maximum length of a text, in characters. */
 const textMax = 1_000;
 /** The report shows all files and differences. */
-const [filesMax, differenceLinesMax] = [2, 6];
+const filesMax = 2;
+const differenceLinesMax = 6;
 /** Stacks start in this column, unless the text before them is longer. */
 const stackColumn = 58;
 

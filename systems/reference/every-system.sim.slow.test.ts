@@ -68,7 +68,8 @@ describe.each(systems.map((system) => [system.name, system] as const))('%s in th
 
 	it('does the same again from the same seed', async () => {
 		for (const options of swarmRuns(name, null, 2)) {
-			const [first, again] = [await verdictOf(options), await simulate(options)];
+			const first = await verdictOf(options);
+			const again = await simulate(options);
 			expect(again.traceHash).toBe(first.traceHash);
 			expect(again.operations).toEqual(first.operations);
 		}

@@ -31,7 +31,8 @@ async function* judge(system: string, nodeCount: number | undefined): AsyncGener
 	const accused: string[] = [];
 	const errors: string[] = [];
 	const unknown: string[] = [];
-	let [recovered, operations] = [0, 0];
+	let recovered = 0;
+	let operations = 0;
 	const name = nodeCount === undefined ? system : `${system}-${nodeCount}-nodes`;
 	const matrix = {
 		systems: [system],

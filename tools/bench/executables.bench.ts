@@ -42,7 +42,8 @@ async function messagesPerSecond(): Promise<Measurement> {
 
 /** 25 nodes, a mean delay of 100 ms, 100 operations a second: the share of operations that ended while clients were active. */
 async function broadcastOnGrid(): Promise<Measurement> {
-	const [rate, timeMs] = [100, 20_000];
+	const rate = 100;
+	const timeMs = 20_000;
 	let starvedSeconds = 0;
 	const sampling = setInterval(() => {
 		if (clockSpeed() < 1) starvedSeconds++;

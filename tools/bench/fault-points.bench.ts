@@ -69,7 +69,8 @@ async function measure(
 	crashes: readonly RunSpec[],
 	environment: RunEnvironment,
 ): Promise<{ value: number; harnessMs: number; programsMs: number; suspects: number }> {
-	const [treeMs, threadMs] = [measureProcessTree(), measureThread()];
+	const treeMs = measureProcessTree();
+	const threadMs = measureThread();
 	let suspects = 0;
 	const { cpuSeconds } = await timed(async () => {
 		for (const crash of crashes) if ((await runTest(crash, environment)).verdict.valid !== true) suspects++;

@@ -148,8 +148,12 @@ function summarize(
 async function failuresOf(system: System, mutant: Mutant): Promise<readonly RunRecord[]> {
 	const failures: RunRecord[] = [];
 	const matrix = {
-		...{ systems: [system.name], workloads: [null], nemeses: [['swarm']], mutants: [mutant.name] },
-		...{ seeds: [{ first: 1n, last: seedsMax }], common: { timeMs: 10_000 } },
+		systems: [system.name],
+		workloads: [null],
+		nemeses: [['swarm']],
+		mutants: [mutant.name],
+		seeds: [{ first: 1n, last: seedsMax }],
+		common: { timeMs: 10_000 },
 	};
 	for (const options of planTests(matrix, registry, environment.runtime)) {
 		const run = await attempt(options);
@@ -182,14 +186,12 @@ async function describe(run: RunRecord): Promise<Described> {
 	const shrunk = await shrink(run, environment, { budgetMs, anomaly: mainAnomaly({ anomalies })?.type });
 	const { type, shape } = await shapeOf(shrunk.run, shrunk.repro.found, { mix: 'swarm', options }, registry);
 	return {
-		...{
-			system: options.system,
-			mutant: null,
-			cause: options.mutant ?? '',
-			checker: shrunk.repro.found.checker,
-			type,
-			shape,
-		},
+		system: options.system,
+		mutant: null,
+		cause: options.mutant ?? '',
+		checker: shrunk.repro.found.checker,
+		type,
+		shape,
 		faults: [...new Set(shrunk.run.options.scenario?.faults.map(({ fault }) => fault.kind))].sort().join(),
 		isFullyShrunk: shrunk.extent === 'fully',
 		anomalies,

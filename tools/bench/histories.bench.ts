@@ -105,7 +105,9 @@ function logLine({ time, process, type, f, value }: HistoryEvent): string {
 /** Ten clients of a correct register: an operation takes effect when it completes. */
 function* events(): Generator<HistoryEvent> {
 	const open = new Map<number, { f: string; value: number | null }>();
-	let [state, written, seed] = [0, 0, 7];
+	let state = 0;
+	let written = 0;
+	let seed = 7;
 	for (let index = 0; index < eventCount; index++) {
 		seed = (Math.imul(seed, 1664525) + 1013904223) >>> 0;
 		const process = (seed >>> 8) % 10;

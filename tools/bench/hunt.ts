@@ -58,7 +58,8 @@ export class Hunt {
 		const started = process.cpuUsage();
 		let blackBox: Find | undefined;
 		let whiteBox: Find | undefined;
-		let [runs, errors] = [0, 0];
+		let runs = 0;
+		let errors = 0;
 		for await (const { seed, verdict } of this.#runs(base)) {
 			runs++;
 			const cpuSeconds = cpuSecondsSince(started);

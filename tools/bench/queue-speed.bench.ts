@@ -31,12 +31,13 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		const queued = await measure(fleet, `workers-${count}`, count);
 		alone ??= queued.seconds;
 		yield {
-			...{ bench: `queue-speed/workers-${count}`, value: queued.seconds, unit: 's', ...queued },
-			...{
-				cores: fleet.cores.length,
-				speedUp: round(alone / queued.seconds),
-				isIdentical: queued.digest === local.digest,
-			},
+			bench: `queue-speed/workers-${count}`,
+			value: queued.seconds,
+			unit: 's',
+			...queued,
+			cores: fleet.cores.length,
+			speedUp: round(alone / queued.seconds),
+			isIdentical: queued.digest === local.digest,
 			...(count === jobs && {
 				extraCpuSeconds: round(queued.cpuSeconds - local.cpuSeconds),
 				cpuOverheadPercent: round(100 * (queued.cpuSeconds / local.cpuSeconds - 1)),

@@ -75,8 +75,14 @@ async function killAtRandom(fleet: Fleet): Promise<Measurement> {
 	const { exitCode = null, stdout } = await campaign;
 	const { runs } = fleet.journal('killed');
 	return {
-		...{ bench: 'queue/kills', value: runs.length, unit: 'runs', planned: runCount, killed, exitCode },
-		...{ different: new Set(runs.map(runKey)).size, closingLine: String(stdout).split('\n').at(-1) ?? '' },
+		bench: 'queue/kills',
+		value: runs.length,
+		unit: 'runs',
+		planned: runCount,
+		killed,
+		exitCode,
+		different: new Set(runs.map(runKey)).size,
+		closingLine: String(stdout).split('\n').at(-1) ?? '',
 		isIdentical: fleet.digest('killed') === fleet.digest('calm'),
 	};
 }

@@ -86,8 +86,15 @@ async function measure(
 		const { before, after, candidates, ended } = shrunk;
 		const kind = shrunk.repro.found;
 		return {
-			...{ bench, value: after.operations, unit: 'operations', faults: after.faults },
-			...{ cpuSeconds: Math.round(cpuMs() / 100) / 10, anomaly: kind.type, seed, candidates, ended },
+			bench,
+			value: after.operations,
+			unit: 'operations',
+			faults: after.faults,
+			cpuSeconds: Math.round(cpuMs() / 100) / 10,
+			anomaly: kind.type,
+			seed,
+			candidates,
+			ended,
 			before: { operations: before.operations, faults: before.faults },
 			...(service.hasCorrectForm && { correctPasses: await passes(systemOf(''), shrunk) }),
 		};

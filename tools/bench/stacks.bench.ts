@@ -80,7 +80,9 @@ async function measure(name: string) {
 	process.chdir(`${folder}/${name}`);
 	try {
 		const system = systemOf(name);
-		const [first, second, onLinux] = [await run(system, 'sim'), await run(system, 'sim'), await run(system, 'process')];
+		const first = await run(system, 'sim');
+		const second = await run(system, 'sim');
+		const onLinux = await run(system, 'process');
 		const linuxSeconds = onLinux.seconds - onLinux.ownSeconds;
 		return {
 			value: rounded(second.seconds / linuxSeconds),
@@ -123,7 +125,8 @@ function systemOf(name: string): System {
 async function run(system: System, runtime: RuntimeName) {
 	const own = { ...registry, systems: [system] };
 	const options = resolveOptions({ system: system.name, runtime, nemeses: [] }, own, () => '1');
-	const [programsMs, usage] = [measurePrograms(), process.cpuUsage()];
+	const programsMs = measurePrograms();
+	const usage = process.cpuUsage();
 	const { verdict } = await runTest(options, { registry: own, runtime: createRuntime(options), versions });
 	const { user, system: kernel } = process.cpuUsage(usage);
 	const ownSeconds = (user + kernel) / 1e6;
@@ -132,7 +135,8 @@ async function run(system: System, runtime: RuntimeName) {
 
 /** The CPU time of the processes that this thread starts, in milliseconds. */
 function measurePrograms(): () => number {
-	const [tree, thread] = [measureProcessTree(), measureThread()];
+	const tree = measureProcessTree();
+	const thread = measureThread();
 	return () => tree() - thread();
 }
 

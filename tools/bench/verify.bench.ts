@@ -60,8 +60,13 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		right += isRight.filter(Boolean).length;
 		asked += isRight.length;
 		yield {
-			...{ bench: `verify/${bug}`, value: isRight.filter(Boolean).length, unit: 'right answers' },
-			...{ before: before ?? null, fixed: fixed ?? null, weakened: weakened ?? null, weakening },
+			bench: `verify/${bug}`,
+			value: isRight.filter(Boolean).length,
+			unit: 'right answers',
+			before: before ?? null,
+			fixed: fixed ?? null,
+			weakened: weakened ?? null,
+			weakening,
 		};
 	}
 	yield { bench: 'verify/total', value: right, unit: 'right answers', of: asked };
@@ -72,8 +77,12 @@ async function answersFor(broken: System, changed: readonly System[]): Promise<r
 	try {
 		const findings = join(folder, 'findings');
 		await campaign({
-			...{ systems: [broken], nemeses: ['swarm'], seeds: '1..12', time: '20s' },
-			...{ findings, out: join(folder, 'runs') },
+			systems: [broken],
+			nemeses: ['swarm'],
+			seeds: '1..12',
+			time: '20s',
+			findings,
+			out: join(folder, 'runs'),
 		});
 		const [finding] = findingsIn(findings);
 		if (finding === undefined) return [];
@@ -83,7 +92,12 @@ async function answersFor(broken: System, changed: readonly System[]): Promise<r
 			const { signal } = new AbortController();
 			const executor = createLocalExecutor({ registry, versions, signal });
 			const result = await verify(finding, {
-				...{ registry, signal, executor, jobs: 1, firstSeed: 1_000_000n, budgetMs: null },
+				registry,
+				signal,
+				executor,
+				jobs: 1,
+				firstSeed: 1_000_000n,
+				budgetMs: null,
 				isKnown: () => false,
 				onProgress: () => {},
 			});

@@ -6,7 +6,8 @@ import { buildProgram } from '../../harness/runtimes/simulation/wasi/build/build
 import { type Measurement, timed } from './measurement.ts';
 import { memoryOfRuns, residentMegabytes } from './memory.ts';
 
-const [fewNodes, manyNodes] = [5, 55];
+const fewNodes = 5;
+const manyNodes = 55;
 
 /** A Go program for WASI: what a node costs, and whether many runs leak memory. */
 export async function* bench(): AsyncGenerator<Measurement> {

@@ -51,7 +51,8 @@ interface Samples {
 /** Observes a process until its results are requested. */
 function sampling({ pid }: ChildProcess): () => Samples {
 	const residentMb: number[] = [];
-	let [peakMb, cpuSeconds] = [0, 0];
+	let peakMb = 0;
+	let cpuSeconds = 0;
 	const timer = setInterval(() => {
 		try {
 			const status = readFileSync(`/proc/${pid}/status`, 'utf8');

@@ -48,10 +48,14 @@ async function costsOf(system: System, given: Partial<PartialTestOptions>) {
 	const fixed = { runtime: 'sim', seed: '1', nemeses: [], timeMs: 3_000, recoveryMs: 3_000, rate: 30 } as const;
 	const schedule = 'at 1s crash n1 for 200ms; at 2s pause n1 for 200ms';
 	const options = resolveOptions({ system: system.name, ...fixed, schedule, ...given }, own, () => '1');
-	let [stops, events] = [-countStops(), 0];
+	let stops = -countStops();
+	let events = 0;
 	let cluster: SimulatedCluster;
 	await runTest(options, {
-		...{ registry: own, runtime: createSimulation({ keepTrace: false }), versions, checkers: [] },
+		registry: own,
+		runtime: createSimulation({ keepTrace: false }),
+		versions,
+		checkers: [],
 		onDeployed(deployed: Cluster) {
 			cluster = deployed as SimulatedCluster;
 		},

@@ -56,7 +56,8 @@ export function useCompiled<Name extends string>(sources: Readonly<Record<Name, 
  * without a `dataFolder` contains its working directory. Programs change only a copy, so the folder stays for other test runs.
  */
 export function useWorkingDirectory(name: string, files: Readonly<Record<string, string>> = {}): void {
-	const [before, folder] = [process.cwd(), `/var/tmp/faultline-pinned-runs/${name}`];
+	const before = process.cwd();
+	const folder = `/var/tmp/faultline-pinned-runs/${name}`;
 	beforeAll(() => {
 		mkdirSync(folder, { recursive: true });
 		process.chdir(folder);

@@ -59,7 +59,8 @@ function buildStubs() {
 }
 
 function compile(folder, source, flags, scratch) {
-	const [object, binary] = [join(scratch, 'stubs.o'), join(scratch, 'stub.bin')];
+	const object = join(scratch, 'stubs.o');
+	const binary = join(scratch, 'stub.bin');
 	run('gcc', ...commonFlags, ...stubFlags, ...flags, '-c', join(folder, source), '-o', object);
 	const relocations = run('objdump', '--reloc', object);
 	if (/R_X86_64/.test(relocations)) throw new Error(`${source} refers to something outside its stub:\n${relocations}`);

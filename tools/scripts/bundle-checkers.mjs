@@ -19,7 +19,12 @@ export async function bundleCheckers(dist) {
 		},
 	};
 	const { outputFiles } = await build({
-		...{ bundle: true, splitting: true, write: false, platform: 'node', format: 'esm', charset: 'utf8' },
+		bundle: true,
+		splitting: true,
+		write: false,
+		platform: 'node',
+		format: 'esm',
+		charset: 'utf8',
 		entryPoints: [
 			{ in: join(folder, 'index.js'), out: 'index' },
 			{ in: join(folder, 'linearizability/search/search-thread.js'), out: 'search-thread' },

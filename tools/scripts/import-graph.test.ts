@@ -68,7 +68,8 @@ function betweenSiblings(imports: Graph): Graph {
 	const lifted = new Map<string, string[]>();
 	for (const [file, targets] of imports) {
 		for (const target of targets.filter((path) => path !== file && !path.startsWith('node:'))) {
-			const [from, to] = [file.split('/'), target.split('/')];
+			const from = file.split('/');
+			const to = target.split('/');
 			const depth = from.findIndex((name, index) => name !== to[index]) + 1;
 			const source = from.slice(0, depth).join('/');
 			lifted.set(source, [...new Set([...(lifted.get(source) ?? []), to.slice(0, depth).join('/')])]);

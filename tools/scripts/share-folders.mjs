@@ -69,7 +69,12 @@ async function bundleFolder(dist, folder) {
 		},
 	};
 	const { outputFiles } = await build({
-		...{ bundle: true, splitting: true, write: false, platform: 'node', format: 'esm', charset: 'utf8' },
+		bundle: true,
+		splitting: true,
+		write: false,
+		platform: 'node',
+		format: 'esm',
+		charset: 'utf8',
 		entryPoints: await entriesOf(dist, folder),
 		outdir: folder,
 		outbase: folder,

@@ -21,7 +21,8 @@ export type Versions =
  * are too many, the youngest are kept, and the result is an upper bound.
  */
 export function versionsOf(history: RegisterHistory, deadline: number): Versions {
-	let [atLeast, atMost] = [1, 1];
+	let atLeast = 1;
+	let atMost = 1;
 	for (const operations of history.keys) {
 		const found = new WriteOrders(operations, history).search(deadline);
 		if (found === 'unbounded') return { kind: 'unbounded' };

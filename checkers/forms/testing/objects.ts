@@ -90,7 +90,8 @@ const semaphore: Create = () => {
 };
 
 const leaseLock: Create = () => {
-	let [granted, used] = [0, 0];
+	let granted = 0;
+	let used = 0;
 	return {
 		calls: { acquire: none, use: (draw) => 1 + draw.below(Math.max(1, granted)) },
 		run(f, input) {

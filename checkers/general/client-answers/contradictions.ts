@@ -16,7 +16,8 @@ export function isSameValue(a: JsonValue, b: JsonValue): boolean {
  * else, such as a version.
  */
 export function isOtherPair(asked: JsonValue, answered: JsonValue): boolean {
-	const [request, reply] = [partsOf(asked), partsOf(answered)];
+	const request = partsOf(asked);
+	const reply = partsOf(answered);
 	if (request?.length !== 2 || reply?.length !== 2) return false;
 	const repeated = request.filter((part, i) => isSameValue(part, reply[i] as JsonValue)).length;
 	return repeated === 1 && !isSameValue(request[0] as JsonValue, request[1] as JsonValue);
@@ -42,7 +43,8 @@ export function isOtherTransaction(asked: JsonValue, answered: JsonValue): boole
 
 function isOtherStep(asked: JsonValue, answered: JsonValue): boolean {
 	if (!Array.isArray(asked) || !Array.isArray(answered) || asked.length < 3 || answered.length < 3) return false;
-	const [[f, key, value], [otherF, otherKey, other]] = [asked, answered] as [JsonValue[], JsonValue[]];
+	const [f, key, value] = asked as JsonValue[];
+	const [otherF, otherKey, other] = answered as JsonValue[];
 	const isSameStep = f === otherF && isSameValue(key as JsonValue, otherKey as JsonValue);
 	if (!isSameStep || /^r(?:ead)?$|^poll$/.test(String(f)) || value === null || other === null) return false;
 	const repeated = Array.isArray(other) && !Array.isArray(value) ? other : [other];

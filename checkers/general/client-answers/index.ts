@@ -52,7 +52,8 @@ function findSuspects(history: History): readonly Operation[] {
 	for (let index = 0; index < length; index++) {
 		if (columns.types[index] !== OK || !isChange[columns.functionIds[index]!]) continue;
 		const invoked = columns.partners[index]!;
-		const [asked, answered] = [columns.ordinal(invoked), columns.ordinal(index)];
+		const asked = columns.ordinal(invoked);
+		const answered = columns.ordinal(index);
 		if (asked === 0 || answered === 0 || (asked > 0 && asked === answered)) continue;
 		if (!isSameValue(columns.value(invoked), columns.value(index))) suspects.push(history.operation(invoked));
 	}

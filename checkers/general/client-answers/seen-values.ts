@@ -20,7 +20,8 @@ export class SeenValues {
 	isStoredInstead({ f, key = null, input, output }: Operation): boolean {
 		// Go clients return an empty string for a write, and also for a read of a missing key.
 		if (typeof output === 'object' || output === '') return false;
-		const [asked, answered] = [nameOf(key, input), nameOf(key, output)];
+		const asked = nameOf(key, input);
+		const answered = nameOf(key, output);
 		const isShown = this.#listed.has(answered) || (kindOf(f) === 'value' && this.#read.has(answered));
 		return isShown && !this.#asked.has(answered) && !this.#read.has(asked) && !this.#listed.has(asked);
 	}

@@ -25,7 +25,8 @@ const differ = (one: JsonValue, other: JsonValue) => canonical(one) !== canonica
 
 /** If the texts never overlap, a concatenation contains this one only where it was added. */
 function neverOverlap(text: JsonValue, other: JsonValue): boolean {
-	const [one, another] = [`${text ?? ''}`, `${other ?? ''}`];
+	const one = `${text ?? ''}`;
+	const another = `${other ?? ''}`;
 	for (let i = 0; i < another.length; i++) {
 		const end = another.slice(i);
 		if (end.startsWith(one) || one.startsWith(end)) return false;

@@ -145,7 +145,10 @@ class LabelSearch {
 		for (const label of this.#labelsAt(this.#lastOf.length - 1)) {
 			const used = this.#usedBy(label);
 			const exceeded = excessOf(used, this.#paths).filter((excess) => excess > 0).length;
-			if (exceeded < least) [best, least] = [used, exceeded];
+			if (exceeded < least) {
+				best = used;
+				least = exceeded;
+			}
 		}
 		return best;
 	}

@@ -56,11 +56,17 @@ export class MatrixGame {
 		let entering: number | undefined;
 		for (const [path, payments] of this.#paths.entries()) {
 			const gain = 1 - dot(duals, payments);
-			if (gain > best) [best, entering] = [gain, path];
+			if (gain > best) {
+				best = gain;
+				entering = path;
+			}
 		}
 		for (let row = 0; row < this.#bounds; row++) {
 			const gain = -duals[row]!;
-			if (gain > best) [best, entering] = [gain, -1 - row];
+			if (gain > best) {
+				best = gain;
+				entering = -1 - row;
+			}
 		}
 		return entering;
 	}
@@ -73,7 +79,10 @@ export class MatrixGame {
 		let least = Number.POSITIVE_INFINITY;
 		for (const [i, entry] of column.entries()) {
 			const ratio = this.#values[i]! / entry;
-			if (entry > tolerance && ratio < least) [row, least] = [i, ratio];
+			if (entry > tolerance && ratio < least) {
+				row = i;
+				least = ratio;
+			}
 		}
 		if (row < 0) return false;
 		this.#eliminate(column, row);

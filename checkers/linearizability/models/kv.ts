@@ -46,7 +46,8 @@ type Rest = [initial: unknown, narrator: Narrator, suspects: readonly number[]];
 function diagnose(table: OperationTable, ...rest: Rest): Diagnosis | undefined {
 	const used = new Set(table.f);
 	const has = (names: readonly string[]) => table.functions.some((name, id) => used.has(id) && names.includes(name));
-	const [isString, isRegister] = [has(['get', 'put', 'append']), has(['read', 'write', 'cas'])];
+	const isString = has(['get', 'put', 'append']);
+	const isRegister = has(['read', 'write', 'cas']);
 	if (isString === isRegister) return undefined;
 	return (isString ? diagnoseString : diagnoseRegister)(table, ...rest);
 }

@@ -96,7 +96,8 @@ it('a cover tree removes each low number once', () => {
 				const tree = new CoverTree(Int32Array.from(at));
 				const left = new Map(at.entries());
 				for (const [a, b, by] of changes) {
-					const [from, to] = [Math.min(a, b), Math.max(a, b)];
+					const from = Math.min(a, b);
+					const to = Math.max(a, b);
 					tree.add(from, to, by);
 					for (const [position, number] of left)
 						if (position >= from && position <= to) left.set(position, number + by);

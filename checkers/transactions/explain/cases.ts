@@ -66,8 +66,10 @@ class Cases {
 	}
 
 	#describe({ before, after }: Earlier, { points }: KnownOrder): string {
-		const [first, second] = [points.transactionOf(before), points.transactionOf(after)];
-		const [a, b] = [this.#narrator.name(first), this.#narrator.name(second)];
+		const first = points.transactionOf(before);
+		const second = points.transactionOf(after);
+		const a = this.#narrator.name(first);
+		const b = this.#narrator.name(second);
 		if (points.perTransaction === 1) return `${a} comes before ${b}`;
 		const does = (transaction: number, point: number): string =>
 			points.start(transaction) === point ? 'starts' : 'commits';

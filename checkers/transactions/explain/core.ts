@@ -23,7 +23,10 @@ export function smallestCore(problem: Problem, fails: (part: Problem) => boolean
 			const members = [...core.recorded.invoked.keys()].filter((member) => member < from || member >= from + size);
 			const part = partOf(core, members);
 			if (!fails(part)) from += size;
-			else [core, isSmaller] = [part, true];
+			else {
+				core = part;
+				isSmaller = true;
+			}
 		}
 		if (size === 1 && !isSmaller) break;
 		chunks = isSmaller ? Math.max(2, Math.min(chunks, core.recorded.count)) : Math.min(2 * chunks, count);
@@ -46,7 +49,9 @@ function twoOverwriters(problem: Problem, fails: (part: Problem) => boolean): Pr
 	}
 	const overwriters = new Map<string, number>();
 	for (let read = 0; read < reads.count; read++) {
-		const [key, reader, version] = [reads.key[read], reads.transaction[read]!, reads.version[read]];
+		const key = reads.key[read];
+		const reader = reads.transaction[read]!;
+		const version = reads.version[read];
 		if (version === CHOICE || !writes.has(`${key} ${reader}`)) continue;
 		const other = overwriters.get(`${key} ${version}`);
 		overwriters.set(`${key} ${version}`, reader);

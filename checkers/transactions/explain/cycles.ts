@@ -85,7 +85,8 @@ function startingEdges(
 	const edges = new Map<number, number[]>();
 	for (let edge = 0; edge < graph.edgeCount; edge++) {
 		if (graph.type.at(edge) !== must) continue;
-		const [from, to] = [graph.from.at(edge), graph.to.at(edge)];
+		const from = graph.from.at(edge);
+		const to = graph.to.at(edge);
 		if (part[from] === -1 || part[from] !== part[to]) continue;
 		const whole = component[from]!;
 		const known = edges.get(whole);
@@ -133,7 +134,8 @@ class Paths {
 		const { from, to, type } = this.#graph;
 		const { start, items } = this.#outgoing;
 		const search = ++this.#search;
-		const [begin, target] = [to.at(edge), from.at(edge)];
+		const begin = to.at(edge);
+		const target = from.at(edge);
 		let length = 1;
 		this.#queue[0] = begin;
 		this.#reachedIn[begin] = search;

@@ -49,8 +49,10 @@ function missedWriteName(cycle: readonly Dependency[]): string | undefined {
 function partlySeen(cycle: readonly Dependency[], narrator: Narrator): string | undefined {
 	const [seen, missed] = ['wr', 'rw'].map((type) => cycle.find((dependency) => dependency.type === type));
 	if (cycle.length !== 2 || seen === undefined || missed === undefined) return undefined;
-	const [seenKey, missedKey] = [narrator.keyOf(seen), narrator.keyOf(missed)];
-	const [writer, reader] = [narrator.name(seen.from), narrator.name(seen.to)];
+	const seenKey = narrator.keyOf(seen);
+	const missedKey = narrator.keyOf(missed);
+	const writer = narrator.name(seen.from);
+	const reader = narrator.name(seen.to);
 	const write = `${writer}'s ${narrator.write(seen.from, seenKey)}`;
 	if (seenKey === missedKey) {
 		return `${reader} read the same key twice, with different results: one read has ${write}, and another one misses it`;
@@ -68,6 +70,7 @@ function changedBetween(cycle: readonly Dependency[], narrator: Narrator): strin
 	if (cycle.length !== 2 || earlier === undefined || missed === undefined) return undefined;
 	const key = narrator.keyOf(earlier);
 	if (key !== narrator.keyOf(missed)) return undefined;
-	const [first, second] = [narrator.name(earlier.from), narrator.name(earlier.to)];
+	const first = narrator.name(earlier.from);
+	const second = narrator.name(earlier.to);
 	return `${first}'s ${narrator.write(earlier.from, key)} came between ${second}'s read of it and ${second}'s ${narrator.write(earlier.to, key)}`;
 }

@@ -61,7 +61,8 @@ export class Narrator {
 
 	because(dependency: Dependency): string {
 		const { from, to, type, about } = dependency;
-		const [a, b] = [this.name(from), this.name(to)];
+		const a = this.name(from);
+		const b = this.name(to);
 		switch (type) {
 			case 'ww':
 				return this.#overwrites(dependency);
@@ -94,7 +95,8 @@ export class Narrator {
 		const { from, to, about } = dependency;
 		const key = this.keyOf(dependency);
 		const { writers, ordered, kind } = this.#problem;
-		const [a, b] = [this.name(from), this.name(to)];
+		const a = this.name(from);
+		const b = this.name(to);
 		const isUnread = about >= writers.start[key]! + ordered[key]!;
 		if (kind === 'list' && isUnread) {
 			return `no transaction read ${b}'s ${this.write(to, key)}, but ${a}'s ${this.write(from, key)} was read`;

@@ -55,7 +55,8 @@ function addReadsFrom({ reads, writers }: Problem, { graph, points }: KnownOrder
 	for (let read = 0; read < reads.count; read++) {
 		const version = reads.version[read]!;
 		if (version < 0) continue;
-		const [writer, reader] = [writers.items[version]!, reads.transaction[read]!];
+		const writer = writers.items[version]!;
+		const reader = reads.transaction[read]!;
 		graph.add(points.commit(writer), points.start(reader), WR, read);
 	}
 }
@@ -71,7 +72,8 @@ function addVersionOrder(problem: Problem, { graph, points }: KnownOrder, isExcl
 		const first = writers.start[key]!;
 		const last = first + ordered[key]! - 1;
 		for (let version = first; version < last; version++) {
-			const [writer, overwriter] = [writers.items[version]!, writers.items[version + 1]!];
+			const writer = writers.items[version]!;
+			const overwriter = writers.items[version + 1]!;
 			graph.add(points.commit(writer), next(overwriter), WW, version + 1);
 		}
 		if (!restIsLater || last < first) continue;

@@ -170,7 +170,10 @@ class Executions {
 		for (const version of versions) {
 			if (version === INITIAL) continue;
 			const commit = rank[known.points.commit(problem.writers.items[version]!)]!;
-			if (commit > latestRank && commit < rank[reader]!) [latest, latestRank] = [version, commit];
+			if (commit > latestRank && commit < rank[reader]!) {
+				latest = version;
+				latestRank = commit;
+			}
 		}
 		return latest;
 	}

@@ -88,7 +88,8 @@ function addFromConflicts({ problem, known }: Search, before: Before): void {
 	const { graph, points } = known;
 	const { keys, writers, committed } = problem;
 	for (let key = 0; key < keys.length; key++) {
-		const [first, end] = [writers.start[key]!, writers.start[key + 1]!];
+		const first = writers.start[key]!;
+		const end = writers.start[key + 1]!;
 		for (let version = first; version < end; version++) {
 			const writer = writers.items[version]!;
 			if (committed[writer] !== COMMITTED) continue;

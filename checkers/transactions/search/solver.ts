@@ -10,7 +10,9 @@ const restartGrowth = 1.5;
 const activityMax = 1e100;
 
 /** Measured with V8: an array for each clause and its two watches, and the columns of a variable. */
-const [bytesOfLiteral, bytesOfClause, bytesOfVariable] = [8, 100, 320];
+const bytesOfLiteral = 8;
+const bytesOfClause = 100;
+const bytesOfVariable = 320;
 
 /** The meaning of a literal for the order: `from` comes before `to`. */
 interface Ends {

@@ -33,7 +33,9 @@ export function wrongFinalReads(
 export function impossibleReads({ additions, reads }: Evidence): readonly Anomaly[] {
 	const byInvocation = additions.toSorted((a, b) => a.invoked - b.invoked);
 	const anomalies: Anomaly[] = [];
-	let [begun, min, max] = [0, 0, 0];
+	let begun = 0;
+	let min = 0;
+	let max = 0;
 	for (const { process, output, invoked, completed } of reads.toSorted((a, b) => a.completed - b.completed)) {
 		for (let next = byInvocation[begun]; next !== undefined && next.invoked < completed; next = byInvocation[++begun]) {
 			min += Math.min(0, Number(next.input));

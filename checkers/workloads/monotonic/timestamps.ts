@@ -5,7 +5,8 @@ import type { JsonValue } from '../../../harness/model/index.ts';
  * 8601.
  */
 export function compareTimes(a: JsonValue, b: JsonValue): number {
-	const [one, other] = [textOf(a), textOf(b)];
+	const one = textOf(a);
+	const other = textOf(b);
 	if (isWhole(one) && isWhole(other)) {
 		const difference = BigInt(one) - BigInt(other);
 		return difference < 0n ? -1 : difference > 0n ? 1 : 0;

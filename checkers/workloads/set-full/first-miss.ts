@@ -32,7 +32,8 @@ function lastKnown({ known, lastPresent }: Element): number {
 
 /** @param reads in the order of their calls */
 function firstAfter(position: number, reads: readonly Operation[]): Operation | undefined {
-	let [low, high] = [0, reads.length];
+	let low = 0;
+	let high = reads.length;
 	while (low < high) {
 		const middle = (low + high) >> 1;
 		if (reads[middle]!.invoked > position) high = middle;

@@ -51,7 +51,8 @@ export function historiesByKey({ history, faults }: CheckerInput, isOrdered: boo
 
 /** Counts the indices from 0 for which a condition holds. It must hold for none after the first for which it does not. */
 export function countWhile(length: number, holds: (index: number) => boolean): number {
-	let [low, high] = [0, length];
+	let low = 0;
+	let high = length;
 	while (low < high) {
 		const middle = (low + high) >> 1;
 		if (holds(middle)) low = middle + 1;

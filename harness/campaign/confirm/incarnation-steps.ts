@@ -93,14 +93,16 @@ function withPauses(
 	events: readonly IncarnationEvent[],
 	stepsAt: (event: IncarnationEvent, index: number) => readonly ReproStep[],
 ): ReproStep[] {
-	let [since, hasWorked] = [events[0]!.time, false];
+	let since = events[0]!.time;
+	let hasWorked = false;
 	return events.flatMap((event, index) => {
 		if (event.kind === 'call') hasWorked ||= event.call !== 'answer' && event.time > since;
 		if (event.kind === 'call' || event.kind === 'close') return stepsAt(event, index);
 		// The times of the first start are not comparable with later ones.
 		const nanos = since < 0 && event.time >= 0 ? 0 : event.time - since;
 		const pause = event.kind !== 'answer' && (hasWorked || nanos >= pauseNanosMin) ? sleep(nanos) : [];
-		[since, hasWorked] = [event.time, false];
+		since = event.time;
+		hasWorked = false;
 		return [...pause, ...stepsAt(event, index)];
 	});
 }

@@ -29,7 +29,9 @@ describe.skipIf(lacksLogStore() || obstacle !== undefined)('the confirmation of 
 			name: 'numbers',
 			nodeCount: 2,
 			program: {
-				...{ port: 8080, dataFolder: '/data', command: () => commandOf(bug).split(' ') },
+				port: 8080,
+				dataFolder: '/data',
+				command: () => commandOf(bug).split(' '),
 				inspect: async ({ node }) => ({ role: node === 'n2' ? 'leader' : 'follower' }),
 			},
 			workloads: serviceWorkloads,

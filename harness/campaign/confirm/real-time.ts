@@ -22,7 +22,8 @@ import { candidateOf, repeat, reproductionRateOf } from '../shrink/trials/repeat
 import { CannotTry } from './cannot-try.ts';
 
 /** A confirmation has this many runs, unless it has already taken this long. */
-const [runsMax, budgetMs] = [5, 60_000];
+const runsMax = 5;
+const budgetMs = 60_000;
 
 /**
  * Repeats the operations and faults of a simulated run with real processes, and counts the runs that have the same failure.

@@ -33,14 +33,16 @@ export async function runScript(
 	const [file, ...parameters] = [...untilControllerEnds, 'python3', 'reproduce.py'];
 	const { PATH = '', HOME = '/' } = process.env;
 	const { all, exitCode, timedOut } = await execa(file, parameters, {
-		...{
-			cwd: folder,
-			env: { PATH, HOME, PYTHONUTF8: '1', ...variables },
-			extendEnv: false,
-			stdin: 'ignore',
-			all: true,
-		},
-		...{ detached: true, timeout: timeoutMs, killSignal: 'SIGKILL', cancelSignal: signal, reject: false },
+		cwd: folder,
+		env: { PATH, HOME, PYTHONUTF8: '1', ...variables },
+		extendEnv: false,
+		stdin: 'ignore',
+		all: true,
+		detached: true,
+		timeout: timeoutMs,
+		killSignal: 'SIGKILL',
+		cancelSignal: signal,
+		reject: false,
 	});
 	signal.throwIfAborted();
 	const output = maskText(all).replaceAll(/[^\n]+/g, (line) => truncate(line, lineLengthMax));

@@ -9,7 +9,8 @@ import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/py
 import { writeLibrary } from './folder.ts';
 import { type ScriptPlan, scriptOf } from './script.ts';
 
-const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1];
+const uid = process.getuid?.() ?? -1;
+const gid = process.getgid?.() ?? -1;
 const nobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=-all'];
 const users = [
 	{ name: 'this user', uid, gid, prefix: [] },

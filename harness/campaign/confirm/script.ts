@@ -86,7 +86,8 @@ type Quote = (text: string) => string;
 
 function stepLines(steps: readonly ReproStep[], quote: Quote): readonly string[] {
 	return steps.flatMap((step, index) => {
-		const [before, after] = [steps[index - 1], steps[index + 1]];
+		const before = steps[index - 1];
+		const after = steps[index + 1];
 		if (isExchange(step, after)) return [];
 		const [method, ...values] = callOf(step, quote);
 		if (!isExchange(before, step)) return [`program.${method}(${values.join(', ')})`];

@@ -6,7 +6,12 @@ import { opportunitiesOf, type RecordedCall } from './trials.ts';
 
 const options: TestOptions = {
 	...defaultTestOptions,
-	...{ system: 'store', workload: 'set', nemeses: [], mutant: null, nodeCount: 1, seed: '1' },
+	system: 'store',
+	workload: 'set',
+	nemeses: [],
+	mutant: null,
+	nodeCount: 1,
+	seed: '1',
 };
 const everyKind: readonly EffectKind[] = ['kill', 'power-failure', 'error'];
 

@@ -140,7 +140,8 @@ describe.skipIf(whyNoPython !== undefined)(
 
 		it('hit clients and nodes at random times, and repeat', async () => {
 			const options = { system: gateway(''), seed: 1, nemesis: 'connection', time: '8s', out };
-			const [first, second] = [await run(options), await run(options)];
+			const first = await run(options);
+			const second = await run(options);
 			expect(first.history.count().info).toBeGreaterThan(0);
 			expect(second.verdict).toMatchObject({ valid: true, traceHash: first.verdict.traceHash });
 		});

@@ -18,8 +18,12 @@ export const errorMax = 0.05;
  */
 export function cleanRunsNeeded({ shown, runs }: ReproductionRate, error: number = errorMax): number {
 	if (shown === 0) return Number.POSITIVE_INFINITY;
-	let [low, high] = [0, 1];
-	while (chanceOfNone({ shown, runs }, high) > error) [low, high] = [high, 2 * high];
+	let low = 0;
+	let high = 1;
+	while (chanceOfNone({ shown, runs }, high) > error) {
+		low = high;
+		high = 2 * high;
+	}
 	while (high - low > 1) {
 		const middle = Math.floor((low + high) / 2);
 		if (chanceOfNone({ shown, runs }, middle) > error) low = middle;

@@ -29,7 +29,11 @@ function verifyWith(system: System, from = findings): Promise<Verification> {
 	const { registry } = joinConfig(builtIn, { systems: [system] }, null);
 	const { signal } = new AbortController();
 	return verify(readFinding('till', from).finding, {
-		...{ registry, signal, jobs: 1, firstSeed: 1000n, budgetMs: null },
+		registry,
+		signal,
+		jobs: 1,
+		firstSeed: 1000n,
+		budgetMs: null,
 		executor: createLocalExecutor({ registry, versions, signal }),
 		isKnown: () => false,
 		onProgress: () => {},

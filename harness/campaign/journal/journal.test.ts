@@ -25,8 +25,13 @@ describe('Journal', () => {
 		const journal = Journal.begin(out, header, controller);
 		journal.append(endedRun(1), 20.4);
 		expect(read(out)).toEqual({
-			...{ file: join(out, journalName), header, controller },
-			...{ runs: [endedRun(1)], faultPointReports: [], millis: 20, ended: false },
+			file: join(out, journalName),
+			header,
+			controller,
+			runs: [endedRun(1)],
+			faultPointReports: [],
+			millis: 20,
+			ended: false,
 		});
 		journal.append(endedRun(2, { result: 'error', reason: 'no luck', nondeterministic: true }), 30);
 		journal.end(40);

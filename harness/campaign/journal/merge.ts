@@ -68,7 +68,8 @@ function withFirstFailures(runs: readonly CampaignRun[], reports: readonly Fault
 }
 
 function checkSameCampaign(a: CampaignRecord, b: CampaignRecord): void {
-	const [before, after] = [a.header.versions.faultline, b.header.versions.faultline];
+	const before = a.header.versions.faultline;
+	const after = b.header.versions.faultline;
 	if (before !== after) {
 		throw new UsageError(
 			`Expected blobs from one version of Faultline: ${a.file} is from version ${before}, ${b.file} from version ${after}. Run all shards with the same version.`,

@@ -21,7 +21,8 @@ let outside: string;
 
 beforeEach(() => {
 	root = mkdtempSync(join(tmpdir(), 'faultline-archive-'));
-	[inside, outside] = [join(root, 'inside'), join(root, 'outside')];
+	inside = join(root, 'inside');
+	outside = join(root, 'outside');
 	for (const folder of [inside, outside]) mkdirSync(folder);
 	writeFileSync(join(outside, 'kept'), 'before');
 });
@@ -69,7 +70,8 @@ it('unpacks the absolute paths and the links of a bundle, without set-user-ID bi
 
 it('stores a result only in a new folder of its own', () => {
 	const result = (directory: string, ...entries: Entry[]) => ({
-		...{ number: 1, run: { ...endedRun(1), directory } },
+		number: 1,
+		run: { ...endedRun(1), directory },
 		...(entries.length > 0 && { folder: pack(entries) }),
 	});
 	for (const directory of ['runs/..', 'runs/.', '/'])

@@ -82,7 +82,8 @@ class Contents {
 	#addSettings(folder: string): void {
 		if (this.#searchedFolders.has(folder) || isFaultline(folder)) return;
 		this.#searchedFolders.add(folder);
-		const [manifest, compiler] = [join(folder, 'package.json'), join(folder, 'tsconfig.json')];
+		const manifest = join(folder, 'package.json');
+		const compiler = join(folder, 'tsconfig.json');
 		if (existsSync(manifest)) this.addFile(manifest);
 		if (!existsSync(compiler)) return;
 		for (const file of withNamedFiles([compiler], (named) => named.endsWith('.json'))) this.addFile(file);

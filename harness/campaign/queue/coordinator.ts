@@ -76,8 +76,16 @@ export class Coordinator implements Executor {
 			releaseOf(options.workerFile),
 		]);
 		const entry: CampaignEntry = {
-			...{ id: idOf(out), session: randomUUID(), host: hostname(), release },
-			...{ bundle: sha256(bundle), cwd: process.cwd(), out: resolve(out), configFile, builds, runTimeoutMs },
+			id: idOf(out),
+			session: randomUUID(),
+			host: hostname(),
+			release,
+			bundle: sha256(bundle),
+			cwd: process.cwd(),
+			out: resolve(out),
+			configFile,
+			builds,
+			runTimeoutMs,
 			secrets: movedVariables(),
 		};
 		const redis = await connect(url, note);

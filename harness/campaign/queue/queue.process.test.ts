@@ -118,8 +118,17 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 		const stranger = new ProjectStore(redis, new ProjectKey('the secret of a stranger'));
 		await queue.add('batch', stranger.seal({ campaign: 'a', session: 'b', runs: [] }));
 		await store.announce('campaign', {
-			...{ id: 'a', session: 'b', host: 'elsewhere', release: { ...release, node: 'v99.0.0' } },
-			...{ bundle: '', cwd: '/', out: '/', configFile: null, builds: {}, runTimeoutMs: 1, secrets: {} },
+			id: 'a',
+			session: 'b',
+			host: 'elsewhere',
+			release: { ...release, node: 'v99.0.0' },
+			bundle: '',
+			cwd: '/',
+			out: '/',
+			configFile: null,
+			builds: {},
+			runTimeoutMs: 1,
+			secrets: {},
 		});
 		await expect.poll(workerNotes).toContain('Dropped a job that is not encrypted with the project key.');
 		await expect
@@ -132,7 +141,9 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 	});
 
 	it('stores nothing in Redis that can be read without the key', async () => {
-		const [password, logged, host] = ['made-up-Zq8v2LkP0a', 'logged-Rt77xxW4mB', 'host-9cYe1UhN5s'];
+		const password = 'made-up-Zq8v2LkP0a';
+		const logged = 'logged-Rt77xxW4mB';
+		const host = 'host-9cYe1UhN5s';
 		program.write('.env', `DB_PASSWORD=${password}`);
 		const bundle = await createBundle({ configFile: null, builds: {}, included: [join(program.folder, '.env')] });
 		const folder = pack([{ path: 'nodes/n1.log', content: Buffer.from(logged), mode: 0o644 }]);
@@ -144,8 +155,17 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 		await store.keepBundle(sha256(bundle), bundle);
 		await store.report('session', report);
 		await store.announce('campaign', {
-			...{ id: 'a', session: 'session', host, release: { faultline: '', code: '', node: '' }, bundle: sha256(bundle) },
-			...{ cwd: '/', out: '/', configFile: null, builds: {}, runTimeoutMs: 1, secrets: { DB_PASSWORD: password } },
+			id: 'a',
+			session: 'session',
+			host,
+			release: { faultline: '', code: '', node: '' },
+			bundle: sha256(bundle),
+			cwd: '/',
+			out: '/',
+			configFile: null,
+			builds: {},
+			runTimeoutMs: 1,
+			secrets: { DB_PASSWORD: password },
 		});
 		const stored: Buffer[] = [Buffer.from(store.seal({ campaign: 'a', session: host, runs: [] }))];
 		for (const name of await redis.keys(`${store.prefix}:*`)) {

@@ -105,8 +105,14 @@ export class BatchRunner {
 		const executor =
 			this.#executors.get(runtime) ??
 			createExecutor(runtime, {
-				...{ registry, versions, signal, workerFile, jobs, runTimeoutMs: campaign.runTimeoutMs },
-				...{ out: join(root, campaign.out), configFile: this.#configFile },
+				registry,
+				versions,
+				signal,
+				workerFile,
+				jobs,
+				runTimeoutMs: campaign.runTimeoutMs,
+				out: join(root, campaign.out),
+				configFile: this.#configFile,
 			});
 		this.#executors.set(runtime, executor);
 		return executor;

@@ -94,9 +94,12 @@ export class Runner {
 		const { [keyVariable]: _, [passwordVariable]: __, ...inherited } = process.env;
 		const env = { ...inherited, ...this.campaign.secrets };
 		const child = fork(join(dirname(workerFile), `queue-runner${extname(workerFile)}`), [], {
-			...{ cwd: join(this.#root, this.campaign.cwd), env, serialization: 'advanced' },
+			cwd: join(this.#root, this.campaign.cwd),
+			env,
+			serialization: 'advanced',
 			// Ctrl-C reaches only the worker, which then knows that the runs did not fail.
-			...{ detached: true, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] },
+			detached: true,
+			stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
 		});
 		child.on('message', (report: Report) => void this.#report(report));
 		// `close` follows.

@@ -39,8 +39,13 @@ export async function work(options: WorkerOptions): Promise<void> {
 	const campaigns = new Campaigns(store, entry, options);
 	const heartbeat = new Heartbeat(() => campaigns.beat(), note);
 	const worker = new Worker(queueNameOf(release), ({ data }) => campaigns.execute(data), {
-		...{ connection: redis, prefix: store.prefix, concurrency: jobs, runRetryDelay: heartbeatMs },
-		...{ lockDuration: lockMs, stalledInterval: heartbeatMs, maxStalledCount: 1_000 },
+		connection: redis,
+		prefix: store.prefix,
+		concurrency: jobs,
+		runRetryDelay: heartbeatMs,
+		lockDuration: lockMs,
+		stalledInterval: heartbeatMs,
+		maxStalledCount: 1_000,
 	});
 	// These errors are lost connections and locks. The coordinator retries the affected runs.
 	worker.on('error', () => {});

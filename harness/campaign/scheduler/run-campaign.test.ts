@@ -86,10 +86,8 @@ test.each([
 	['is the result if the budget ends that search', false, ['found late', 'end late']],
 ])('a failed trial is announced at once, and %s', async (_, ends, expected) => {
 	const events: string[] = [];
-	const [late, early] = [
-		{ ...options, schedule: 'late' },
-		{ ...options, schedule: 'early' },
-	];
+	const late = { ...options, schedule: 'late' };
+	const early = { ...options, schedule: 'early' };
 	const run = async (planned: PlannedRun) => {
 		const { batch, options, mix, repeats } = planned;
 		const failure = options.schedule && ({ result: 'invalid', directory: repeats ? 'folder' : null } as const);

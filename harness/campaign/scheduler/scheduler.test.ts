@@ -74,7 +74,9 @@ async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }:
 						yield plannedRun(seed);
 				},
 				runtime: 'sim',
-				...{ faultPoints: [], shrinker, jobs },
+				faultPoints: [],
+				shrinker,
+				jobs,
 			},
 		],
 		{ budgetMs: null, bail: null, thresholds: defaultThresholds, ...options },

@@ -199,7 +199,8 @@ async function prove(task: Task, search: Search): Promise<Proof> {
 	}
 }
 
-const [repetitionsMin, repetitionsMax] = [3, 20];
+const repetitionsMin = 3;
+const repetitionsMax = 20;
 
 /**
  * Measures how often the smallest run fails, a few times even without budget left. The runs that selected it do not

@@ -22,7 +22,15 @@ export function endedRun(seed: number, change: Partial<CampaignRun> = {}): Campa
 	const { options, project, mix } = plannedRun(seed);
 	const { system, workload, nemeses, mutant, runtime } = options;
 	return {
-		...{ options, project, mix, system, workload, nemeses, mutant, runtime, seed: options.seed },
+		options,
+		project,
+		mix,
+		system,
+		workload,
+		nemeses,
+		mutant,
+		runtime,
+		seed: options.seed,
 		result: 'valid',
 		reason: null,
 		operations: { ok: 90, fail: 5, info: 5 },

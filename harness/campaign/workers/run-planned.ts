@@ -63,7 +63,8 @@ export function repetitionOf({ options, project, mix, fault, result, traceHash }
  * failure. If a repetition differs, the result is a nondeterminism error instead of an anomaly.
  */
 export async function runPlanned(planned: PlannedRun, environment: RunEnvironment): Promise<ExecutedRun> {
-	const [startedAt, cpuMs] = [performance.now(), measureSimulation()];
+	const startedAt = performance.now();
+	const cpuMs = measureSimulation();
 	const costs = () => ({ millis: Math.round(performance.now() - startedAt), cpuMs: Math.round(cpuMs()) });
 	let directory: string | null = null;
 	let recorded: RecordedEvents | undefined;
@@ -139,14 +140,16 @@ async function firstDifference(options: TestOptions, environment: RunEnvironment
 		await runTest(options, { ...environment, runtime: createSimulation(), checkers: [], onDeployed });
 		return [...trace()];
 	};
-	const [first, second] = [await traceOf(), await traceOf()];
+	const first = await traceOf();
+	const second = await traceOf();
 	const index = first.findIndex((line, i) => line !== second[i]);
 	const events = [first[index], second[index]].flatMap((line): TraceEvent[] => (line ? JSON.parse(line) : []));
 	const [event] = index === -1 ? [] : events.toSorted((a, b) => a.time - b.time);
 	const ofNodes = 'keep state outside its nodes, read the real clock, or search a folder that contains `--out`?';
 	if (event === undefined)
 		return `Two further runs were equal. Does a client keep state between runs? Does the system ${ofNodes}`;
-	const [actor = '', at] = [event.src ?? event.node, `at ${formatDuration(event.time)}`];
+	const actor = event.src ?? event.node ?? '';
+	const at = `at ${formatDuration(event.time)}`;
 	return isClient(actor)
 		? `The client ${actor} differed first, ${at}. Does it or its library keep state between runs, or use something outside the simulation?`
 		: `The program of ${actor} differed first, ${at}. Does it ${ofNodes}`;
@@ -160,7 +163,8 @@ interface TraceEvent {
 
 /** Throws a `NondeterminismError` if equal runs have different verdicts. A checker that timed out in one of them is not compared. */
 function compareVerdicts(first: NonNullable<PlannedRun['repeats']>, { verdict: second }: RunRecord): void {
-	const [before, after] = [first.result, resultOf(second.valid)];
+	const before = first.result;
+	const after = resultOf(second.valid);
 	if (before !== 'unknown' && after !== 'unknown' && before !== after) {
 		throw new NondeterminismError(
 			`The same history (trace hash ${first.traceHash}) got the verdict ${before}, then ${after}. ` +

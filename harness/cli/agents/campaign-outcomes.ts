@@ -73,7 +73,10 @@ function outcomeOfBehavior(
 	const failure = shrunk.find((one) => one.run.system === system && one.toReview === item.behavior);
 	const evidence = failure && reports.outcome({ ...failure.shrunk.run, repro: failure.file });
 	return outcomeWith({
-		...{ system, seed, replay, next: commandLine('docs', 'to', 'review') },
+		system,
+		seed,
+		replay,
+		next: commandLine('docs', 'to', 'review'),
 		...evidence,
 		verdict: 'unknown',
 		anomaly: item.anomaly.kind ?? item.anomaly.type,
@@ -85,7 +88,10 @@ function outcomeOfOther(run: CampaignRun): Outcome {
 	const { result: verdict, system, seed, replay } = run;
 	const anomaly = mainAnomaly(run);
 	return outcomeWith({
-		...{ verdict, system, seed, replay },
+		verdict,
+		system,
+		seed,
+		replay,
 		reason: anomaly?.message ?? run.reason ?? 'Inconclusive: no checker could decide.',
 		anomaly: anomaly?.kind ?? anomaly?.type ?? null,
 		next: verdict === 'error' ? `${replay} --debug` : replay,

@@ -94,9 +94,14 @@ async function callTool(params: Fields, { commands, program }: McpOptions, signa
 	try {
 		const [executable, ...words] = [...program, ...commandLineOf(command, (params['arguments'] ?? {}) as Fields)];
 		const { all, exitCode = exitCodes.failed } = await execa(executable, words, {
-			...{ all: true, reject: false, stdin: 'ignore', env: { FAULTLINE_OUTPUT: 'short' } },
+			all: true,
+			reject: false,
+			stdin: 'ignore',
+			env: { FAULTLINE_OUTPUT: 'short' },
 			// As with Ctrl-C, the command heals its faults and removes its nodes before it ends.
-			...{ cancelSignal: signal, killSignal: 'SIGINT', forceKillAfterDelay: false },
+			cancelSignal: signal,
+			killSignal: 'SIGINT',
+			forceKillAfterDelay: false,
 		});
 		return resultOf(all, exitCode > exitCodes.unknown);
 	} catch (error) {

@@ -16,7 +16,8 @@ function refusedWith(call: 'last-failed' | 'repros'): readonly string[] {
 			rejectIgnoredOptions(args, options);
 			return false;
 		} catch (error) {
-			const [without, why] = [`Expected \`--${call}\` without \`--${name}\`, for `, 'use only one of them'];
+			const without = `Expected \`--${call}\` without \`--${name}\`, for `;
+			const why = 'use only one of them';
 			const isOfBoth = call === 'last-failed' && name === 'repros';
 			if (!isOfBoth) expect((error as Error).message).toMatch(new RegExp(`^${without}.*${why}$`));
 			return true;

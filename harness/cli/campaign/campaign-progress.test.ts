@@ -11,7 +11,8 @@ const ended = (run: PlannedRun, result: CampaignRun['result']): CampaignRun =>
 function after(seconds: number, runs = 800): CampaignView {
 	let now = 0;
 	const view = new CampaignView(0, () => now);
-	const [first, second] = [planned('1', 'swarm'), planned('1', 'none')];
+	const first = planned('1', 'swarm');
+	const second = planned('1', 'none');
 	view.reporter.onBegin?.({ runs, budgetMs: null } as CampaignPlan);
 	now = (seconds - 2) * 1_000;
 	view.reporter.onRunEnd?.(ended(first, 'invalid'));

@@ -104,7 +104,12 @@ async function runRepro({ file, registry }: RunnableRepro, signal: AbortSignal):
 	const toReview = reviewItemsOf(verdict);
 	return {
 		...plannedOf(file, optionsOf(repro)),
-		...{ system, workload, nemeses, mutant, runtime, seed },
+		system,
+		workload,
+		nemeses,
+		mutant,
+		runtime,
+		seed,
 		result,
 		reason: result === 'unknown' && toReview.length > 0 ? reviewReason(toReview) : null,
 		operations: verdict.operations,

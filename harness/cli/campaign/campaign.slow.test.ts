@@ -44,7 +44,10 @@ buildSync({
 		contents: "export { defineSystem } from '../../model/index.ts'; export { repeat } from '../../generator/index.ts';",
 		resolveDir: import.meta.dirname,
 	},
-	...{ bundle: true, platform: 'node', format: 'esm', outfile: join(folder, 'parts.mjs') },
+	bundle: true,
+	platform: 'node',
+	format: 'esm',
+	outfile: join(folder, 'parts.mjs'),
 });
 
 /** Writes a config with a system. One line of its node program decides whether the system is correct. */
@@ -123,7 +126,8 @@ describe('an interrupted campaign', () => {
 	const args = ['--system', 'raft', '--nemesis', 'swarm', '--seeds', '1..12'];
 
 	test('resumes after a kill, with the same result', async () => {
-		const [whole, out] = [newOut(), newOut()];
+		const whole = newOut();
+		const out = newOut();
 		await campaign(whole, ...args);
 		const killed = campaign(out, ...args);
 		await expect
@@ -236,7 +240,9 @@ describe('shards', () => {
 		start('campaign', ...all, ...unshrunk, '--out', out, ...more);
 
 	test('merge to the counts, verdicts and traces of the whole campaign', async () => {
-		const [whole, parts, merged] = [newOut(), newOut(), newOut()];
+		const whole = newOut();
+		const parts = newOut();
+		const merged = newOut();
 		const unsharded = await run(whole, '--json');
 		const counts = JSON.parse(String(unsharded.stdout));
 		expect(counts).toMatchObject({ runs: 12, errors: 0 });
@@ -277,7 +283,8 @@ describe('shards', () => {
 	});
 
 	test('from different campaigns are rejected', async () => {
-		const [a, b] = [newOut(), newOut()];
+		const a = newOut();
+		const b = newOut();
 		const one = (out: string, ...more: readonly string[]) =>
 			campaign(out, '--system', 'raft', '--nemesis', 'none', '--reporter', 'blob', ...more);
 		await one(a, '--seeds', '1..2', '--shard', '1/2');

@@ -122,7 +122,8 @@ describe('a function', () => {
 
 describe('a log that needs no map', () => {
 	it.each(['register', 'kv'])('maps with `value` and `version` that are read as written (%s)', async (model) => {
-		const [first, second] = ['{:value 5, :version 1}', '{:value 5, :version 2}'];
+		const first = '{:value 5, :version 1}';
+		const second = '{:value 5, :version 2}';
 		const history = (last: string) =>
 			fileOf([...call('write', first), ...call('write', second), ...call('read', 'nil', last)]);
 		expect(await verdictOf(history(second), model)).toBe(true);
@@ -140,7 +141,8 @@ describe('a log that needs no map', () => {
 	});
 
 	it('a model with several next states', async () => {
-		const [file, model] = [fixture('evicting-cache.jsonl'), fixture('evicting-cache.ts')];
+		const file = fixture('evicting-cache.jsonl');
+		const model = fixture('evicting-cache.ts');
 		expect(await verdictOf(file, model)).toBe(true);
 		expect(await verdictOf(file, model, 'has:false=true')).toBe(false);
 	});

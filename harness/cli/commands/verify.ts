@@ -65,7 +65,12 @@ export const verify: Command = defineCommand({
 				const executor = createExecutor(runtime, { ...common, jobs: Math.max(jobs, availableParallelism()) });
 				try {
 					return await verifyFinding(finding, {
-						...{ registry, executor, jobs, signal, firstSeed, budgetMs },
+						registry,
+						executor,
+						jobs,
+						signal,
+						firstSeed,
+						budgetMs,
 						isKnown: (run: CampaignRun) => known.some((other) => shows(run, other)),
 						onProgress,
 					});
@@ -92,8 +97,13 @@ function outcomeOf({ finding, found, options }: Finding, file: string, result: V
 	return outcomeWith({
 		verdict: ({ fixed: 'valid', present: 'invalid', weaker: 'unknown', unclear: 'unknown' } as const)[conclusion],
 		reason: conclusion === 'fixed' ? fixed : reasons.join(' '),
-		...{ system: options.system, anomaly: finding.kind ?? found.type, finding: finding.id, state: finding.state },
-		...{ seed: shown?.seed ?? null, replay, next: replay },
+		system: options.system,
+		anomaly: finding.kind ?? found.type,
+		finding: finding.id,
+		state: finding.state,
+		seed: shown?.seed ?? null,
+		replay,
+		next: replay,
 	});
 }
 

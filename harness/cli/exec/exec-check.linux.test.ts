@@ -52,7 +52,11 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 			String,
 		)!;
 		const report = await checkCrashes({
-			...{ ...options, args: ['sh', '-c', `echo new >${folder}/value`], seed: '1', env: {}, timeLimitMs: undefined },
+			...options,
+			args: ['sh', '-c', `echo new >${folder}/value`],
+			seed: '1',
+			env: {},
+			timeLimitMs: undefined,
 			signal: controller.signal,
 			input: () => async () => undefined,
 			progress: (_, __, failed) => failed > 0 && controller.abort(),

@@ -47,7 +47,8 @@ function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Dat
 		const koffi = require(paths.koffi) as typeof import('koffi');
 		const node = koffi.load(null);
 		const allocate = (size: number): unknown => node.func('void *malloc(size_t)')(size);
-		const [UV_SIGNAL, UV_RUN_NOWAIT] = [16, 2];
+		const UV_SIGNAL = 16;
+		const UV_RUN_NOWAIT = 2;
 		const loop = allocate(node.func('size_t uv_loop_size()')());
 		node.func('int uv_loop_init(void *)')(loop);
 		const received: number[] = [];
@@ -70,7 +71,8 @@ function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Dat
 		const exit = (): void => {
 			try {
 				writeSync(2, `${lastWords}faultline: Interrupted in code that does not yield.\n`);
-				const [folder, prefix] = [dirname(paths.machines), basename(paths.machines)];
+				const folder = dirname(paths.machines);
+				const prefix = basename(paths.machines);
 				for (const name of readdirSync(folder))
 					if (name.startsWith(prefix)) rmSync(join(folder, name), { recursive: true, force: true });
 			} finally {

@@ -48,7 +48,8 @@ function append(output: Output, describe: () => string, news: () => string): Dis
 		dueAt = performance.now() + appendMs;
 		silenceMs += appendMs;
 		if (news() === told && silenceMs < silenceMsMax) return;
-		[told, silenceMs] = [news(), 0];
+		told = news();
+		silenceMs = 0;
 		output.line(describe());
 	};
 	const timer = setInterval(tick, appendMs);

@@ -1,6 +1,7 @@
 import type { Outcome, ScheduledFault } from '../../model/index.ts';
 
-const [faultsMax, stepsMax] = [5, 16];
+const faultsMax = 5;
+const stepsMax = 16;
 
 /** An outcome in a few lines: verdict, cause, evidence, and the next command. */
 export function shortText(outcome: Outcome): string {

@@ -78,7 +78,8 @@ function append(message: Message, chunk: Buffer): void {
 
 /** A body that cannot be decompressed is empty: only its values are lost. */
 function textOf({ headers, chunks }: Message): string {
-	const [bytes, encoding = 'identity'] = [Buffer.concat(chunks), headers['content-encoding']];
+	const bytes = Buffer.concat(chunks);
+	const encoding = headers['content-encoding'] ?? 'identity';
 	if (encoding === 'identity') return bytes.toString();
 	try {
 		return (encoding === 'br' ? brotliDecompressSync : unzipSync)(bytes, { maxOutputLength: bodyBytesMax }).toString();

@@ -92,7 +92,8 @@ function kindOf(source: string): 'description' | 'har' | 'command' {
 }
 
 function startOf(file: string): string {
-	const [descriptor, bytes] = [openSync(file, 'r'), Buffer.alloc(256)];
+	const descriptor = openSync(file, 'r');
+	const bytes = Buffer.alloc(256);
 	try {
 		return bytes.toString('utf8', 0, readSync(descriptor, bytes));
 	} finally {

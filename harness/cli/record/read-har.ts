@@ -73,17 +73,26 @@ async function forEachEntry(file: string, signal: AbortSignal, use: (entry: unkn
 	if (!parser.isEnded) throw invalid(bytes === 0 ? 'an empty file' : 'JSON that ends too early');
 }
 
-const [quote, backslash] = [0x22, 0x5c];
+const quote = 0x22;
+const backslash = 0x5c;
 
 /** Returns a filter for the chunks of a JSON text that cuts off long strings, such as a video. It changes each chunk. */
 function shorteningStrings(): (chunk: Buffer) => Buffer {
-	let [isInString, isEscaped, isCut, length, escapeEnd] = [false, false, false, 0, 0];
+	let isInString = false;
+	let isEscaped = false;
+	let isCut = false;
+	let length = 0;
+	let escapeEnd = 0;
 	return (chunk) => {
 		let kept = 0;
 		for (let i = 0; i < chunk.length; i++) {
 			const byte = chunk[i]!;
-			if (byte === quote && !isEscaped) [isInString, isCut, length, escapeEnd] = [!isInString, false, 0, 0];
-			else if (isInString) {
+			if (byte === quote && !isEscaped) {
+				isInString = !isInString;
+				isCut = false;
+				length = 0;
+				escapeEnd = 0;
+			} else if (isInString) {
 				// A cut must not split an escape or a character.
 				isCut ||= ++length > 2 * bodyBytesMax && length > escapeEnd && (byte & 0xc0) !== 0x80;
 				if (isEscaped && byte === 0x75) escapeEnd = length + 4;

@@ -4,7 +4,9 @@ import { routeOf } from '../../wire/route.ts';
 /** The longest body that is kept, in bytes. */
 export const bodyBytesMax: number = 256 * 1024;
 
-const [exchangesMax, charactersMax, exchangesOfRouteMax] = [5000, 20_000_000, 50];
+const exchangesMax = 5000;
+const charactersMax = 20_000_000;
+const exchangesOfRouteMax = 50;
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 const assetTypes = /^(image|font|audio|video)\/|css|javascript|wasm/;
 const assetPaths = /\.(css|m?js|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf)(\?|$)/;

@@ -78,7 +78,8 @@ function withFolder(run: CampaignRun, from: string, out: string, output: Output)
 	const { directory } = run;
 	if (directory === null) return run;
 	const name = directory.split(/[\\/]/).at(-1)!;
-	const [there, here] = [resolve(from, name), resolve(out, name)];
+	const there = resolve(from, name);
+	const here = resolve(out, name);
 	if (['', '.', '..'].includes(name) || !existsSync(there)) {
 		output.note(`The folder ${name} is missing beside its blob in ${from}, so reports link to its old path.`);
 		return run;

@@ -17,7 +17,8 @@ const dies = (served: number) =>
 		nodeCount: 1,
 		nemeses: [],
 		createNode(node) {
-			let [value, count] = [0, 0];
+			let value = 0;
+			let count = 0;
 			return (message: Message<{ type: string; value: number }>) => {
 				if (++count > served) return node.reply(message, { type: 'error', code: 11, text: 'status 500' });
 				if (message.body.type === 'write') value = message.body.value;

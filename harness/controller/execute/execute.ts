@@ -110,7 +110,17 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		const { history, faults, refusedFaults } = recorder;
 		const isComplete = plan.recordingRun?.isComplete !== false;
 		return {
-			...{ spec, test, history, faults, refusedFaults, assertions, end, hasStarted, isComplete, ...facts, ...after },
+			spec,
+			test,
+			history,
+			faults,
+			refusedFaults,
+			assertions,
+			end,
+			hasStarted,
+			isComplete,
+			...facts,
+			...after,
 			exits: cluster.exits(),
 			postponedCrashAt: plan.postponedCrashAt?.(),
 			startLogs,

@@ -107,15 +107,13 @@ function planRecovery(crash: RecordedCrash, given: PreparedTest, patience: Patie
 	const { concurrency } = test.options;
 	const lastProcess = history.reduce((highest, { process }) => Math.max(highest, process), -1);
 	return {
-		...{
-			test,
-			nemeses: recordingRun.nemeses,
-			generator: recordingRun,
-			recordingRun,
-			triggers: [],
-			waiting: [],
-			past: { history, faults },
-		},
+		test,
+		nemeses: recordingRun.nemeses,
+		generator: recordingRun,
+		recordingRun,
+		triggers: [],
+		waiting: [],
+		past: { history, faults },
 		firstProcess: (Math.floor(lastProcess / concurrency) + 1) * concurrency,
 		settings: { crashState: state, resumesAt: { startNanos: moment.recording.startNanos, time: restartedAt } },
 	};

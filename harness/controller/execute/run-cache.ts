@@ -8,7 +8,8 @@ interface Entry {
 }
 
 /** The number of events that the results in a cache may have together. An entry counts as at least `eventsMin`. */
-const [eventsMax, eventsMin] = [200_000, 100];
+const eventsMax = 200_000;
+const eventsMin = 100;
 
 /**
  * The results of simulated runs, including their errors. It drops the least recently used ones. Its owner, such as a campaign's

@@ -32,7 +32,8 @@ describe.skipIf(whyNoPython !== undefined)('a deployment (needs Python and the s
 
 		it('do not accuse the correct form, and repeat', async () => {
 			const schedule = [...bugs.map(([, statement]) => statement), 'at 2500ms downgrade for 100ms'].join(';');
-			const [first, second] = [await runWith(schedule), await runWith(schedule)];
+			const first = await runWith(schedule);
+			const second = await runWith(schedule);
 			expect(second.verdict).toMatchObject({ valid: true, traceHash: first.verdict.traceHash });
 		});
 

@@ -28,7 +28,8 @@ interface Move {
 }
 
 export function changesBetween(before: ProgramIdentity, now: ProgramIdentity): BuildChanges {
-	const [files, present] = [flatten(before.computer), flatten(now.computer)];
+	const files = flatten(before.computer);
+	const present = flatten(now.computer);
 	// Used files are known only after a run, so a newly listed file is not a change.
 	const computer = Object.keys(files).filter((name) => files[name] !== present[name]);
 	const moved = movesBetween(before.program, now.program);
@@ -42,7 +43,8 @@ export function changesBetween(before: ProgramIdentity, now: ProgramIdentity): B
 
 /** Programs that PATH now resolves to a different folder. */
 function movesBetween(before: Hashes, now: Hashes): readonly Move[] {
-	const [left, come] = [without(before, now), without(now, before)];
+	const left = without(before, now);
+	const come = without(now, before);
 	return left.flatMap((from) => {
 		const to = come.find((name) => basename(name) === basename(from));
 		// Within a project, files of the same name are often different ones.

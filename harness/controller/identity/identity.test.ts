@@ -115,7 +115,8 @@ describe('host files', () => {
 	});
 
 	it('are told apart: changed, missing, or found in another folder', async () => {
-		const [a, b] = [write('lib/a.so', '1'), write('lib/b.so', '1')];
+		const a = write('lib/a.so', '1');
+		const b = write('lib/b.so', '1');
 		const before = await withHostFiles({ ...none, program: { '/usr/bin/kv': '1' } }, [a, b]);
 		write('lib/a.so', '2');
 		rmSync(b);

@@ -33,7 +33,8 @@ function failing(errorOf: (request: Request) => string | false) {
 					node.storage.sync(() => {});
 				},
 				receive(message: Message) {
-					const [{ type, value }, now] = [message.body as { type: string; value?: number }, node.monotonic()];
+					const { type, value } = message.body as { type: string; value?: number };
+					const now = node.monotonic();
 					const since = isRestart ? (now - startedAt) / 1000 : undefined;
 					const chance = (probability: number) => node.random.chance(probability);
 					const error = errorOf({ node: node.id, type, isRepeated: served.has(value), since, now: now / 1000, chance });

@@ -139,7 +139,8 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	const invoked = failed.map((one) => one.invoked);
 	const nodes = [...new Set(failed.map(({ node }) => node))];
 	const where = test.nodes.length > 1 ? ` for the clients of ${listOf(nodes.toSorted())}` : '';
-	const [from, to] = [failed[0].from, failed.at(-1)!.from];
+	const from = failed[0].from;
+	const to = failed.at(-1)!.from;
 	const when =
 		failed.length === 1 ? `at ${formatSeconds(from)}` : `from ${formatSeconds(from)} to ${formatSeconds(to)}`;
 	const share = among > failed.length ? `${failed.length} of ${among} times` : countOf(failed.length, 'time');

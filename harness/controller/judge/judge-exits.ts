@@ -187,7 +187,9 @@ async function resultOf(
 	run: RecordedRun,
 	decisions: ReviewDecisions,
 ): Promise<CheckerResult> {
-	const [anomalies, toReview, listed]: [Anomaly[], ReviewItem[], string[]] = [[], [], []];
+	const anomalies: Anomaly[] = [];
+	const toReview: ReviewItem[] = [];
+	const listed: string[] = [];
 	const kinds = new Map<string, { readonly first: Judged; readonly count: number }>();
 	for (const one of judged) {
 		const key = `${one.row} ${one.name}`;

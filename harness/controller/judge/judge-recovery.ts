@@ -134,7 +134,8 @@ function noRecovery(recoveryOutcome: RecoveryOutcome, test: PreparedTest, { hist
 		`${restarted.length > 0 ? `, also after three starts of ${listOf(restarted)}` : ''}: ${frequentErrors(history, failed)}.`;
 	const rest =
 		limitOf(recoveryOutcome, test) + logsOf(nodesWithTellingLogs(outage, recoveryOutcome.logs), recoveryOutcome);
-	const [message, summary] = [`${symptom} ${causeOf(causes, test)}${rest}`, symptom + rest];
+	const message = `${symptom} ${causeOf(causes, test)}${rest}`;
+	const summary = symptom + rest;
 	const type = end === 'limit' ? 'no-progress' : 'no-recovery';
 	return { type, message, summary, operations: failed.slice(0, operationsMax), at: { timeNanos: from } };
 }

@@ -54,7 +54,8 @@ it.each([
 	[polite, 'event-storm', /`send n\d n\d`.*`thanks`.*misbehaving-programs\.test\.ts:\d+.*`duplicate` \(inject\)/s],
 ])('reports a program that fails under a fault as an anomaly: $0.name', async (system, type, message) => {
 	const test = { system, seed: '1', forbid: ['exit'] };
-	const [first, second] = [await run(test), await run(test)];
+	const first = await run(test);
+	const second = await run(test);
 	expect(first.verdict.valid).toBe(false);
 	expect(first.verdict.checkers['programs']?.anomalies).toEqual([
 		expect.objectContaining({ type, message: expect.stringMatching(message) }),

@@ -53,7 +53,8 @@ describe.skipIf(whyNoPython !== undefined)('a clock that is ahead', () => {
 	});
 	const verdictOf = async (bug: 'none' | 'drops', offsetMs: number) =>
 		(await run({ system: jobs(bug), nemesis: ahead(offsetMs), rate: 20, seed: 1 })).verdict;
-	const [minutes, days] = [200_000, 2e8];
+	const minutes = 200_000;
+	const days = 2e8;
 
 	it('postpones work, which is no anomaly', async () => {
 		expect(await verdictOf('none', minutes)).toMatchObject({

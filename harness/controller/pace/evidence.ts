@@ -53,7 +53,8 @@ export class Evidence {
 
 	hear(event: ClientEvent): void {
 		const { type, process, time, f } = event;
-		const [kind, thread] = [kindOf(event), process % this.#options.concurrency];
+		const kind = kindOf(event);
+		const thread = process % this.#options.concurrency;
 		if (type === 'invoke') {
 			this.#invokedAt = time;
 			if (this.hasBegun) this.#asked.add(process);

@@ -111,7 +111,10 @@ export class FaultTurns implements Generator {
 		let firstAt = never;
 		for (const turn of this.#turns) {
 			const at = turn === next ? Math.max(turn.at, this.#injectionTime(turn)) : this.#timeOf(turn);
-			if (at < firstAt) [first, firstAt] = [turn, at];
+			if (at < firstAt) {
+				first = turn;
+				firstAt = at;
+			}
 		}
 		if (first === undefined || !freeProcesses.includes('nemesis')) return pending(this);
 		if (firstAt > time) return pending(this, Math.ceil(firstAt));

@@ -42,7 +42,8 @@ const nemeses = ['partition', 'crash-one', 'pause'];
 describe('--pace progress', () => {
 	it('lets most faults follow an acknowledgement, with few operations for each', async () => {
 		const run = await runOf({ system: 'raft', nemeses, rate: 100 });
-		const [faults, successes] = [injectionsOf(run), timesOf(run, 'ok')];
+		const faults = injectionsOf(run);
+		const successes = timesOf(run, 'ok');
 		const afterProgress = faults.filter(({ time }, index) =>
 			successes.some((success) => success > (faults[index - 1]?.time ?? 0) && success <= time),
 		);

@@ -7,7 +7,8 @@ export function renameNodes(fault: Fault, names: ReadonlyMap<NodeId, NodeId>): F
 	if ('peers' in fault) renamed['peers'] = fault.peers.flatMap((node) => names.get(node) ?? []);
 	if ('links' in fault) {
 		renamed['links'] = fault.links.flatMap(({ from, to }) => {
-			const [newFrom, newTo] = [names.get(from), names.get(to)];
+			const newFrom = names.get(from);
+			const newTo = names.get(to);
 			return newFrom === undefined || newTo === undefined ? [] : [{ from: newFrom, to: newTo }];
 		});
 	}

@@ -41,7 +41,8 @@ export function attemptsIn(history: History, { options, program, nodes, workload
 	const router = routerOf(history);
 	const attempts: Attempt[] = [];
 	for (let invoked = 0; invoked < history.length; invoked++) {
-		const [completed, f] = [partners[invoked]!, functions[functionIds[invoked]!]!];
+		const completed = partners[invoked]!;
+		const f = functions[functionIds[invoked]!]!;
 		if ((completed !== -1 && completed < invoked) || f === learn) continue;
 		const end = completed === -1 ? undefined : history.event(completed);
 		const { key } = end ?? history.event(invoked);

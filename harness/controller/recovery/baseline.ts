@@ -61,7 +61,8 @@ export class Baseline {
 
 /** The greatest number of `true` among this many consecutive flags. */
 function mostIn(flags: readonly boolean[], length: number): number {
-	let [count, most] = [0, 0];
+	let count = 0;
+	let most = 0;
 	for (const [end, flag] of flags.entries()) {
 		count += Number(flag) - Number(flags[end - length] ?? false);
 		most = Math.max(most, count);
@@ -74,7 +75,8 @@ function mostIn(flags: readonly boolean[], length: number): number {
  * of Experiments", 1935).
  */
 function chanceOf({ failed, among }: Errors, usualErrors: number, usualAttempts: number): number {
-	const [errors, attempts] = [failed.length + usualErrors, among + usualAttempts];
+	const errors = failed.length + usualErrors;
+	const attempts = among + usualAttempts;
 	const logFactorials = [0];
 	for (let n = 1; n <= attempts; n++) logFactorials.push(logFactorials[n - 1]! + Math.log(n));
 	const logChoose = (n: number, k: number): number => logFactorials[n]! - logFactorials[k]! - logFactorials[n - k]!;

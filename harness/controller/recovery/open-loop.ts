@@ -39,10 +39,14 @@ async function serves(
 	const sample = Math.max(sampleMin, Math.ceil(rate));
 	const total = sample * Math.ceil((rate * forMs) / 1000 / sample);
 	const beganAt = clock.now();
-	let [served, isServing] = [0, false];
+	let served = 0;
+	let isServing = false;
 	await prober.drive((finish) => {
 		const send = (count: number): void => {
-			if (count > 0 && count % sample === 0) [served, isServing] = [0, served >= defaultSuccessMin * sample];
+			if (count > 0 && count % sample === 0) {
+				isServing = served >= defaultSuccessMin * sample;
+				served = 0;
+			}
 			if (count === total || (isServing && when === 'once')) {
 				finish();
 				return;

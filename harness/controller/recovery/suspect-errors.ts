@@ -176,7 +176,8 @@ class PeriodView {
 	#grouped(type: SuspectErrors['type'], failed: readonly Attempt[], all: readonly Attempt[]): readonly SuspectErrors[] {
 		const symptomIn = ({ error, refusal }: Attempt): string => symptomOf(error ?? refusal!);
 		return groupBy(failed, (one) => `${one.kind} ${symptomIn(one)}`).map((group) => {
-			const [first, last] = [group[0], group.at(-1)!];
+			const first = group[0];
+			const last = group.at(-1)!;
 			const nodes = new Set(group.map(({ node }) => node));
 			const { length: among } = all.filter(
 				({ kind, node, invoked }) =>

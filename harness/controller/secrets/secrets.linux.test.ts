@@ -41,8 +41,10 @@ const hasRedis =
 
 function setUp(): Program {
 	const program = setUpProgram({
-		...{ TENANT: secret.tenant, SHOP_PASSED: secret.passed },
-		...{ GITHUB_STEP_SUMMARY: 'out/summary.md', FAULTLINE_QUEUE_KEY: 'the key of this project' },
+		TENANT: secret.tenant,
+		SHOP_PASSED: secret.passed,
+		GITHUB_STEP_SUMMARY: 'out/summary.md',
+		FAULTLINE_QUEUE_KEY: 'the key of this project',
 		FAULTLINE_EXPLAIN: 'on',
 	});
 	copyFileSync(new URL('fixtures/careless-service.mjs', import.meta.url), join(program.folder, 'service.mjs'));

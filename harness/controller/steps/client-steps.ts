@@ -28,7 +28,9 @@ export function* operate({ work, options }: StepContext, count: number): Script 
  * of operation fails that has worked before. Returns false if operations keep failing.
  */
 export function* write({ work, workload }: StepContext): Script<boolean> {
-	let [writes, served, failures] = [0, 0, 0];
+	let writes = 0;
+	let served = 0;
+	let failures = 0;
 	/** The consecutive failures of each kind that has worked before. */
 	const failing = new Map<string, number>();
 	while ((writes < writesWanted && served < servedMax) || (failing.size > 0 && served < servedWhileFailingMax)) {

@@ -60,7 +60,9 @@ export function suspectOf(evidence: Evidence, destruction: Destruction): Suspect
 	if (isLog(evidence, crash.node, path)) return undefined;
 	const current = filesIn(crash.before).get(destruction.path);
 	const mistake = mistakes[verb]({
-		...{ evidence, destruction, path },
+		evidence,
+		destruction,
+		path,
 		size: current && fileOf(current.records).size,
 		isUnfinished: isUnfinished(evidence, destruction),
 		failure: failureBefore(evidence, destruction),

@@ -80,7 +80,8 @@ export function hasValue(bytes: string, operation: Operation): boolean {
 	const value = textOf(operation);
 	if (value === undefined) return false;
 	for (let at = bytes.indexOf(value); at >= 0; at = bytes.indexOf(value, at + 1)) {
-		const [before = '', after = ''] = [bytes[at - 1], bytes[at + value.length]];
+		const before = bytes[at - 1] ?? '';
+		const after = bytes[at + value.length] ?? '';
 		if (!(/\d/.test(before) && /^\d/.test(value)) && !/\d/.test(after)) return true;
 	}
 	return false;

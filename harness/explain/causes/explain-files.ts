@@ -18,7 +18,8 @@ import { mergeSteps } from './merge-steps.ts';
 import { explainUnwritten } from './unwritten-change.ts';
 
 /** The limits of a story: the faults that are examined, and the files of each. */
-const [crashesMax, filesMax] = [3, 20];
+const crashesMax = 3;
+const filesMax = 20;
 
 /** The crashes of one fault, which may hit several nodes. */
 type CrashGroup = readonly [Crash, ...Crash[]];

@@ -18,7 +18,8 @@ export function differenceOf(before: RegularFile, after: RegularFile): readonly 
 	const at = firstDifference(before, after);
 	if (at === undefined) return [];
 	const start = Math.max(0, at - windowBytes / 2);
-	const [old, left] = [read(before, start, windowBytes), read(after, start, windowBytes)];
+	const old = read(before, start, windowBytes);
+	const left = read(after, start, windowBytes);
 	const isText = looksLikeText(old) && looksLikeText(left);
 	// The first bytes of a binary file say nothing that its size does not.
 	if (!isText && (before.size === 0 || after.size === 0)) return [];
@@ -31,7 +32,8 @@ function firstDifference(before: RegularFile, after: RegularFile): number | unde
 	const written = [before, after].flatMap((file) => [...file.pages()].map(({ at }) => at));
 	for (const at of [...new Set(written)].filter((one) => one < common).sort((a, b) => a - b)) {
 		const length = Math.min(pageSize, common - at);
-		const [old, left] = [read(before, at, length), read(after, at, length)];
+		const old = read(before, at, length);
+		const left = read(after, at, length);
 		if (!old.equals(left)) return at + old.findIndex((byte, i) => byte !== left[i]);
 	}
 	return before.size === after.size ? undefined : common;
@@ -45,7 +47,8 @@ function read(file: RegularFile, at: number, length: number): Buffer {
 /** The window may cut a character in two. Zeros are shown in hex, because their number matters. */
 function looksLikeText(bytes: Buffer): boolean {
 	const hasControls = bytes.some((byte) => byte < 0x20 && !'\t\n\r'.includes(String.fromCharCode(byte)));
-	let [from, to] = [0, bytes.length];
+	let from = 0;
+	let to = bytes.length;
 	while (from < 3 && bytes[from]! >= 0x80 && bytes[from]! < 0xc0) from++;
 	while (to > Math.max(from, bytes.length - 4) && bytes[to - 1]! >= 0x80) to--;
 	return !hasControls && (to > from || bytes.length === 0) && isUtf8(bytes.subarray(from, to));

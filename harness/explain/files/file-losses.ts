@@ -8,7 +8,8 @@ import { filesIn, shownPath } from './disk-state.ts';
 /** The absolute paths of the files that a power failure has changed, removed or brought back. */
 export function changedPaths({ before, after }: Crash): readonly string[] {
 	if (before === after) return [];
-	const [old, left] = [filesIn(before), filesIn(after)];
+	const old = filesIn(before);
+	const left = filesIn(after);
 	return [...new Set([...old.keys(), ...left.keys()])].filter(
 		(path) => (old.get(path) ?? left.get(path))!.kind === 'file' && old.get(path)?.content !== left.get(path)?.content,
 	);
@@ -24,7 +25,9 @@ export function lossOf(crash: Crash, path: string, earlier?: readonly ContentCha
 	const versions = [earlier ?? filesIn(crash.before).get(path)?.records, filesIn(crash.after).get(path)?.records];
 	const [before, after] = versions.map((records) => records && fileOf(records));
 	return {
-		...{ time, node, path: shownPath(path, workingFolder) },
+		time,
+		node,
+		path: shownPath(path, workingFolder),
 		sizeBefore: before?.size ?? null,
 		sizeAfter: after?.size ?? null,
 		difference: differenceOf(before ?? fileOf([]), after ?? fileOf([])),

@@ -17,7 +17,8 @@ export function describeState(
 }
 
 function describeRole(node: NodeId, before: Inspection, after: Inspection): string | undefined {
-	const [was, is] = [before['role'], after['role']];
+	const was = before['role'];
+	const is = after['role'];
 	if (was === is || typeof is !== 'string') return undefined;
 	if (isLeader(after)) return was === undefined ? undefined : `${node} becomes ${is}${ofTerm(after)}`;
 	return isLeader(before) ? `${node} is no longer ${was}` : undefined;
@@ -50,7 +51,8 @@ export function describeAnswerer(reply: Reply): string | undefined {
 export function describeRival(reply: Reply): string | undefined {
 	const { node, known, rival } = reply;
 	if (rival === undefined || typeof known.state['role'] !== 'string') return undefined;
-	const [office, lateMs] = [officeOf(known.state), stateAgeOf(reply)];
+	const office = officeOf(known.state);
+	const lateMs = stateAgeOf(reply);
 	const was =
 		lateMs === 0
 			? `${node} answered as ${office}`

@@ -31,12 +31,14 @@ export class Leadership {
 
 	read(change: StateChange): void {
 		const { time, node } = change;
-		const [before, after] = [change.before.state, change.after.state];
+		const before = change.before.state;
+		const after = change.after.state;
 		const hasStopped = Object.keys(after).length === 0;
 		const text = hasStopped ? undefined : describeState(this.#system, change);
 		if (change.before.askedAt === undefined) this.#noteVote(node, after);
 		else this.isLate = true;
-		const [led, leads] = [isLeader(before), isLeader(after)];
+		const led = isLeader(before);
+		const leads = isLeader(after);
 		if (text === undefined && led === leads) return;
 		const leadership = led === leads ? 'same' : leads ? 'begins' : 'ends';
 		const votes = leadership === 'begins' ? this.#votesFor(node, after) : this.#nodeCount;

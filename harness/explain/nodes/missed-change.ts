@@ -123,7 +123,8 @@ export class MissedChange {
 
 	/** The node that missed the change had it, but had not applied it. */
 	#lag(): string | undefined {
-		const [node, applied] = [this.#reader, this.#applied];
+		const node = this.#reader;
+		const applied = this.#applied;
 		if (applied === undefined || !this.#hadIt) return undefined;
 		return `${node} had ${this.#value}, but had applied only ${applied}.`;
 	}
@@ -151,7 +152,8 @@ export class MissedChange {
 	}
 
 	#describeLoss({ nodes, how }: Loss): string {
-		const [isOne, who] = [nodes.length === 1, listOf(nodes)];
+		const isOne = nodes.length === 1;
+		const who = listOf(nodes);
 		if (how === 'crash') return `${who} ${isOne ? 'loses' : 'lose'} ${this.#value}, which was not synced to the disk`;
 		const { key } = this.#change;
 		return `${who} ${isOne ? 'stores' : 'store'} ${key === undefined ? 'a version' : formatValue(key)} without ${this.#value}`;

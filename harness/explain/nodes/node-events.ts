@@ -33,7 +33,9 @@ export function readNodeEvents(
 	trace: Iterable<string>,
 ): NodeEvents {
 	const { anomaly, setup } = subject;
-	const [states, replies, losses] = [new NodeStates(), new Replies(operations), new Losses()];
+	const states = new NodeStates();
+	const replies = new Replies(operations);
+	const losses = new Losses();
 	const leadership = new Leadership(setup.system, setup.nodes.length);
 	const missed = anomaly.missed && new MissedChange(subject, anomaly.missed, leadership);
 	const kinds = [...stateKinds, 'lost', 'remove'].join('|');
@@ -60,7 +62,9 @@ export function readNodeEvents(
 		? [...leadership.steps, ...(lost.length === 0 ? losses.steps() : [])].sort((a, b) => a.time - b.time)
 		: leadership.since(proof.wrong === undefined ? 0 : proof.from);
 	return {
-		...{ replies, missed, decisive: [...decisive] },
+		replies,
+		missed,
+		decisive: [...decisive],
 		others: others.filter((step) => !decisive.has(step)),
 		cause: missed?.cause() ?? (reply && describeRival(reply)),
 	};

@@ -70,7 +70,8 @@ function statements(...sent: readonly (readonly [sql: string, atMs: number])[]):
 	return connection('api', 'db', [...postgresqlStartup, ...writes]);
 }
 
-const [select, update] = ['SELECT n FROM items WHERE id = 3', 'UPDATE items SET n = 5 WHERE id = 3'];
+const select = 'SELECT n FROM items WHERE id = 3';
+const update = 'UPDATE items SET n = 5 WHERE id = 3';
 const racing: readonly Request[] = [
 	['PATCH /items/3', 10, 12.3],
 	['PATCH /items/3', 9.9, 12.4],

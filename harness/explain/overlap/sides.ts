@@ -94,7 +94,8 @@ function fileSteps(calls: readonly TracedCall[]): readonly OverlapStep[] {
 		else groups.push([call]);
 	}
 	return groups.map((group) => {
-		const [{ time }, { frames }] = [group[0]!, group.at(-1)!];
+		const { time } = group[0]!;
+		const { frames } = group.at(-1)!;
 		const paths = [...new Set(group.map(({ path }) => path))];
 		const parts = paths.map((path) => {
 			const done = group.filter((call) => call.path === path).map(({ call }) => verbs[call]!);

@@ -35,7 +35,8 @@ export function tasksOf(
 		const own = conversations.filter(({ from, to }) => from === node || to === node);
 		const groups = new Map(own.map((conversation) => [conversation, [conversation]]));
 		const join = (one: Conversation, other: Conversation | undefined): void => {
-			const [first, second] = [groups.get(one), other && groups.get(other)];
+			const first = groups.get(one);
+			const second = other && groups.get(other);
 			if (first === undefined || second === undefined || first === second) return;
 			const [small, large] = first.length < second.length ? [first, second] : [second, first];
 			for (const conversation of small) groups.set(conversation, large);
@@ -85,7 +86,9 @@ function eventsOf(node: string, conversations: readonly Conversation[]): readonl
 function* reactionsIn(events: readonly NodeEvent[]): Iterable<readonly [cause: Conversation, effect: Conversation]> {
 	let waiting = 0;
 	for (const [i, event] of events.entries()) {
-		const [earlier, before, after] = [events[i - 2], events[i - 1], events[i + 1]];
+		const earlier = events[i - 2];
+		const before = events[i - 1];
+		const after = events[i + 1];
 		if (before === undefined || event.time - before.time > idleNanos) waiting = 0;
 		const isInstant = before?.time === event.time && !(earlier?.isInput && earlier.time === event.time);
 		if (!event.isInput && before?.isInput && after?.isInput !== false && (waiting === 1 || isInstant))

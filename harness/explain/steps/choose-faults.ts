@@ -13,7 +13,8 @@ export interface ChosenFaults {
 }
 
 /** The maximum number of faults that may not be needed: of a scenario, and of a longer run. */
-const [scenarioMax, suspectsMax] = [12, 4];
+const scenarioMax = 12;
+const suspectsMax = 4;
 
 /** Faults that make a node lose state. */
 const losesState = /^(?:crash|stop|disk-(?!slow)|syscall|member)/;

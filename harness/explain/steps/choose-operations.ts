@@ -13,7 +13,10 @@ export interface ChosenOperations {
 }
 
 /** The maximum numbers of operations of the proof, of those that a fault held up, of additions that raced, and of all others. */
-const [operationsMax, heldMax, racedMax, othersMax] = [10, 3, 4, 8];
+const operationsMax = 10;
+const heldMax = 3;
+const racedMax = 4;
+const othersMax = 8;
 
 /** @param faults those of the story */
 export function chooseOperations(

@@ -15,7 +15,8 @@ export function commitSteps(
 	calls: readonly TracedCall[],
 ): readonly StoryStep[] {
 	if (change === undefined || !(kind ?? type).startsWith('doubled-')) return [];
-	const [from, to] = [change.invokedAt, endOf(change, history)];
+	const from = change.invokedAt;
+	const to = endOf(change, history);
 	const isAlone = [...history.operations()].every(
 		(other) =>
 			other.invoked === change.invoked || !isChange(other) || other.invokedAt > to || endOf(other, history) < from,

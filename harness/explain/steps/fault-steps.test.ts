@@ -4,7 +4,9 @@ import { faultStep } from './fault-steps.ts';
 
 const nodes = ['n1', 'n2'];
 const event = (id: number, type: FaultEvent['type'], seconds: number, fault: Fault): FaultEvent => ({
-	...{ id, type, fault },
+	id,
+	type,
+	fault,
 	time: seconds * 1e9,
 	nemesis: 'test',
 });

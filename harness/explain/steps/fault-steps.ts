@@ -44,7 +44,8 @@ export function faultSteps(period: FaultPeriod, context: FaultContext): readonly
 	const { inject, heal } = period;
 	const { run, proof, nodes } = context;
 	const source = { nodes, faults: run.faults };
-	const [failed, hit] = [failedCallSteps(period, context), hitSteps(period, context)];
+	const failed = failedCallSteps(period, context);
+	const hit = hitSteps(period, context);
 	const isToldByEffect = hit.length > 0 || (inject.fault.kind === 'syscall-error' && failed.length > 0);
 	const showsEnd = heal !== undefined && heal.time <= proof.to && !endsQuietly.test(heal.fault.kind);
 	return [

@@ -15,7 +15,8 @@ import { endOf, isChange, isRead, type Proof } from '../proof.ts';
 import { hasRoles, type Subject } from '../subject.ts';
 
 /** A longer argument or result says nothing at a glance. In characters. */
-const [argumentMax, resultMax] = [20, 100];
+const argumentMax = 20;
+const resultMax = 100;
 
 /** Describes the operations of a story as steps. */
 export class OperationSteps {
@@ -80,7 +81,8 @@ export class OperationSteps {
 	#describe(operation: Operation, node: string | undefined): string {
 		const { output, process, key, type, invoked, f } = operation;
 		const { details: { id, effects } = {}, missed } = this.#subject.anomaly;
-		const [element, change] = [this.#element, this.#proof.change];
+		const element = this.#element;
+		const change = this.#proof.change;
 		const isMissing = invoked === missed?.by && change !== undefined;
 		if (isMissing && missed.node !== undefined)
 			return `client ${process} does ${f}: ${missed.node} lacks ${formatValue(changedValue(change))}`;

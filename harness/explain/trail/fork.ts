@@ -92,7 +92,8 @@ function isRepeatable({ conversation, exchange: { request, route, response } }: 
 
 /** The same idempotency key makes a repetition harmless. */
 function repeats(second: Hop, first: Hop): boolean {
-	const [one, other] = [first.exchange.request.text, second.exchange.request.text];
+	const one = first.exchange.request.text;
+	const other = second.exchange.request.text;
 	if (first.conversation === second.conversation || first.conversation.to !== second.conversation.to) return false;
 	return one === other ? !one.includes('(Idempotency-Key: ') : withoutIds(one) === withoutIds(other);
 }

@@ -14,7 +14,8 @@ export interface Explanation {
 }
 
 /** In characters. */
-const [requestMax, responseMax] = [160, 80];
+const requestMax = 160;
+const responseMax = 80;
 /** An answer that takes longer is shown with its duration, in nanoseconds. */
 const slowNanos = 0.5e9;
 
@@ -76,7 +77,8 @@ function outcomeOf(hop: Hop, job: string | undefined): string {
 	const { request, response } = hop.exchange;
 	if (request.arrivedAt === null) return ', which never arrives';
 	if (response === undefined) return ' ⇒ no answer';
-	const [item, others] = [hop.returned.get(job ?? ''), response.items().length - 1];
+	const item = hop.returned.get(job ?? '');
+	const others = response.items().length - 1;
 	const text = truncate(item !== undefined && others > 0 ? item : response.text.trim(), responseMax);
 	const result = item !== undefined && others > 0 ? `${text} and ${others} more` : text;
 	if (response.arrivedAt === null) return ` ⇒ ${result}, which never arrives`;

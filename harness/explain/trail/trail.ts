@@ -69,7 +69,8 @@ export function trailOf(
 	if (record.trace === undefined || !(lostKinds.test(kind) || doubledKinds.test(kind))) return {};
 	const { history } = record;
 	const { conversations, undecoded } = wireOf(record.trace());
-	const [suspects, threads] = [new Suspects(anomaly, history), new Threads(conversations, calls)];
+	const suspects = new Suspects(anomaly, history);
+	const threads = new Threads(conversations, calls);
 	const hops = hopsOf(conversations).filter((hop) => timeOf(hop) <= suspects.time);
 	const search = { anomaly, history, suspects, conversations, threads, hops, faults };
 	const isLost = lostKinds.test(kind);

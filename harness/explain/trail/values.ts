@@ -47,7 +47,8 @@ export function valuesOfRequest(protocol: Protocol, text: string): readonly (rea
 /** @param hasLists whether values with only a comma between them are a list. Otherwise they are a tuple */
 export function valuesIn(text: string, hasLists = false): readonly Value[] {
 	const values: Value[] = [];
-	let [label, end] = ['', 0];
+	let label = '';
+	let end = 0;
 	for (const { 0: found, index, groups } of text.matchAll(token)) {
 		const before = text.slice(end, index);
 		end = index + found.length;

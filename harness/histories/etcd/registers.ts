@@ -70,7 +70,8 @@ export class RegisterRequests {
 	/** Without a reply the executed branch is unknown. */
 	#transaction(request: Fields, answer: Fields | null): readonly Change[] {
 		const branch = (name: string) => listOf(request[name]);
-		const [success, failure] = [branch('OperationsOnSuccess'), branch('OperationsOnFailure')];
+		const success = branch('OperationsOnSuccess');
+		const failure = branch('OperationsOnFailure');
 		const taken = answer === null ? [...success, ...failure] : answer['Failure'] === true ? failure : success;
 		const results = (answer?.['Results'] ?? []) as readonly JsonValue[];
 		return taken.flatMap((operation, i) => {

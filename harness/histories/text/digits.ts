@@ -1,4 +1,5 @@
-const [ZERO, NINE] = [0x30, 0x39] as const;
+const ZERO = 0x30;
+const NINE = 0x39;
 
 /** A double represents every integer with this number of digits exactly. */
 export const exactDigits = 15;

@@ -59,7 +59,8 @@ function exactInteger(digits: string): number | string {
 
 /** Returns a ratio in lowest terms, as Clojure prints it, or an integer. */
 function reduced(numerator: bigint, denominator: bigint): number | string {
-	let [a, b] = [numerator < 0n ? -numerator : numerator, denominator];
+	let a = numerator < 0n ? -numerator : numerator;
+	let b = denominator;
 	while (b > 0n) [a, b] = [b, a % b];
 	return denominator === a ? exactInteger(String(numerator / a)) : `${numerator / a}/${denominator / a}`;
 }

@@ -7,9 +7,21 @@ import { addField, type Fields } from './fields.ts';
 import { MalformedText, type TextLocation } from './malformed-text.ts';
 import { cachedBytesMax, hashWith, internalized, TextCache, TokenCache } from './token-cache.ts';
 
-const [NEWLINE, QUOTE, HASH, BACKSLASH, OPEN_LIST] = [0x0a, 0x22, 0x23, 0x5c, 0x28] as const;
-const [CLOSE_LIST, OPEN_VECTOR, CLOSE_VECTOR, OPEN_MAP, CLOSE_MAP] = [0x29, 0x5b, 0x5d, 0x7b, 0x7d] as const;
-const [APOSTROPHE, LESS, PLUS, MINUS, ZERO] = [0x27, 0x3c, 0x2b, 0x2d, 0x30] as const;
+const NEWLINE = 0x0a;
+const QUOTE = 0x22;
+const HASH = 0x23;
+const BACKSLASH = 0x5c;
+const OPEN_LIST = 0x28;
+const CLOSE_LIST = 0x29;
+const OPEN_VECTOR = 0x5b;
+const CLOSE_VECTOR = 0x5d;
+const OPEN_MAP = 0x7b;
+const CLOSE_MAP = 0x7d;
+const APOSTROPHE = 0x27;
+const LESS = 0x3c;
+const PLUS = 0x2b;
+const MINUS = 0x2d;
+const ZERO = 0x30;
 
 /** Shared by all readers, because the meaning of a token depends only on its text. */
 const atoms = new TokenCache<JsonValue>();

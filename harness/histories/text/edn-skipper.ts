@@ -1,10 +1,25 @@
 import { ByteReader, END } from './byte-reader.ts';
 import { MalformedText } from './malformed-text.ts';
 
-const [TAB, NEWLINE, RETURN, SPACE, COMMA] = [0x09, 0x0a, 0x0d, 0x20, 0x2c] as const;
-const [QUOTE, HASH, SEMICOLON, BACKSLASH, UNDERSCORE] = [0x22, 0x23, 0x3b, 0x5c, 0x5f] as const;
-const [OPEN_LIST, CLOSE_LIST, OPEN_VECTOR, CLOSE_VECTOR, OPEN_MAP] = [0x28, 0x29, 0x5b, 0x5d, 0x7b] as const;
-const [CLOSE_MAP, APOSTROPHE, LESS, GREATER] = [0x7d, 0x27, 0x3c, 0x3e] as const;
+const TAB = 0x09;
+const NEWLINE = 0x0a;
+const RETURN = 0x0d;
+const SPACE = 0x20;
+const COMMA = 0x2c;
+const QUOTE = 0x22;
+const HASH = 0x23;
+const SEMICOLON = 0x3b;
+const BACKSLASH = 0x5c;
+const UNDERSCORE = 0x5f;
+const OPEN_LIST = 0x28;
+const CLOSE_LIST = 0x29;
+const OPEN_VECTOR = 0x5b;
+const CLOSE_VECTOR = 0x5d;
+const OPEN_MAP = 0x7b;
+const CLOSE_MAP = 0x7d;
+const APOSTROPHE = 0x27;
+const LESS = 0x3c;
+const GREATER = 0x3e;
 
 /** By byte: true if it ends a token. */
 export const isDelimiter: Uint8Array = new Uint8Array(256);

@@ -47,7 +47,8 @@ describe('reads', () => {
 		fc.assert(
 			fc.property(fc.array(snippet, { maxLength: 12 }), fc.integer({ min: 1, max: 5 }), (snippets, bytes) => {
 				const text = snippets.join('');
-				const [ours, theirs] = [attempt(() => read(text, bytes)), attempt(() => parse(text))];
+				const ours = attempt(() => read(text, bytes));
+				const theirs = attempt(() => parse(text));
 				if (ours === undefined) {
 					// Duplicate names, and numbers beyond the range of a double.
 					expect(theirs === undefined || /".*".*".*"|e\+?\d{3}/i.test(text)).toBe(true);

@@ -3,7 +3,9 @@ import { inOrderOfAnswers } from './first-wrong.ts';
 import type { Anomaly } from './verdict.ts';
 
 const anomaly = (type: string, operations: number[], more: Partial<Anomaly> = {}): Anomaly => ({
-	...{ type, message: '', operations },
+	type,
+	message: '',
+	operations,
 	...more,
 });
 

@@ -7,7 +7,9 @@ import type { CheckerResult } from './verdict.ts';
 
 const anomaly = { type: 'node-crashed', message: '', operations: [] };
 const resultWith = (...names: string[]): CheckerResult => ({
-	...{ valid: true, anomalies: [], millis: 0 },
+	valid: true,
+	anomalies: [],
+	millis: 0,
 	toReview: names.map((behavior) => ({ behavior, anomaly, reason: '', count: 1 })),
 });
 

@@ -27,7 +27,8 @@ export function behaviorName(text: string): string {
 
 /** A whole name in `forbid` wins over `allow`, which wins over the first words of a name. */
 export function decisionOn(behavior: string, decisions: ReviewDecisions): 'allowed' | 'forbidden' | undefined {
-	const [allow, forbid] = [(decisions.allow ?? []).map(behaviorName), (decisions.forbid ?? []).map(behaviorName)];
+	const allow = (decisions.allow ?? []).map(behaviorName);
+	const forbid = (decisions.forbid ?? []).map(behaviorName);
 	if (allow.includes(behavior) && !forbid.includes(behavior)) return 'allowed';
 	return forbid.some((words) => behavior === words || isStartOf(behavior, words)) ? 'forbidden' : undefined;
 }
@@ -43,7 +44,9 @@ export function withDecisions(result: CheckerResult, decisions: ReviewDecisions)
 	const toReview = reported.map((item) => ({ ...item, behavior: behaviorName(item.behavior) }));
 	const itemsThat = (decision: ReturnType<typeof decisionOn>): readonly ReviewItem[] =>
 		toReview.filter(({ behavior }) => decisionOn(behavior, decisions) === decision);
-	const [allowed, forbidden, open] = [itemsThat('allowed'), itemsThat('forbidden'), itemsThat(undefined)];
+	const allowed = itemsThat('allowed');
+	const forbidden = itemsThat('forbidden');
+	const open = itemsThat(undefined);
 	const remarks = [rest.remark ?? [], allowed.map(({ behavior, count }) => `Allowed: ${behavior} (${count})`)].flat();
 	const decided = {
 		...rest,

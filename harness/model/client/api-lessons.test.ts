@@ -7,8 +7,19 @@ const read = (...values: readonly JsonValue[]) =>
 
 const effect = { route: '/a', method: 'POST', path: '/a/{}/buy', field: 'stock', sign: -1, bounded: true };
 const resource = {
-	...{ name: 'a', route: '/a', collection: '/a', item: '/a/{}', idField: 'id', removes: true, referenced: '1' },
-	...{ tracked: ['stock'], identifying: [], volatile: [], responseForms: [], objectFields: [], unique: [] },
+	name: 'a',
+	route: '/a',
+	collection: '/a',
+	item: '/a/{}',
+	idField: 'id',
+	removes: true,
+	referenced: '1',
+	tracked: ['stock'],
+	identifying: [],
+	volatile: [],
+	responseForms: [],
+	objectFields: [],
+	unique: [],
 };
 
 it('reads every kind of lesson', () => {

@@ -39,7 +39,8 @@ export class TriedFaults {
 
 	/** What would be new about this fault if it was injected now. */
 	noveltyOf(fault: AimedFault): Novelty {
-		const [faultPoint, key] = [describeFaultPoint(fault.at), this.#keyOf(fault)];
+		const faultPoint = describeFaultPoint(fault.at);
+		const key = this.#keyOf(fault);
 		const [faultPoints = '', keys = ''] = this.#filters;
 		if (!this.#faultPoints.has(faultPoint) && !hasItem(faultPoints, faultPoint, this.#seed)) return 'faultPoint';
 		return this.keys.has(key) || hasItem(keys, key, this.#seed) ? 'nothing' : 'combination';

@@ -6,7 +6,8 @@ import { parseMapRules } from './map-rules.ts';
 import type { MapFunction, MappedOperation, OperationMap, UnmappedOperation } from './operation-map.ts';
 
 /** Positions in `eventTypes`. */
-const [INVOKE, INFO] = [0, 3] as const;
+const INVOKE = 0;
+const INFO = 3;
 
 /**
  * Returns a copy of the history with a map applied to each operation. The events keep their indices. Throws a

@@ -1,8 +1,15 @@
 /** Finds texts in which each character may be literal, percent-encoded or JSON-escaped. Encoders differ in which ones they escape. */
 
 const shortEscapes: Readonly<Record<string, string>> = {
-	...{ '"': '"', "'": "'", '/': '/', '\\': '\\' },
-	...{ '\b': 'b', '\f': 'f', '\n': 'n', '\r': 'r', '\t': 't' },
+	'"': '"',
+	"'": "'",
+	'/': '/',
+	'\\': '\\',
+	'\b': 'b',
+	'\f': 'f',
+	'\n': 'n',
+	'\r': 'r',
+	'\t': 't',
 };
 const cache = new Map<string, readonly string[]>();
 

@@ -72,7 +72,8 @@ function hideNamed(word: string, previous: string, isVariable: boolean, replace:
 	return word
 		.replaceAll(urlPassword, (password) => hide('password', password))
 		.replaceAll(setting, (match, left: string, double?: string, single?: string, plain?: string) => {
-			const [label, inner] = [left.replace(/[= ]+$/, ''), double ?? single ?? plain ?? ''];
+			const label = left.replace(/[= ]+$/, '');
+			const inner = double ?? single ?? plain ?? '';
 			const right = match.slice(left.length);
 			if (isSecretName(label) && !inner.startsWith('-')) return left + right.replace(inner, () => hide(label, inner));
 			// `URL=db?password=abc`

@@ -15,13 +15,12 @@ export function replaceSecretsInHints(hints: string, replace: ReplaceSecret): st
 		Object.values(hintPatterns).some((form) => form.test(line))
 			? replaceInLine(line, replace)
 			: shortenMistypedHint(line);
-	let [done, rest] = [
-		'',
-		hints.replaceAll(/(?<=(?:^|[\n;])\s*#+ *)[^\s#;][^\n;]*/g, (comment) => replaceInLine(comment, () => '…')),
-	];
+	let done = '';
+	let rest = hints.replaceAll(/(?<=(?:^|[\n;])\s*#+ *)[^\s#;][^\n;]*/g, (comment) => replaceInLine(comment, () => '…'));
 	for (const line of splitHints(rest)) {
 		const at = rest.indexOf(line);
-		[done, rest] = [done + rest.slice(0, at) + safe(line), rest.slice(at + line.length)];
+		done = done + rest.slice(0, at) + safe(line);
+		rest = rest.slice(at + line.length);
 	}
 	return done + rest;
 }

@@ -55,10 +55,8 @@ describe('a command line', () => {
 	});
 
 	it("hides a secret of the hints in Faultline's own arguments", () => {
-		const [given, recorded] = [
-			'header X-Own: own-secret-9; durable',
-			'header X-Own: ${FAULTLINE_SECRET_X_OWN}; durable',
-		];
+		const given = 'header X-Own: own-secret-9; durable';
+		const recorded = 'header X-Own: ${FAULTLINE_SECRET_X_OWN}; durable';
 		expect(argumentsWithoutSecrets(['run', '--hints', given])).toEqual(['run', '--hints', recorded]);
 		expect(argumentsWithoutSecrets(['run', `--hints=${given}`])).toEqual(['run', `--hints=${recorded}`]);
 	});

@@ -47,7 +47,8 @@ export function isSameJson(a: JsonValue | undefined, b: JsonValue | undefined): 
 	if (a === b) return true;
 	if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
 	if (Array.isArray(a) !== Array.isArray(b)) return false;
-	const [left, right] = [a as Fields, b as Fields];
+	const left = a as Fields;
+	const right = b as Fields;
 	for (const name in left) if (!isSameJson(left[name], right[name])) return false;
 	for (const name in right) if (left[name] === undefined && right[name] !== undefined) return false;
 	return true;

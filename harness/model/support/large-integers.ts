@@ -31,7 +31,8 @@ function hasLongNumber(json: string): boolean {
 }
 
 function digitsAround(json: string, at: number): number {
-	let [first, last] = [at, at];
+	let first = at;
+	let last = at;
 	while (isDigit(json, first - 1)) first--;
 	while (isDigit(json, last + 1)) last++;
 	return last - first + 1;

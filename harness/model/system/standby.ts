@@ -37,7 +37,11 @@ interface StandbyServer {
 }
 
 /** Times in milliseconds. The name moves late, as a DNS record does, so clients that reconnect at once reach the old primary. */
-const [attemptMs, retryMs, lagMs, nameDelayMs, limitMs] = [3_000, 200, 200, 1_000, 3_600_000];
+const attemptMs = 3_000;
+const retryMs = 200;
+const lagMs = 200;
+const nameDelayMs = 1_000;
+const limitMs = 3_600_000;
 
 /** The initial primary of each role with a standby, by the name of the role. */
 export function primariesOf(program: Program): Map<string, NodeId> {

@@ -93,7 +93,8 @@ export function contractOfClockFaults(suite: ContractSuite): void {
 			const ahead = await aheadMs('n1', 'n2');
 			expect(ahead).toBeGreaterThan(1_800);
 			expect(ahead).toBeLessThan(6_000);
-			const [start, startOfCluster] = [session.now(), session.cluster.clock.now()];
+			const start = session.now();
+			const startOfCluster = session.cluster.clock.now();
 			await session.request('n1', { type: 'timer', delayMs: 1_500 });
 			expect(session.now() - start).toBeGreaterThan(450e6);
 			expect(session.cluster.clock.now() - startOfCluster).toBeLessThan(1_400e6);

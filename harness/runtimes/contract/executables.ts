@@ -146,7 +146,8 @@ export function describeExecutableContract(runtime: Runtime, newRunId: () => str
 		it('changes the clock of a node, also after a restart, or refuses to', async () => {
 			const fault: ClusterFault = { kind: 'clock-step', nodes: ['n0'], offsetMs: 3_600_000 };
 			const isAhead = async (): Promise<boolean> => {
-				const [changed, other] = [await session.ask('n0', 'now'), await session.ask('n1', 'now')];
+				const changed = await session.ask('n0', 'now');
+				const other = await session.ask('n1', 'now');
 				return (changed?.['now'] as number) - (other?.['now'] as number) > 1_800_000;
 			};
 			if (!runtime.supports(fault.kind, executableDeployment('').program).supported) {

@@ -63,7 +63,7 @@ function createSidecar({ engine, runId, image, entersNetworks }: PrivilegedSidec
 			NetworkMode: 'none',
 			PidMode: 'host',
 			// This option is missing in the types of the engine's client.
-			...{ CgroupnsMode: 'host' },
+			CgroupnsMode: 'host',
 			CapDrop: ['ALL'],
 			CapAdd: ['SYS_ADMIN', 'SYS_PTRACE', 'DAC_OVERRIDE', 'KILL', ...(entersNetworks ? ['NET_ADMIN'] : [])],
 			// AppArmor's default profile for containers forbids mounting.

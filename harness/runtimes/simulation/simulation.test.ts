@@ -98,7 +98,8 @@ async function gossipFor(seed: string, ms: number): Promise<{ hash: string | nul
 describe('determinism', () => {
 	it('gives the same trace, line by line, for the same seed', async () => {
 		for (const seed of ['1', '2', '18446744073709551615']) {
-			const [a, b] = [await gossipFor(seed, 500), await gossipFor(seed, 500)];
+			const a = await gossipFor(seed, 500);
+			const b = await gossipFor(seed, 500);
 			expect(a.lines.length).toBeGreaterThan(300);
 			expect(b).toEqual(a);
 		}

@@ -22,7 +22,8 @@ interface HttpMessage {
 }
 
 function* decode(client: Buffer, server: Buffer, isClosed: boolean): Iterable<DecodedExchange> {
-	let [sent, answered] = [0, 0];
+	let sent = 0;
+	let answered = 0;
 	for (let request = read(client, sent); request?.isComplete; request = read(client, sent)) {
 		const { method, url, start, end, headers } = request;
 		let response = read(server, answered, { method, isClosed });
@@ -41,7 +42,8 @@ function* decode(client: Buffer, server: Buffer, isClosed: boolean): Iterable<De
 
 function responseOf(response: HttpMessage): DecodedResponse {
 	const { status, start, end, isComplete } = response;
-	const [body, isError] = [bodyOf(response), status >= 400];
+	const body = bodyOf(response);
+	const isError = status >= 400;
 	const items = () => (isError || body === '' ? [] : elementsOf(body));
 	return { text: `${status} ${body}${isComplete ? '' : '…'}`, start, end, isError, items };
 }

@@ -71,7 +71,9 @@ export class MysqlResponses {
 		return this.#attempt(() => {
 			const { body, start, end } = this.#first();
 			if (body[0] === markers.error) return { text: this.#error(body, statement), start, end, isError: true };
-			const [id, columnCount, parameterCount] = [body.readUInt32LE(1), body.readUInt16LE(5), body.readUInt16LE(7)];
+			const id = body.readUInt32LE(1);
+			const columnCount = body.readUInt16LE(5);
+			const parameterCount = body.readUInt16LE(7);
 			if (parameterCount > 0) this.#columns(parameterCount);
 			return { id, parameterCount, columns: columnCount > 0 ? this.#columns(columnCount) : [] };
 		});
@@ -116,7 +118,8 @@ export class MysqlResponses {
 	/** Returns the number of affected rows. */
 	#ok(body: Buffer): number {
 		const cursor = new Cursor(body.subarray(1));
-		const [count] = [integerIn(cursor), integerIn(cursor)];
+		const count = integerIn(cursor);
+		integerIn(cursor); // The last insert id.
 		this.#status = cursor.take(2).readUInt16LE();
 		return count ?? 0;
 	}

@@ -41,8 +41,10 @@ export const mysql: Decoder = {
 		server[4] === protocolVersion &&
 		/^\d+\.\d+/.test(server.toString('latin1', 5, 12)),
 	*decode(client, server) {
-		const [requests, replies] = [packetsOf(client), packetsOf(server)];
-		const [login, greeting] = [requests.next().value, replies.next().value];
+		const requests = packetsOf(client);
+		const replies = packetsOf(server);
+		const login = requests.next().value;
+		const greeting = replies.next().value;
 		if (login === undefined || greeting === undefined) return;
 		const capabilities = capabilitiesOf(login.body, greeting.body);
 		const session = new Session(new MysqlResponses(replies, capabilities), capabilities);
@@ -95,7 +97,8 @@ class Session {
 
 	#query(cursor: Cursor, packet: MysqlPacket): DecodedExchange {
 		if (this.#hasAttributes) {
-			const [count] = [integerIn(cursor), integerIn(cursor)];
+			const count = integerIn(cursor);
+			integerIn(cursor); // The number of parameter sets.
 			this.#parameters(cursor, count ?? 0, { types: [] });
 		}
 		const statement = new Statement('mysql', cursor.rest().toString());

@@ -18,7 +18,8 @@ export interface Column {
 /** The complete messages of a stream, from an offset on. */
 export function* messagesOf(bytes: Buffer, offset: number): Generator<PostgresqlMessage, undefined> {
 	for (let start = offset; start + 5 <= bytes.length; ) {
-		const [type, length] = [String.fromCharCode(bytes[start]!), bytes.readInt32BE(start + 1)];
+		const type = String.fromCharCode(bytes[start]!);
+		const length = bytes.readInt32BE(start + 1);
 		if (length < 4 || !/\w/.test(type)) undecodable();
 		const end = start + 1 + length;
 		if (end > bytes.length) return;

@@ -99,13 +99,15 @@ class Session {
 			results.push(result);
 			this.#error = undefined;
 		}
-		const [first, last] = [results[0], results.at(-1)];
+		const first = results[0];
+		const last = results.at(-1);
 		this.#add(statement, message, first && last && { ...last, start: first.start, ...joined(results) });
 		return this.flush(result?.status !== 'I');
 	}
 
 	#parse(cursor: Cursor, message: PostgresqlMessage): void {
-		const [name, sql] = [cursor.string(), cursor.string()];
+		const name = cursor.string();
+		const sql = cursor.string();
 		this.#prepared.set(name, { sql, types: typesIn(cursor), columns: [] });
 		if (this.#error === undefined) this.#pending = { statement: new Statement('postgresql', sql), message };
 		this.#reply('1');
@@ -124,7 +126,8 @@ class Session {
 	}
 
 	#describe(cursor: Cursor): void {
-		const [isStatement, name] = [cursor.take(1).toString() === 'S', cursor.string()];
+		const isStatement = cursor.take(1).toString() === 'S';
+		const name = cursor.string();
 		const prepared = isStatement ? this.#prepared.get(name) : this.#portals.get(name)?.prepared;
 		const parameters = isStatement ? this.#reply('t') : undefined;
 		const row = this.#reply('Tn');

@@ -116,7 +116,9 @@ function wordOf({ content }: Value): string {
 function valueAt(bytes: Buffer, start: number, depth = 0): Value | undefined {
 	const lineEnd = bytes.indexOf('\r\n', start);
 	if (lineEnd === -1) return undefined;
-	const [type, line, end] = [String.fromCharCode(bytes[start]!), bytes.subarray(start + 1, lineEnd), lineEnd + 2];
+	const type = String.fromCharCode(bytes[start]!);
+	const line = bytes.subarray(start + 1, lineEnd);
+	const end = lineEnd + 2;
 	if ('+-:#,('.includes(type)) return { type, content: line, start, end };
 	if (type === '_' || ('$*'.includes(type) && line.toString() === '-1')) return { type, content: null, start, end };
 	const count = /^\d{1,9}$/.test(line.toString()) && depth < depthMax ? Number(line.toString()) : undecodable();

@@ -3,7 +3,8 @@ import { defineSystem, type System } from 'faultline';
 import { asyncClient, type ClientContext, type ScriptContext } from 'faultline/model';
 import { serviceWorkloads } from 'faultline/systems';
 
-const [accessKeyId, secretAccessKey] = [`GK${'1'.repeat(24)}`, '2'.repeat(64)];
+const accessKeyId = `GK${'1'.repeat(24)}`;
+const secretAccessKey = '2'.repeat(64);
 const settings = `metadata_dir = "/data/meta"; data_dir = "/data/blocks"
 	replication_factor = 3; block_size = "4K"; lmdb_map_size = "1G"; rpc_timeout_msec = 3000; rpc_ping_timeout_msec = 3000
 	rpc_bind_addr = "0.0.0.0:3901"; rpc_secret = "${'3'.repeat(64)}"
@@ -51,7 +52,8 @@ async function s3({ http, home }: ClientContext, method: string, target: string,
 	const date = new Date().toISOString().replace(/[-:]|\.\d+/g, '');
 	const scope = [date.slice(0, 8), 'garage', 's3', 'aws4_request'];
 	const headers = { host: home, 'x-amz-content-sha256': 'UNSIGNED-PAYLOAD', ...more, 'x-amz-date': date };
-	const [names, lines] = [Object.keys(headers).join(';'), Object.entries(headers).map((one) => one.join(':'))];
+	const names = Object.keys(headers).join(';');
+	const lines = Object.entries(headers).map((one) => one.join(':'));
 	const request = [method, path, query, ...lines, '', names, 'UNSIGNED-PAYLOAD'].join('\n');
 	const text = ['AWS4-HMAC-SHA256', date, scope.join('/'), createHash('sha256').update(request).digest('hex')];
 	const sign = (key: Buffer, part: string) => createHmac('sha256', key).update(part).digest();

@@ -16,7 +16,10 @@ const kafka: System = defineSystem({
 	name: 'kafka',
 	nodes: {
 		broker: {
-			...{ port: 9092, dataFolder: '/data', executables: { 'kafka-java': 'kafka' }, command: ['sh', '-c', start] },
+			port: 9092,
+			dataFolder: '/data',
+			executables: { 'kafka-java': 'kafka' },
+			command: ['sh', '-c', start],
 			files: () => ({ '/etc/kafka.properties': settings.replace(/\s+/g, '\n') }),
 		},
 		app: { command: ['python', fileURLToPath(new URL('app.py', import.meta.url))], port: 8080, dependsOn: ['broker'] },

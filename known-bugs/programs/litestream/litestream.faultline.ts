@@ -24,12 +24,19 @@ const litestream: System = defineSystem({
 	nodes: {
 		s3: {
 			command: ['sh', '-c', 'mkdir -p /data/backups; exec minio server /data'],
-			...{ port: 9000, dataFolder: '/data', external: true, executables: { minio: 'minio' } },
+			port: 9000,
+			dataFolder: '/data',
+			external: true,
+			executables: { minio: 'minio' },
 			env: { MINIO_UPDATE: 'off', MINIO_BROWSER: 'off' },
 		},
 		db: {
 			command: ['python3', fileURLToPath(new URL('app.py', import.meta.url))],
-			...{ replicas: 2, port: 8080, dataFolder: '/data', dependsOn: ['s3'], executables: { litestream: 'litestream' } },
+			replicas: 2,
+			port: 8080,
+			dataFolder: '/data',
+			dependsOn: ['s3'],
+			executables: { litestream: 'litestream' },
 			files: () => ({ '/etc/litestream.yml': settings }),
 		},
 	},
@@ -41,7 +48,8 @@ const litestream: System = defineSystem({
 		},
 	})),
 	actions: {
-		...{ vacuum: onPrimary('vacuum'), checkpoint: onPrimary('checkpoint') },
+		vacuum: onPrimary('vacuum'),
+		checkpoint: onPrimary('checkpoint'),
 		'restart-litestream': { role: 'db', run: (context) => call(context, context.node, 'restart') },
 		'replace-disk': { ...onPrimary('replace'), interruptsService: true },
 		backup: { ...onPrimary('backup'), restore: async (_, ids) => ids as number[] },
@@ -50,7 +58,8 @@ const litestream: System = defineSystem({
 	finalChecks: {
 		'a restore has the data of the primary': {
 			async eventually(context) {
-				const [restored, ids] = [await call(context, 'db-1', 'restore'), await call(context, 'db-1', 'read')];
+				const restored = await call(context, 'db-1', 'restore');
+				const ids = await call(context, 'db-1', 'read');
 				return String(restored) === String(ids) ? [] : [{ restored, ids }];
 			},
 		},

@@ -13,8 +13,12 @@ const settingsOf = ({ node }: ServerContext) => ({
 		initdb: ['data-checksums', { locale: 'C' }],
 	},
 	postgresql: {
-		...{ listen: '0.0.0.0:5432', connect_address: `${node}:5432`, pgpass: '/tmp/pgpass' },
-		...{ data_dir: '/data/pg', bin_dir: '/usr/lib/postgresql/15/bin', basebackup: [{ checkpoint: 'fast' }] },
+		listen: '0.0.0.0:5432',
+		connect_address: `${node}:5432`,
+		pgpass: '/tmp/pgpass',
+		data_dir: '/data/pg',
+		bin_dir: '/usr/lib/postgresql/15/bin',
+		basebackup: [{ checkpoint: 'fast' }],
 		authentication: { superuser: { username: 'postgres' }, replication: { username: 'replicator', password: 'test' } },
 		parameters: { unix_socket_directories: '/tmp', shared_buffers: '16MB' },
 		pg_hba: ['local all all trust', 'host all,replication all all trust'],
@@ -46,7 +50,11 @@ const patroni: System = defineSystem({
 	nodes: {
 		etcd: { server: etcd, replicas: 1, external: true },
 		db: {
-			...{ replicas: 2, port: 8008, dataFolder: '/data', dependsOn: ['etcd'], executables: { patroni: 'patroni' } },
+			replicas: 2,
+			port: 8008,
+			dataFolder: '/data',
+			dependsOn: ['etcd'],
+			executables: { patroni: 'patroni' },
 			files: (context) => ({ '/etc/patroni.yml': JSON.stringify(settingsOf(context)) }),
 			command: () => ['sh', '-c', start],
 			isReady: async ({ http, node }) => (await http(node, 'GET', '/read-only-sync')).status === 200,

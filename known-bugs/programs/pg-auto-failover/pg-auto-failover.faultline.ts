@@ -33,8 +33,11 @@ const timeouts = {
 	primary_demote_timeout: 6000,
 };
 const server = (create: string, configure: string) => ({
-	...{ port: 5432, dataFolder: '/data', executables: { pg_autoctl: 'pg-auto-failover-cli' } },
-	...{ setup: () => initdb, clonesSetup: true as const },
+	port: 5432,
+	dataFolder: '/data',
+	executables: { pg_autoctl: 'pg-auto-failover-cli' },
+	setup: () => initdb,
+	clonesSetup: true as const,
 	env: { PGDATA: '/data/pg', HOME: '/data', XDG_RUNTIME_DIR: '/tmp' },
 	command: ({ node }: { node: string }) =>
 		shell(`if [ ! -e created ]; then pg_autoctl create ${create.replace('NODE', node)} --pgctl $(which pg_ctl) --hostname ${node} --no-ssl --skip-pg-hba
@@ -63,7 +66,9 @@ const pgAutoFailover: System = defineSystem({
 				'postgres --name NODE --monitor postgres://autoctl_node@monitor/pg_auto_failover',
 				'pg_autoctl config set timeout.network_partition_timeout 4',
 			),
-			...{ replicas: 3, dependsOn: ['monitor'], startsInTurn: true },
+			replicas: 3,
+			dependsOn: ['monitor'],
+			startsInTurn: true,
 			isReady: async (context) => (await ask("reportedstate IN ('single', 'primary', 'secondary')")(context))[0],
 			inspect: async (context) => ({ role: (await isWritable(context, context.node)) ? 'leader' : 'follower' }),
 		},

@@ -46,7 +46,10 @@ const restate: System = defineSystem({
 		tools: { command: ['node', fileURLToPath(new URL('tools.mjs', import.meta.url))], port: 9000, external: true },
 		app: { command: ['restate-app'], port: 9080, dataFolder: '/data' },
 		restate: {
-			...{ replicas: 3, port: 8080, dataFolder: '/data', dependsOn: ['tools', 'app'] },
+			replicas: 3,
+			port: 8080,
+			dataFolder: '/data',
+			dependsOn: ['tools', 'app'],
 			files: (context) => ({ '/etc/restate.toml': settingsOf(context).replaceAll('; ', '\n') }),
 			command: ['restate-server', '--config-file', '/etc/restate.toml'],
 		},

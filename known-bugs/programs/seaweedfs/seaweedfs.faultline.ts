@@ -64,7 +64,10 @@ const seaweedfs: System = defineSystem({
 	nodes: {
 		names: { server: redis, external: true },
 		store: {
-			...{ replicas: 3, port: 9333, dataFolder: '/data', executables: { weed: 'seaweedfs' } },
+			replicas: 3,
+			port: 9333,
+			dataFolder: '/data',
+			executables: { weed: 'seaweedfs' },
 			command: ['sh', '-c', `exec ${master}`],
 			sidecars: [['sh', '-c', `exec ${volume}`]],
 			inspect: async ({ http, node }) => ({
@@ -72,7 +75,10 @@ const seaweedfs: System = defineSystem({
 			}),
 		},
 		filer: {
-			...{ port: 8888, dataFolder: '/data', dependsOn: ['names', 'store'], env },
+			port: 8888,
+			dataFolder: '/data',
+			dependsOn: ['names', 'store'],
+			env,
 			command: ['weed', 'filer', '-ip=filer', '-ip.bind=0.0.0.0', `-master=${masters}`],
 			isReady: async ({ http }) => (await http('filer', 'PUT', '/ready', 'ready')).status < 300,
 		},

@@ -27,7 +27,8 @@ export function Comparison({ runs, millis, baseline }: ComparisonProps): JSX.Ele
 	});
 	const worse = both.filter(({ run, old }) => old.result === 'valid' && run.result !== 'valid');
 	const better = both.filter(({ run, old }) => old.result !== 'valid' && run.result === 'valid');
-	const [counts, countsBefore] = [countResults(runs), countResults(baseline.runs)];
+	const counts = countResults(runs);
+	const countsBefore = countResults(baseline.runs);
 	return (
 		<Section id="comparison" title={`Compared with ${baseline.name}`}>
 			<p>

@@ -109,7 +109,8 @@ function originOf({ endedAt, versions }: CampaignOrigin): string {
 /** `Seeds 1 to 200`, or their number. */
 function seedsOf(runs: readonly CampaignRun[]): string {
 	const seeds = [...new Set(runs.map(({ seed }) => seed))].sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
-	const [first, last] = [seeds[0], seeds.at(-1)];
+	const first = seeds[0];
+	const last = seeds.at(-1);
 	if (first === undefined || last === undefined) return 'No seed';
 	if (first === last) return `Seed ${first}`;
 	const isRange = /^\d+$/.test(first + last) && BigInt(last) - BigInt(first) === BigInt(seeds.length - 1);

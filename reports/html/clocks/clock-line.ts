@@ -60,7 +60,8 @@ function follow(settings: readonly ClockSetting[], end: number) {
 
 /** The intermediate points of a drift, evenly spaced on the axis. */
 function pointsOfDrift({ time: since, offsetMs, rate }: Omit<ClockSetting, 'node'>, until: number): readonly Point[] {
-	const [from, to] = [Math.asinh(offsetMs), Math.asinh(until)];
+	const from = Math.asinh(offsetMs);
+	const to = Math.asinh(until);
 	const count = Math.floor(Math.abs(to - from) * driftPoints);
 	return Array.from({ length: count }, (_, i) => {
 		const offset = Math.sinh(from + ((i + 1) * (to - from)) / (count + 1));
@@ -77,7 +78,8 @@ function thinOut(points: readonly Point[], end: number): readonly Point[] {
 		slices[Math.min(slice, slices.length - 1)]?.push(point);
 	}
 	return slices.flatMap((slice) => {
-		const [first, last] = [slice[0], slice.at(-1)];
+		const first = slice[0];
+		const last = slice.at(-1);
 		const [lowest] = slice.toSorted(([, a], [, b]) => a - b);
 		const [highest] = slice.toSorted(([, a], [, b]) => b - a);
 		const kept = new Set([first, lowest, highest, last]);

@@ -20,8 +20,10 @@ const seconds = 1e9;
 function shownAt({ seconds: times, offsets }: NodeClockData, second: number): number {
 	const next = times.findIndex((time) => time > second);
 	if (next === -1) return offsets.at(-1)!;
-	const [from, to] = [times[next - 1]!, times[next]!];
-	const [start, end] = [offsets[next - 1]!, offsets[next]!];
+	const from = times[next - 1]!;
+	const to = times[next]!;
+	const start = offsets[next - 1]!;
+	const end = offsets[next]!;
 	return start + ((second - from) / (to - from)) * (end - start);
 }
 

@@ -38,7 +38,8 @@ export function settingsOfFaults(faults: readonly FaultSpan[], end: number): rea
 }
 
 function sumOf(effects: ReadonlySet<Effect>): Effect {
-	let [offsetMs, rate] = [0, 1];
+	let offsetMs = 0;
+	let rate = 1;
 	for (const effect of effects) {
 		offsetMs += effect.offsetMs;
 		rate *= effect.rate;

@@ -19,7 +19,8 @@ export class ClientAnswers {
 		const answers = this.#byClient.get(`c${process}`);
 		if (answers === undefined || type === 'info') return null;
 		const { times, nodes } = answers;
-		let [low, high] = [0, times.length];
+		let low = 0;
+		let high = times.length;
 		while (low < high) {
 			const middle = (low + high) >> 1;
 			if (times[middle]! <= completedAt) low = middle + 1;

@@ -13,7 +13,8 @@ export function selectParts(
 	const parts: [number, number][] = [];
 	for (const moment of moments.toSorted((a, b) => a - b)) {
 		// Times at the radius itself would be too many.
-		const [begin, end] = [Math.max(from, moment - radius + 1), Math.min(to, moment + radius - 1)];
+		const begin = Math.max(from, moment - radius + 1);
+		const end = Math.min(to, moment + radius - 1);
 		const last = parts.at(-1);
 		if (last !== undefined && begin <= last[1]) last[1] = Math.max(last[1], end);
 		else if (begin <= end) parts.push([begin, end]);

@@ -79,7 +79,8 @@ describe('WriteAheadLog', () => {
 				const disk = new ScriptDisk();
 				const wal = new WriteAheadLog(disk);
 				const states = [wal.recover()];
-				let [term, last] = [1, 0];
+				let term = 1;
+				let last = 0;
 				for (const { kind, by } of steps) {
 					if (kind === 'vote') {
 						term += by;

@@ -68,7 +68,8 @@ export class Disk {
 	}
 
 	recover(): Persistent {
-		let [acceptedEpoch, currentEpoch] = [0, 0];
+		let acceptedEpoch = 0;
+		let currentEpoch = 0;
 		let snapshot: Snapshot | null = null;
 		let transactions: Transaction[] = [];
 		for (const record of this.#storage.read(file) as readonly DiskRecord[]) {

@@ -34,7 +34,8 @@ export function peerUrlOf({ address }: ServerContext, node: NodeId): string {
 /** Promotes the node and adds the next one. etcd refuses both until the cluster is healthy, so they are retried. */
 async function admitMembers(context: ServerContext): Promise<boolean> {
 	const { node, nodes, http } = context;
-	const [first, next] = [nodes[0]!, nodes[nodes.indexOf(node) + 1]];
+	const first = nodes[0]!;
+	const next = nodes[nodes.indexOf(node) + 1];
 	const { members = [] } = await post(http, first, 'cluster/member/list', {});
 	const memberOf = (name: NodeId) => members.find(({ peerURLs }) => peerURLs.includes(peerUrlOf(context, name)));
 	if (memberOf(node)?.isLearner) await post(http, first, 'cluster/member/promote', { ID: memberOf(node)?.ID });

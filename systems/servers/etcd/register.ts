@@ -20,7 +20,8 @@ type Put = { readonly key: string; readonly value: string };
 type Range = { readonly key: string; readonly serializable: boolean };
 
 /** The first lease outlasts every run, and the second is the shortest that etcd grants with its default timeouts. */
-const [longLeaseSeconds, shortLeaseSeconds] = [1e9, 2];
+const longLeaseSeconds = 1e9;
+const shortLeaseSeconds = 2;
 const copies = { key: btoa('copies/'), range_end: btoa('copies0') };
 
 const waysToRead: readonly ((ask: Ask, range: Range) => Promise<Answer | undefined>)[] = [

@@ -59,7 +59,8 @@ function textFieldsOf(message: Buffer): ReadonlyMap<number, string> {
 	};
 	const texts = new Map<number, string>();
 	while (offset < message.length) {
-		const [tag, length] = [varint(), varint()];
+		const tag = varint();
+		const length = varint();
 		if (tag % 8 === 0) continue;
 		texts.set(tag >> 3, message.toString('utf8', offset, offset + length));
 		offset += length;

@@ -7,7 +7,8 @@ export const createTable = 'CREATE TABLE IF NOT EXISTS items (key text PRIMARY K
 export const createIndex = 'CREATE INDEX items_by_reversed_key ON items (reverse(key))';
 
 const byIndex = 'reverse(key) = reverse($1)';
-const [number, list] = ['to_jsonb($2::int)', 'jsonb_build_array($2::int)'];
+const number = 'to_jsonb($2::int)';
+const list = 'jsonb_build_array($2::int)';
 
 /** From https://www.postgresql.org/docs/15/sql-insert.html, queries-with.html, indexes-expressional.html and explicit-locking.html. */
 export const dialect: Dialect = {

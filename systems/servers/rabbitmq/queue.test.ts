@@ -54,7 +54,8 @@ it('takes messages in order, acknowledges them, and returns null from an empty q
 });
 
 it('keeps what several channels have taken when one of them is closed before the acknowledgement', async () => {
-	const [open, closed] = [new FakeChannel(), new FakeChannel()];
+	const open = new FakeChannel();
+	const closed = new FakeChannel();
 	closed.ackAll = () => {
 		throw new Error('Channel closed');
 	};

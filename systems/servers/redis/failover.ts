@@ -5,7 +5,8 @@ import { groupName, sentinelPort } from './program.ts';
 import { askForPrimary } from './sentinels.ts';
 
 /** The pause outlasts the action, so the old primary never accepts a write while the action waits. */
-const [timeoutMs, pauseMs] = [5_000, 6_000];
+const timeoutMs = 5_000;
+const pauseMs = 6_000;
 const pollMs = 50;
 
 /**

@@ -99,7 +99,8 @@ async function compareAndSet(
 	[from, to]: readonly string[],
 	context: Context,
 ): Promise<unknown> {
-	const [read, change] = [dataTypeOf(key).read(key), changeOf(key, to!, context)];
+	const read = dataTypeOf(key).read(key);
+	const change = changeOf(key, to!, context);
 	if (context.random.chance(1 / 2)) return send(['EVAL', compareAndRun, 1, key, jsonOf(change), jsonOf(read), from!]);
 	await send(['WATCH', key]);
 	if (valueIn(await send(read)) === from) return inMulti(send, key, change);

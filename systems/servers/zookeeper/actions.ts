@@ -48,7 +48,8 @@ function withRole(line: string, role: 'participant' | 'observer'): string {
 
 /** `setquota` with a limit that is never reached, or `delquota`. */
 async function changeQuota(session: Session): Promise<unknown> {
-	const [limits, usage] = [`${quotaPath}/zookeeper_limits`, `${quotaPath}/zookeeper_stats`];
+	const limits = `${quotaPath}/zookeeper_limits`;
+	const usage = `${quotaPath}/zookeeper_stats`;
 	if ((await session.getChildren('/zookeeper/quota')).includes(barrierPath.slice(1)))
 		return session.multi(...[limits, usage, quotaPath].map(changes.delete));
 	return session.multi(

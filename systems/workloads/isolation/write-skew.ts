@@ -16,7 +16,8 @@ export function writeSkew(level: string): Workload {
 		operations: () =>
 			fromFunction((_, index) => {
 				const pair = Math.floor(index / transactionsPerPair);
-				const [left, right] = [`s${pair}a`, `s${pair}b`];
+				const left = `s${pair}a`;
+				const right = `s${pair}b`;
 				return txn(['r', left, null], ['r', right, null], ['w', index % 2 === 0 ? left : right, index]);
 			}),
 		checkers: checkersFor(level),

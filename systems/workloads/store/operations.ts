@@ -8,11 +8,9 @@ const changedKeys = ['key1', 'key2', 'key3', 'key4'];
 const keys = [...keptKeys, ...changedKeys];
 
 /** Sizes of values in bytes: a fraction of a sector, a fraction of a page, several pages. */
-const [small, medium, large] = [
-	[20, 100],
-	[300, 3_000],
-	[4_500, 14_000],
-] as const;
+const small = [20, 100] as const;
+const medium = [300, 3_000] as const;
+const large = [4_500, 14_000] as const;
 
 const finalRoundsMax = 3;
 /** After this many failed reads, changes continue: the store may be up, and unable to read one key. */

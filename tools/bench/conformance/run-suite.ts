@@ -48,7 +48,8 @@ async function runProcess(
 	const child = spawn(file!, args, { stdio: ['ignore', 'pipe', 'pipe'] });
 	const silence = setTimeout(() => child.kill('SIGKILL'), silenceMaxMs);
 	const parse = suite.parser();
-	let [isFinished, tail] = [false, ''];
+	let isFinished = false;
+	let tail = '';
 	let current: string | undefined;
 	createInterface(child.stdout).on('line', (line) => {
 		const report = parse(line);

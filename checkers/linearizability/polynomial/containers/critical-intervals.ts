@@ -55,7 +55,8 @@ export function gapsOf(
 export function coverage(values: Iterable<number>, { from, to }: CriticalIntervals, end: number): Int32Array {
 	const covers = new Int32Array(end + 2);
 	for (const value of values) {
-		const [first, after] = [from[value]!, to[value]! + 1];
+		const first = from[value]!;
+		const after = to[value]! + 1;
 		if (first >= after) continue;
 		covers[first] = covers[first]! + 1;
 		covers[after] = covers[after]! - 1;

@@ -109,7 +109,8 @@ class Peeling {
 	}
 
 	#setAside(value: number): void {
-		const [first, last] = [this.#first[value]!, this.#last[value]!];
+		const first = this.#first[value]!;
+		const last = this.#last[value]!;
 		this.#covers.add(first, last, -1);
 		this.#who.toggle(first, last, value + 1);
 		for (let run = this.#aloneIn[value]!; run !== NONE; run = this.#nextAlone[run]!) this.#easeAll(run);

@@ -207,8 +207,10 @@ class QueueCheck {
 
 	#overtaking([first, second]: readonly [number, number]): Evidence {
 		const { putRow, takeRow } = this.#values;
-		const [put, putLater] = [putRow[first]!, putRow[second]!];
-		const [take, takeEarlier] = [takeRow[first]!, takeRow[second]!];
+		const put = putRow[first]!;
+		const putLater = putRow[second]!;
+		const take = takeRow[first]!;
+		const takeEarlier = takeRow[second]!;
 		const say = (row: number) => describeRow(this.#table, row);
 		return {
 			rows: [put, putLater, take, takeEarlier],

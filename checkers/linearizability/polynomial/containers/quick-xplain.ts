@@ -10,7 +10,8 @@ export function smallestBad<Item>(items: readonly Item[], isBad: (items: readonl
 		if (isNew && isBad(given)) return [];
 		if (rest.length <= 1) return [...rest];
 		const middle = rest.length >> 1;
-		const [first, second] = [rest.slice(0, middle), rest.slice(middle)];
+		const first = rest.slice(0, middle);
+		const second = rest.slice(middle);
 		const fromSecond = explain([...given, ...first], first.length > 0, second);
 		const fromFirst = explain([...given, ...fromSecond], fromSecond.length > 0, first);
 		return [...fromFirst, ...fromSecond];

@@ -62,7 +62,13 @@ function plan(object: SimulatedObject, random: Random, options: HistoryOptions):
 		freeAt[client] = end;
 		const effectAt = !crashes ? effect : random() < 0.6 ? begin + random() * step * 4 : Number.POSITIVE_INFINITY;
 		calls.push({
-			...{ process: processes[client]!, f: '', input: null, crashes, effectAt, output: null, failed: false },
+			process: processes[client]!,
+			f: '',
+			input: null,
+			crashes,
+			effectAt,
+			output: null,
+			failed: false,
 			invokedAt: Math.floor(begin),
 			completedAt: crashes ? Number.POSITIVE_INFINITY : Math.ceil(end),
 		});

@@ -8,7 +8,8 @@ import { type DeadEnd, evidenceOf } from './revision-evidence.ts';
 import type { StatedRows } from './stated-rows.ts';
 
 /** The step budget per operation, and the minimum total budget. */
-const [stepsEach, stepsMin] = [50, 2_000_000] as const;
+const stepsEach = 50;
+const stepsMin = 2_000_000;
 
 /** A revision that one of several operations can have created. */
 interface Choice<State> {

@@ -150,7 +150,8 @@ class GrowingSet {
 	}
 
 	#notNested(one: number, other: number): Evidence {
-		const [a, b] = [this.#shown(one).map(canonical), this.#shown(other).map(canonical)];
+		const a = this.#shown(one).map(canonical);
+		const b = this.#shown(other).map(canonical);
 		const differing = [...this.#shown(one), ...this.#shown(other)].filter(
 			(item) => a.includes(canonical(item)) !== b.includes(canonical(item)),
 		);

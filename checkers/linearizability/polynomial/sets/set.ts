@@ -27,7 +27,8 @@ export const setMonitor: Monitor = {
 	},
 };
 
-const [ADD, READ] = [0, 3] as const;
+const ADD = 0;
+const READ = 3;
 /** `add` and `remove` that do not report whether they changed the set: `ENSURES + the state that they change`. */
 const ENSURES = 6;
 /** The maximum number of such operations on one element. More would give too many cases. */
@@ -42,7 +43,8 @@ function decideElements(table: OperationTable, codes: Uint8Array): Decision {
 	const sweep = new FlagSweep(kinds, timeline);
 	let because: string | undefined;
 	for (let element = 0; element + 1 < starts.length; element++) {
-		const [from, to] = [starts[element]!, starts[element + 1]!];
+		const from = starts[element]!;
+		const to = starts[element + 1]!;
 		const ensuring = ensuringAmong(positions, from, to, events, kinds);
 		if (ensuring.length > ensuringMax)
 			because ??= 'too many operations on one element do not report whether they changed the set';

@@ -67,7 +67,8 @@ const sighting = (f: string, [offset, message]: readonly [number, JsonValue]): S
 type Polls = readonly Poll[];
 
 function countOfPolls(polls: Polls, key: string, polledOffsets: readonly number[]) {
-	let [skipped, disordered] = [0, 0];
+	let skipped = 0;
+	let disordered = 0;
 	for (const { from, records } of polls) {
 		const offsets = (records[key] ?? []).map(([offset]) => offset);
 		let next = from[key] ?? offsets[0] ?? 0;

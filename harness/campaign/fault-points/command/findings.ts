@@ -52,7 +52,8 @@ function differences(state: FileChanges, final: FileChanges): CrashFinding['file
 	const changed = contentsOf(state);
 	const removed = new Set(final.removed);
 	const differenceAt = (path: string): string => {
-		const [entry, wanted] = [actual!.get(path), expected!.get(path)];
+		const entry = actual!.get(path);
+		const wanted = expected!.get(path);
 		if (changed.get(path) === 'removed' || (entry === undefined && wanted !== undefined && wanted.before === undefined))
 			return 'is missing';
 		if (entry === undefined || !changed.has(path))

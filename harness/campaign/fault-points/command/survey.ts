@@ -54,7 +54,8 @@ export class FaultPointSurvey {
 
 	visit(visit: FaultPointVisit): void {
 		const { errors, occurrence } = visit;
-		const [faultPoint, plain] = [faultPointOf(visit.faultPoint), recordCall(visit, this.#count++)];
+		const faultPoint = faultPointOf(visit.faultPoint);
+		const plain = recordCall(visit, this.#count++);
 		if (isReadOnly(plain) && errors.length === 0) return;
 		const stack =
 			occurrence > Math.max(examinedMin, this.#occurrences) ? this.#latest.get(faultPoint)?.stack : undefined;

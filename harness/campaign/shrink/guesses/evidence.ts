@@ -130,7 +130,8 @@ function onePerShape(operations: readonly PlannedOperation[]): readonly PlannedO
 /** A triggered fault takes effect later than it is armed. */
 function suspectOf(planned: ScenarioFault, { record }: Failure): Suspect {
 	const { atMs, untilMs = Number.POSITIVE_INFINITY, fault, beforeStart } = planned;
-	const [from, to] = [atMs * 1e6, untilMs * 1e6];
+	const from = atMs * 1e6;
+	const to = untilMs * 1e6;
 	if (beforeStart !== undefined) return { planned, from: -1, to: 0 };
 	const injection = record.faults.find(
 		(event) => event.type === 'inject' && event.fault.kind === fault.kind && event.time >= from && event.time <= to,

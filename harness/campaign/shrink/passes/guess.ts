@@ -39,7 +39,11 @@ function sequencesOf(trials: Trials, { objects, contactCount }: GuessOptions): r
 	const sizeMax = eventCountOf(best) - 1;
 	const [first = [], ...others] = evidenceOf(trials, objects).map((evidence) => {
 		const setting: Setting = {
-			...{ failed: best, evidence, objects, contactCount, keepsFinalOperations },
+			failed: best,
+			evidence,
+			objects,
+			contactCount,
+			keepsFinalOperations,
 			seeds: trials.otherSeeds(seedCount),
 			observe: (candidate) => trials.observe(candidate),
 		};

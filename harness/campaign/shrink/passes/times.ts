@@ -28,7 +28,8 @@ async function closeGaps(trials: Trials, seedCount: number): Promise<void> {
 	for (let i = 0; i < momentsOf(trials.best.scenario).length; i++) {
 		for (const gapMs of gapsMs) {
 			const moments = momentsOf(trials.best.scenario);
-			const [before, at] = [moments[i - 1] ?? 0, moments[i]];
+			const before = moments[i - 1] ?? 0;
+			const at = moments[i];
 			if (at === undefined || at - before <= gapMs) break;
 			const shift = at - before - gapMs;
 			if (

@@ -18,7 +18,8 @@ export interface ReplayedRepro {
 }
 
 /** Bounds for the number of runs of a repro outside the simulation, until it fails. */
-const [runsMin, runsMax] = [10, 30];
+const runsMin = 10;
+const runsMax = 30;
 /** Shrinking selects runs that failed, so its failure rate is biased upwards. */
 const caution = 2;
 const stretches = [2, 8] as const;

@@ -34,7 +34,8 @@ export interface Search {
  */
 export function formatExtent({ before, after, ended, extent }: Search): string {
 	const reason = ended === 'interrupted' ? 'the search was interrupted' : 'the budget ran out';
-	const [operations, faults] = [countOf(before.operations, 'operation'), countOf(before.faults, 'fault')];
+	const operations = countOf(before.operations, 'operation');
+	const faults = countOf(before.faults, 'fault');
 	const isSame = before.operations === after.operations && before.faults === after.faults;
 	if (extent === 'not' || (extent === 'partly' && isSame))
 		return `not shrunk, because ${reason} (${operations}, ${faults})`;

@@ -32,7 +32,8 @@ export function hasSlowTrials(options: TestOptions, registry: Registry): boolean
 		.isLinuxProgram;
 }
 
-const [untraced, traced] = [createSimulation({ keepTrace: false }), createSimulation()];
+const untraced = createSimulation({ keepTrace: false });
+const traced = createSimulation();
 
 /** The environment of simulated trials: they write no files, and run only the checker that found the failure. */
 export function trialEnvironment(

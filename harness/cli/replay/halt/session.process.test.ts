@@ -30,7 +30,8 @@ describe('a session', () => {
 		const session = new Session(withNemeses, environment);
 		await session.goTo(1.2e9);
 		const { cluster, history } = session.halt;
-		const [hash, events] = [cluster.traceHash(), history.length];
+		const hash = cluster.traceHash();
+		const events = history.length;
 		using files = cluster.openFiles('n1');
 		expect(await files.execute(['grep', '-q', 'entry', 'raft.wal'])).toBe(0);
 		expect(await files.execute(['rm', 'raft.wal'])).toBe(0);

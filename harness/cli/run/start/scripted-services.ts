@@ -1,7 +1,9 @@
 import { existsSync } from 'node:fs';
 import { read, type Start } from './found-start.ts';
 
-const [pythonPort, nodePort, phpPort] = ['8000', '3000', '8000'] as const;
+const pythonPort = '8000';
+const nodePort = '3000';
+const phpPort = '8000';
 const pythonFiles = ['main.py', 'app.py', 'app/main.py', 'src/main.py'] as const;
 
 /** Services in Python, Node.js, Ruby and PHP, and those with a `Procfile`. */

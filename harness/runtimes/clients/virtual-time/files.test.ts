@@ -12,7 +12,8 @@ it('file operations take no virtual time, and end in the order of their calls', 
 	const { result } = await inVirtualTime(
 		() => () => {},
 		async () => {
-			const [start, order] = [Date.now(), [] as string[]];
+			const start = Date.now();
+			const order = [] as string[];
 			const done = (name: string) => () => order.push(`${name} ${Date.now() - start}`);
 			await Promise.all([
 				sleep(1).then(done('timer')),

@@ -34,7 +34,8 @@ export function replaceFiles(replacements: Replacements): void {
 function withCallback(original: AnyFunction): AnyFunction {
 	return new Proxy(original, {
 		apply(target, self, args: unknown[]) {
-			const [world, then] = [currentWorld(), args.at(-1)];
+			const world = currentWorld();
+			const then = args.at(-1);
 			if (world === undefined || typeof then !== 'function') return Reflect.apply(target, self, args);
 			let finish: (answer: unknown[]) => void;
 			const answer = new Promise<unknown[]>((resolve) => {

@@ -40,7 +40,9 @@ it.each([
 	],
 ])('lets a day pass at once: %s', async (_name, wait) => {
 	const passed = await clientOf(async () => {
-		const [date, monotonic, nanos] = [new Date(), performance.now(), process.hrtime.bigint()];
+		const date = new Date();
+		const monotonic = performance.now();
+		const nanos = process.hrtime.bigint();
 		await wait();
 		return [Date.now() - date.getTime(), performance.now() - monotonic, Number(process.hrtime.bigint() - nanos) / 1e6];
 	});

@@ -8,7 +8,9 @@ import { expect, it } from 'vitest';
 import { inVirtualTime, type Session } from './fixtures/in-virtual-time.ts';
 import type { Serve } from './fixtures/socket-server.ts';
 
-const [data, headers, settings] = [0, 1, 4];
+const data = 0;
+const headers = 1;
+const settings = 4;
 const prefaceLength = 24;
 
 function frame(type: number, flags: number, stream: number, payload: readonly number[]): Buffer {

@@ -8,7 +8,8 @@ export type WithSeed = <Result>(seed: string, task: () => Result) => Result;
 /** A handshake needs a few hundred bytes. */
 const entropyLength = 65_536;
 /** The data types of an `OSSL_PARAM`. */
-const [unsignedInteger, octetString] = [2, 5];
+const unsignedInteger = 2;
+const octetString = 5;
 /** An `EVP_RAND_CTX` starts with two pointers: to its algorithm and to that algorithm's state. */
 const headType = 'uint64_t';
 const headLength = 2;

@@ -7,7 +7,8 @@ import { healthyLink } from '../../conditions.ts';
 import { Wire } from './wire.ts';
 
 it('passes the end after a message that is held back, even if the process was too busy to pass the message in time', async () => {
-	const [from, to] = [new PassThrough(), new PassThrough()];
+	const from = new PassThrough();
+	const to = new PassThrough();
 	const wire = new Wire({
 		from: from as unknown as Socket,
 		to: to as unknown as Socket,

@@ -57,7 +57,8 @@ export class Volume {
 
 	static async create({ engine, runId, id, agent, size = defaultSize, isEmpty }: VolumeOptions): Promise<Volume> {
 		const name = nameOf(runId, id);
-		const [file, folder] = [`/${name}.ext4`, `/volumes/${id}`];
+		const file = `/${name}.ext4`;
+		const folder = `/volumes/${id}`;
 		await agent.run(['mkfs.ext4', '-q', '-F', '-m', '0', '-b', String(blockBytes), file, size]);
 		const device = (await agent.run(['losetup', '--find', '--show', file])).trim();
 		await agent.request({ kind: 'hold', path: device });
@@ -123,7 +124,9 @@ export class Volume {
 	}
 
 	async #setFull(isFull: boolean): Promise<void> {
-		const [directory, device, file] = [this.#folder, this.#device, `${this.#folder}/filler`];
+		const directory = this.#folder;
+		const device = this.#device;
+		const file = `${this.#folder}/filler`;
 		await this.#agent.request(isFull ? { kind: 'fill', directory, device, file } : { kind: 'remove', path: file });
 		this.#isFull = isFull;
 	}

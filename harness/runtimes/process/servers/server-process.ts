@@ -109,7 +109,12 @@ export class ServerProcess {
 		const assertions = `/tmp/faultline-assertions-${++this.#starts}`;
 		const env = { [outputVariable]: assertions, ...environment };
 		const child = execa(file, parameters, {
-			...{ env, extendEnv: false, detached: true, stdin: 'ignore', buffer: false, reject: false },
+			env,
+			extendEnv: false,
+			detached: true,
+			stdin: 'ignore',
+			buffer: false,
+			reject: false,
 		});
 		if (child.pid === undefined) throw new Error('`setpriv` could not be started');
 		this.#leader = child.pid;

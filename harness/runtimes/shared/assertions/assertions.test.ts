@@ -26,10 +26,8 @@ describe('assertions of a node program', () => {
 	});
 
 	it('change no trace hash', async () => {
-		const [asserting, silent] = [
-			await run({ ...short, system: counter }),
-			await run({ ...short, system: silentCounter }),
-		];
+		const asserting = await run({ ...short, system: counter });
+		const silent = await run({ ...short, system: silentCounter });
 		expect(silent.assertions).toBeUndefined();
 		expect(asserting.verdict.traceHash).toBe(silent.verdict.traceHash);
 	});

@@ -3,7 +3,9 @@ import { expect, it } from 'vitest';
 import { absoluteCommand, isScript } from './executable.ts';
 
 /** The tests run in the folder of the package, which has these files. */
-const [file, folder, plainFile] = ['README.md', 'docs', 'LICENSE'];
+const file = 'README.md';
+const folder = 'docs';
+const plainFile = 'LICENSE';
 
 it.each<[string, readonly [string, ...string[]], readonly string[]]>([
 	['a role with the name of a folder', ['./node', '--role', folder], [resolve('node'), '--role', folder]],

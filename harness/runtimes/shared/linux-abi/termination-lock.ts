@@ -7,7 +7,9 @@
 /** One word of memory that a worker thread shares with its owner. */
 export type TerminationLock = Int32Array;
 
-const [free, heldByThread, heldByOwner] = [0, 1, 2];
+const free = 0;
+const heldByThread = 1;
+const heldByOwner = 2;
 /** The owner gives up after this time, because the thread may have died while holding the lock. */
 const timeoutMs = 10_000;
 

@@ -54,7 +54,8 @@ export function clockSpeed(): number {
  */
 export function isStarved(before: CpuTimesByThread, after: CpuTimesByThread, elapsedNanos: number): boolean {
 	const limit = starvedShare * elapsedNanos;
-	let [ran, waited] = [0, 0];
+	let ran = 0;
+	let waited = 0;
 	for (const [thread, times] of after) {
 		const earlier = before.get(thread) ?? { ran: 0, waited: 0 };
 		if (times.waited - earlier.waited >= limit) return true;

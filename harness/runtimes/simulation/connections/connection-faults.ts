@@ -174,7 +174,8 @@ export class ConnectionFaults {
 	}
 
 	#mayHit({ kind, nodes, at }: ConnectionFault, flow: Flow, request: Packet): boolean {
-		const [client, server] = [flow.client.machine, flow.server.machine];
+		const client = flow.client.machine;
+		const server = flow.server.machine;
 		if (isDnsKind(kind) || !(nodes.includes(client) || nodes.includes(server))) return false;
 		if (isClient(client) && this.#environment.managedNodes.includes(server)) return false;
 		if (kind === 'connection-outage') return this.#isExternal(flow) && !isClient(client);

@@ -13,7 +13,8 @@ function drawsAt(seed: string, purpose: string, branches: readonly Branch[] = []
 
 describe('Draws', () => {
 	it('are the same for the same seed, purpose and time, independently of earlier draws', () => {
-		const [all, few] = [drawsAt('7', 'link:n1>n2'), drawsAt('7', 'link:n1>n2')];
+		const all = drawsAt('7', 'link:n1>n2');
+		const few = drawsAt('7', 'link:n1>n2');
 		const drawn = new Map([0, 5, 1_000_000, 7_000_000_000, 2 ** 40].map((time) => [time, all(time)]));
 		for (const time of [5, 7_000_000_000, 2 ** 40]) expect(few(time)).toBe(drawn.get(time));
 		// A change of these values would change the meaning of all published seeds.

@@ -144,7 +144,8 @@ export class EventQueue {
 	}
 
 	#grow(): void {
-		const [times, sequences] = [this.#times, this.#sequences];
+		const times = this.#times;
+		const sequences = this.#sequences;
 		this.#times = new Float64Array(2 * times.length);
 		this.#times.set(times);
 		this.#sequences = new Float64Array(2 * times.length);

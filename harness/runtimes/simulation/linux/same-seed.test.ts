@@ -33,7 +33,9 @@ describe.skipIf(whyNot !== undefined)('the same seed gives the same run', () => 
 		const program = await compile('host-sources.c', ...flags);
 		const data = mkdtempSync(join(folder, 'data-'));
 		const run = (seed: number) => exec([program, data, 'simulated'], { seed });
-		const [first, second, other] = [await run(1), await run(1), await run(2)];
+		const first = await run(1);
+		const second = await run(1);
+		const other = await run(2);
 		expect(first).toMatchObject({ exitCode: 0, unsimulated: [] });
 		expect(linesOf(second.stdout)).toEqual(linesOf(first.stdout));
 		expect(second.traceHash).toBe(first.traceHash);

@@ -28,7 +28,8 @@ function until(ms: number | undefined, before: LinkDelays, { options, now }: Del
 	if (ms === undefined) return before;
 	const afterwards = drawn(options.latency);
 	return (from, to, random) => {
-		const [early, late] = [before(from, to, random), afterwards(from, to, random)];
+		const early = before(from, to, random);
+		const late = afterwards(from, to, random);
 		return () => (now() < ms * 1e6 ? early() : late());
 	};
 }
@@ -58,7 +59,8 @@ function adversaryDelays({ options, nodes }: DelayEnvironment): LinkDelays {
 	const sideOf = (name: string): number => Math.floor(nodes.indexOf(name) / half);
 	return (from, to, random) => {
 		const areNodes = nodes.includes(from) && nodes.includes(to) && from !== to;
-		const [a, b] = [sideOf(from), sideOf(to)];
+		const a = sideOf(from);
+		const b = sideOf(to);
 		const late = !areNodes || a === b ? 0 : Math.max(a, b) > 1 ? lastNanos : lateNanos;
 		return () => late + drawNanos(options.latency, random);
 	};

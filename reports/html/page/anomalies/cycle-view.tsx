@@ -97,7 +97,8 @@ function Edge({
 }) {
 	const from = placeOf(index, count);
 	const to = placeOf((index + 1) % count, count);
-	const [dx, dy] = [to.x - from.x, to.y - from.y];
+	const dx = to.x - from.x;
+	const dy = to.y - from.y;
 	const length = Math.hypot(dx, dy) || 1;
 	const bend = count === 2 ? 60 : 24;
 	const control = { x: (from.x + to.x) / 2 + (dy / length) * bend, y: (from.y + to.y) / 2 - (dx / length) * bend };

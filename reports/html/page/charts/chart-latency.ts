@@ -51,7 +51,10 @@ export function operationAtPointer(
 		const x = plot.valToPos(second, 'x') - left;
 		if (Math.abs(x) >= distance) continue;
 		const away = Math.hypot(x, plot.valToPos(millis[index]!, 'y') - top);
-		if (away < distance) [nearest, distance] = [index, away];
+		if (away < distance) {
+			nearest = index;
+			distance = away;
+		}
 	}
 	if (nearest === -1) return '';
 	const row = operations.get(ids[nearest]!);

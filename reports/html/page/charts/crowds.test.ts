@@ -15,7 +15,9 @@ it('draws separate spans individually, and the last one to the end', () => {
 });
 
 it('merges narrow neighbours, but not those with space between them', () => {
-	const [a, b, c] = [span(10, 10.1), span(10.2, 10.3), span(30, 30.1)];
+	const a = span(10, 10.1);
+	const b = span(10.2, 10.3);
+	const c = span(30, 30.1);
 	expect(drawnOf([a, b, c], scale)).toEqual([
 		{ left: 10, right: 11.2, spans: [a, b] },
 		{ left: 30, right: 31, spans: [c] },

@@ -27,7 +27,8 @@ export function inWordsOfCrowd({ spans }: Drawn<TimeSpan>, what: string): string
 
 /** `from 1.000 s to 2.500 s`: from the beginning of the first to the end of the last, if it has one. */
 export function timeOf(spans: readonly TimeSpan[]): string {
-	const [first, last] = [spans[0], spans.at(-1)] as [TimeSpan, TimeSpan];
+	const first = spans[0]!;
+	const last = spans.at(-1)!;
 	return `from ${formatSeconds(first.from)}${last.to === null ? '' : ` to ${formatSeconds(last.to)}`}`;
 }
 

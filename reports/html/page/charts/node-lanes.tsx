@@ -132,7 +132,8 @@ function pointsOf(
 	y: number,
 	greatest: number,
 ): string {
-	const [top, height] = [y + 15, rowHeight - 25];
+	const top = y + 15;
+	const height = rowHeight - 25;
 	return seconds
 		.map((second, i) => `${x(second).toFixed(1)},${(top + height * (1 - values[i]! / greatest)).toFixed(1)}`)
 		.join(' ');

@@ -26,7 +26,8 @@ export function ZoomArea({
 	const secondAt = (place: number) => range[0] + ((place - left) / (right - left)) * (range[1] - range[0]);
 	const end = () => {
 		if (dragged !== null) {
-			const [from, to] = [Math.min(...dragged), Math.max(...dragged)];
+			const from = Math.min(...dragged);
+			const to = Math.max(...dragged);
 			if (to - from > 3) zoom([secondAt(from), secondAt(to)]);
 		}
 		setDragged(null);

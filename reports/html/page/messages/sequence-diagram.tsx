@@ -139,11 +139,13 @@ interface ArrowProps {
 }
 
 function ArrowView({ arrow: { message, from, to }, x, y, part }: ArrowProps) {
-	const [start, target] = [x(message.src), x(message.dest)];
+	const start = x(message.src);
+	const target = x(message.dest);
 	const isLost = message.fate === 'lost';
 	// A message that was lost or has not arrived yet ends halfway.
 	const end = message.fate === 'arrived' ? target : start + (target - start) * 0.55;
-	const [top, bottom] = [y(from), y(to)];
+	const top = y(from);
+	const bottom = y(to);
 	const direction = Math.sign(target - start) || 1;
 	return (
 		<g class={classOf(message, part)}>

@@ -111,7 +111,8 @@ export function indexAt(entries: readonly Entry[], time: number): number {
 /** The time of the entry that is nearest to a time; `undefined` if there is no entry. */
 export function nearestTime(entries: readonly Entry[], time: number): number | undefined {
 	const after = indexAt(entries, time);
-	const [before, next] = [entries[after - 1]?.time, entries[after]?.time];
+	const before = entries[after - 1]?.time;
+	const next = entries[after]?.time;
 	if (before === undefined || next === undefined) return before ?? next;
 	return time - before < next - time ? before : next;
 }

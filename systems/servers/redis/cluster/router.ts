@@ -31,7 +31,8 @@ export class Router {
 	/** Runs the requests of one operation at the node that serves the key. After a redirection they start again. */
 	async atOwner<Result>(key: string, requests: (send: Send) => Promise<Result>): Promise<Result> {
 		const { nodes, address, random } = this.#context;
-		let [target, isAsking] = [this.#owners.get(key) ?? address(random.pick(nodes)), false];
+		let target = this.#owners.get(key) ?? address(random.pick(nodes));
+		let isAsking = false;
 		this.#owners.delete(key);
 		for (let redirections = 0; ; redirections++) {
 			const send = sender(await this.#connection(target));
@@ -48,7 +49,8 @@ export class Router {
 				// The connection may still watch the key.
 				this.#disconnect(target.host);
 				if (kind === undefined || redirections > redirectionsMax) throw error;
-				[target, isAsking] = [{ host, port: Number(port) }, kind === 'ASK'];
+				target = { host, port: Number(port) };
+				isAsking = kind === 'ASK';
 			}
 		}
 	}

@@ -108,7 +108,9 @@ export class Caller {
 				n,
 			);
 		const makeAll = (fields: Recipes): Fields => make({ kind: 'object', fields }) as Fields;
-		const [values, query, body] = [makeAll(call.path), queryOf(makeAll(call.query)), call.body && make(call.body)];
+		const values = makeAll(call.path);
+		const query = queryOf(makeAll(call.query));
+		const body = call.body && make(call.body);
 		const filled = operation.path.replace(/\{([^}]+)\}/g, (_, name) => encodeURIComponent(textOf(values[name] ?? '')));
 		const path = query === '' ? filled : `${filled}?${query}`;
 		const parameters = Object.entries(makeAll(call.headers)).map(([name, value]) => [name, textOf(value)]);

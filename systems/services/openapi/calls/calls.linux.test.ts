@@ -63,7 +63,8 @@ describe.skipIf(isMissing)('a run with calls (needs Python and the simulation)',
 
 	it('replaces a run that has no object to test, and repeats exactly', async () => {
 		const test = () => run({ ...short, system: orders('', 'only /register; only /login; only /logout') });
-		const [first, second] = [(await test()).verdict, (await test()).verdict];
+		const first = (await test()).verdict;
+		const second = (await test()).verdict;
 		expect(first.checkers['api-objects']).toMatchObject({ valid: true, coverage: { tested: [] } });
 		expect(first.checkers['api-objects']?.coverage?.called).toContain('POST /register');
 		expect(second.traceHash).toBe(first.traceHash);

@@ -89,7 +89,8 @@ function byNeeds(a: ApiOperation, b: ApiOperation): number {
 		unnamed(path).split('/').length,
 		methodOrder.indexOf(method),
 	];
-	const [first, second] = [keysOf(a), keysOf(b)];
+	const first = keysOf(a);
+	const second = keysOf(b);
 	return first.map((key, i) => key - second[i]!).find((difference) => difference !== 0) ?? 0;
 }
 

@@ -104,7 +104,8 @@ export function likelyProducers(wanted: Wanted, operations: readonly ApiOperatio
  * @param choosesId whether it creates the object that its path names
  */
 function rankOf(call: ApiCall, { name, collection }: Wanted, choosesId: boolean): number {
-	const [method, path] = [methodOf(call), templateOf(call)];
+	const method = methodOf(call);
+	const path = templateOf(call);
 	const namesObject = endsWithParameter(path);
 	const isCreation = namesObject ? choosesId : method === 'POST' || method === 'PUT';
 	if (!isCreation && (method !== 'GET' || namesObject)) return Number.POSITIVE_INFINITY;

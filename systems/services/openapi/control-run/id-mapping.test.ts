@@ -8,8 +8,14 @@ import { IdMapping } from './id-mapping.ts';
 function rulesWith(referenced: number): readonly LearnedRules[] {
 	const { put: _, patch: __, ...common } = items;
 	const resource = (route: string, collection: string, more: Partial<LearnedResource> = {}): LearnedResource => ({
-		...{ ...common, fields: {}, hasNumericIds: true, route, collection, item: `${collection}/{}` },
-		...{ list: `${collection}?limit=9`, ...more },
+		...common,
+		fields: {},
+		hasNumericIds: true,
+		route,
+		collection,
+		item: `${collection}/{}`,
+		list: `${collection}?limit=9`,
+		...more,
 	});
 	const order = {
 		route: '/items',

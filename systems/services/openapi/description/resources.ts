@@ -86,7 +86,9 @@ function resourceOf(create: ApiOperation, paths: Paths, earlier: readonly Resour
 	const item = read.path;
 	const find = (method: string, path: string): ApiOperation | undefined => paths.find(method, path);
 	const put = find('PUT', item) ?? find('PUT', collection);
-	const [patch, remove, list] = [find('PATCH', item), find('DELETE', item), find('GET', collection)];
+	const patch = find('PATCH', item);
+	const remove = find('DELETE', item);
+	const list = find('GET', collection);
 	const parent = earlier.findLast((resource) => unnamed(collection).startsWith(`${unnamed(resource.item)}/`));
 	return {
 		name: collection.split('/').findLast((part) => part !== '' && !part.startsWith('{')) ?? collection,

@@ -91,7 +91,8 @@ async function varyConstants(resource: Resource, objects: Objects, known: Recipe
 	for (const [name, old] of Object.entries(objects.fields)) {
 		const schema = resource.create.body?.properties?.[name];
 		if (name in known || old.kind !== 'choice' || old.values.length > 1) continue;
-		const [before, values] = [objects.fields, examplesOf(schema)];
+		const before = objects.fields;
+		const values = examplesOf(schema);
 		const others: (Recipe | undefined)[] = [
 			recipeOf(schema, name),
 			values.length > 1 ? { kind: 'choice', values } : undefined,

@@ -47,10 +47,20 @@ export async function learnResource(
 	if (referenced === undefined) return new Skipped('it refuses further objects');
 	return {
 		learned: {
-			...{ name: resource.name, route: resource.collection, collection, item, idField, hasNumericIds },
+			name: resource.name,
+			route: resource.collection,
+			collection,
+			item,
+			idField,
+			hasNumericIds,
 			...(envelope !== undefined && { envelope }),
 			...(newId !== undefined && { createdByPut: true, newId }),
-			...{ fields: objects.fields, referenced: referenced.id, tracked, volatile: [], removes, unique },
+			fields: objects.fields,
+			referenced: referenced.id,
+			tracked,
+			volatile: [],
+			removes,
+			unique,
 			identifying: tracked.filter((name) => hasDistinctTexts(objects.fields[name])),
 			...changes,
 			...objects.responseForms(),

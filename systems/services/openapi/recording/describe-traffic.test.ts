@@ -101,7 +101,8 @@ describe('the login of a recording', () => {
 	async function signIn(exchanges: HttpExchange[], answers: Partial<Answer>[]) {
 		const sent: Request[] = [];
 		const result = await repeatSignIn((await learn(...exchanges)).signIn!, async (request) => ({
-			...{ status: 200, body: null },
+			status: 200,
+			body: null,
 			...answers[sent.push(request) - 1],
 		}));
 		return { sent, result, text: JSON.stringify(describeTraffic(exchanges).description) };

@@ -27,7 +27,12 @@ export function decodeExchange(exchange: HttpExchange): RecordedRequest {
 	const path = given.replace(/;jsessionid=[^/]*/gi, '');
 	const cookies = (headers['cookie'] ?? '').split(';').map((cookie) => /^\s*([^=]+)=(.*)$/.exec(cookie)?.slice(1));
 	return {
-		...{ method, headers, status, path, segments: path.split('/').map(decodeSegment), query: fieldsOf(query) },
+		method,
+		headers,
+		status,
+		path,
+		segments: path.split('/').map(decodeSegment),
+		query: fieldsOf(query),
 		...bodyOf(exchange),
 		cookies: Object.fromEntries(cookies.filter((pair) => pair !== undefined)),
 		response: parseBody(responseBody),
@@ -62,7 +67,8 @@ function partsOf(text: string, boundary: string): Pick<RecordedRequest, 'body' |
 	const files: Record<string, RecordedRequest['files'][string]> = {};
 	for (const part of text.split(`--${boundary}`)) {
 		const [, head = '', content = ''] = /^(.*?)\r\n\r\n(.*)\r\n$/s.exec(part) ?? [];
-		const [field, name] = [/\bname="([^"]*)"/.exec(head)?.[1], /\bfilename="([^"]*)"/.exec(head)?.[1]];
+		const field = /\bname="([^"]*)"/.exec(head)?.[1];
+		const name = /\bfilename="([^"]*)"/.exec(head)?.[1];
 		if (field === undefined) continue;
 		body[field] = content;
 		if (name !== undefined) files[field] = { name, type: /content-type: *(.*)/i.exec(head)?.[1] ?? 'text/plain' };

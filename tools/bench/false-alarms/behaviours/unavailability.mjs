@@ -18,7 +18,8 @@ function sinceRestart() {
 
 /** Returns a function for the milliseconds since a timer was last late, as after a pause. They are infinite before that. */
 function sincePause() {
-	let [tick, resumed] = [performance.now(), -Infinity];
+	let tick = performance.now();
+	let resumed = -Infinity;
 	setInterval(() => {
 		if (performance.now() - tick > 500) resumed = performance.now();
 		tick = performance.now();
@@ -103,10 +104,12 @@ export default [
 		sentence: 'After a pause, the service accepts 50 requests a second, and doubles that limit each second.',
 		setup(api) {
 			const elapsed = sincePause();
-			let [second, used] = [0, 0];
+			let second = 0;
+			let used = 0;
 			refusing(api, 'overloaded', () => {
 				const now = Math.floor(elapsed() / 1000);
-				[second, used] = [now, now === second ? used + 1 : 1];
+				used = now === second ? used + 1 : 1;
+				second = now;
 				return used > 50 * 2 ** now;
 			});
 		},

@@ -50,7 +50,8 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 /** The changes at or below these absolute paths. */
 export function changesIn({ removed, written }: FileChanges, roots: readonly string[]): FileChanges {
 	const isInside = (path: string): boolean => roots.some((root) => contains(root, path));
-	const [gone, present] = [removed.filter(isInside), written.filter(({ path }) => isInside(path))];
+	const gone = removed.filter(isInside);
+	const present = written.filter(({ path }) => isInside(path));
 	return { hash: hashOf(gone, present), removed: gone, written: present };
 }
 
@@ -69,7 +70,8 @@ export function contentsOf({ removed, written }: FileChanges): ReadonlyMap<strin
 
 /** The paths at which two states have different contents, in order. */
 export function differingPaths(a: FileChanges, b: FileChanges): readonly string[] {
-	const [first, second] = [contentsOf(a), contentsOf(b)];
+	const first = contentsOf(a);
+	const second = contentsOf(b);
 	return [...new Set([...first.keys(), ...second.keys()])]
 		.filter((path) => first.get(path) !== second.get(path))
 		.sort();

@@ -25,7 +25,8 @@ export interface State {
 
 export type CommandHooks = Partial<Pick<DiskAccess, 'visit' | 'error' | 'exited'>> & { readonly seed?: string };
 
-const [outputLines, outputBytes] = [12, 8192];
+const outputLines = 12;
+const outputBytes = 8192;
 /** Reads below these folders load code, not data. */
 const codeFolders = /\/(node_modules|site-packages|\.venv)\//;
 

@@ -5,7 +5,8 @@ import { applyChanges } from './apply-changes.ts';
 import { contains, type FileChanges, type WrittenEntry } from './file-changes.ts';
 
 /** Larger data is not copied. */
-const [filesMax, bytesMax] = [20_000, 256 << 20];
+const filesMax = 20_000;
+const bytesMax = 256 << 20;
 
 /**
  * Writes the data in a state to a new folder, with the changed files outside the data. The folder stands for the current directory,

@@ -40,7 +40,8 @@ export function limitCapabilities(injector: SyscallInjector, pid: number): void 
 /** Inheritable and ambient capabilities would pass `execve` regardless of the bounding set. */
 function clearInheritable(injector: SyscallInjector, pid: number): void {
 	const permitted = BigInt(`0x${/^CapPrm:\s*(\w+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]}`);
-	const [low, high] = [Number(BigInt.asUintN(32, permitted)), Number(permitted >> 32n)];
+	const low = Number(BigInt.asUintN(32, permitted));
+	const high = Number(permitted >> 32n);
 	const header = Uint32Array.of(_LINUX_CAPABILITY_VERSION_3, 0);
 	// Effective, permitted and inheritable, for each half.
 	const sets = Uint32Array.of(low, low, 0, high, high, 0);

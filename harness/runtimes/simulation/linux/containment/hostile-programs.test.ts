@@ -6,7 +6,8 @@ import { attackLimits, attacks } from './fixtures/attacks.ts';
 import type { Outcome } from './fixtures/run-attacks.ts';
 import { makeVictims } from './fixtures/victims.ts';
 
-const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1];
+const uid = process.getuid?.() ?? -1;
+const gid = process.getgid?.() ?? -1;
 const isRoot = uid === 0;
 if (!isRoot) console.log('Hostile programs run only as this user: root is needed for the other half');
 

@@ -13,7 +13,8 @@ import { breakOut } from './fixtures/attacks.ts';
 import { halted } from './fixtures/halted.ts';
 import { makeVictims } from './fixtures/victims.ts';
 
-const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1];
+const uid = process.getuid?.() ?? -1;
+const gid = process.getgid?.() ?? -1;
 
 describe.skipIf(whyNoPython !== undefined)('a simulated machine', () => {
 	it('has files that only its user can read', async () => {

@@ -57,7 +57,9 @@ describe.skipIf(isSkipped(whyNoLinuxSimulation() ?? whyMissing('cc'), 'FAULTLINE
 
 		it('have exactly the outcomes in the model that were seen or have a source', () => {
 			const expected = cases.map(([name, litmus]) => {
-				const [ext4, xfs, btrfs] = [possibleOn('ext4', litmus), possibleOn('xfs', litmus), possibleOn('btrfs', litmus)];
+				const ext4 = possibleOn('ext4', litmus);
+				const xfs = possibleOn('xfs', litmus);
+				const btrfs = possibleOn('btrfs', litmus);
 				return [name, { ext4, xfs, btrfs }] as const;
 			});
 			expect(modelOutcomes(program, Object.keys(litmusCases))).toEqual(new Map(expected));

@@ -98,7 +98,9 @@ const allocate: Recognizer = (program, thread) => {
 	const { tracee } = thread;
 	const file = writtenFile(program, thread, tracee.int(0));
 	if (file === undefined) return undefined;
-	const [mode, at, length] = [tracee.int(1), tracee.arg(2), tracee.arg(3)];
+	const mode = tracee.int(1);
+	const at = tracee.arg(2);
+	const length = tracee.arg(3);
 	const needsBlocks =
 		(mode & allocatesNothing) === 0 &&
 		file.inode !== undefined &&

@@ -109,7 +109,8 @@ export class ElfFile {
 }
 
 function firstAtLeast(sorted: readonly number[], value: number): number {
-	let [low, high] = [0, sorted.length];
+	let low = 0;
+	let high = sorted.length;
 	while (low < high) {
 		const middle = (low + high) >> 1;
 		if (sorted[middle]! < value) low = middle + 1;

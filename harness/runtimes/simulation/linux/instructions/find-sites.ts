@@ -105,7 +105,8 @@ function constantLeaf(code: Buffer, instructions: readonly Instruction[], index:
 	const hexOf = (i: number): string => code.toString('hex', instructions[i]?.start ?? 0, instructions[i]?.end ?? 0);
 	const first = setsSubleaf.test(hexOf(index - 1)) ? index - 2 : index - 1;
 	if (!setsLeaf.test(hexOf(first))) return undefined;
-	const [from, to] = [instructions[first]!.start, instructions[index]!.start];
+	const from = instructions[first]!.start;
+	const to = instructions[index]!.start;
 	const skipsFirst = (target: number | undefined): boolean => target !== undefined && target > from && target <= to;
 	return instructions.some((one) => skipsFirst(jumpTarget(code, one))) ? undefined : code.readUInt32LE(from + 1);
 }

@@ -79,7 +79,8 @@ export function decode(code: Uint8Array, start: number): Instruction | undefined
 }
 
 function opcodeOf(code: Uint8Array, at: number): { form: string | undefined; size: number; vectorRex?: number } {
-	const [first = 0, second = 0] = [code[at], code[at + 1]];
+	const first = code[at] ?? 0;
+	const second = code[at + 1] ?? 0;
 	// VEX and EVEX store the bits X and B inverted.
 	const vectorRex = (~second >> 5) & 3;
 	if (first === 0xc5) return { form: formIn(1, code[at + 2]), size: 3 };

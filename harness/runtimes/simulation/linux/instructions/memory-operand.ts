@@ -12,7 +12,8 @@ export function nextMemoryOperand(tracee: Tracee): number | undefined {
 	const instruction = decode(code, 0);
 	if (instruction?.modRmAt === undefined) return undefined;
 	const { modRmAt, rex, prefixes, end } = instruction;
-	const [mode, rm] = [code[modRmAt]! >> 6, code[modRmAt]! & 7];
+	const mode = code[modRmAt]! >> 6;
+	const rm = code[modRmAt]! & 7;
 	if (mode === 3) return undefined;
 	const words = new BigInt64Array(tracee.save().buffer);
 	const register = (low: number, rexBit: number): bigint => words[encodedRegisters[low | (rex & rexBit ? 8 : 0)]!]!;

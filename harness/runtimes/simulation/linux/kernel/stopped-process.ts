@@ -40,7 +40,8 @@ export interface UntracedProcess {
 export function spawnUntraced(): UntracedProcess {
 	const { address, bytes } = allocate(8);
 	if (syscall(call.pipe2, address, O_CLOEXEC) < 0) throw new MachineError('pipe2', errno());
-	const [input, output] = [bytes.readInt32LE(0), bytes.readInt32LE(4)];
+	const input = bytes.readInt32LE(0);
+	const output = bytes.readInt32LE(4);
 	try {
 		return { pid: spawn('/bin/sh', ['sh', '-c', script], ['PATH=/usr/bin:/bin'], input), output };
 	} finally {

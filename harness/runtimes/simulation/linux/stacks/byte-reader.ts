@@ -17,7 +17,7 @@ export class ByteReader {
 
 	/** A number in LEB128 (DWARF 5, section 7.6). */
 	leb(isSigned = false): number {
-		for (let [value, scale] = [0, 1]; ; ) {
+		for (let value = 0, scale = 1; ; ) {
 			const byte = this.unsigned();
 			value += (byte & 0x7f) * scale;
 			scale *= 0x80;
@@ -35,7 +35,8 @@ export const textAt = (bytes: Buffer, at: number): string => bytes.toString('utf
 
 /** The index of the last of `count` ascending keys that is at most `value`; -1 if there is none. */
 export function lastAtMost(count: number, keyAt: (index: number) => number, value: number): number {
-	let [low, high] = [-1, count];
+	let low = -1;
+	let high = count;
 	while (high - low > 1) {
 		const middle = (low + high) >> 1;
 		if (keyAt(middle) <= value) low = middle;

@@ -36,7 +36,9 @@ interface Walk {
  */
 export function captureStack(thread: Thread, machineRoot: string, position: Position): CapturedStack {
 	const { process, tracee } = thread;
-	const [code, memory, gaps] = [CodeMap.of(process, machineRoot), new MemorySnapshot(tracee), new Set<string>()];
+	const code = CodeMap.of(process, machineRoot);
+	const memory = new MemorySnapshot(tracee);
+	const gaps = new Set<string>();
 	const frames: CapturedFrame[] = [];
 	try {
 		let ownFrames = 0;

@@ -64,7 +64,8 @@ export class CodeModule {
 	}
 
 	private constructor(name: string, elf: ElfFile, version: CodeModule['version']) {
-		const [frames, comment] = [elf.section('.eh_frame'), elf.section('.comment')];
+		const frames = elf.section('.eh_frame');
+		const comment = elf.section('.comment');
 		this.name = name;
 		this.version = version;
 		this.#code = elf.code;

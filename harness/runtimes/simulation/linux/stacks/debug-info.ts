@@ -21,7 +21,8 @@ export async function readDebugInfo(
 	addresses: readonly number[],
 	signal?: AbortSignal,
 ): Promise<DebugInfo> {
-	const [all, exported] = [readSymbols(path, 'symtab'), readSymbols(path, 'dynsym')];
+	const all = readSymbols(path, 'symtab');
+	const exported = readSymbols(path, 'dynsym');
 	const printed = await runReader(path, addresses, signal);
 	const frames = addresses.map((address): [number, readonly SourceFrame[]] => {
 		const found = printed?.get(address) ?? [];

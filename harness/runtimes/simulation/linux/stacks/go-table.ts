@@ -15,7 +15,8 @@ const versions = new Map([
 ]);
 const moduleData = { names: 8, text: 176 } as const;
 /** `PCDATA_InlTreeIndex` and `FUNCDATA_InlTree` */
-const [inlinedIndexes, inlinedCalls] = [2, 3];
+const inlinedIndexes = 2;
+const inlinedCalls = 3;
 /** `FuncFlagTopFrame` and `FuncFlagSPWrite` */
 const endsStack = 1 | 2;
 /** These change the stack, but keep the frame pointer. */
@@ -79,7 +80,8 @@ export class GoTable {
 
 	/** `moduledata` begins with pointers to the table and to its names. Only a process has them relocated. */
 	#findModule(memory: MemorySnapshot, bias: number): { text: number; gofunc: number } | null {
-		const [data, table] = [this.#data, this.#address + bias];
+		const data = this.#data;
+		const table = this.#address + bias;
 		if (data === undefined) return null;
 		const start = Buffer.alloc(16);
 		start.writeBigUInt64LE(BigInt(table));
@@ -91,7 +93,8 @@ export class GoTable {
 
 	#functionAt(position: number): { entry: number; offset: number } | undefined {
 		const table = this.#table;
-		const [count, functions] = [numberAt(table, header.count), numberAt(table, header.functions)];
+		const count = numberAt(table, header.count);
+		const functions = numberAt(table, header.functions);
 		const startOf = (index: number): number => table.readUInt32LE(functions + 8 * index);
 		// The entry after the last one has the end of the code.
 		const index = lastAtMost(count + 1, startOf, position);
@@ -117,7 +120,8 @@ export class GoTable {
 
 	#frame(nameAt: number, entry: number, offset: number): SourceFrame {
 		const table = this.#table;
-		const [index, line] = [this.#value(entry + func.files, offset), this.#value(entry + func.lines, offset)];
+		const index = this.#value(entry + func.files, offset);
+		const line = this.#value(entry + func.lines, offset);
 		const fileAt = numberAt(table, header.units) + 4 * (table.readUInt32LE(entry + func.unit) + index);
 		const name = this.#name(nameAt);
 		const file = index < 0 ? '' : textAt(table, numberAt(table, header.files) + table.readUInt32LE(fileAt));
@@ -143,7 +147,7 @@ export class GoTable {
 		const start = this.#table.readUInt32LE(field);
 		if (start === 0) return -1;
 		const reader = new ByteReader(this.#table, numberAt(this.#table, header.values) + start);
-		for (let [value, end] = [-1, 0]; ; ) {
+		for (let value = -1, end = 0; ; ) {
 			const step = reader.leb();
 			if (step === 0 && end > 0) return -1;
 			value += fromZigzag(step);

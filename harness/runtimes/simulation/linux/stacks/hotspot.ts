@@ -64,7 +64,7 @@ export class HotSpot {
 		const excess = this.version >= 20 ? 1 : 0;
 		const byte = (): number => this.memory.byte(at++);
 		const number = (): number => {
-			for (let [sum, i] = [0, 0]; ; i++) {
+			for (let sum = 0, i = 0; ; i++) {
 				const next = byte();
 				sum += (next - excess) * 64 ** i;
 				if (next < 192 || i === 4) return sum;
@@ -79,7 +79,8 @@ function readLayout(memory: MemorySnapshot, { bias, file }: LoadedModule, root: 
 	const global = (name: string): number => memory.pointer(bias + symbols.get(`gHotSpotVM${name}`)!.address);
 	const layout = new Map<string, number>();
 	for (const kind of ['Struct', 'Type']) {
-		const [first, stride] = [global(`${kind}s`), global(`${kind}EntryArrayStride`)];
+		const first = global(`${kind}s`);
+		const stride = global(`${kind}EntryArrayStride`);
 		for (let at = first; at < first + entriesMax * stride; at += stride) {
 			const field = (name: string): number => memory.pointer(at + global(`${kind}Entry${name}Offset`));
 			if (field('TypeName') === 0) break;

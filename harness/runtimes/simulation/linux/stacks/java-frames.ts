@@ -78,7 +78,8 @@ function blobAt(jvm: HotSpot, pc: number): number | undefined {
 		const heap = memory.pointer(jvm.pointer(heaps, 'GrowableArray<int>::_data') + 8 * i);
 		const bound = (space: string, end: string): number =>
 			jvm.pointer(heap + jvm.offset(`CodeHeap::${space}`), `VirtualSpace::${end}`);
-		const [low, map] = [bound('_memory', '_low'), bound('_segmap', '_low')];
+		const low = bound('_memory', '_low');
+		const map = bound('_segmap', '_low');
 		if (pc < low || pc >= bound('_memory', '_high')) continue;
 		const size = 2 ** jvm.int(heap, 'CodeHeap::_log2_segment_size');
 		let segment = Math.floor((pc - low) / size);
@@ -101,7 +102,9 @@ function* compiledFrames(jvm: HotSpot, blob: number, returnAddress: number | und
 		yield frameOfMethod(jvm, jvm.pointer(blob, 'nmethod::_method', 'CompiledMethod::_method'), undefined);
 	for (let depth = 0; scope !== 0 && depth < inliningMax; depth++) {
 		const { number } = jvm.numbersAt(scopes + scope);
-		const [caller, method, index] = [number(), number(), number()];
+		const caller = number();
+		const method = number();
+		const index = number();
 		yield frameOfMethod(jvm, jvm.memory.pointer(methods + 8 * (method - 1)), index - 1);
 		scope = caller;
 	}
@@ -111,11 +114,10 @@ function* compiledFrames(jvm: HotSpot, blob: number, returnAddress: number | und
 function partsOf(jvm: HotSpot, blob: number): Record<'code' | 'calls' | 'callsEnd' | 'scopes' | 'methods', number> {
 	const offset = (name: string): number => jvm.int(blob, `nmethod::_${name}_offset`);
 	if (!jvm.has('nmethod::_immutable_data')) {
-		const [code, scopes] = [
-			jvm.pointer(blob, 'CodeBlob::_code_begin'),
-			jvm.pointer(blob, 'CompiledMethod::_scopes_data_begin'),
-		];
-		const [calls, callsEnd] = [blob + offset('scopes_pcs'), blob + offset('dependencies')];
+		const code = jvm.pointer(blob, 'CodeBlob::_code_begin');
+		const scopes = jvm.pointer(blob, 'CompiledMethod::_scopes_data_begin');
+		const calls = blob + offset('scopes_pcs');
+		const callsEnd = blob + offset('dependencies');
 		return { code, calls, callsEnd, scopes, methods: blob + offset('metadata') };
 	}
 	const data = jvm.pointer(blob, 'nmethod::_immutable_data');
@@ -162,7 +164,7 @@ function lineOf(jvm: HotSpot, method: number, index: number): number | undefined
 	const table = jvm.numbersAt(start + size);
 	const signed = (): number => fromZigzag(table.number());
 	let best: { from: number; line: number } | undefined;
-	for (let [from, line, head] = [0, 0, table.byte()]; head !== 0; head = table.byte()) {
+	for (let from = 0, line = 0, head = table.byte(); head !== 0; head = table.byte()) {
 		from += head === 0xff ? signed() : head >> 3;
 		line += head === 0xff ? signed() : head & 7;
 		if (from <= index && from > (best?.from ?? -1)) best = { from, line };

@@ -60,7 +60,8 @@ export function* nodeFrames(walk: NodeWalk, first: NativeFrame | undefined): Ite
 		const hasPosition = count++ > 0 || walk.isInCall;
 		if (!url) continue;
 		const file = url.startsWith('file:') ? fileURLToPath(url) : url;
-		const [name, origin] = [nameOf(heap, frame.shared), originInNode(file)];
+		const name = nameOf(heap, frame.shared);
+		const origin = originInNode(file);
 		const source = origin !== 'runtime' && hasPosition ? sourceOf(walk, heap, script, file) : undefined;
 		const position = source === undefined ? undefined : positionOf(heap, frame, bytecodeSizes);
 		if (source !== undefined && position === undefined) gaps.add('Functions that Node.js has optimized have no line.');
@@ -101,7 +102,8 @@ function sourceOf({ node, root, gaps }: NodeWalk, heap: V8Heap, script: number, 
 	const string = heap.field(script, 'Script__source');
 	const key = `${file} ${heap.lengthOf(string)}`;
 	if (!known.has(key)) {
-		const [compiled, stored] = [heap.text(string), readSource(root, file)];
+		const compiled = heap.text(string);
+		const stored = readSource(root, file);
 		known.set(
 			key,
 			stored !== undefined &&

@@ -144,7 +144,8 @@ function linesIn39(table: Buffer, byteOffset: number): number {
 /** Source: `Objects/lnotab_notes.txt` of CPython 3.10. */
 function linesIn310(table: Buffer, index: number): number | undefined {
 	const noLine = -128;
-	let [lines, step] = [0, 0];
+	let lines = 0;
+	let step = 0;
 	for (let at = 0, covered = 0; covered <= 2 * index && at < table.length; at += 2) {
 		covered += table.readUInt8(at);
 		step = table.readInt8(at + 1);
@@ -156,7 +157,8 @@ function linesIn310(table: Buffer, index: number): number | undefined {
 /** Source: `Objects/locations.md` of CPython 3.11. */
 function linesSince311(table: Buffer, index: number): number | undefined {
 	const noLine = 15;
-	let [lines, kind] = [0, 0];
+	let lines = 0;
+	let kind = 0;
 	for (let at = 0, covered = 0; covered <= index && at < table.length; ) {
 		const head = table[at++]!;
 		kind = (head >> 3) & 15;

@@ -31,7 +31,8 @@ export function readSource(
 
 /** Splits a source into lines without secrets. A secret may span lines, which keep their numbers. */
 export function maskedLines(source: string): readonly string[] {
-	const [lines, masked] = [source.split('\n'), maskText(source).split('\n')];
+	const lines = source.split('\n');
+	const masked = maskText(source).split('\n');
 	return masked.length === lines.length ? masked : [];
 }
 

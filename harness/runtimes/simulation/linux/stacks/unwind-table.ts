@@ -12,7 +12,9 @@ export interface FrameRule {
 export const framePointerRule: FrameRule = { register: 'rbp', offset: 16, savedRbp: -16 };
 
 /** DWARF's numbers of the registers (System V ABI for x86-64, figure 3.36). */
-const [rbp, rsp, returnAddress] = [6, 7, 16];
+const rbp = 6;
+const rsp = 7;
+const returnAddress = 16;
 
 interface Row {
 	register?: number | undefined;
@@ -62,7 +64,9 @@ export class UnwindTable {
 		const common = entry + 4 - bytes.readUInt32LE(entry + 4);
 		const head = new ByteReader(bytes, bytes.indexOf(0, common + 9) + 1);
 		// The code alignment is 1 on x86-64, and the return address has a fixed number.
-		const [, factor] = [head.leb(), head.leb(true), head.leb()];
+		head.leb(); // The code alignment factor.
+		const factor = head.leb(true);
+		head.leb(); // The register of the return address.
 		const initial = run(afterAugmentation(head), endOf(common), { offset: 0 }, factor, position);
 		return run(afterAugmentation(new ByteReader(bytes, entry + 16)), endOf(entry), initial, factor, position);
 	}
@@ -109,8 +113,10 @@ function run(reader: ByteReader, end: number, initial: Row, factor: number, posi
 			if (reader.leb() === returnAddress) row.isOutermost = true;
 		} else if (code === op.remember) remembered.push({ ...row });
 		else if (code === op.recall) row = remembered.pop() ?? { offset: 0 };
-		else if (code === op.defineBase) [row.register, row.offset] = [reader.leb(), reader.leb()];
-		else if (code === op.defineRegister) row.register = reader.leb();
+		else if (code === op.defineBase) {
+			row.register = reader.leb();
+			row.offset = reader.leb();
+		} else if (code === op.defineRegister) row.register = reader.leb();
 		else if (code === op.defineOffset) row.offset = reader.leb();
 		else if (code === op.argumentsSize) reader.leb();
 		else if (code !== op.nop) return { offset: 0 };

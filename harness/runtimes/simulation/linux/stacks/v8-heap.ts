@@ -63,12 +63,14 @@ export class V8Heap {
 	/** Returns undefined for any other object, and for a string whose characters are outside the heap. */
 	text(object: number, depth = 0): string | undefined {
 		if (!this.isString(object) || depth > depthMax) return undefined;
-		const [type, length] = [this.#typeOf(object), this.lengthOf(object)];
+		const type = this.#typeOf(object);
+		const length = this.lengthOf(object);
 		const part = (field: string): string | undefined => this.text(this.field(object, field), depth + 1);
 		const has = (tag: string): boolean => (type & this.constant('StringRepresentationMask')) === this.constant(tag);
 		if (has('ThinStringTag')) return part('ThinString__actual');
 		if (has('ConsStringTag')) {
-			const [first, second] = [part('ConsString__first'), part('ConsString__second')];
+			const first = part('ConsString__first');
+			const second = part('ConsString__second');
 			return first === undefined || second === undefined ? undefined : first + second;
 		}
 		if (has('SlicedStringTag')) {

@@ -67,7 +67,7 @@ function lookUp(table: Buffer, offset: number): number | undefined {
 	const next = (): number => fromZigzag(reader.leb());
 	let found: number | undefined;
 	// The first entry may be for the function's entry, at the offset -1.
-	for (let [at, position] = [-1, 0]; reader.at < table.length; ) {
+	for (let at = -1, position = 0; reader.at < table.length; ) {
 		const step = next();
 		at += step < 0 ? -step - 1 : step;
 		position += next();

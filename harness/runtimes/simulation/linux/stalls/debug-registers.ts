@@ -7,7 +7,8 @@ import type { Tracee } from '../kernel/tracee.ts';
 /** DR0 to DR3 hold one address each. */
 export const slots: readonly number[] = [0, 1, 2, 3];
 /** DR6 says which slot has stopped the thread, and DR7 enables the slots. */
-const [status, control] = [6, 7];
+const status = 6;
+const control = 7;
 const enableBit = (slot: number): number => 1 << (2 * slot);
 const conditions = { execute: 0, write: 1 } as const;
 

@@ -226,7 +226,8 @@ describe('a named outcome', () => {
 	});
 
 	it('has a hash that ignores inode numbers, holes and the order of writes, and shares unchanged files', () => {
-		const [a, b] = [new Machine(all), new Machine(all)];
+		const a = new Machine(all);
+		const b = new Machine(all);
 		a.write('x', 0, 'one two');
 		a.files.resize(a.file('x'), 2 ** 40);
 		b.write('other', 0, `one and more${'\0'.repeat(9000)}`);

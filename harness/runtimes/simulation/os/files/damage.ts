@@ -52,7 +52,8 @@ function flipBits(files: FileSystem, targets: readonly Target[], count: number, 
 	for (let i = 0; i < count; i++) {
 		const { path, file, spans } = random.pick(targets);
 		const { from, to } = random.pick(spans);
-		const [at, bit] = [random.integer(from, to - 1), random.integer(0, 7)];
+		const at = random.integer(from, to - 1);
+		const bit = random.integer(0, 7);
 		const text = `flipped bit ${bit} of byte ${at} in ${path}`;
 		if (flipped.has(text)) continue;
 		flipped.add(text);
@@ -66,7 +67,8 @@ function flipBits(files: FileSystem, targets: readonly Target[], count: number, 
 /** Cuts off at least one byte of data. The new end is near the end of the data, or anywhere in it. */
 function truncate(files: FileSystem, { path, file, spans }: Target, random: Random): string {
 	const { from, to } = random.chance(0.75) ? spans.at(-1)! : random.pick(spans);
-	const [before, after] = [file.size, random.integer(from, to - 1)];
+	const before = file.size;
+	const after = random.integer(from, to - 1);
 	files.resize(file, after);
 	return `truncated ${path} from ${before} to ${after} bytes`;
 }

@@ -319,7 +319,8 @@ describe('a disk with errors', () => {
 
 	it('writes the whole page if it is written again, also during the failing sync', () => {
 		const left = outcomes((machine) => {
-			const [after, during] = [machine.write('after', 'one'), machine.write('during', 'one')];
+			const after = machine.write('after', 'one');
+			const during = machine.write('during', 'one');
 			machine.setDisk({ writeErrorProbability: 1 });
 			expect(machine.sync(after)).toBe('EIO');
 			expect(machine.sync(during, () => machine.files.write(during, 3, Buffer.from('two')))).toBe('EIO');

@@ -95,7 +95,8 @@ export class RegularFile {
 	/** Fills a range with zeros, and frees its whole pages. The size stays the same. */
 	punch(at: number, length: number): void {
 		this.hasChanged = true;
-		const [first, last] = [pageOf(at), pageOf(at + length - 1)];
+		const first = pageOf(at);
+		const last = pageOf(at + length - 1);
 		const isShort = last - first < this.#pages.size;
 		const indexes = isShort ? Array.from({ length: last - first + 1 }, (_, i) => first + i) : this.#pages.keys();
 		for (const index of indexes) {

@@ -56,11 +56,15 @@ export class Space {
 	/** Allocates the blocks of a byte range, as `fallocate` does. */
 	reserve(file: RegularFile, at: number, length: number): void {
 		if (length <= 0) return;
-		let [first, end] = [pageOf(at), pageOf(at + length - 1) + 1];
+		let first = pageOf(at);
+		let end = pageOf(at + length - 1) + 1;
 		const apart: Pages[] = [];
 		for (const other of this.#reserved.get(file) ?? []) {
 			if (other.end < first || other.first > end) apart.push(other);
-			else [first, end] = [Math.min(first, other.first), Math.max(end, other.end)];
+			else {
+				first = Math.min(first, other.first);
+				end = Math.max(end, other.end);
+			}
 		}
 		this.#reserved.set(file, [...apart, { first, end }]);
 	}
@@ -69,7 +73,8 @@ export class Space {
 	release(file: RegularFile, at: number, length: number = Number.POSITIVE_INFINITY): void {
 		const reserved = this.#reserved.get(file);
 		if (reserved === undefined) return;
-		const [from, to] = [Math.ceil(at / pageSize), pageOf(at + length)];
+		const from = Math.ceil(at / pageSize);
+		const to = pageOf(at + length);
 		if (from >= to) return;
 		const parts = reserved.flatMap(({ first, end }) => [
 			{ first, end: Math.min(end, from) },

@@ -72,7 +72,8 @@ function recordsFor(name: string, type: number, hosts: readonly HostEntry[]): re
 }
 
 function record(type: number, data: readonly number[], ttlSeconds = defaultTtlSeconds): Buffer {
-	const [nameOfQuestion, internet] = [0xc000 | headerSize, 1];
+	const nameOfQuestion = 0xc000 | headerSize;
+	const internet = 1;
 	return Buffer.concat([words(nameOfQuestion, type, internet, 0, ttlSeconds, data.length), Buffer.from(data)]);
 }
 

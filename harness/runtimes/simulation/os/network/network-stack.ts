@@ -262,7 +262,8 @@ export class NetworkStack {
 	#add(peer: string, local: SocketAddress, remote: SocketAddress, settings: SocketSettings): Connection {
 		// A clock that ticks every 4 µs.
 		const firstSeq = Math.floor(this.#interface.now() * 250);
-		const [environment, isLocal] = [this.#connectionEnvironment, peer === this.#interface.name];
+		const environment = this.#connectionEnvironment;
+		const isLocal = peer === this.#interface.name;
 		const connection = new Connection({ environment, peer, local, remote, isLocal, settings, firstSeq });
 		this.#connections.set(keyOf(local, remote), connection);
 		return connection;

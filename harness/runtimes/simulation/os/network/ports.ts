@@ -53,7 +53,8 @@ export class Ports<Holder extends PortHolder> {
  * @param isListening whether the other socket listens. `SO_REUSEADDR` does not help then.
  */
 export function conflicts(wanted: PortHolder, other: PortHolder, isListening = false): boolean {
-	const [own, others] = [wanted.settings, other.settings];
+	const own = wanted.settings;
+	const others = other.settings;
 	if (own === others || wanted.local.port !== other.local.port) return false;
 	if (own.reusesPort && others.reusesPort) return false;
 	if (own.reusesAddress && others.reusesAddress && !isListening) return false;

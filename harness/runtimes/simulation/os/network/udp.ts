@@ -55,7 +55,9 @@ export class Udp {
 
 	/** Handles a packet of the kind `datagram` or `unreachable`. */
 	receive(machine: string, packet: Packet): void {
-		const [from, to, bytes] = [parseAddress(packet.from), parseAddress(packet.to), bytesOf(packet)];
+		const from = parseAddress(packet.from);
+		const to = parseAddress(packet.to);
+		const bytes = bytesOf(packet);
 		const socket = this.ports.find(to, from);
 		if (packet.kind === 'unreachable') socket?.refused({ from: to, to: from, bytes });
 		else if (isNameServer(to))

@@ -42,7 +42,10 @@ function after(outcome: Outcome, then: (result: number) => void): Outcome {
 
 const allocate: Guard = (program, thread, handle) => {
 	const { tracee, process } = thread;
-	const [fd, mode, at, length] = [tracee.int(0), tracee.int(1), tracee.arg(2), tracee.arg(3)];
+	const fd = tracee.int(0);
+	const mode = tracee.int(1);
+	const at = tracee.arg(2);
+	const length = tracee.arg(3);
 	const file = (mode & allocatesNothing) === 0 ? program.disk.writable(process, fd) : undefined;
 	if (file === undefined || at + length > process.fileSizeLimit) return handle(program, thread);
 	const { space } = program.disk;
@@ -72,7 +75,8 @@ export function copiedRange(
 	{ tracee, process }: Thread,
 	index: CopyArguments,
 ): { at: number; length: number } | undefined {
-	const [source, target] = [process.file(tracee.int(index.source)), process.file(tracee.int(index.target))];
+	const source = process.file(tracee.int(index.source));
+	const target = process.file(tracee.int(index.target));
 	if (target === undefined || source === undefined || (target.flags & O_APPEND) !== 0) return undefined;
 	const offsetIn = (argument: number | undefined): number | undefined =>
 		argument === undefined || tracee.arg(argument) === 0 ? undefined : tracee.readNumber(tracee.arg(argument));
@@ -119,7 +123,8 @@ const hasLongTarget = ({ tracee }: Thread): boolean =>
 const reportSpace: Guard = (program, thread, handle) => {
 	if (!program.disk.space.isFull) return handle(program, thread);
 	const { tracee, process } = thread;
-	const [first, buffer] = [tracee.arg(0), tracee.arg(1)];
+	const first = tracee.arg(0);
+	const buffer = tracee.arg(1);
 	return after(handle(program, thread), (result) => {
 		if (result !== 0) return;
 		const path =

@@ -58,7 +58,11 @@ const PROT_EXEC = 4;
 
 /** Handles an `mmap` of a library's code: see `instructions/`. Returns undefined for other mappings. */
 function mapCode({ tracee }: Thread): Outcome | undefined {
-	const [size, access, flags, fd, offset] = [tracee.arg(1), tracee.int(2), tracee.int(3), tracee.int(4), tracee.arg(5)];
+	const size = tracee.arg(1);
+	const access = tracee.int(2);
+	const flags = tracee.int(3);
+	const fd = tracee.int(4);
+	const offset = tracee.arg(5);
 	if ((access & PROT_EXEC) === 0 || (flags & MAP_ANONYMOUS) !== 0) return undefined;
 	// A patch of a shared mapping would change the file.
 	if ((flags & MAP_SHARED) !== 0) return (access & PROT_WRITE) === 0 ? passthrough : undefined;

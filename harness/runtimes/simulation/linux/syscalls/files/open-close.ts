@@ -160,7 +160,9 @@ export const openCloseSyscalls: Handlers = {
 		return releaseLocks(program);
 	},
 	[call.close_range](program, { tracee, process }) {
-		const [first, last, flags] = [tracee.int(0) >>> 0, tracee.int(1) >>> 0, tracee.int(2)];
+		const first = tracee.int(0) >>> 0;
+		const last = tracee.int(1) >>> 0;
+		const flags = tracee.int(2);
 		// With `CLOSE_RANGE_CLOEXEC` or an invalid flag, nothing is closed.
 		if ((flags & ~CLOSE_RANGE_UNSHARE) !== 0) return passthrough;
 		const isInRange = (fd: number): boolean => fd >= first && fd <= last;

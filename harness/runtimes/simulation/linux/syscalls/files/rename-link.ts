@@ -62,7 +62,8 @@ const rename =
 			return program.refused(thread, 'renameat2 RENAME_EXCHANGE', 'EINVAL');
 		const from = pathArgument(program, thread, source);
 		const to = pathArgument(program, thread, target);
-		const [moved, replaced] = [lstatIn(process.root, from), lstatIn(process.root, to)];
+		const moved = lstatIn(process.root, from);
+		const replaced = lstatIn(process.root, to);
 		program.disk.willRemove(process, to);
 		return (result) => {
 			// In a user namespace, overlayfs cannot rename a directory of its lower layer.

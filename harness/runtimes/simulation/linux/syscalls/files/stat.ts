@@ -68,7 +68,8 @@ const second = 1_000_000_000n;
 
 function readDevice(facts: Buffer, { device, hasSplitDevice }: Layout): bigint {
 	if (!hasSplitDevice) return facts.readBigUInt64LE(device);
-	const [major, minor] = [facts.readUInt32LE(device), facts.readUInt32LE(device + 4)];
+	const major = facts.readUInt32LE(device);
+	const minor = facts.readUInt32LE(device + 4);
 	return (BigInt(major & 0xfff) << 8n) | BigInt(minor & 0xff) | (BigInt(minor >>> 8) << 20n);
 }
 

@@ -37,7 +37,10 @@ function extend(program: ProgramState, thread: Thread, size: number): Outcome {
 /** The kernel's files are in tmpfs, which has no `FALLOC_FL_ZERO_RANGE` and needs memory for each allocated page. */
 function allocate(program: ProgramState, thread: Thread): Outcome {
 	const { tracee, process } = thread;
-	const [fd, mode, from, size] = [tracee.int(0), tracee.int(1), tracee.arg(2), tracee.arg(3)];
+	const fd = tracee.int(0);
+	const mode = tracee.int(1);
+	const from = tracee.arg(2);
+	const size = tracee.arg(3);
 	if (mode === 0) return extend(program, thread, from + size);
 	if (!program.disk.has(process, fd)) return passthrough;
 	if (mode === FALLOC_FL_KEEP_SIZE) return 0;
@@ -58,7 +61,8 @@ function allocate(program: ProgramState, thread: Thread): Outcome {
 export const truncateSyscalls: Handlers = {
 	[call.fallocate]: allocate,
 	[call.ftruncate](program, { tracee, process }) {
-		const [fd, size] = [tracee.int(0), tracee.arg(1)];
+		const fd = tracee.int(0);
+		const size = tracee.arg(1);
 		return (result) => {
 			const file = process.file(fd);
 			if (result !== 0 || file === undefined) return;

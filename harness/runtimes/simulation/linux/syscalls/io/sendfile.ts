@@ -53,8 +53,11 @@ function sendBytes(program: ProgramState, thread: Thread, target: number, bytes:
 /** Without an address of a position, the file's own position counts and moves. */
 function sendFile(program: ProgramState, thread: Thread): Outcome {
 	const { tracee, process } = thread;
-	const [target, source, positionAt] = [tracee.int(0), tracee.int(1), tracee.arg(2)];
-	const [file, targetFile] = [process.file(source), process.file(target)];
+	const target = tracee.int(0);
+	const source = tracee.int(1);
+	const positionAt = tracee.arg(2);
+	const file = process.file(source);
+	const targetFile = process.file(target);
 	if (file === undefined || targetFile === undefined) return -linux.EBADF;
 	if (!process.open.has(source) && !process.open.has(target) && targetFile.isRegular)
 		return copyToFile(program, thread, target);

@@ -55,7 +55,8 @@ const many =
 			if (process.file(tracee.int(0))?.isSocket) throw unsupported(thread, ' on a Unix socket');
 			return passthrough;
 		}
-		const [count, flags] = [Math.min(tracee.int(2), UIO_MAXIOV), tracee.int(3)];
+		const count = Math.min(tracee.int(2), UIO_MAXIOV);
+		const flags = tracee.int(3);
 		const isNonblocking =
 			(flags & (MSG_DONTWAIT | MSG_WAITFORONE)) !== 0 || ('isNonblocking' in open && open.isNonblocking);
 		for (let i = 0; i < count; i++) {

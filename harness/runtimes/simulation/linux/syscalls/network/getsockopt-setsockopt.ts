@@ -18,7 +18,9 @@ function hasLevel({ isDatagram, isVersion6 }: SocketOpen, level: number): boolea
 /** `setsockopt` on a TCP or UDP socket. `fast-path.c` handles the most frequent valid calls. */
 export function setSocketOption(program: ProgramState, thread: Thread, open: SocketOpen): number {
 	const { tracee } = thread;
-	const [level, number, size] = [tracee.int(1), tracee.int(2), tracee.int(4)];
+	const level = tracee.int(1);
+	const number = tracee.int(2);
+	const size = tracee.int(4);
 	const name = socketOptionName(level, number);
 	if (!hasLevel(open, level) || (name !== undefined && name in readOnlyOptions)) return -linux.ENOPROTOOPT;
 	const option = name && settableOptions[name];
@@ -44,7 +46,9 @@ export function setSocketOption(program: ProgramState, thread: Thread, open: Soc
 /** `getsockopt` on a TCP or UDP socket. */
 export function getSocketOption(program: ProgramState, thread: Thread, open: SocketOpen): number {
 	const { tracee } = thread;
-	const [level, number, room] = [tracee.int(1), tracee.int(2), tracee.readU32(tracee.arg(4))];
+	const level = tracee.int(1);
+	const number = tracee.int(2);
+	const room = tracee.readU32(tracee.arg(4));
 	if (room === undefined) return -linux.EFAULT;
 	if (room >= 2 ** 31) return -linux.EINVAL;
 	if (!hasLevel(open, level)) return open.isVersion6 ? -linux.ENOPROTOOPT : -linux.EOPNOTSUPP;
@@ -68,7 +72,8 @@ function decode({ type, check = (value) => value }: SettableOption, bytes: Buffe
 
 /** The `timeval` of `SO_RCVTIMEO` or `SO_SNDTIMEO` in nanoseconds, where 0 means no timeout. Undefined if it is invalid. */
 export function timeoutIn(bytes: Buffer): number | undefined {
-	const [seconds, micros] = [Number(bytes.readBigInt64LE(0)), Number(bytes.readBigInt64LE(8))];
+	const seconds = Number(bytes.readBigInt64LE(0));
+	const micros = Number(bytes.readBigInt64LE(8));
 	if (micros < 0 || micros >= 1e6) return undefined;
 	// A negative timeout ends at once.
 	return seconds < 0 ? 1 : seconds * 1e9 + micros * 1e3;

@@ -37,7 +37,8 @@ export function answerInterfaceRequest(
 	tracee: Tracee,
 	interfaces: () => readonly NetworkInterface[],
 ): number | undefined {
-	const [request, at] = [tracee.int(1), tracee.arg(2)];
+	const request = tracee.int(1);
+	const at = tracee.arg(2);
 	if (!known.has(request)) return undefined;
 	if (request === requests.list) return list(tracee, at, interfaces());
 	const asked = Buffer.from(tracee.read(at, requestSize));

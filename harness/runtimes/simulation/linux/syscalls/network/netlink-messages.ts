@@ -135,7 +135,9 @@ function addressOf({ index, name, address, prefixLength, broadcast }: NetworkInt
 
 /** `struct rtmsg`. The default route has no destination. */
 function routeOf({ index, address }: NetworkInterface, prefixLength: number, destination?: Uint8Array): Buffer {
-	const [mainTable, byKernel, unicast] = [254, 2, 1];
+	const mainTable = 254;
+	const byKernel = 2;
+	const unicast = 1;
 	const scope = destination === undefined ? RT_SCOPE_UNIVERSE : RT_SCOPE_LINK;
 	return Buffer.concat([
 		Uint8Array.of(AF_INET, prefixLength, 0, 0, mainTable, byKernel, scope, unicast),

@@ -59,7 +59,9 @@ export function newSocket(
 /** socket(2). The machine has TCP and UDP, and behaves like a kernel without MPTCP or SCTP. */
 export function openSocket(program: ProgramState, thread: Thread): Outcome {
 	const { tracee } = thread;
-	const [family, type, protocol] = [tracee.int(0), tracee.int(1), tracee.int(2)];
+	const family = tracee.int(0);
+	const type = tracee.int(1);
+	const protocol = tracee.int(2);
 	const kind = type & typeMask;
 	if (family === AF_UNIX) return passthrough;
 	if (family === AF_NETLINK) return openRouteSocket(thread);
@@ -80,7 +82,8 @@ function addDatagramSocket(program: ProgramState, open: SocketOpen): void {
 	socket.local = open.local;
 	// The program's clock is ahead of the node's while it runs, and behind it while it waits.
 	socket.clock = () => {
-		const [own, ofNode] = [program.wallNanos, program.host.wallNanos()];
+		const own = program.wallNanos;
+		const ofNode = program.host.wallNanos();
 		return own > ofNode ? own : ofNode;
 	};
 	open.socket = socket;

@@ -60,7 +60,9 @@ const info = {
 	window: 80,
 	size: 104,
 } as const;
-const [mtu, mss, initialWindow] = [1500, 1448, 10];
+const mtu = 1500;
+const mss = 1448;
+const initialWindow = 10;
 
 function tcpInfoOf(open: SocketOpen): Buffer {
 	const { socket } = open;

@@ -87,7 +87,8 @@ function accept(program: ProgramState, thread: Thread, open: SocketOpen): Outcom
 		if (open.isNonblocking) return -linux.EAGAIN;
 		return waitForSocket(program, thread, optionOf(open, 'SO_RCVTIMEO'), () => socket.isReadable);
 	}
-	const [addressAt, sizeAt] = [tracee.arg(1), tracee.arg(2)];
+	const addressAt = tracee.arg(1);
+	const sizeAt = tracee.arg(2);
 	// The connection stays in the backlog if the process has no free descriptor.
 	thread.isUrgent = true;
 	return openPlaceholder(thread, SOCK_STREAM | flags, () => {

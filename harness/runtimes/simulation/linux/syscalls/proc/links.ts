@@ -17,7 +17,8 @@ function readLink({ machine }: ProgramState, thread: Thread, folder: number, fir
 	const path = absolutePath(process, folder, tracee.readText(tracee.arg(first)));
 	const link = processPathOf(thread, path.replace(/^\/dev\/fd\//, '/proc/self/fd/'));
 	if (link === undefined || !/^(fd|ns)\/\w+$/.test(link.name)) return passthrough;
-	const [buffer, capacity] = [tracee.arg(first + 1), tracee.int(first + 2)];
+	const buffer = tracee.arg(first + 1);
+	const capacity = tracee.int(first + 2);
 	return (result) => {
 		if (result < 0) return undefined;
 		const file = `${process.root}${link.folder}/${link.name}`;

@@ -76,11 +76,9 @@ function cpusOf({ threads }: ProgramState, name: string, { tid }: ProcessPath): 
 const stat: Filter = (real, program, reader, path) => {
 	const nameEnd = real.lastIndexOf(')') + 1;
 	const fields = real.slice(nameEnd + 1).split(' ');
-	const [state, relatives, threads] = [
-		stateOf(fields[0]!, program, reader, path)[0],
-		fields.slice(1, 4).join(' '),
-		fields[17],
-	];
+	const state = stateOf(fields[0]!, program, reader, path)[0];
+	const relatives = fields.slice(1, 4).join(' ');
+	const threads = fields[17];
 	const startTicks = Math.floor((processOf(program, path)?.startedAt ?? 0) / nanosPerTick);
 	const usage = `0 -1 4194560 ${'1000 '.repeat(8)}20 0 ${threads} 0 ${startTicks} 10000000 2500${' 0'.repeat(28)}`;
 	return `${real.slice(0, nameEnd)} ${state} ${relatives} ${usage}\n`;
@@ -92,7 +90,8 @@ const pathColumn = 73;
 /** Shows the same device and inode numbers as `stat`, and paths as the program sees them. */
 const maps: Filter = (real, { machine }) =>
 	real.replaceAll(/^(\S+ \S+ \S+) (\w+):(\w+) ([1-9]\d*) +(.*)$/gm, (_, range, major, minor, inode, path: string) => {
-		const [high, low] = [BigInt(`0x${major}`), BigInt(`0x${minor}`)];
+		const high = BigInt(`0x${major}`);
+		const low = BigInt(`0x${minor}`);
 		const device = (high << 8n) | (low & 0xffn) | ((low >> 8n) << 20n);
 		const stable = machine.identities.identify({ device, inode: BigInt(inode) });
 		const columns = `${range} 00:${stable.device.toString(16).padStart(2, '0')} ${stable.inode} `;

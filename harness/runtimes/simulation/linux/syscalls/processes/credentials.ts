@@ -61,7 +61,8 @@ const one = ({ tracee, process }: Thread): Ids => {
 };
 /** `setreuid`: who changes the real number changes the saved one too. */
 const two = ({ tracee }: Thread, ids: Ids): Ids => {
-	const [real, effective] = [tracee.int(0), tracee.int(1)];
+	const real = tracee.int(0);
+	const effective = tracee.int(1);
 	const changesSaved = real !== -1 || (effective !== -1 && effective !== ids.real);
 	return { real, effective, saved: changesSaved && effective !== -1 ? effective : -1 };
 };

@@ -102,7 +102,8 @@ function waitForExit(program: ProgramState, thread: Thread, { options, usage, ch
 
 /** Converts the first two arguments of `waitid` to the first of `wait4`. Returns undefined if they name no running process. */
 function targetOfWaitid({ processes }: ProgramState, { tracee, process }: Thread): number | undefined {
-	const [type, id] = [tracee.int(0), tracee.int(1)];
+	const type = tracee.int(0);
+	const id = tracee.int(1);
 	if (type === P_PIDFD) return processOfPidfd(processes, process, id)?.namespacePid;
 	return { [P_ALL]: -1, [P_PID]: id, [P_PGID]: -id }[type];
 }

@@ -33,7 +33,9 @@ interface Notification {
 function readNotification(program: ProgramState, { tracee, process }: Thread, id: number): Notification | undefined {
 	if (tracee.arg(1) === 0) return { signal: SIGALRM, value: BigInt(id) };
 	const event = tracee.read(tracee.arg(1), 20);
-	const [value, signal, kind] = [event.readBigUInt64LE(0), event.readInt32LE(8), event.readInt32LE(12)];
+	const value = event.readBigUInt64LE(0);
+	const signal = event.readInt32LE(8);
+	const kind = event.readInt32LE(12);
 	if (kind === SIGEV_NONE) return undefined;
 	if (signal < 1 || signal > SIGRTMAX) throw new SyscallError(linux.EINVAL);
 	if (kind === SIGEV_SIGNAL || kind === SIGEV_THREAD) return { signal, value };
