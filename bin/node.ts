@@ -13,7 +13,7 @@ import { parseArgs } from 'node:util';
 import type { CreateNode } from '../harness/model/index.ts';
 import { crash, runnerExitCodes } from '../harness/runtimes/shared/node-runner/exit.ts';
 import { loadNode } from '../harness/runtimes/shared/node-runner/load-node.ts';
-import type { Address } from '../harness/runtimes/shared/node-runner/outgoing-connection.ts';
+import type { PeerAddress } from '../harness/runtimes/shared/node-runner/outgoing-connection.ts';
 import { runNode } from '../harness/runtimes/shared/node-runner/runner.ts';
 import { stdioTransport } from '../harness/runtimes/shared/node-runner/stdio-transport.ts';
 import { tcpTransport } from '../harness/runtimes/shared/node-runner/tcp-transport.ts';
@@ -67,7 +67,7 @@ function transportOf(options: ReturnType<typeof parse>): Transport {
 	return tcpTransport({ id: options.id, port: Number(options.port), peers: new Map(options.peer.map(parsePeer)) });
 }
 
-function parsePeer(text: string): [string, Address] {
+function parsePeer(text: string): [string, PeerAddress] {
 	const match = /^([^=]+)=(.+):(\d+)$/.exec(text);
 	if (match === null) throw new Error(`Expected \`--peer\` to look like n2=198.18.0.12:7000, got \`${text}\``);
 	const [, id, host, port] = match;

@@ -1,9 +1,9 @@
 import type { OperationReader } from '../harness/model/index.ts';
-import type { Answer, Argument, ModelForms } from './forms/model-forms.ts';
+import type { AnswerForm, ArgumentForm, ModelForms } from './forms/model-forms.ts';
 import { meaningOf } from './forms/names.ts';
 
 /** Answers that a log may omit, because the `ok` says enough. */
-const optional: readonly (Answer | undefined)[] = [
+const optional: readonly (AnswerForm | undefined)[] = [
 	'change',
 	'success',
 	'permission',
@@ -12,7 +12,7 @@ const optional: readonly (Answer | undefined)[] = [
 	undefined,
 ];
 
-const optionalArguments: readonly (Argument | undefined)[] = ['amount', 'none', undefined];
+const optionalArguments: readonly (ArgumentForm | undefined)[] = ['amount', 'none', undefined];
 
 /**
  * Returns what the missing values of a log mean to a model. A missing answer is unknown, not nil. A missing argument is

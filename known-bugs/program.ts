@@ -1,20 +1,20 @@
 import { resolve } from 'node:path';
 
 /** A released program, with one definition for all its versions. */
-export interface Program {
+export interface ReleasedProgram {
 	/** The name of its folder in `programs/`. */
 	readonly name: string;
 	/** The arguments of `faultline campaign`. They must not name the moment, file, size or fault of a bug. */
 	readonly campaign: readonly string[];
 	/** The files that a user has to write, relative to its folder. A built-in server needs none. */
 	readonly definition: readonly string[];
-	readonly rows: readonly Row[];
+	readonly rows: readonly KnownBugRow[];
 	/** Installs an unmodified release into an empty folder. Its executables must end up in `bin/`, which goes on the PATH. */
 	install(version: string, folder: string): Promise<void>;
 }
 
 /** One search in one version. */
-export type Row = Bug | Hunt;
+export type KnownBugRow = Bug | Hunt;
 
 export interface Bug {
 	readonly id: string;

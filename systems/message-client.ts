@@ -10,7 +10,7 @@ import type {
 } from '../harness/model/index.ts';
 
 /** A request without its `msg_id`. */
-export type Request = { readonly type: string } & Readonly<Record<string, unknown>>;
+export type RequestBody = { readonly type: string } & Readonly<Record<string, unknown>>;
 
 /** Where a request is sent, and when it is retried. */
 export interface Delivery {
@@ -72,7 +72,7 @@ export abstract class MessageClient implements Client {
 	 * Retries a request until it is answered. Nodes must tolerate duplicate requests, and `then` must tolerate a duplicate
 	 * reply.
 	 */
-	protected ask(request: Request, { to, resendMs, accepts }: Delivery, then: (reply: MessageBody) => void): void {
+	protected ask(request: RequestBody, { to, resendMs, accepts }: Delivery, then: (reply: MessageBody) => void): void {
 		const message = this.expectReply(request, then, accepts);
 		const send = (attempt: number): void => {
 			for (const node of to(attempt)) this.context.send(node, message);
@@ -83,7 +83,7 @@ export abstract class MessageClient implements Client {
 
 	/** Gives a request its `msg_id`, for the caller to send. From now on, replies to earlier requests are ignored. */
 	protected expectReply(
-		request: Request,
+		request: RequestBody,
 		then: (reply: MessageBody, node: NodeId) => void,
 		accepts?: Delivery['accepts'],
 	): MessageBody {

@@ -6,7 +6,7 @@
  */
 import type { ApiBehavior, ApiResource } from '../../harness/model/index.ts';
 import type { JudgedResource } from './judge-resource.ts';
-import { restsOnRead, type Violation } from './violation.ts';
+import { type RuleViolation, restsOnRead } from './violation.ts';
 
 /** How a violation is classified after the control run. */
 export type Classification =
@@ -31,7 +31,7 @@ export type Classification =
 export function classificationsOf(
 	resource: ApiResource,
 	control: JudgedResource | undefined,
-): (violation: Violation) => Classification {
+): (violation: RuleViolation) => Classification {
 	const { allowed = [], forbidden = [] } = resource.requirements ?? {};
 	const isForbidden = (behavior: ApiBehavior): boolean => forbidden.some((hint) => names(hint, behavior));
 	const volatile = volatileFieldsOf(control).filter((field) => !isForbidden({ type: 'lost-update', field }));
@@ -80,7 +80,7 @@ function names(hint: ApiBehavior, { type, field }: ApiBehavior): boolean {
 }
 
 /** Whether a service with this behavior can cause the violation without a bug. */
-function explains(behavior: ApiBehavior, violation: Violation, { put, patch }: ApiResource): boolean {
+function explains(behavior: ApiBehavior, violation: RuleViolation, { put, patch }: ApiResource): boolean {
 	const { type, field } = violation;
 	if (behavior.field !== undefined && behavior.field !== field) return false;
 	if (behavior.type === type) return true;
@@ -109,7 +109,7 @@ function explains(behavior: ApiBehavior, violation: Violation, { put, patch }: A
 }
 
 /** Whether the control run has checked the rule: it knows the field, and each kind of request in the proof has succeeded there. */
-function hasTested(control: JudgedResource, { type, field, proof, list }: Violation): boolean {
+function hasTested(control: JudgedResource, { type, field, proof, list }: RuleViolation): boolean {
 	const { resource, requests, judged, undecided, listExtent } = control;
 	const fields = type === 'duplicated-value' ? resource.unique : resource.tracked;
 	if (judged === 0 || undecided > 0 || (field !== undefined && !fields.includes(field))) return false;

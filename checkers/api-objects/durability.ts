@@ -4,7 +4,7 @@ import type { ObjectRequest, RequestOf } from './object-requests.ts';
 /** What crashes may do to the objects of a resource. */
 export interface Durability {
 	/** The crashes that objects need not survive. */
-	readonly losses: readonly Crash[];
+	readonly losses: readonly ServiceCrash[];
 	/** For a field that a restart may reset, the times of such crashes in nanoseconds. */
 	readonly resets: ReadonlyMap<string, readonly number[]>;
 	/** What the crashes of the idle service have shown. */
@@ -12,7 +12,7 @@ export interface Durability {
 }
 
 /** A crash, a clean stop, a crash loop, or an injected error on which the service may exit. Times are nanoseconds, and equal for a single crash. */
-export interface Crash {
+export interface ServiceCrash {
 	readonly kind: 'kill' | 'power failure';
 	readonly from: number;
 	readonly to: number;
@@ -33,7 +33,7 @@ export function durabilityOf(
 	faults: readonly FaultEvent[],
 ): Durability {
 	const crashes = crashesIn(faults);
-	const losses: Crash[] = [];
+	const losses: ServiceCrash[] = [];
 	const resets = new Map<string, number[]>();
 	const survived = { ...known };
 	if (requirements?.durable !== undefined) return { losses: requirements.durable ? [] : crashes, resets, survived };
@@ -50,8 +50,8 @@ export function durabilityOf(
 	return { losses, resets, survived };
 }
 
-function crashesIn(faults: readonly FaultEvent[]): readonly Crash[] {
-	return faults.flatMap(({ type, id, fault, time: from, orderedAt = from }): Crash[] => {
+function crashesIn(faults: readonly FaultEvent[]): readonly ServiceCrash[] {
+	return faults.flatMap(({ type, id, fault, time: from, orderedAt = from }): ServiceCrash[] => {
 		if (type !== 'inject') return [];
 		if (fault.kind === 'crash-loop') return [{ kind: 'kill', from, to: healingOf({ id }, faults) }];
 		if (fault.kind === 'stop' || fault.kind === 'new-address') return [{ kind: 'kill', from: orderedAt, to: from }];
@@ -74,8 +74,8 @@ interface Survivor {
 
 /** Undefined unless the crash hit the idle service, and the reads before the next write or crash found all objects. */
 function survivorsOf(
-	{ from }: Crash,
-	crashes: readonly Crash[],
+	{ from }: ServiceCrash,
+	crashes: readonly ServiceCrash[],
 	requests: readonly ObjectRequest[],
 ): readonly Survivor[] | undefined {
 	const writes = requests.filter(({ kind }) => kind !== 'read');

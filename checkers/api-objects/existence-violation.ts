@@ -1,14 +1,14 @@
 import type { ObjectLifetime } from './lifetimes.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 import { quote, quoteWithTime } from './quote.ts';
-import { impossibleAnswers, lastDoneBefore, overlap, readsAfter, type Violation } from './violation.ts';
+import { impossibleAnswers, lastDoneBefore, overlap, type RuleViolation, readsAfter } from './violation.ts';
 
 /**
  * Describes why an object cannot have existed, or not existed, as the responses say.
  *
  * @param proof requests that no order explains
  */
-export function existenceViolation(lifetime: ObjectLifetime, proof: readonly ObjectRequest[]): Violation {
+export function existenceViolation(lifetime: ObjectLifetime, proof: readonly ObjectRequest[]): RuleViolation {
 	const read = proof.findLast((request) => request.kind === 'read');
 	return (
 		duplicatedId(lifetime) ??
@@ -18,7 +18,7 @@ export function existenceViolation(lifetime: ObjectLifetime, proof: readonly Obj
 	);
 }
 
-function duplicatedId({ id, requests }: ObjectLifetime): Violation | undefined {
+function duplicatedId({ id, requests }: ObjectLifetime): RuleViolation | undefined {
 	const creations = requests.filter(({ kind, outcome }) => kind === 'create' && outcome === 'done');
 	for (const [index, second] of creations.entries()) {
 		const first = creations[index - 1];
@@ -35,7 +35,7 @@ function mayDeleteBetween({ kind, outcome, operation }: ObjectRequest, first: Ob
 	return kind === 'delete' && !isOver && operation.invoked < end;
 }
 
-function wrongRead({ requests }: ObjectLifetime, read: RequestOf<'read'>): Violation | undefined {
+function wrongRead({ requests }: ObjectLifetime, read: RequestOf<'read'>): RuleViolation | undefined {
 	const writes = requests.filter(({ kind }) => kind === 'create' || kind === 'delete');
 	const write = lastDoneBefore(writes, read);
 	const isFound = read.fields !== null;
@@ -51,7 +51,7 @@ function wrongRead({ requests }: ObjectLifetime, read: RequestOf<'read'>): Viola
 	return { type: 'deleted-object', message: `Deleted object: ${what}`, proof: [write, ...overlapping, read] };
 }
 
-function changeAfterDelete({ requests }: ObjectLifetime, proof: readonly ObjectRequest[]): Violation | undefined {
+function changeAfterDelete({ requests }: ObjectLifetime, proof: readonly ObjectRequest[]): RuleViolation | undefined {
 	const writes = requests.filter(({ kind }) => kind === 'create' || kind === 'delete');
 	for (const change of proof.filter(({ kind, outcome }) => kind === 'change' && outcome === 'done')) {
 		const removal = lastDoneBefore(writes, change);

@@ -3,7 +3,14 @@ import { countOf } from '../../harness/model/support/words.ts';
 import type { ObjectLifetime } from './lifetimes.ts';
 import { type ObjectRequest, type RequestOf, writtenTo } from './object-requests.ts';
 import { quote, quoteWithTime } from './quote.ts';
-import { impossibleAnswers, isDoneBefore, lastDoneBefore, overlap, readsAfter, type Violation } from './violation.ts';
+import {
+	impossibleAnswers,
+	isDoneBefore,
+	lastDoneBefore,
+	overlap,
+	type RuleViolation,
+	readsAfter,
+} from './violation.ts';
 
 /** A read of a field, and the requests around it. */
 interface WrongRead {
@@ -22,7 +29,11 @@ interface WrongRead {
  *
  * @param proof requests that no order explains
  */
-export function fieldViolation(lifetime: ObjectLifetime, field: string, proof: readonly ObjectRequest[]): Violation {
+export function fieldViolation(
+	lifetime: ObjectLifetime,
+	field: string,
+	proof: readonly ObjectRequest[],
+): RuleViolation {
 	const wrong = wrongReadIn(lifetime, field, proof);
 	const violation =
 		wrong === undefined
@@ -47,7 +58,7 @@ function wrongReadIn(
 	return { field, read, value: read.fields[field] ?? null, requests, writes, write };
 }
 
-function wrongValue(wrong: WrongRead): Violation | undefined {
+function wrongValue(wrong: WrongRead): RuleViolation | undefined {
 	const { field, read, value, requests, writes, write } = wrong;
 	const expected = writtenTo(write, field);
 	if (isSameJson(expected, value)) return undefined;
@@ -67,7 +78,7 @@ function wrongValue(wrong: WrongRead): Violation | undefined {
 }
 
 /** The read returns a list or a map that no request wrote, and that consists of parts of overlapping writes. */
-function mergedUpdate({ field, read, value, writes }: WrongRead): Violation | undefined {
+function mergedUpdate({ field, read, value, writes }: WrongRead): RuleViolation | undefined {
 	const begun = writes.filter(({ operation }) => operation.invoked < read.operation.completed);
 	if (typeof value !== 'object' || begun.some((write) => isSameJson(writtenTo(write, field), value))) return undefined;
 	const parts = partsOf(value);
@@ -104,7 +115,7 @@ function readsSinceWrite({ read, requests, write }: WrongRead): readonly Request
 		.filter((other) => isDoneBefore(write, other) && isDoneBefore(other, read));
 }
 
-function wrongSum(wrong: WrongRead): Violation | undefined {
+function wrongSum(wrong: WrongRead): RuleViolation | undefined {
 	const { field, read, value, requests, writes } = wrong;
 	const start = lastDoneBefore(
 		writes.filter(({ kind }) => kind !== 'add'),
@@ -134,7 +145,7 @@ function oversold(
 	{ id, requests }: ObjectLifetime,
 	field: string,
 	proof: readonly ObjectRequest[],
-): Violation | undefined {
+): RuleViolation | undefined {
 	const last = proof.findLast(({ kind }) => kind === 'add');
 	if (last === undefined) return undefined;
 	const writes = requests.filter((request) => writtenTo(request, field) !== undefined);

@@ -26,7 +26,7 @@ import {
 	operationCountOf,
 	testedOperationsOf,
 } from './summary.ts';
-import { anomalyOf, type Violation } from './violation.ts';
+import { anomalyOf, type RuleViolation } from './violation.ts';
 
 /**
  * The checker `api-objects`: under concurrency and faults, the objects of an API keep the rules that sequential requests have shown.
@@ -128,7 +128,7 @@ function whyStopped([refusal]: readonly ObjectRequest[]): string | undefined {
 
 /** One item for each behavior. Its example has the same type if possible. */
 function reviewItemsOf({ resource, rulings }: ClassifiedResource): readonly ReviewItem[] {
-	const explained = new Map<string, { behavior: ApiBehavior; violations: [Violation, ...Violation[]] }>();
+	const explained = new Map<string, { behavior: ApiBehavior; violations: [RuleViolation, ...RuleViolation[]] }>();
 	for (const ruling of rulings) {
 		if (ruling.kind !== 'to-review') continue;
 		const { behavior, violation } = ruling;
@@ -141,7 +141,7 @@ function reviewItemsOf({ resource, rulings }: ClassifiedResource): readonly Revi
 
 function reviewItemOf(
 	behavior: ApiBehavior,
-	violations: readonly [Violation, ...Violation[]],
+	violations: readonly [RuleViolation, ...RuleViolation[]],
 	resource: ApiResource,
 ): ReviewItem {
 	return {

@@ -2,10 +2,10 @@ import { type Fields, isFields, itemsIn, type Operation, objectIn } from '../../
 import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quote } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
-import { isDoneBefore, type Violation } from './violation.ts';
+import { isDoneBefore, type RuleViolation } from './violation.ts';
 
 export interface JudgedList {
-	readonly violations: readonly Violation[];
+	readonly violations: readonly RuleViolation[];
 	/** `page`: the list may be truncated, so only duplicates were checked. Undefined if no list was returned. */
 	readonly extent: 'whole' | 'page' | undefined;
 }
@@ -40,7 +40,7 @@ function listOf(operation: Operation, { resource: { idField } }: ResourceHistory
 	return { operation, items: objects.map((object) => [String(object[idField]), object]) };
 }
 
-function listedTwice({ operation, items }: List, { requests }: ResourceHistory): readonly Violation[] {
+function listedTwice({ operation, items }: List, { requests }: ResourceHistory): readonly RuleViolation[] {
 	const counts = new Map<string, number>();
 	for (const [id] of items) counts.set(id, (counts.get(id) ?? 0) + 1);
 	return [...counts].flatMap(([id, count]) => {
@@ -55,8 +55,8 @@ function listedTwice({ operation, items }: List, { requests }: ResourceHistory):
  * Finds two objects with a text that only one request has sent, a creation. No other write may have reached either object: it could
  * have made a copy, as a conflicting edit does in Dropbox.
  */
-function createdTwice({ operation, items }: List, { resource, requests }: ResourceHistory): readonly Violation[] {
-	const violations = new Map<ObjectRequest, Violation>();
+function createdTwice({ operation, items }: List, { resource, requests }: ResourceHistory): readonly RuleViolation[] {
+	const violations = new Map<ObjectRequest, RuleViolation>();
 	const changed = new Set(requests.filter(({ kind }) => kind !== 'create' && kind !== 'read').map(({ id }) => id));
 	for (const field of resource.identifying.filter((name) => resource.tracked.includes(name))) {
 		const senders = sendersOfTexts(requests, field);
@@ -93,7 +93,7 @@ function sendersOfTexts(
 function missing(
 	{ operation: list, items }: List,
 	{ requests, resource, wrongClocks }: ResourceHistory,
-): readonly Violation[] {
+): readonly RuleViolation[] {
 	const hasWrongTime = ({ operation }: ObjectRequest): boolean =>
 		wrongClocks.some(({ from, to }) => from <= operation.completedAt && operation.invokedAt <= to);
 	const listed = new Set(items.map(([id]) => id));

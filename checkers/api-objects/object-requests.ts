@@ -25,7 +25,7 @@ import {
  * - `refused`: it got a 4xx, which does not rule out an effect: a `PUT` may write, then find its object deleted, and return 404.
  * - `rejected`: it had no effect. It was never sent, or got a 401 or a 429.
  */
-export type Outcome = 'done' | 'unknown' | 'refused' | 'rejected';
+export type RequestOutcome = 'done' | 'unknown' | 'refused' | 'rejected';
 
 type Action = {
 	/** Undefined for a creation whose response does not identify an object. */
@@ -41,7 +41,7 @@ type Action = {
 /** What a request does with one object. */
 export type ObjectRequest = Action & {
 	readonly operation: Operation;
-	readonly outcome: Outcome;
+	readonly outcome: RequestOutcome;
 	/** The fields for which `fields` has a default of the service. */
 	readonly replaced?: readonly string[];
 };
@@ -100,7 +100,7 @@ export function writtenTo(request: ObjectRequest | undefined, field: string): Js
 function outcomeOf(
 	{ f, type, output, error }: Operation,
 	{ responseForms, objectFields }: ApiResource,
-): Outcome | undefined {
+): RequestOutcome | undefined {
 	if (f === 'GET') return type === 'ok' ? 'done' : undefined;
 	const isFamiliar = (): boolean => output === null || responseForms.includes(formOf(output, objectFields));
 	if (type === 'ok') return !isAcceptedResult(output) && isFamiliar() ? 'done' : 'unknown';

@@ -7,13 +7,13 @@ import { fieldViolation } from './field-violation.ts';
 import { lifetimesOf, type ObjectLifetime, untilGone } from './lifetimes.ts';
 import type { ObjectRequest } from './object-requests.ts';
 import type { ResourceHistory } from './resource-history.ts';
-import { restsOnRead, type Violation } from './violation.ts';
+import { type RuleViolation, restsOnRead } from './violation.ts';
 
 /** The timeout for one field of one object. */
 const fieldTimeoutMs = 2000;
 
 export interface JudgedObjects {
-	readonly violations: readonly Violation[];
+	readonly violations: readonly RuleViolation[];
 	/** The number of objects that were created and read. */
 	readonly judged: number;
 	/** The number of objects whose check timed out. */
@@ -38,7 +38,7 @@ function judgeLifetime(
 	whole: ObjectLifetime,
 	history: ResourceHistory,
 	deadline: number,
-): readonly (Violation | 'undecided')[] {
+): readonly (RuleViolation | 'undecided')[] {
 	const existence = judgeRule(whole, undefined, [], deadline);
 	if (existence.includes('undecided')) return existence;
 	const lifetime = existence.length === 0 ? whole : untilGone(whole);
@@ -58,7 +58,7 @@ function judgeRule(
 	field: string | undefined,
 	resets: readonly number[],
 	deadline: number,
-): readonly (Violation | 'undecided')[] {
+): readonly (RuleViolation | 'undecided')[] {
 	const proof = search(lifetime, field, resets, deadline);
 	if (proof === undefined) return [];
 	if (proof === 'undecided') return [proof];

@@ -14,13 +14,13 @@ import {
 import type { Classification } from './control-run.ts';
 import { describeRefusal } from './final-refusal.ts';
 import type { JudgedResource } from './judge-resource.ts';
-import type { Violation } from './violation.ts';
+import type { RuleViolation } from './violation.ts';
 
 /** A resource with the classification of each of its violations. */
 export interface ClassifiedResource extends JudgedResource {
 	/** Whether `finalRefusal` is normal: the control run has one too, such as a quota, or a crash has removed the objects that it needs. */
 	readonly isRefusalExplained: boolean;
-	readonly rulings: readonly (Classification & { readonly violation: Violation })[];
+	readonly rulings: readonly (Classification & { readonly violation: RuleViolation })[];
 }
 
 /** `allow lost-update in items.status` */

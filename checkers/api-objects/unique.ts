@@ -1,10 +1,10 @@
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 import { quote } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
-import type { Violation } from './violation.ts';
+import type { RuleViolation } from './violation.ts';
 
 /** Finds two objects that had the same value of a unique field at the same time. */
-export function judgeUnique(history: ResourceHistory): readonly Violation[] {
+export function judgeUnique(history: ResourceHistory): readonly RuleViolation[] {
 	const { resource, requests } = history;
 	if (resource.requirements?.eventual) return [];
 	const creations = requests
@@ -12,7 +12,7 @@ export function judgeUnique(history: ResourceHistory): readonly Violation[] {
 		.filter(({ id, outcome }) => id !== undefined && outcome === 'done');
 	return resource.unique.flatMap((field) => {
 		const holders = new Map<string, RequestOf<'create'>>();
-		return creations.flatMap((second): Violation[] => {
+		return creations.flatMap((second): RuleViolation[] => {
 			const value = JSON.stringify(second.fields[field]);
 			if (value === undefined) return [];
 			const first = holders.get(value);

@@ -6,7 +6,7 @@ import type { ObjectRequest } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 
 /** A contradiction between a learned rule and the history. It counts as a bug only after a control run confirms it. */
-export interface Violation extends ApiBehavior {
+export interface RuleViolation extends ApiBehavior {
 	readonly message: string;
 	/** The requests that show it. One of them is the write that it contradicts. */
 	readonly proof: readonly ObjectRequest[];
@@ -16,11 +16,11 @@ export interface Violation extends ApiBehavior {
 	readonly isSpontaneous?: boolean;
 }
 
-export function restsOnRead({ proof }: Violation): boolean {
+export function restsOnRead({ proof }: RuleViolation): boolean {
 	return proof.some(({ kind }) => kind === 'read');
 }
 
-export function anomalyOf({ type, message, proof, list }: Violation): Anomaly {
+export function anomalyOf({ type, message, proof, list }: RuleViolation): Anomaly {
 	const indices = [...proof.map(({ operation }) => operation.invoked), ...(list === undefined ? [] : [list])];
 	return { type, message, operations: [...new Set(indices)].sort((a, b) => a - b) };
 }
@@ -60,7 +60,7 @@ export function impossibleAnswers(
 	{ id, requests }: ObjectLifetime,
 	proof: readonly ObjectRequest[],
 	field: string | undefined,
-): Violation {
+): RuleViolation {
 	const end = Math.max(
 		...proof.map(({ outcome, operation }) => (outcome === 'done' ? operation.completed : operation.invoked)),
 	);

@@ -1,13 +1,13 @@
 import { OutOfBudget } from './budget.ts';
-import type { Violation } from './violation.ts';
+import type { LevelViolation } from './violation.ts';
 
 /** The result of a level's check: it holds, it is violated, or time or memory did not suffice. */
 export type LevelAnswer =
 	| { readonly holds: true }
-	| { readonly holds: false; readonly violation: Violation }
+	| { readonly holds: false; readonly violation: LevelViolation }
 	| { readonly holds: 'unknown'; readonly reason: string };
 
-export function answerOf(violation: Violation | undefined): LevelAnswer {
+export function answerOf(violation: LevelViolation | undefined): LevelAnswer {
 	return violation === undefined ? { holds: true } : { holds: false, violation };
 }
 

@@ -3,14 +3,14 @@ import type { Causality } from './causality.ts';
 import type { Forced } from './forced.ts';
 import { walkPasts } from './pasts.ts';
 import { initialWrite } from './register-history.ts';
-import { indicesOf, initialValueReturned, name, type Violation, violationOfRule } from './violation.ts';
+import { indicesOf, initialValueReturned, type LevelViolation, name, violationOfRule } from './violation.ts';
 
 /**
  * Causal consistency: CC of Bouajjani et al. (POPL 2017), weak causal consistency. For each read, some order of its
  * causal past explains it. A violation is a read of a value that was overwritten in its own causal past: their
  * patterns WriteCOInitRead and WriteCORead. Different reads may use different orders. O(n · sessions).
  */
-export function violationOfCausal(causality: Causality, budget: Budget = Budget.unlimited): Violation | undefined {
+export function violationOfCausal(causality: Causality, budget: Budget = Budget.unlimited): LevelViolation | undefined {
 	const { history, graph, order, forced } = causality;
 	const impossible = forced.find(({ returned }) => returned === initialWrite);
 	if (impossible !== undefined) return initialValueReturned(impossible, 'causal', history);
@@ -43,6 +43,9 @@ export function violationOfCausal(causality: Causality, budget: Budget = Budget.
  *
  * @param causal the result of `violationOfCausal`, for callers that need both
  */
-export function violationOfConvergence(causality: Causality, causal: Violation | undefined): Violation | undefined {
+export function violationOfConvergence(
+	causality: Causality,
+	causal: LevelViolation | undefined,
+): LevelViolation | undefined {
 	return causal ?? violationOfRule(causality, causality.forced, 'causal');
 }

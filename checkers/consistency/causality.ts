@@ -1,6 +1,6 @@
 import { Budget } from './budget.ts';
 import type { Forced } from './forced.ts';
-import { type Cause, type Edge, OrderGraph } from './order-graph.ts';
+import { type Edge, OperationGraph, type OrderCause } from './order-graph.ts';
 import { walkPasts } from './pasts.ts';
 import { initialWrite, noRead, type RegisterHistory } from './register-history.ts';
 import { lastWithin, writersByKey } from './writers.ts';
@@ -11,18 +11,18 @@ import { lastWithin, writersByKey } from './writers.ts';
  */
 export interface Causality {
 	readonly history: RegisterHistory;
-	readonly graph: OrderGraph;
+	readonly graph: OperationGraph;
 	/** All operations in an order that agrees with the graph. */
 	readonly order: Int32Array;
 	/** The constraints from the whole causal past of each read, unless the graph implies them. */
 	readonly forced: readonly Forced[];
 }
 
-const session: Cause = { kind: 'session' };
-const readsFrom: Cause = { kind: 'reads-from' };
+const session: OrderCause = { kind: 'session' };
+const readsFrom: OrderCause = { kind: 'reads-from' };
 
 /** The order of each session, and which read returned which write: `so` and `wr` (or `rf`) in the literature. */
-function causalGraph(history: RegisterHistory): OrderGraph {
+function causalGraph(history: RegisterHistory): OperationGraph {
 	const edges: Edge[] = [];
 	for (const operations of history.sessions) {
 		for (let i = 1; i < operations.length; i++) {
@@ -31,7 +31,7 @@ function causalGraph(history: RegisterHistory): OrderGraph {
 	}
 	for (const [read, from] of history.readsFrom.entries())
 		if (from >= 0) edges.push({ from, to: read, cause: readsFrom });
-	return OrderGraph.of(history.operations.length, edges);
+	return OperationGraph.of(history.operations.length, edges);
 }
 
 export function isRead(operation: number, { readsFrom }: RegisterHistory): boolean {
@@ -53,7 +53,7 @@ export function causalityOf(
 }
 
 /** For each session that wrote the key, its last write in a read's past precedes the returned one. O(n · sessions). */
-function forcedByPasts(history: RegisterHistory, graph: OrderGraph, order: Int32Array, budget: Budget): Forced[] {
+function forcedByPasts(history: RegisterHistory, graph: OperationGraph, order: Int32Array, budget: Budget): Forced[] {
 	const writers = writersByKey(history);
 	const forced: Forced[] = [];
 	walkPasts(graph, order, history, budget, (read, past, through) => {
@@ -72,7 +72,7 @@ function forcedByPasts(history: RegisterHistory, graph: OrderGraph, order: Int32
 }
 
 /** Returns the graph with the additional constraints of a rule. */
-export function withForced(graph: OrderGraph, forced: readonly Forced[], rule: string): OrderGraph {
+export function withForced(graph: OperationGraph, forced: readonly Forced[], rule: string): OperationGraph {
 	return graph.with(
 		forced.map(({ read, returned, other }) => ({
 			from: other,

@@ -28,7 +28,7 @@ export function forcedByKey(forced: readonly Forced[], { key }: RegisterHistory)
 }
 
 /** By writer of a key: the length of a prefix of its session. */
-export type Bounds = Int32Array;
+export type PrefixBounds = Int32Array;
 
 /** The maximum number of integers in the cache of known predecessors: 64 MB. */
 const rememberedMax = 1 << 24;
@@ -48,7 +48,7 @@ export class ForcedAtKey {
 	readonly #budget: Budget;
 	readonly #into: Forced[];
 	/** By write: its known predecessors, oldest first. */
-	readonly #known = new Map<number, Bounds>();
+	readonly #known = new Map<number, PrefixBounds>();
 
 	/** @param into receives the facts, also those of other keys */
 	constructor(history: RegisterHistory, writers: readonly Writers[], budget: Budget, into: Forced[]) {
@@ -64,7 +64,7 @@ export class ForcedAtKey {
 	 *
 	 * @param bounds each ends with a write to the key, or is 0
 	 */
-	add(read: number, returned: number, bounds: Bounds): void {
+	add(read: number, returned: number, bounds: PrefixBounds): void {
 		this.#budget.spend();
 		if (this.#into.length < this.#budget.keptInAnyCase || returned === initialWrite)
 			this.#addAll(read, returned, bounds);
@@ -72,7 +72,7 @@ export class ForcedAtKey {
 		this.#budget.keep(this.#into.length);
 	}
 
-	#addAll(read: number, returned: number, bounds: Bounds): void {
+	#addAll(read: number, returned: number, bounds: PrefixBounds): void {
 		for (let i = 0; i < bounds.length; i++) {
 			if (bounds[i] === 0) continue;
 			const other = this.#last(i, bounds);
@@ -81,7 +81,7 @@ export class ForcedAtKey {
 	}
 
 	/** Starts with the latest write, because the others usually precede it. */
-	#addWhatIsNew(read: number, returned: number, bounds: Bounds): void {
+	#addWhatIsNew(read: number, returned: number, bounds: PrefixBounds): void {
 		const known = this.#knownOf(returned);
 		for (;;) {
 			let latest = -1;
@@ -103,7 +103,7 @@ export class ForcedAtKey {
 	}
 
 	/** The known predecessors of a write: initially the earlier writes of its session. */
-	#knownOf(write: number): Bounds {
+	#knownOf(write: number): PrefixBounds {
 		let known = this.#known.get(write);
 		if (known === undefined) {
 			known = new Int32Array(this.#writers.length);
@@ -114,7 +114,7 @@ export class ForcedAtKey {
 		return known;
 	}
 
-	#last(column: number, bounds: Bounds): number {
+	#last(column: number, bounds: PrefixBounds): number {
 		const { session } = this.#writers[column]!;
 		return this.#history.sessions[session]?.[bounds[column]! - 1] as number;
 	}

@@ -18,7 +18,7 @@ import type { LevelAnswer } from './answer.ts';
 import { judgeLevels, type Level, levelNames } from './levels.ts';
 import { prepare } from './register-history.ts';
 import { thinAirRead } from './thin-air.ts';
-import type { Violation } from './violation.ts';
+import type { LevelViolation } from './violation.ts';
 
 /**
  * The checker `consistency`: registers satisfy a level weaker than linearizability. It is for systems that guarantee
@@ -72,7 +72,7 @@ function resultOf(level: Level, answer: LevelAnswer): Pick<CheckerResult, 'valid
 	return { valid: false, anomalies: [anomalyOf(`${level}-violation`, answer.violation)] };
 }
 
-function anomalyOf(type: string, { message, operations }: Violation): Anomaly {
+function anomalyOf(type: string, { message, operations }: LevelViolation): Anomaly {
 	return { type, message, operations };
 }
 

@@ -1,8 +1,8 @@
 import { nowUnlessInterrupted } from '../../harness/model/support/interruption.ts';
-import type { OrderGraph } from './order-graph.ts';
+import type { OperationGraph } from './order-graph.ts';
 import { initialWrite, noRead, type RegisterHistory } from './register-history.ts';
 
-export type SearchOutcome = 'found' | 'none' | 'out-of-budget';
+export type InterleavingOutcome = 'found' | 'none' | 'out-of-budget';
 
 export interface SearchBudget {
 	/** A `performance.now()` timestamp. */
@@ -22,7 +22,11 @@ export interface SearchBudget {
  *
  * @param graph an order that every solution keeps; a larger graph reduces the search
  */
-export function findInterleaving(history: RegisterHistory, graph: OrderGraph, budget: SearchBudget): SearchOutcome {
+export function findInterleaving(
+	history: RegisterHistory,
+	graph: OperationGraph,
+	budget: SearchBudget,
+): InterleavingOutcome {
 	const state = new Interleaving(history, graph);
 	const deadEnds = new Set<string>();
 	/** The choice points. `tried` is the last choice. */
@@ -59,7 +63,7 @@ function decideAnew(
 /** A partial order of the operations, with backtracking. */
 class Interleaving {
 	readonly #history: RegisterHistory;
-	readonly #successors: OrderGraph['successors'];
+	readonly #successors: OperationGraph['successors'];
 	/** By operation: the number of unplaced predecessors. */
 	readonly #waitingFor: Int32Array;
 	/** By write: the number of unplaced readers. */
@@ -80,7 +84,7 @@ class Interleaving {
 	/** By session: the number of placed operations. */
 	readonly #progress: Int32Array;
 
-	constructor(history: RegisterHistory, graph: OrderGraph) {
+	constructor(history: RegisterHistory, graph: OperationGraph) {
 		const count = history.operations.length;
 		this.#history = history;
 		this.#successors = graph.successors;

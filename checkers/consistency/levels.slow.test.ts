@@ -7,11 +7,11 @@ import { causalityOf, isRead } from './causality.ts';
 import { implies, judgeLevels, type Level, levelNames, violationOfGuarantee } from './levels.ts';
 import { sessionGuaranteeNames, sessionGuarantees } from './session-guarantees/index.ts';
 import { holdsByBruteForce } from './testing/brute-force.ts';
-import { randomHistory, type Shape } from './testing/random-history.ts';
+import { type HistoryShape, randomHistory } from './testing/random-history.ts';
 import { fuzzRuns, inTurn, registersOf, sessions } from './testing/registers-of.ts';
 import { replicatedHistory } from './testing/replicated-history.ts';
 
-const shapes: readonly (Shape & { readonly label: string })[] = [
+const shapes: readonly (HistoryShape & { readonly label: string })[] = [
 	{ label: 'one key', operations: 7, processes: 3, keys: 1, cas: false },
 	{ label: 'two keys', operations: 7, processes: 3, keys: 2, cas: false },
 	{ label: 'with cas', operations: 7, processes: 3, keys: 2, cas: true },

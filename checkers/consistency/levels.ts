@@ -7,7 +7,7 @@ import { violationOfRegular } from './regular.ts';
 import { checkSequential } from './sequential.ts';
 import { type SessionGuarantee, sessionGuaranteeNames, sessionGuarantees } from './session-guarantees/index.ts';
 import { suspectsOf } from './suspects.ts';
-import { type Violation, violationAtSomeKey, violationOfCycle } from './violation.ts';
+import { type LevelViolation, violationAtSomeKey, violationOfCycle } from './violation.ts';
 
 /** A consistency level of a register or a key-value store. */
 export type Level = 'sequential' | 'causal-convergence' | 'causal' | SessionGuarantee | 'regular';
@@ -93,7 +93,7 @@ export function violationOfGuarantee(
 	guarantee: SessionGuarantee,
 	suspects: readonly number[] = suspectsOf(causality),
 	budget: Budget = Budget.unlimited,
-): Violation | undefined {
+): LevelViolation | undefined {
 	return violationAtSomeKey(causality, sessionGuarantees[guarantee](causality, suspects, budget), guarantee, budget);
 }
 

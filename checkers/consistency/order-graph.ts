@@ -1,5 +1,5 @@
 /** Why one operation comes before another. */
-export type Cause =
+export type OrderCause =
 	/** One process ran both, in this order. */
 	| { readonly kind: 'session' }
 	/** The second read the value that the first wrote. */
@@ -10,14 +10,14 @@ export type Cause =
 export interface Edge {
 	readonly from: number;
 	readonly to: number;
-	readonly cause: Cause;
+	readonly cause: OrderCause;
 }
 
 /** The number of edges of a cycle from which a shorter cycle is searched. */
 const triesMax = 30;
 
 /** A precedence relation on operations, numbered from 0. A total order exists if and only if there is no cycle. */
-export class OrderGraph {
+export class OperationGraph {
 	readonly count: number;
 	readonly edges: readonly Edge[];
 	/** The edges that leave each operation. */
@@ -32,18 +32,18 @@ export class OrderGraph {
 		this.#entering = entering;
 	}
 
-	static of(count: number, edges: readonly Edge[]): OrderGraph {
+	static of(count: number, edges: readonly Edge[]): OperationGraph {
 		const successors: Edge[][] = Array.from({ length: count }, () => []);
 		const entering = new Int32Array(count);
 		for (const edge of edges) {
 			successors[edge.from]!.push(edge);
 			entering[edge.to] = entering[edge.to]! + 1;
 		}
-		return new OrderGraph(edges, successors, entering);
+		return new OperationGraph(edges, successors, entering);
 	}
 
 	/** Returns this graph with additional edges. Copies only the changed parts. */
-	with(more: readonly Edge[]): OrderGraph {
+	with(more: readonly Edge[]): OperationGraph {
 		const successors = this.successors.slice() as Edge[][];
 		const entering = this.#entering.slice();
 		const copied = new Set<number>();
@@ -53,7 +53,7 @@ export class OrderGraph {
 			successors[edge.from]!.push(edge);
 			entering[edge.to] = entering[edge.to]! + 1;
 		}
-		return new OrderGraph(this.edges.concat(more), successors, entering);
+		return new OperationGraph(this.edges.concat(more), successors, entering);
 	}
 
 	/**

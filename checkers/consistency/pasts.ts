@@ -1,14 +1,14 @@
 import type { Budget } from './budget.ts';
-import type { OrderGraph } from './order-graph.ts';
+import type { OperationGraph } from './order-graph.ts';
 import type { RegisterHistory } from './register-history.ts';
 
 /** A vector clock: by session, the length of a prefix. */
-export type Clock = Int32Array;
+export type VectorClock = Int32Array;
 
 /**
  * `past` has the predecessors of the operation. `through` returns the past of a direct predecessor, including itself.
  */
-export type Visit = (operation: number, past: Clock, through: (predecessor: number) => Clock) => void;
+export type Visit = (operation: number, past: VectorClock, through: (predecessor: number) => VectorClock) => void;
 
 /**
  * Visits operations in an order that agrees with a graph, with the predecessors of each: vector clocks over the
@@ -16,7 +16,7 @@ export type Visit = (operation: number, past: Clock, through: (predecessor: numb
  * the call. Throws an `OutOfBudget`.
  */
 export function walkPasts(
-	graph: OrderGraph,
+	graph: OperationGraph,
 	order: Int32Array,
 	history: RegisterHistory,
 	budget: Budget,
@@ -24,8 +24,8 @@ export function walkPasts(
 ): void {
 	const predecessors = predecessorsOf(graph);
 	const awaited = Int32Array.from(graph.successors, (edges) => edges.length);
-	const clocks: (Clock | undefined)[] = new Array(graph.count);
-	const spare: Clock[] = [];
+	const clocks: (VectorClock | undefined)[] = new Array(graph.count);
+	const spare: VectorClock[] = [];
 	const through = (operation: number) => clocks[operation]!;
 	for (const operation of order) {
 		budget.spend();
@@ -45,7 +45,7 @@ export function walkPasts(
 	}
 }
 
-function join(into: Clock, other: Clock): void {
+function join(into: VectorClock, other: VectorClock): void {
 	for (let session = 0; session < into.length; session++) {
 		const count = other[session]!;
 		if (count > into[session]!) into[session] = count;
@@ -53,7 +53,7 @@ function join(into: Clock, other: Clock): void {
 }
 
 /** The predecessors of every operation, once for each edge, in one array. */
-function predecessorsOf({ count, edges }: OrderGraph): { of(operation: number): Int32Array } {
+function predecessorsOf({ count, edges }: OperationGraph): { of(operation: number): Int32Array } {
 	const start = new Int32Array(count + 1);
 	for (const { to } of edges) start[to + 1] = start[to + 1]! + 1;
 	for (let i = 0; i < count; i++) start[i + 1] = start[i + 1]! + start[i]!;

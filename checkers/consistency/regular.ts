@@ -1,13 +1,13 @@
 import { isRead } from './causality.ts';
 import { initialWrite, type RegisterHistory } from './register-history.ts';
-import { indicesOf, name, type Violation } from './violation.ts';
+import { indicesOf, type LevelViolation, name } from './violation.ts';
 
 /**
  * A regular register (Lamport 1986), with several writers in the weak sense of Shao, Welch, Pierce and Lee (2011):
  * each read returns a concurrent write, or a last write before it. A write is last if no other write lies completely
  * between it and the read. Different reads need not agree. O(n log n).
  */
-export function violationOfRegular(history: RegisterHistory): Violation | undefined {
+export function violationOfRegular(history: RegisterHistory): LevelViolation | undefined {
 	for (const operations of history.keys) {
 		const broken = violationAtKey(operations, history);
 		if (broken !== undefined) return broken;
@@ -15,7 +15,7 @@ export function violationOfRegular(history: RegisterHistory): Violation | undefi
 	return undefined;
 }
 
-function violationAtKey(operations: readonly number[], history: RegisterHistory): Violation | undefined {
+function violationAtKey(operations: readonly number[], history: RegisterHistory): LevelViolation | undefined {
 	const { readsFrom } = history;
 	const source = (operation: number) => history.operations[operation]!;
 	const completed = (operation: number) => source(operation).completed;
@@ -61,7 +61,7 @@ function countBelow(writes: readonly number[], position: number, completed: (wri
 	return low;
 }
 
-function superseded(read: number, returned: number, other: number, history: RegisterHistory): Violation {
+function superseded(read: number, returned: number, other: number, history: RegisterHistory): LevelViolation {
 	const what = returned === initialWrite ? 'the initial value' : `the value of ${name(returned, history)}`;
 	return {
 		message: `${name(read, history)} returned ${what}, but ${name(other, history)} had replaced it before the read began.`,

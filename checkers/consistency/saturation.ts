@@ -1,16 +1,16 @@
 import type { Budget } from './budget.ts';
 import { type Causality, isRead, withForced } from './causality.ts';
 import { type Forced, isPossible } from './forced.ts';
-import type { Edge, OrderGraph } from './order-graph.ts';
+import type { Edge, OperationGraph } from './order-graph.ts';
 import { walkPasts } from './pasts.ts';
 import { initialWrite, type RegisterHistory } from './register-history.ts';
-import { initialValueReturned, type Violation, violationOfCycle } from './violation.ts';
+import { initialValueReturned, type LevelViolation, violationOfCycle } from './violation.ts';
 import { lastWithin, type Writers, writersByKey } from './writers.ts';
 
 /** The graph of all derived constraints on a total order; or the reason why there is none. */
 export type Saturated =
-	| { readonly kind: 'graph'; readonly graph: OrderGraph }
-	| { readonly kind: 'violation'; readonly violation: Violation };
+	| { readonly kind: 'graph'; readonly graph: OperationGraph }
+	| { readonly kind: 'violation'; readonly violation: LevelViolation };
 
 /**
  * Adds the constraints that every single order of all operations must satisfy, until nothing more follows (Zennou,
@@ -43,7 +43,7 @@ export function saturate(causality: Causality, budget: Budget): Saturated {
 }
 
 /** Combines causality with the reads of initial values, which precede all writes to their keys. */
-export function firstGraph({ graph, forced, history }: Causality): OrderGraph {
+export function firstGraph({ graph, forced, history }: Causality): OperationGraph {
 	const causal = withForced(graph, forced.filter(isPossible), 'causal');
 	return causal.with(readersOfInitialValues(history, writersByKey(history)));
 }
@@ -57,7 +57,7 @@ interface Facts {
 
 /** Derives new edges from the graph; or finds a read of an initial value after a write. */
 function consequences(
-	graph: OrderGraph,
+	graph: OperationGraph,
 	order: Int32Array,
 	{ history, writers, readers }: Facts,
 	budget: Budget,

@@ -4,13 +4,13 @@ import { Budget } from './budget.ts';
 import { type Causality, causalityOf } from './causality.ts';
 import { findInterleaving } from './interleaving.ts';
 import { checkSequential } from './sequential.ts';
-import { randomHistory, type Shape } from './testing/random-history.ts';
+import { type HistoryShape, randomHistory } from './testing/random-history.ts';
 import { fuzzRuns, registersOf } from './testing/registers-of.ts';
 import { replicatedHistory } from './testing/replicated-history.ts';
 
 const forever = Number.POSITIVE_INFINITY;
 
-const shapes: readonly (Shape & { readonly label: string })[] = [
+const shapes: readonly (HistoryShape & { readonly label: string })[] = [
 	{ label: 'three processes', operations: 14, processes: 3, keys: 2, cas: false },
 	{ label: 'many processes', operations: 14, processes: 7, keys: 2, cas: false },
 	{ label: 'with cas', operations: 14, processes: 4, keys: 2, cas: true },

@@ -4,7 +4,7 @@ import type { Causality } from './causality.ts';
 import { isPossible } from './forced.ts';
 import { findInterleaving } from './interleaving.ts';
 import { firstGraph, saturate } from './saturation.ts';
-import type { Violation } from './violation.ts';
+import type { LevelViolation } from './violation.ts';
 
 /** The maximum number of stored dead ends, also for the first attempt. */
 const deadEndsMax = 20_000;
@@ -41,7 +41,7 @@ export function checkSequential(causality: Causality, budget: Budget): LevelAnsw
 	});
 }
 
-const nothingFound: Violation = {
+const nothingFound: LevelViolation = {
 	message:
 		'No order of all operations that keeps the order of each process explains every read: all orders were tried.',
 	operations: [],

@@ -7,10 +7,10 @@ import { casRegister } from '../linearizability/models/register.ts';
 import { versionsOf } from './k-atomicity/index.ts';
 import { stalenessOf, timesOf } from './staleness.ts';
 import { stalenessByBruteForce, versionsByBruteForce } from './testing/brute-force.ts';
-import { randomHistory, type Shape } from './testing/random-history.ts';
+import { type HistoryShape, randomHistory } from './testing/random-history.ts';
 import { fuzzRuns, inTurn, registersOf } from './testing/registers-of.ts';
 
-const shapes: readonly (Shape & { readonly label: string })[] = [
+const shapes: readonly (HistoryShape & { readonly label: string })[] = [
 	{ label: 'one key', operations: 7, processes: 3, keys: 1, cas: false },
 	{ label: 'crowded', operations: 7, processes: 6, keys: 1, cas: false },
 	{ label: 'with cas', operations: 7, processes: 4, keys: 1, cas: true },

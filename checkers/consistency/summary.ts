@@ -4,7 +4,7 @@ import { implies, judgeLevels, type LevelAnswers, levelNames } from './levels.ts
 import { type Prepared, type PrepareOptions, prepare } from './register-history.ts';
 import { stalenessOf, timesOf } from './staleness.ts';
 import { thinAirRead } from './thin-air.ts';
-import type { Violation } from './violation.ts';
+import type { LevelViolation } from './violation.ts';
 
 /**
  * The weaker levels that a history without linearizability still satisfies: `statistics.levels` of a verdict.
@@ -31,7 +31,7 @@ export interface DecidedLevels {
 	readonly firstBroken: string;
 	readonly holds: readonly string[];
 	/** The violated levels, the weakest first, each with a sentence and the operations that prove it. */
-	readonly broken: readonly (Violation & { readonly level: string })[];
+	readonly broken: readonly (LevelViolation & { readonly level: string })[];
 	readonly undecided: readonly {
 		readonly [field: string]: JsonValue;
 		readonly level: string;

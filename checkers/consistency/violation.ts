@@ -11,7 +11,7 @@ import { initialWrite, type RegisterHistory } from './register-history.ts';
  * A sentence that explains why a level does not hold, and the operations that prove it, by the index of their
  * invocation.
  */
-export interface Violation {
+export interface LevelViolation {
 	readonly [field: string]: JsonValue;
 	readonly message: string;
 	readonly operations: readonly number[];
@@ -24,7 +24,11 @@ const stepsMax = 8;
  * Checks whether one order of all writes agrees with causality and the constraints of a rule. This is the scheme of
  * Biswas and Enea (OOPSLA 2019), in which a rule determines the writes that a read could see.
  */
-export function violationOfRule(causality: Causality, forced: readonly Forced[], rule: string): Violation | undefined {
+export function violationOfRule(
+	causality: Causality,
+	forced: readonly Forced[],
+	rule: string,
+): LevelViolation | undefined {
 	const { history, graph } = causality;
 	const impossible = forced.find(({ returned }) => returned === initialWrite);
 	if (impossible !== undefined) return initialValueReturned(impossible, rule, history);
@@ -42,7 +46,7 @@ export function violationAtSomeKey(
 	forced: readonly Forced[],
 	rule: string,
 	budget: Budget,
-): Violation | undefined {
+): LevelViolation | undefined {
 	for (const atKey of forcedByKey(forced, causality.history)) {
 		budget.look();
 		const violation = violationOfRule(causality, atKey, rule);
@@ -52,14 +56,14 @@ export function violationAtSomeKey(
 }
 
 /** A read that returned the initial value although it had to see a write. */
-export function initialValueReturned({ read, other }: Forced, rule: string, history: RegisterHistory): Violation {
+export function initialValueReturned({ read, other }: Forced, rule: string, history: RegisterHistory): LevelViolation {
 	return {
 		message: `${name(read, history)} returned the initial value, but ${reason(rule, other, history)}.`,
 		operations: indicesOf([read, other], history),
 	};
 }
 
-export function violationOfCycle(cycle: readonly Edge[], history: RegisterHistory): Violation {
+export function violationOfCycle(cycle: readonly Edge[], history: RegisterHistory): LevelViolation {
 	const runs = runsOf(cycle);
 	const steps = runs.slice(0, stepsMax).map((run) => sentenceOf(run, history));
 	const more = runs.length > stepsMax ? `; and ${runs.length - stepsMax} more steps` : '';

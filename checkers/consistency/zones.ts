@@ -12,7 +12,7 @@ export interface Spans {
  * every order, and so is a chain of cas. Such a block lies between its first completion and its last invocation. Two
  * blocks conflict if each would have to be first. O(n log n).
  */
-export function isLinearizable(blocks: readonly Block[], spans: Spans): boolean {
+export function isLinearizable(blocks: readonly ZoneBlock[], spans: Spans): boolean {
 	const zones: Zone[] = [];
 	for (const block of blocks) {
 		const zone = zoneOf(block, spans);
@@ -23,7 +23,7 @@ export function isLinearizable(blocks: readonly Block[], spans: Spans): boolean 
 }
 
 /** A value of a plain write, followed by the values that a chain of cas derived from it, each with its readers. */
-export type Block = readonly { readonly write: number; readonly readers: readonly number[] }[];
+export type ZoneBlock = readonly { readonly write: number; readonly readers: readonly number[] }[];
 
 /** From the first completion to the last invocation. `first` is after `last` if all operations of a block overlap. */
 interface Zone {
@@ -35,7 +35,7 @@ interface Zone {
 export function blocksOf(
 	operations: readonly number[],
 	{ readsFrom, writes }: RegisterHistory,
-): readonly Block[] | undefined {
+): readonly ZoneBlock[] | undefined {
 	const readers = new Map<number, number[]>();
 	const next = new Map<number, number>();
 	for (const operation of operations) {
@@ -61,7 +61,7 @@ export function blocksOf(
 /**
  * Returns nothing if an operation on a later value of the block completed before one on an earlier value was invoked.
  */
-function zoneOf(block: Block, { invoked, completed }: Spans): Zone | undefined {
+function zoneOf(block: ZoneBlock, { invoked, completed }: Spans): Zone | undefined {
 	let first = Number.POSITIVE_INFINITY;
 	let last = Number.NEGATIVE_INFINITY;
 	for (const { write, readers } of block) {

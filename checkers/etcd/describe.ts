@@ -1,9 +1,9 @@
 import type { SequentialOperation } from '../linearizability/model.ts';
-import type { Condition, FoundEntry, Range, Step, Transaction } from './requests.ts';
+import type { Condition, EtcdStep, FoundEntry, KeyRange, Transaction } from './requests.ts';
 
 /** `txn (if a has mod 2: put a = "x")`, `range a` */
 export function describeRequest({ f, input }: SequentialOperation): string {
-	if (f === 'range') return describeRange(input as Range);
+	if (f === 'range') return describeRange(input as KeyRange);
 	if (f === 'lease-revoke') return `revocation of the lease ${input}`;
 	if (f === 'event') return 'watch';
 	if (f !== 'txn') return 'request';
@@ -28,16 +28,16 @@ function describeCondition({ key, is = '=', ...properties }: Condition): string 
 	return `${key} has ${wanted.join(' and ')}`;
 }
 
-function describeSteps(steps: readonly Step[]): string {
+function describeSteps(steps: readonly EtcdStep[]): string {
 	return steps.length === 0 ? 'nothing' : steps.map(describeStep).join(', ');
 }
 
-function describeStep(step: Step): string {
+function describeStep(step: EtcdStep): string {
 	if ('put' in step) return `put ${step.put} = ${JSON.stringify(step.value)}`;
 	if ('range' in step) return describeRange(step);
 	return `delete ${step.delete}${step.end === undefined ? '' : ` to ${step.end}`}`;
 }
 
-function describeRange({ range, end }: Range): string {
+function describeRange({ range, end }: KeyRange): string {
 	return end === undefined ? `range ${range}` : `range ${range} to ${end}`;
 }

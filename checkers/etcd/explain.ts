@@ -1,8 +1,8 @@
 import type { ViolationKind } from '../linearizability/diagnosis/diagnosis.ts';
 import type { SequentialOperation } from '../linearizability/model.ts';
 import { describeEntry } from './describe.ts';
-import type { Range, RangeAnswer, Transaction, TransactionAnswer } from './requests.ts';
-import { agrees, execute, type Found, find, holds, type Store } from './store.ts';
+import type { KeyRange, RangeAnswer, Transaction, TransactionAnswer } from './requests.ts';
+import { agrees, type EtcdStore, execute, type FoundEntries, find, holds } from './store.ts';
 
 interface Explanation {
 	/** Completes a sentence about the operation. */
@@ -11,8 +11,8 @@ interface Explanation {
 }
 
 /** Describes in words why an operation is impossible in a store. */
-export function explain({ f, input, output }: SequentialOperation, store: Store): Explanation | undefined {
-	if (f === 'range') return explainRange(find(store.entries, input as Range), input as Range, output, store);
+export function explain({ f, input, output }: SequentialOperation, store: EtcdStore): Explanation | undefined {
+	if (f === 'range') return explainRange(find(store.entries, input as KeyRange), input as KeyRange, output, store);
 	if (f !== 'txn') return undefined;
 	const request = input as Transaction;
 	const answer = (output ?? {}) as TransactionAnswer;
@@ -28,15 +28,20 @@ export function explain({ f, input, output }: SequentialOperation, store: Store)
 	const steps = (succeeded ? request.do : request.else) ?? [];
 	for (const [i, result] of (answer.results ?? []).entries()) {
 		const expected = results[i]?.found;
-		if (expected === undefined || result === null || agrees(expected, steps[i] as Range, result)) continue;
-		return explainRange(expected, steps[i] as Range, result, store);
+		if (expected === undefined || result === null || agrees(expected, steps[i] as KeyRange, result)) continue;
+		return explainRange(expected, steps[i] as KeyRange, result, store);
 	}
 	if (answer.revision === store.revision)
 		return { because: `changed the store, but another change has revision ${store.revision}` };
 	return undefined;
 }
 
-function explainRange(expected: Found, range: Range, answer: unknown, store: Store): Explanation | undefined {
+function explainRange(
+	expected: FoundEntries,
+	range: KeyRange,
+	answer: unknown,
+	store: EtcdStore,
+): Explanation | undefined {
 	const { entries = [], count } = (answer ?? {}) as RangeAnswer;
 	const stray = entries.find(({ key }, i) => expected.entries[i]?.[0] !== key);
 	const missed = expected.entries.find(([key]) => !entries.some((entry) => entry.key === key));
@@ -57,11 +62,11 @@ function explainRange(expected: Found, range: Range, answer: unknown, store: Sto
 		: { because: `counted ${count} keys, but ${at(store)} there were ${expected.count}` };
 }
 
-function at({ revision }: Store): string {
+function at({ revision }: EtcdStore): string {
 	return `at revision ${revision}`;
 }
 
-function found({ entries }: Store, key: string): string {
+function found({ entries }: EtcdStore, key: string): string {
 	const entry = entries.get(key);
 	return entry === undefined ? `${key} did not exist` : `it was ${describeEntry({ key, ...entry })}`;
 }

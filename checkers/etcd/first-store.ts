@@ -1,13 +1,13 @@
 import type { History } from '../../harness/model/index.ts';
 import { isWriting, type RangeAnswer, type Transaction, type TransactionAnswer } from './requests.ts';
 import { SortedMap } from './sorted-map.ts';
-import { type Entry, emptyStore, type Store } from './store.ts';
+import { type EtcdEntry, type EtcdStore, emptyStore } from './store.ts';
 
 /**
  * The content of the store when the log begins. It is empty, unless answers state later revisions from the beginning,
  * and there are not enough unanswered requests to explain them. Then it contains what the answers show of it.
  */
-export function firstStore(history: History): { readonly store: Store; readonly isGuessed: boolean } {
+export function firstStore(history: History): { readonly store: EtcdStore; readonly isGuessed: boolean } {
 	let first = Number.POSITIVE_INFINITY;
 	let unanswered = 0;
 	for (const { f, type, input, output } of history.operations()) {
@@ -23,8 +23,8 @@ export function firstStore(history: History): { readonly store: Store; readonly 
 	return { store: { revision: first, entries: entriesUntil(first, history) }, isGuessed: true };
 }
 
-function entriesUntil(revision: number, history: History): SortedMap<Entry> {
-	let known = new SortedMap<Entry>();
+function entriesUntil(revision: number, history: History): SortedMap<EtcdEntry> {
+	let known = new SortedMap<EtcdEntry>();
 	for (const { type, output } of history.operations()) {
 		if (type !== 'ok') continue;
 		const { entries = [], results = [] } = (output ?? {}) as RangeAnswer & TransactionAnswer;

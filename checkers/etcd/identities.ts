@@ -1,15 +1,15 @@
 import { canonical } from '../shared/canonical.ts';
 import type { SortedMap } from './sorted-map.ts';
-import type { Entry, Store } from './store.ts';
+import type { EtcdEntry, EtcdStore } from './store.ts';
 
-type Chunk = SortedMap<Entry>['chunks'][number];
+type Chunk = SortedMap<EtcdEntry>['chunks'][number];
 
 /** Short fingerprints of stores. Serializing the whole store at each revision would take too much memory. */
 export class Identities {
 	readonly #numbers = new Map<string, number>();
 	readonly #known = new WeakMap<object, number>();
 
-	of({ revision, entries }: Store): string {
+	of({ revision, entries }: EtcdStore): string {
 		return `${revision}:${entries.chunks.map((chunk) => this.#chunk(chunk)).join()}`;
 	}
 

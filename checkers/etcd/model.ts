@@ -9,25 +9,25 @@ import { Identities } from './identities.ts';
 import {
 	type Event,
 	isWriting,
-	type Range,
+	type KeyRange,
 	type RangeAnswer,
 	type Transaction,
 	type TransactionAnswer,
 } from './requests.ts';
 import { ShownChanges } from './shown-changes.ts';
-import { agrees, emptyStore, execute, find, revoke, type Store } from './store.ts';
+import { agrees, type EtcdStore, emptyStore, execute, find, revoke } from './store.ts';
 
 const functions = ['txn', 'range', 'lease-revoke', 'revision', 'event', 'watch'];
 
 /** etcd as a sequential specification. The revisions in its answers show the order of operations. */
-export function storeModel(initial: Store = emptyStore): Model<Store> {
+export function storeModel(initial: EtcdStore = emptyStore): Model<EtcdStore> {
 	const model = specificationOf(initial);
 	return declare(model, {
 		monitor: revisionMonitor({ model, hasChanged, possibleMakers, explain, describe: describeRequest }),
 	});
 }
 
-function specificationOf(initial: Store): Model<Store> {
+function specificationOf(initial: EtcdStore): Model<EtcdStore> {
 	const identities = new Identities();
 	return {
 		name: 'etcd',
@@ -65,20 +65,22 @@ function revisionIn(answer: JsonValue | undefined): number | undefined {
 	return (answer as { readonly revision?: number } | null | undefined)?.revision;
 }
 
-function step(store: Store, operation: SequentialOperation): Store | typeof inconsistent {
+function step(store: EtcdStore, operation: SequentialOperation): EtcdStore | typeof inconsistent {
 	const next = apply(store, operation);
 	if (next === inconsistent) return inconsistent;
 	return (revisionIn(operation.output) ?? next.revision) === next.revision ? next : inconsistent;
 }
 
-function apply(store: Store, operation: SequentialOperation): Store | typeof inconsistent {
+function apply(store: EtcdStore, operation: SequentialOperation): EtcdStore | typeof inconsistent {
 	const { f, input, output } = operation;
 	const answer = output ?? {};
 	switch (f) {
 		case 'txn':
 			return transact(store, input as Transaction, answer as TransactionAnswer);
 		case 'range':
-			return agrees(find(store.entries, input as Range), input as Range, answer as RangeAnswer) ? store : inconsistent;
+			return agrees(find(store.entries, input as KeyRange), input as KeyRange, answer as RangeAnswer)
+				? store
+				: inconsistent;
 		case 'lease-revoke':
 			return revoke(store, String(input));
 		case 'revision':
@@ -90,21 +92,21 @@ function apply(store: Store, operation: SequentialOperation): Store | typeof inc
 	}
 }
 
-function transact(store: Store, request: Transaction, answer: TransactionAnswer): Store | typeof inconsistent {
+function transact(store: EtcdStore, request: Transaction, answer: TransactionAnswer): EtcdStore | typeof inconsistent {
 	const { store: next, succeeded, results } = execute(store, request);
 	if (answer.succeeded !== undefined && answer.succeeded !== succeeded) return inconsistent;
 	const steps = (succeeded ? request.do : request.else) ?? [];
 	const areSame = (answer.results ?? []).every((result, i) => {
 		const { found, deleted } = results[i] ?? {};
 		if (result === null) return true;
-		if (found !== undefined) return agrees(found, steps[i] as Range, result);
+		if (found !== undefined) return agrees(found, steps[i] as KeyRange, result);
 		return result.deleted === undefined || result.deleted === deleted;
 	});
 	return areSame ? next : inconsistent;
 }
 
 /** Whether the last change of the store was this one. */
-function hasHappened({ revision, entries }: Store, event: Event): boolean {
+function hasHappened({ revision, entries }: EtcdStore, event: Event): boolean {
 	return event.changes.every((change) => {
 		if ('delete' in change) return entries.get(change.delete) === undefined;
 		const entry = entries.get(change.put);
@@ -119,7 +121,7 @@ function entryOf({ put: key, value }: { readonly put: string; readonly value?: J
 }
 
 /** `revision 3: a = "x" (mod 3, version 2)` */
-function describeStore({ revision, entries }: Store): string {
+function describeStore({ revision, entries }: EtcdStore): string {
 	const shown = [...entries.range('')].map(([key, entry]) => describeEntry({ key, ...entry }));
 	return `revision ${revision}: ${shown.length === 0 ? 'empty' : shown.join(', ')}`;
 }

@@ -6,9 +6,9 @@ import type { JsonValue } from '../../harness/model/index.ts';
 export type Transaction = {
 	/** All must hold. Default: none. */
 	readonly if?: readonly Condition[];
-	readonly do?: readonly Step[];
+	readonly do?: readonly EtcdStep[];
 	/** The steps if a condition does not hold. */
-	readonly else?: readonly Step[];
+	readonly else?: readonly EtcdStep[];
 };
 
 /** Compares one property of a key with a value. A key that does not exist has the numbers 0 and no value. */
@@ -25,7 +25,7 @@ export type Condition = {
 	readonly value?: JsonValue;
 };
 
-export type Step = Put | Delete | Range;
+export type EtcdStep = Put | Delete | KeyRange;
 
 export type Put = {
 	readonly put: string;
@@ -41,7 +41,7 @@ export type Delete = {
 };
 
 /** Reads a key, or all keys in the range from it to `end` (exclusive). */
-export type Range = {
+export type KeyRange = {
 	readonly range: string;
 	readonly end?: string;
 	/** The maximum number of returned entries. */
@@ -76,10 +76,10 @@ export type FoundEntry = {
 /** The changes of one revision, as a watch received them. */
 export type Event = {
 	readonly revision: number;
-	readonly changes: readonly Change[];
+	readonly changes: readonly EtcdChange[];
 };
 
-export type Change =
+export type EtcdChange =
 	| { readonly put: string; readonly value?: JsonValue; readonly create?: boolean }
 	| { readonly delete: string };
 

@@ -3,10 +3,10 @@ import type { SequentialOperation } from '../linearizability/model.ts';
 import type { StatedRows } from '../linearizability/polynomial/revisions/stated-rows.ts';
 import { same } from '../shared/canonical.ts';
 import {
+	type EtcdStep,
 	type Event,
 	type FoundEntry,
 	isWriting,
-	type Step,
 	type Transaction,
 	type TransactionAnswer,
 } from './requests.ts';
@@ -43,7 +43,7 @@ export class ShownChanges {
 		return [steps, others].some((branch) => this.#isPossible(branch, revision, shown));
 	}
 
-	#isPossible(steps: readonly Step[], revision: number, shown: ShownChange | undefined): boolean {
+	#isPossible(steps: readonly EtcdStep[], revision: number, shown: ShownChange | undefined): boolean {
 		if (shown !== undefined && !steps.some((step) => makes(step, shown))) return false;
 		return steps.every((step) => !('put' in step) || !this.#isUnchangedAt(step.put, revision));
 	}
@@ -82,7 +82,7 @@ export class ShownChanges {
 	}
 }
 
-function makes(step: Step, { key, value }: ShownChange): boolean {
+function makes(step: EtcdStep, { key, value }: ShownChange): boolean {
 	if (value === undefined) return 'delete' in step && (step.delete === key || step.end !== undefined);
 	return 'put' in step && step.put === key && same(step.value, value);
 }

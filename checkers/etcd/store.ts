@@ -1,10 +1,10 @@
 import type { JsonValue } from '../../harness/model/index.ts';
 import { same } from '../shared/canonical.ts';
-import type { Condition, Delete, FoundEntry, Put, Range, RangeAnswer, Step, Transaction } from './requests.ts';
+import type { Condition, Delete, EtcdStep, FoundEntry, KeyRange, Put, RangeAnswer, Transaction } from './requests.ts';
 import { SortedMap } from './sorted-map.ts';
 
 /** The value of a key, with etcd's revision metadata. */
-export interface Entry {
+export interface EtcdEntry {
 	readonly value: JsonValue;
 	readonly mod: number;
 	readonly create: number;
@@ -13,34 +13,34 @@ export interface Entry {
 }
 
 /** The content of a store. Each change increments the revision. */
-export interface Store {
+export interface EtcdStore {
 	readonly revision: number;
-	readonly entries: SortedMap<Entry>;
+	readonly entries: SortedMap<EtcdEntry>;
 }
 
 /** A new etcd starts at revision 1. */
-export const emptyStore: Store = { revision: 1, entries: new SortedMap() };
+export const emptyStore: EtcdStore = { revision: 1, entries: new SortedMap() };
 
 export interface Executed {
-	readonly store: Store;
+	readonly store: EtcdStore;
 	readonly succeeded: boolean;
-	readonly results: readonly { readonly found?: Found; readonly deleted?: number }[];
+	readonly results: readonly { readonly found?: FoundEntries; readonly deleted?: number }[];
 }
 
-export interface Found {
-	readonly entries: readonly (readonly [key: string, entry: Entry])[];
+export interface FoundEntries {
+	readonly entries: readonly (readonly [key: string, entry: EtcdEntry])[];
 	readonly count: number;
 }
 
 /** Executes a transaction atomically. All its changes have the same revision. */
 export function execute(
-	store: Store,
+	store: EtcdStore,
 	{ if: conditions = [], do: steps = [], else: others = [] }: Transaction,
 ): Executed {
 	const succeeded = conditions.every((condition) => holds(store, condition));
 	const next = store.revision + 1;
 	let { entries } = store;
-	const results = (succeeded ? steps : others).map((step: Step) => {
+	const results = (succeeded ? steps : others).map((step: EtcdStep) => {
 		if ('range' in step) return { found: find(entries, step) };
 		if ('put' in step) {
 			entries = put(entries, step, next);
@@ -54,13 +54,13 @@ export function execute(
 }
 
 /** Revokes a lease, which deletes its keys. */
-export function revoke(store: Store, lease: string): Store {
+export function revoke(store: EtcdStore, lease: string): EtcdStore {
 	const keys = [...store.entries.range('')].filter(([, entry]) => entry.lease === lease).map(([key]) => key);
 	if (keys.length === 0) return store;
 	return { revision: store.revision + 1, entries: keys.reduce((left, key) => left.without(key), store.entries) };
 }
 
-export function find(entries: SortedMap<Entry>, { range, end, limit = 0 }: Range): Found {
+export function find(entries: SortedMap<EtcdEntry>, { range, end, limit = 0 }: KeyRange): FoundEntries {
 	if (end === undefined) {
 		const entry = entries.get(range);
 		return entry === undefined ? { entries: [], count: 0 } : { entries: [[range, entry]], count: 1 };
@@ -70,7 +70,7 @@ export function find(entries: SortedMap<Entry>, { range, end, limit = 0 }: Range
 }
 
 /** Whether an answer can be the result of a range. */
-export function agrees(found: Found, { keysOnly = false }: Range, { entries, count }: RangeAnswer): boolean {
+export function agrees(found: FoundEntries, { keysOnly = false }: KeyRange, { entries, count }: RangeAnswer): boolean {
 	if (count !== undefined && count !== found.count) return false;
 	if (entries === undefined) return true;
 	return (
@@ -79,13 +79,13 @@ export function agrees(found: Found, { keysOnly = false }: Range, { entries, cou
 	);
 }
 
-function isEntry([key, entry]: Found['entries'][number], answer: FoundEntry, keysOnly: boolean): boolean {
+function isEntry([key, entry]: FoundEntries['entries'][number], answer: FoundEntry, keysOnly: boolean): boolean {
 	const { value, mod = entry.mod, create = entry.create, version = entry.version } = answer;
 	const isSame = key === answer.key && mod === entry.mod && create === entry.create && version === entry.version;
 	return isSame && (keysOnly || value === undefined || same(value, entry.value));
 }
 
-function put(entries: SortedMap<Entry>, { put: key, value, lease }: Put, revision: number): SortedMap<Entry> {
+function put(entries: SortedMap<EtcdEntry>, { put: key, value, lease }: Put, revision: number): SortedMap<EtcdEntry> {
 	const { create = revision, version = 0 } = entries.get(key) ?? {};
 	return entries.with(key, {
 		value,
@@ -96,7 +96,7 @@ function put(entries: SortedMap<Entry>, { put: key, value, lease }: Put, revisio
 	});
 }
 
-function keysOf(entries: SortedMap<Entry>, { delete: key, end }: Delete): readonly string[] {
+function keysOf(entries: SortedMap<EtcdEntry>, { delete: key, end }: Delete): readonly string[] {
 	if (end === undefined) return entries.get(key) === undefined ? [] : [key];
 	return [...entries.range(key, untilOf(end))].map(([one]) => one);
 }
@@ -109,7 +109,7 @@ function untilOf(end: string): string | undefined {
 const absent = { mod: 0, create: 0, version: 0, value: undefined };
 
 /** Whether a condition is true of this store. */
-export function holds({ entries }: Store, condition: Condition): boolean {
+export function holds({ entries }: EtcdStore, condition: Condition): boolean {
 	const entry = entries.get(condition.key) ?? absent;
 	return (['mod', 'create', 'version', 'value'] as const).every((name) => {
 		const expected = condition[name];

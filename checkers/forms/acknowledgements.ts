@@ -1,5 +1,5 @@
 import type { JsonValue, UnknownFormError } from '../../harness/model/index.ts';
-import type { Call, Calls } from './calls.ts';
+import type { Calls, FormCall } from './calls.ts';
 import { areNumberAndNumeral, isNumeral } from './numerals.ts';
 import { isEcho, tookEffect } from './read-outcomes.ts';
 import type { WrittenValues } from './written-values.ts';
@@ -13,7 +13,7 @@ import type { WrittenValues } from './written-values.ts';
  */
 export function readAcknowledgements(calls: Calls, written: WrittenValues): UnknownFormError | undefined {
 	const shapes = new Set<string>();
-	const unread: Call[] = [];
+	const unread: FormCall[] = [];
 	for (const call of calls.answered) {
 		const { input, output } = call;
 		const repeats = isEcho(call) || areNumberAndNumeral(input, output);

@@ -1,7 +1,7 @@
 import type { JsonValue } from '../../harness/model/index.ts';
 import { same } from '../shared/canonical.ts';
 import type { Calls } from './calls.ts';
-import type { Argument } from './model-forms.ts';
+import type { ArgumentForm } from './model-forms.ts';
 import { conversionTo, unchanged } from './numerals.ts';
 import type { Expected } from './refusals.ts';
 import { isMap } from './written-values.ts';
@@ -10,7 +10,7 @@ type Test = (value: JsonValue) => boolean;
 
 const isPair: Test = (value) => Array.isArray(value) && value.length === 2;
 
-const expected: { readonly [form in Exclude<Argument, 'none'>]: Expected & { readonly fits: Test } } = {
+const expected: { readonly [form in Exclude<ArgumentForm, 'none'>]: Expected & { readonly fits: Test } } = {
 	value: { form: 'a value', fits: () => true },
 	pair: { form: 'a pair [old, new]', fits: isPair },
 	number: { form: 'a number', fits: (value) => typeof value === 'number' },
@@ -30,7 +30,7 @@ const expected: { readonly [form in Exclude<Argument, 'none'>]: Expected & { rea
 };
 
 /** Checks the arguments of a function, including those of failed operations. Returns the values that they write. */
-export function readArguments(calls: Calls, argument: Argument): readonly JsonValue[] {
+export function readArguments(calls: Calls, argument: ArgumentForm): readonly JsonValue[] {
 	if (argument === 'none') return refuseArguments(calls);
 	const inputs = calls.all.map(({ input }) => input);
 	const type = argument === 'amount' ? 'number' : argument;

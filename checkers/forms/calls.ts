@@ -3,7 +3,7 @@ import { type Expected, unknownValue } from './refusals.ts';
 import type { Revision } from './revision.ts';
 
 /** An operation, with the indices of its events. */
-export interface Call {
+export interface FormCall {
 	readonly invoked: number;
 	/** -1 unless the operation ended in `ok`. */
 	readonly completed: number;
@@ -13,9 +13,9 @@ export interface Call {
 
 /** The operations of one function, and the changes that bring them into the form of the model. */
 export class Calls {
-	readonly all: Call[] = [];
+	readonly all: FormCall[] = [];
 	/** The operations that ended in `ok`. */
-	readonly answered: Call[] = [];
+	readonly answered: FormCall[] = [];
 	readonly #recorded: History;
 	readonly #revision: Revision;
 
@@ -25,7 +25,7 @@ export class Calls {
 		this.#revision = revision;
 	}
 
-	add(call: Call): void {
+	add(call: FormCall): void {
 		this.all.push(call);
 		if (call.completed !== -1) this.answered.push(call);
 	}
@@ -35,35 +35,35 @@ export class Calls {
 	}
 
 	/** Whether an operation is a read whose `key` names its object. */
-	isReadOfKey({ invoked }: Call): boolean {
+	isReadOfKey({ invoked }: FormCall): boolean {
 		const { f, key } = this.#recorded.event(invoked);
 		return f === 'read' && key !== undefined;
 	}
 
-	setInput({ invoked, input }: Call, value: JsonValue): void {
+	setInput({ invoked, input }: FormCall, value: JsonValue): void {
 		if (value !== input) this.#revision.setValue(invoked, value);
 	}
 
-	setOutput({ completed, output }: Call, value: JsonValue): void {
+	setOutput({ completed, output }: FormCall, value: JsonValue): void {
 		if (value !== output) this.#revision.setValue(completed, value);
 	}
 
 	/** Records that the operation did not take effect. */
-	fail({ invoked }: Call): void {
+	fail({ invoked }: FormCall): void {
 		this.#revision.fail(invoked);
 	}
 
 	/** Records that the outcome of the operation is unknown. */
-	forget({ invoked }: Call): void {
+	forget({ invoked }: FormCall): void {
 		this.#revision.forget(invoked);
 	}
 
-	unknownArgument({ invoked }: Call, expected: Expected): UnknownFormError {
+	unknownArgument({ invoked }: FormCall, expected: Expected): UnknownFormError {
 		return unknownValue(this.#recorded, invoked, expected);
 	}
 
 	/** Returns the error for the first of these answers, with a map for all that have the same name in the log. */
-	unknownAnswers(unknown: readonly Call[], expected: Expected): UnknownFormError {
+	unknownAnswers(unknown: readonly FormCall[], expected: Expected): UnknownFormError {
 		const { functionIds } = this.#recorded.columns;
 		const { completed } = unknown[0]!;
 		const alike = unknown.filter((call) => functionIds[call.completed] === functionIds[completed]);
@@ -71,7 +71,7 @@ export class Calls {
 	}
 
 	/** Throws an `UnknownFormError` unless the model can read every answer. */
-	requireAnswers(canRead: (call: Call) => boolean, expected: Expected): void {
+	requireAnswers(canRead: (call: FormCall) => boolean, expected: Expected): void {
 		const unknown = this.answered.filter((call) => !canRead(call));
 		if (unknown.length > 0) throw this.unknownAnswers(unknown, expected);
 	}

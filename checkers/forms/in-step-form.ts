@@ -3,16 +3,16 @@ import { same } from '../shared/canonical.ts';
 import { areNumberAndNumeral } from './numerals.ts';
 import { type Expected, unknownValue } from './refusals.ts';
 import { Revision } from './revision.ts';
-import { type Step, stepsIn } from './step-lists.ts';
+import { type FormStep, stepsIn } from './step-lists.ts';
 import { type ValueReader, WrittenValues } from './written-values.ts';
 
 /** A transaction, with the indices of its events. */
 interface Transaction {
 	readonly invoked: number;
 	readonly completed: number;
-	readonly asked: readonly Step[];
+	readonly asked: readonly FormStep[];
 	/** Empty unless the transaction ended in `ok` with a value. */
-	readonly answered: readonly Step[];
+	readonly answered: readonly FormStep[];
 }
 
 const listOfSteps: Expected = {
@@ -41,7 +41,7 @@ export function inStepForm(history: History, initial: JsonValue, alsoWritten: re
 	const areKeysConverted = transactions.every(hasKeysOfOtherType);
 	for (const { completed, asked, answered } of transactions) {
 		if (answered.length === 0) continue;
-		const steps = answered.map((step, i): Step => {
+		const steps = answered.map((step, i): FormStep => {
 			const [f, logged, value = null, ...version] = step;
 			const key = areKeysConverted ? asked[i]![1] : logged;
 			if (areNumberAndNumeral(key, asked[i]?.[1] ?? null) && asked.length === answered.length) {
@@ -100,8 +100,8 @@ function hasKeysOfOtherType({ asked, answered }: Transaction): boolean {
 	return answered.every(([f, key], i) => same(f, asked[i]?.[0]) && areNumberAndNumeral(key, asked[i]?.[1] ?? null));
 }
 
-const isRead = ([f]: Step) => f === 'r';
-const isWrite = ([f]: Step) => f !== 'r';
+const isRead = ([f]: FormStep) => f === 'r';
+const isWrite = ([f]: FormStep) => f !== 'r';
 
 const plainNames = ['r', 'w', 'append', 'add'];
 
@@ -114,7 +114,7 @@ function isPlain({ columns, length }: History): boolean {
 		const steps = columns.value(index);
 		if (steps === null) continue;
 		if (!Array.isArray(steps)) return false;
-		for (const step of steps as readonly Step[]) if (!isPlainStep(step, seen)) return false;
+		for (const step of steps as readonly FormStep[]) if (!isPlainStep(step, seen)) return false;
 	}
 	return !(seen.hasRegister && seen.hasList);
 }
@@ -127,7 +127,7 @@ interface Seen {
 	hasList: boolean;
 }
 
-function isPlainStep(step: Step, seen: Seen): boolean {
+function isPlainStep(step: FormStep, seen: Seen): boolean {
 	if (!Array.isArray(step) || !plainNames.includes(step[0])) return false;
 	seen.keyType ??= typeof step[1];
 	if (typeof step[1] !== seen.keyType) return false;

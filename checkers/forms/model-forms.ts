@@ -1,5 +1,5 @@
 /** The form of an operation's argument. Without one, the argument is not checked. */
-export type Argument =
+export type ArgumentForm =
 	/** Any value. Answers may contain it later. */
 	| 'value'
 	/** `[old, new]`. */
@@ -16,7 +16,7 @@ export type Argument =
 	| 'versioned-pair';
 
 /** The form of an operation's answer. Without one, the answer is ignored. */
-export type Answer =
+export type AnswerForm =
 	/** A written value, or nil. */
 	| 'value'
 	/** A list of written values in their order. Nil is the empty list. */
@@ -49,8 +49,8 @@ export type Answer =
 	| 'acknowledgement';
 
 export interface FunctionForm {
-	readonly argument?: Argument;
-	readonly answer?: Answer;
+	readonly argument?: ArgumentForm;
+	readonly answer?: AnswerForm;
 	/** Other names of this operation in the model. */
 	readonly names?: readonly string[];
 }

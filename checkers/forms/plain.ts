@@ -1,5 +1,5 @@
 import type { History, HistoryColumns, JsonValue } from '../../harness/model/index.ts';
-import type { Answer, Argument, ModelForms } from './model-forms.ts';
+import type { AnswerForm, ArgumentForm, ModelForms } from './model-forms.ts';
 
 /**
  * A fast path for the typical long history, whose values are small integers in exactly the form of the model. If it
@@ -25,7 +25,7 @@ export function isPlain({ columns, length }: History, { functions, hasHolders }:
 	return true;
 }
 
-function isPlainArgument(columns: HistoryColumns, index: number, argument: Argument | undefined): boolean {
+function isPlainArgument(columns: HistoryColumns, index: number, argument: ArgumentForm | undefined): boolean {
 	if (argument === undefined) return true;
 	if (argument === 'none') return columns.ordinal(index) === 0;
 	if (argument === 'value' || argument === 'amount') return columns.ordinal(index) >= 0;
@@ -38,7 +38,7 @@ function isNumberOrNil(value: JsonValue): boolean {
 	return value === null || typeof value === 'number';
 }
 
-function isPlainAnswer(columns: HistoryColumns, index: number, answer: Answer | undefined): boolean {
+function isPlainAnswer(columns: HistoryColumns, index: number, answer: AnswerForm | undefined): boolean {
 	const ordinal = columns.ordinal(index);
 	switch (answer) {
 		case undefined:

@@ -4,11 +4,12 @@ import { readAcknowledgements } from './acknowledgements.ts';
 import { readArguments } from './arguments.ts';
 import { Calls } from './calls.ts';
 import { readHolders } from './holders.ts';
-import type { Answer, FunctionForm, ModelForms } from './model-forms.ts';
+import type { AnswerForm, FunctionForm, ModelForms } from './model-forms.ts';
 import { meaningOf, withKnownNames } from './names.ts';
 import { isPlain } from './plain.ts';
 import { readChanges, readNewVersions, readPermission, readPresence, readSuccess } from './read-outcomes.ts';
 import {
+	type HistoryValues,
 	readCounts,
 	readElements,
 	readExpectedValues,
@@ -19,13 +20,14 @@ import {
 	readTokens,
 	readValues,
 	readVersioned,
-	type Values,
 } from './read-values.ts';
 import { Revision } from './revision.ts';
 import { withRegisterNames } from './strings-or-registers.ts';
 import { WrittenValues } from './written-values.ts';
 
-const readers: { readonly [form in Exclude<Answer, 'acknowledgement'>]: (calls: Calls, values: Values) => void } = {
+const readers: {
+	readonly [form in Exclude<AnswerForm, 'acknowledgement'>]: (calls: Calls, values: HistoryValues) => void;
+} = {
 	value: readValues,
 	list: readLists,
 	elements: readElements,
@@ -129,7 +131,7 @@ function callsOf(history: History, forms: ModelForms, only: InForm['only'], crea
 	return byId.filter((used) => used !== undefined);
 }
 
-function valuesOf(functions: readonly Used[], initial: JsonValue): Values {
+function valuesOf(functions: readonly Used[], initial: JsonValue): HistoryValues {
 	const inputs = functions.flatMap(({ calls, argument }) => (argument ? readArguments(calls, argument) : []));
 	const written = new WrittenValues(initial, inputs);
 	function* answered(): Generator<JsonValue> {
@@ -143,7 +145,7 @@ function valuesOf(functions: readonly Used[], initial: JsonValue): Values {
 }
 
 /** Returns the refusals that apply only to an invalid verdict. */
-function readAnswers(functions: readonly Used[], values: Values): readonly UnknownFormError[] {
+function readAnswers(functions: readonly Used[], values: HistoryValues): readonly UnknownFormError[] {
 	return functions.flatMap(({ calls, argument, answer }) => {
 		if (answer === 'acknowledgement') return readAcknowledgements(calls, values.written) ?? [];
 		if (answer !== undefined) readers[answer](calls, values);

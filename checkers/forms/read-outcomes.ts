@@ -1,13 +1,13 @@
 import type { JsonValue } from '../../harness/model/index.ts';
 import { same } from '../shared/canonical.ts';
 import { isVersioned } from './arguments.ts';
-import type { Call, Calls } from './calls.ts';
+import type { Calls, FormCall } from './calls.ts';
 import type { Expected } from './refusals.ts';
 
 const isBoolean = (value: JsonValue) => typeof value === 'boolean';
 
 /** Whether the answer repeats the argument, as a successful operation does in Jepsen. 0 is an argument like any other. */
-export function isEcho({ input, output }: Call): boolean {
+export function isEcho({ input, output }: FormCall): boolean {
 	return same(input, output);
 }
 
@@ -24,7 +24,7 @@ export function readPresence(calls: Calls): void {
 
 /** Reads whether `add` or `remove` changed a set. Nil and the argument say nothing about it. */
 export function readChanges(calls: Calls): void {
-	const saysNothing = (call: Call) => call.output === null || isEcho(call);
+	const saysNothing = (call: FormCall) => call.output === null || isEcho(call);
 	if (calls.answered.every(saysNothing)) {
 		for (const call of calls.answered) if (isBoolean(call.output)) calls.setOutput(call, null);
 		return;
@@ -42,12 +42,12 @@ export function readSuccess(calls: Calls): void {
 /** Nil is a success only if the function has no other answer for one. Beside true, many clients use it for false. */
 export function readPermission(calls: Calls): void {
 	const isNilSuccess = calls.answered.every(({ output }) => output === null || output === false);
-	const canRead = (call: Call) => (call.output === null ? isNilSuccess : isBoolean(call.output) || isEcho(call));
+	const canRead = (call: FormCall) => (call.output === null ? isNilSuccess : isBoolean(call.output) || isEcho(call));
 	calls.requireAnswers(canRead, tookEffect);
 }
 
 /** Reads the answer of a write in `versioned-kv`. */
 export function readNewVersions(calls: Calls): void {
-	const canRead = (call: Call) => isBoolean(call.output ?? true) || isVersioned(call.output) || isEcho(call);
+	const canRead = (call: FormCall) => isBoolean(call.output ?? true) || isVersioned(call.output) || isEcho(call);
 	calls.requireAnswers(canRead, { ...tookEffect, form: 'true, false or {"version": 1}' });
 }

@@ -5,7 +5,7 @@ import { conversionTo } from './numerals.ts';
 import type { ValueReader, WrittenValues } from './written-values.ts';
 
 /** The written values of a history, and the reader of the values in its answers. */
-export interface Values extends ValueReader {
+export interface HistoryValues extends ValueReader {
 	readonly written: WrittenValues;
 }
 
@@ -13,7 +13,7 @@ const noEffect = 'fail (no effect) or info (unknown outcome)';
 const isNumber = (value: JsonValue) => typeof value === 'number';
 
 /** Reads answers that are one written value, as those of `read` and `dequeue`. */
-export function readValues(calls: Calls, { written, convert, canRead }: Values): void {
+export function readValues(calls: Calls, { written, convert, canRead }: HistoryValues): void {
 	calls.requireAnswers(({ output }) => canRead(convert(output)), {
 		form: `in the form of ${written.description}`,
 		meanings: `a JSON value, null (no value), ${noEffect}`,
@@ -23,7 +23,7 @@ export function readValues(calls: Calls, { written, convert, canRead }: Values):
 }
 
 /** Reads the `old` of `cas [old, new]`. A client may pass it on as it has read it: `cas ["0", 1]` after `write 0`. */
-export function readExpectedValues(calls: Calls, { written, convert, canRead }: Values): void {
+export function readExpectedValues(calls: Calls, { written, convert, canRead }: HistoryValues): void {
 	for (const call of calls.all) {
 		const [logged, next] = call.input as readonly [JsonValue, JsonValue];
 		const old = convert(logged);
@@ -34,13 +34,13 @@ export function readExpectedValues(calls: Calls, { written, convert, canRead }: 
 }
 
 /** Reads an ordered list. A nil that was never written may be a gap or padding, so it is refused. */
-export function readLists(calls: Calls, values: Values): void {
+export function readLists(calls: Calls, values: HistoryValues): void {
 	requireLists(calls, values, values.written.hasNil);
 	for (const call of calls.answered) calls.setOutput(call, itemsOf(call.output, values));
 }
 
 /** Reads the elements of a set. Nil is not an element unless it was written. */
-export function readElements(calls: Calls, values: Values): void {
+export function readElements(calls: Calls, values: HistoryValues): void {
 	requireLists(calls, values, true);
 	for (const call of calls.answered) {
 		const items = itemsOf(call.output, values);
@@ -49,7 +49,7 @@ export function readElements(calls: Calls, values: Values): void {
 	}
 }
 
-function requireLists(calls: Calls, { written, convert, canRead }: Values, allowsNil: boolean): void {
+function requireLists(calls: Calls, { written, convert, canRead }: HistoryValues, allowsNil: boolean): void {
 	const isItem = (item: JsonValue) => (item === null ? allowsNil : canRead(convert(item)));
 	const isList = (value: JsonValue) => Array.isArray(value) && value.every(isItem);
 	calls.requireAnswers(({ output }) => output === null || isList(output), {
@@ -59,7 +59,7 @@ function requireLists(calls: Calls, { written, convert, canRead }: Values, allow
 	});
 }
 
-function itemsOf(output: JsonValue, { convert }: Values): readonly JsonValue[] {
+function itemsOf(output: JsonValue, { convert }: HistoryValues): readonly JsonValue[] {
 	const items = (output ?? []) as readonly JsonValue[];
 	return items.every((item) => convert(item) === item) ? items : items.map(convert);
 }

@@ -5,7 +5,7 @@ import { ModelError } from '../shared/model-error.ts';
 import { isLinearizableByBruteForce } from './brute-force.ts';
 import { checkHistory } from './check-history.ts';
 import { simulateAppends } from './fixtures/simulate-appends.ts';
-import { type SimulationOptions, simulateHistory } from './fixtures/simulate-history.ts';
+import { type SimulatedHistoryOptions, simulateHistory } from './fixtures/simulate-history.ts';
 import { inconsistent, type Model } from './model.ts';
 import { findModel } from './models.ts';
 import { splitIntoParts } from './search/parts.ts';
@@ -52,7 +52,7 @@ it.each([
 });
 
 describe('simulated registers', () => {
-	const settings: readonly (Partial<SimulationOptions> & { readonly label: string })[] = [
+	const settings: readonly (Partial<SimulatedHistoryOptions> & { readonly label: string })[] = [
 		{ label: 'five values', concurrency: 5 },
 		{ label: 'two values, crowded', values: 2, concurrency: 12 },
 		{ label: 'unique values', values: 0, concurrency: 8, cas: 0 },

@@ -1,19 +1,19 @@
 import type { Anomaly, CheckerResult, History } from '../../harness/model/index.ts';
 import { canonical } from '../shared/canonical.ts';
 import type { Algorithm } from './algorithms.ts';
-import { decidePolynomially, type PolynomialDecisions, type Refusal } from './decide-polynomially.ts';
+import { decidePolynomially, type PolynomialDecisions, type RefusedObject } from './decide-polynomially.ts';
 import { declaredOf } from './declared.ts';
-import { anomalyOf, Narrator } from './diagnosis/diagnosis.ts';
+import { anomalyOf, OperationNarrator } from './diagnosis/diagnosis.ts';
 import type { SearchLimits } from './kernel/kernel.ts';
 import type { Model } from './model.ts';
-import { type Part, partOf, splitIntoObjects } from './search/parts.ts';
+import { type HistoryPart, partOf, splitIntoObjects } from './search/parts.ts';
 import { defaultThreads, solve, solveInThreads } from './search/solve.ts';
 import type { SolvedPart, SolveLimits } from './search/solved-part.ts';
 import { CRASHED, type ObjectTable } from './table/operations.ts';
 import { explain, explainWithoutWitness, ofKey } from './witness/explain.ts';
 import { explainOvertaken } from './witness/overtaken.ts';
 import { findWitness, wholeOf } from './witness/witness.ts';
-import { type Witness, withoutLookahead } from './witness/witness-judge.ts';
+import { type SearchWitness, withoutLookahead } from './witness/witness-judge.ts';
 import { windowOf } from './witness/witness-window.ts';
 
 /** The options of a check. */
@@ -71,7 +71,7 @@ interface RemainingWork extends PolynomialDecisions {
 	readonly limits: SolveLimits;
 	readonly objects: readonly ObjectTable[];
 	/** The parts to search: none if a violation has been found. */
-	readonly parts: readonly Part[];
+	readonly parts: readonly HistoryPart[];
 }
 
 function prepare(history: History, options: CheckHistoryOptions): RemainingWork {
@@ -150,7 +150,12 @@ function explainOne(history: History, solved: SolvedPart, model: Model, limits: 
 }
 
 /** A polynomial checker names a few operations and the reason. The search completes the explanation. */
-function explainEvidence(history: History, { object, evidence }: Refusal, model: Model, limits: SolveLimits): Anomaly {
+function explainEvidence(
+	history: History,
+	{ object, evidence }: RefusedObject,
+	model: Model,
+	limits: SolveLimits,
+): Anomaly {
 	const { rows, before, sentence, kind } = evidence();
 	const sorted = [...new Set(rows)].sort((a, b) => a - b);
 	const inWords = explainInWords(history, object, model, sorted, limits);
@@ -168,7 +173,7 @@ function explainInWords(
 	suspects: readonly number[],
 	limits: SolveLimits,
 ): Anomaly | undefined {
-	const narrator = new Narrator(history, object);
+	const narrator = new OperationNarrator(history, object);
 	const diagnosis = declaredOf(model).diagnose?.(object.table, model.initial, narrator, suspects);
 	if (diagnosis === undefined) return undefined;
 	const anomaly = anomalyOf(diagnosis, object, model, narrator);
@@ -185,7 +190,7 @@ function explainInWords(
 	return { ...anomaly, witness: { ...drawn.witness, window: witness.window } };
 }
 
-function explainPart(part: Part, unexplained: Witness, limits: SearchLimits): Anomaly {
+function explainPart(part: HistoryPart, unexplained: SearchWitness, limits: SearchLimits): Anomaly {
 	const search = { model: part.model, transitions: part.replay, limits, lookahead: true };
 	const witness = findWitness(unexplained, search);
 	if (witness === undefined) return explainWithoutWitness(part, unexplained.operations);

@@ -1,17 +1,17 @@
 import type { Algorithm } from './algorithms.ts';
 import { declaredOf } from './declared.ts';
 import type { Model } from './model.ts';
-import type { Evidence } from './polynomial/monitor.ts';
+import type { MonitorEvidence } from './polynomial/monitor.ts';
 import type { ObjectTable } from './table/operations.ts';
 
 /** An object whose operations are not linearizable. */
-export interface Refusal {
+export interface RefusedObject {
 	readonly object: ObjectTable;
-	readonly evidence: () => Evidence;
+	readonly evidence: () => MonitorEvidence;
 }
 
 export interface PolynomialDecisions {
-	readonly refused: readonly Refusal[];
+	readonly refused: readonly RefusedObject[];
 	/** The objects that remain for the search. */
 	readonly left: readonly ObjectTable[];
 	/** Why the polynomial checker could not decide the first of them. */
@@ -29,7 +29,7 @@ export function decidePolynomially(
 	if (monitor === undefined) {
 		return { refused: [], left: objects, because: `the model ${model.name} has no polynomial checker` };
 	}
-	const refused: Refusal[] = [];
+	const refused: RefusedObject[] = [];
 	const left: ObjectTable[] = [];
 	let because: string | undefined;
 	for (const object of objects) {

@@ -5,7 +5,7 @@ const numberedMax = 2 ** 16;
 
 /** A map whose keys consist of a key and a value. Values are equal if their JSON is equal. */
 export class ValuesByKey<Entry> {
-	readonly #keys = new Map<string, Values<Entry>>();
+	readonly #keys = new Map<string, ValueMap<Entry>>();
 
 	/** Returns the entry of a value, and creates it if necessary. */
 	getOrCreate(key: JsonValue | undefined, value: JsonValue, create: () => Entry): Entry {
@@ -18,11 +18,11 @@ export class ValuesByKey<Entry> {
 	}
 
 	/** The entries of one key. */
-	of(key: JsonValue | undefined): Values<Entry> {
+	of(key: JsonValue | undefined): ValueMap<Entry> {
 		const name = key === undefined ? '' : canonical(key);
 		let values = this.#keys.get(name);
 		if (values === undefined) {
-			values = new Values();
+			values = new ValueMap();
 			this.#keys.set(name, values);
 		}
 		return values;
@@ -30,7 +30,7 @@ export class ValuesByKey<Entry> {
 }
 
 /** A map with a value as its key. */
-export class Values<Entry> {
+export class ValueMap<Entry> {
 	readonly #entries = new Map<unknown, Entry>();
 	/** A fast path: the entries of small integers, which most values are, are also kept in an array. */
 	readonly #numbered: (Entry | undefined)[] = [];

@@ -1,7 +1,7 @@
 import type { History, JsonValue, Operation } from '../../harness/model/index.ts';
 
 /** Executes a request, and returns its complete answer. */
-export type Serve<State> = (
+export type ServeRequest<State> = (
 	state: State,
 	operation: Pick<Operation, 'f' | 'input' | 'key'>,
 ) => { readonly state: State; readonly answer: JsonValue };
@@ -10,7 +10,7 @@ export type Serve<State> = (
  * Whether some order of the operations explains all answers. It tries every order: this is the definition of linearizability,
  * for histories of a dozen operations. A crashed operation may be left out.
  */
-export function hasAnyOrder<State>(history: History, initial: State, serve: Serve<State>): boolean {
+export function hasAnyOrder<State>(history: History, initial: State, serve: ServeRequest<State>): boolean {
 	const isCrashed = ({ completed }: Operation) => completed === Number.POSITIVE_INFINITY;
 	const search = (state: State, rest: readonly Operation[]): boolean => {
 		if (rest.every(isCrashed)) return true;

@@ -2,23 +2,23 @@ import { listProblem, uncommittedListProblem } from './datatypes/lists.ts';
 import { registerProblem } from './datatypes/registers.ts';
 import { setProblem } from './datatypes/sets.ts';
 import type { Atom } from './history/columns.ts';
-import type { Recorded } from './history/recorded.ts';
+import type { RecordedTransactions } from './history/recorded.ts';
 import { isRead, NotTransactions } from './history/steps.ts';
 import { definitionOf, type IsolationLevel, impliedBy, isolationLevels } from './levels.ts';
-import type { Kind, Problem } from './problem.ts';
-import { type Decision, decide, type OnConflict } from './search/decide.ts';
+import type { DatatypeKind, IsolationProblem } from './problem.ts';
+import { decide, type LevelDecision, type OnConflict } from './search/decide.ts';
 
 /** Checks one history for any number of levels, and skips levels that an earlier result already decides. */
-export class Judge {
-	readonly kind: Kind;
-	readonly problem: Problem;
-	readonly #recorded: Recorded;
+export class IsolationJudge {
+	readonly kind: DatatypeKind;
+	readonly problem: IsolationProblem;
+	readonly #recorded: RecordedTransactions;
 	readonly #onConflict: OnConflict;
 	readonly #holds = new Map<IsolationLevel, boolean>();
-	#uncommitted: Problem | undefined;
+	#uncommitted: IsolationProblem | undefined;
 
 	/** Throws a `NotTransactions` for a history that cannot be checked. */
-	constructor(recorded: Recorded, initial: Atom, onConflict: OnConflict) {
+	constructor(recorded: RecordedTransactions, initial: Atom, onConflict: OnConflict) {
 		this.#recorded = recorded;
 		this.#onConflict = onConflict;
 		this.kind = kindOf(recorded);
@@ -35,7 +35,7 @@ export class Judge {
 	}
 
 	/** The decision with its reasons; undefined if single reads already violate the level. */
-	decisionOf(level: IsolationLevel): Decision | undefined {
+	decisionOf(level: IsolationLevel): LevelDecision | undefined {
 		const problem = this.problemOf(level);
 		return problem.readAnomalies.some((anomaly) => impliedBy(level).includes(anomaly.forbiddenBy))
 			? undefined
@@ -43,7 +43,7 @@ export class Judge {
 	}
 
 	/** For lists, read uncommitted has weaker rules, so it uses other reads. */
-	problemOf(level: IsolationLevel): Problem {
+	problemOf(level: IsolationLevel): IsolationProblem {
 		if (level !== 'read-uncommitted' || this.kind !== 'list') return this.problem;
 		this.#uncommitted ??= uncommittedListProblem(this.#recorded);
 		return this.#uncommitted;
@@ -54,7 +54,7 @@ export class Judge {
 	}
 }
 
-function problemOf(kind: Kind, recorded: Recorded, initial: Atom): Problem {
+function problemOf(kind: DatatypeKind, recorded: RecordedTransactions, initial: Atom): IsolationProblem {
 	switch (kind) {
 		case 'list':
 			return listProblem(recorded);
@@ -65,7 +65,7 @@ function problemOf(kind: Kind, recorded: Recorded, initial: Atom): Problem {
 	}
 }
 
-function kindOf({ steps }: Recorded): Kind {
+function kindOf({ steps }: RecordedTransactions): DatatypeKind {
 	for (const transaction of steps) {
 		for (const step of transaction) {
 			if (isRead(step)) continue;

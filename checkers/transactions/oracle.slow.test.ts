@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { createRandom } from '../linearizability/fixtures/simulate-history.ts';
 import { OK, recordedTransactions } from './history/recorded.ts';
-import { Judge } from './judge.ts';
+import { IsolationJudge } from './judge.ts';
 import { isolationLevels } from './levels.ts';
 import { isAllowed } from './testing/oracle.ts';
 import { randomHistory } from './testing/random-history.ts';
@@ -27,7 +27,7 @@ it.each(kinds)(
 			const hasWrites = recorded.steps.flat().some((step) => step[0] !== 'r');
 			if (!hasWrites || !recorded.outcome.includes(OK)) continue;
 			judged++;
-			const judge = new Judge(recorded, null, () => {});
+			const judge = new IsolationJudge(recorded, null, () => {});
 			for (const level of isolationLevels) {
 				const expected = isAllowed(recorded, kind, null, level);
 				expect(judge.holds(level), `seed ${seed}, ${level}`).toBe(expected);

@@ -1,8 +1,8 @@
 import type { Atom, Groups } from './history/columns.ts';
-import type { Recorded } from './history/recorded.ts';
+import type { RecordedTransactions } from './history/recorded.ts';
 import type { IsolationLevel } from './levels.ts';
 
-export type Kind = 'list' | 'register' | 'set';
+export type DatatypeKind = 'list' | 'register' | 'set';
 
 /** Special versions: the initial state of a key, and a read that matches several writes. */
 export const INITIAL = -1;
@@ -21,9 +21,9 @@ export const OPTIONAL = 2;
  * checked only on this. It contains only reads of other transactions' writes, and only the last write of a
  * transaction to a key.
  */
-export interface Problem {
-	readonly kind: Kind;
-	readonly recorded: Recorded;
+export interface IsolationProblem {
+	readonly kind: DatatypeKind;
+	readonly recorded: RecordedTransactions;
 	readonly committed: Uint8Array;
 	readonly keys: readonly Atom[];
 	/**
@@ -33,13 +33,13 @@ export interface Problem {
 	readonly writers: Groups;
 	readonly ordered: Int32Array;
 	readonly restIsLater: boolean;
-	readonly reads: Reads;
+	readonly reads: ReadColumns;
 	/** Anomalies that a single read proves. */
 	readonly readAnomalies: readonly ReadAnomaly[];
 }
 
 /** Reads in columns, transaction by transaction, in the order of their steps. */
-export interface Reads {
+export interface ReadColumns {
 	readonly count: number;
 	/** The reads of transaction `t` are `start[t]` up to `start[t + 1]`. */
 	readonly start: Int32Array;

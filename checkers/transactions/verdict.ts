@@ -1,9 +1,9 @@
 import type { Anomaly, History, Judgement } from '../../harness/model/index.ts';
 import { explain } from './explain/explain.ts';
 import type { Atom } from './history/columns.ts';
-import { FAIL, INFO, OK, type Recorded, recordedTransactions } from './history/recorded.ts';
+import { FAIL, INFO, OK, type RecordedTransactions, recordedTransactions } from './history/recorded.ts';
 import { NotTransactions } from './history/steps.ts';
-import { Judge } from './judge.ts';
+import { IsolationJudge } from './judge.ts';
 import { type IsolationLevel, impliedBy, isolationLevels } from './levels.ts';
 import type { OnConflict } from './search/decide.ts';
 import { OutOfLimits } from './search/limits.ts';
@@ -21,7 +21,7 @@ export function verdictOf(history: History, asked: CheckRequest, onConflict: OnC
 		const recorded = recordedTransactions(history);
 		const counts = count(recorded);
 		if (counts.ok === 0) return unknown('no transaction succeeded');
-		const decided = new Judge(recorded, asked.initial, onConflict);
+		const decided = new IsolationJudge(recorded, asked.initial, onConflict);
 		const statistics = { ...counts, keys: decided.problem.keys.length };
 		if (decided.holds(asked.level)) {
 			return { valid: true, anomalies: [], statistics: { ...statistics, strongest: asked.level }, ...remark(asked) };
@@ -44,7 +44,7 @@ function remark({ remark }: CheckRequest, said?: string): { readonly remark?: st
 
 /** The limits apply to the explanation too, but they never turn a violation into `unknown`. */
 function explainWithin(
-	decided: Judge,
+	decided: IsolationJudge,
 	level: IsolationLevel,
 	history: History,
 	onConflict: OnConflict,
@@ -66,14 +66,20 @@ function unknown(reason: string): Judgement {
 	return { valid: 'unknown', anomalies: [], reason };
 }
 
-function count({ outcome }: Recorded): { readonly ok: number; readonly fail: number; readonly info: number } {
+function count({ outcome }: RecordedTransactions): {
+	readonly ok: number;
+	readonly fail: number;
+	readonly info: number;
+} {
 	const counts = [0, 0, 0];
 	for (const one of outcome) counts[one] = counts[one]! + 1;
 	return { ok: counts[OK]!, fail: counts[FAIL]!, info: counts[INFO]! };
 }
 
 /** The strongest levels that hold, and the weakest that do not; undefined if the limits are too low to decide all. */
-function strongestLevels(decided: Judge): { readonly strongest: string; readonly firstBroken: string } | undefined {
+function strongestLevels(
+	decided: IsolationJudge,
+): { readonly strongest: string; readonly firstBroken: string } | undefined {
 	const holds = orUndecided(
 		() => isolationLevels.filter((level) => decided.holds(level)),
 		() => undefined,

@@ -3,7 +3,7 @@ import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { Atom } from './history/columns.ts';
 import { recordedTransactions } from './history/recorded.ts';
-import { Judge } from './judge.ts';
+import { IsolationJudge } from './judge.ts';
 import { type IsolationLevel, isolationLevels } from './levels.ts';
 import { historyOf, type Steps, type Told } from './testing/history-of.ts';
 
@@ -49,7 +49,7 @@ it('agrees with brute force on 1,500 histories and all levels', () => {
 	let checked = 0;
 	for (const line of lines) {
 		const judged = JSON.parse(line) as Judged;
-		const judge = new Judge(recorded(judged), judged.initial, () => {});
+		const judge = new IsolationJudge(recorded(judged), judged.initial, () => {});
 		for (const level of isolationLevels) {
 			const expected = judged.verdicts[level];
 			if (expected === undefined) continue;

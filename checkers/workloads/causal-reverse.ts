@@ -9,7 +9,7 @@ import { causalReverseForms } from '../forms/built-in-forms.ts';
 import { judgeInForm } from '../forms/read-forms.ts';
 import { AnomalyCollector } from '../shared/anomaly-collector.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
-import { type Values, ValuesByKey } from '../shared/values-by-key.ts';
+import { type ValueMap, ValuesByKey } from '../shared/values-by-key.ts';
 import { verdictOf } from '../shared/verdict.ts';
 
 /** A written value. */
@@ -39,7 +39,7 @@ export const causalReverse: Checker = defineChecker({
 
 function judge(history: History) {
 	const written = writtenIn(history);
-	const acknowledged = new Map<Values<Written>, readonly Written[]>();
+	const acknowledged = new Map<ValueMap<Written>, readonly Written[]>();
 	const collector = new AnomalyCollector();
 	let reads = 0;
 	for (const operation of history.operations()) {
@@ -68,7 +68,7 @@ function writtenIn(history: History): ValuesByKey<Written> {
 	return written;
 }
 
-function byCompletion(values: Values<Written>): readonly Written[] {
+function byCompletion(values: ValueMap<Written>): readonly Written[] {
 	return [...values.entries()]
 		.filter(({ completed }) => completed !== Number.POSITIVE_INFINITY)
 		.sort((a, b) => a.completed - b.completed);
@@ -78,7 +78,7 @@ function byCompletion(values: Values<Written>): readonly Written[] {
 function judgeRead(
 	read: Operation,
 	elements: readonly JsonValue[],
-	{ values, sorted }: { readonly values: Values<Written>; readonly sorted: readonly Written[] },
+	{ values, sorted }: { readonly values: ValueMap<Written>; readonly sorted: readonly Written[] },
 	collector: AnomalyCollector,
 ): void {
 	const unknown: Written = { write: read, invoked: -1, completed: Number.POSITIVE_INFINITY };

@@ -1,14 +1,14 @@
 import { posix } from 'node:path';
 
 /** A relative link or picture. */
-export interface Link {
+export interface MarkdownLink {
 	/** The target, as a path from the root of the repository. */
 	readonly path: string;
 	readonly anchor?: string;
 }
 
 /** The relative links and pictures of a Markdown file. Links inside code do not count. */
-export function linksOf(document: string, markdown: string): readonly Link[] {
+export function linksOf(document: string, markdown: string): readonly MarkdownLink[] {
 	const prose = withoutCodeBlocks(markdown).replaceAll(/`[^`\n]*`/g, 'code');
 	const targets = [...prose.matchAll(/\]\(([^)\s]+)[^)]*\)/g)].map(([, target]) => target!);
 	return targets

@@ -5,7 +5,7 @@
 import type { Example } from './markdown-examples.ts';
 import { myQueue, store } from './readers-files.ts';
 
-export interface Step {
+export interface ExampleStep {
 	/** Why the example does not run in this test. */
 	readonly notRun?: string | undefined;
 	/** Default: 1 if the page shows the verdict INVALID after the example, and otherwise 0. */
@@ -31,10 +31,10 @@ export interface PagePlan {
 	readonly installs?: true;
 	readonly files?: Readonly<Record<string, string>>;
 	/** By a part of the example's text. All steps that match are merged, in order. */
-	readonly steps?: Readonly<Record<string, Step>>;
+	readonly steps?: Readonly<Record<string, ExampleStep>>;
 }
 
-export function stepOf({ language, text, shows }: Example, { steps = {} }: PagePlan): Step {
+export function stepOf({ language, text, shows }: Example, { steps = {} }: PagePlan): ExampleStep {
 	if (language === 'yaml' || language === 'groovy')
 		return { notRun: 'It is a file for a CI service, Kubernetes or Compose' };
 	const matching = Object.entries({ ...everywhere, ...steps }).filter(([part]) => `${text}\n`.includes(part));
@@ -57,8 +57,8 @@ const shortBench = '--repetitions 1 --before 1s --during 2s --after 2s';
 const archive = { replace: { '../faultline/faultline-0.1.0.tgz': '--prefer-offline --no-audit "$ARCHIVE"' } };
 /** It fails if a random byte is odd. */
 const flakyTest = `printf '#!/bin/sh\\nexit $(($(od -An -N1 -tu1 /dev/urandom) %% 2))\\n' >flaky.test; chmod +x flaky.test`;
-const withFlakyTest: Step = { needs: ['od'], before: flakyTest };
-const failingSeeds: Step = {
+const withFlakyTest: ExampleStep = { needs: ['od'], before: flakyTest };
+const failingSeeds: ExampleStep = {
 	...withFlakyTest,
 	replace: { '1..200': '1..8' },
 	exitCode: 1,
@@ -68,12 +68,12 @@ const cacheRun = '--time 1s --recovery 1s';
 const cacheCommand =
 	'npx faultline run "BUG=cache python3 items.py" --port 8080 --openapi openapi.json --nemesis none --seed 1';
 const useConfig = { files: { 'my-queue.ts': myQueue } };
-const configStep = (file: string): Step => ({
+const configStep = (file: string): ExampleStep => ({
 	saveAs: file,
 	run: `npx faultline campaign ${file} ${oneSeed} --nemesis none --runtime sim`,
 });
 
-const everywhere: Readonly<Record<string, Step>> = {
+const everywhere: Readonly<Record<string, ExampleStep>> = {
 	'npm ci': inCheckout,
 	'npm pack': { notRun: 'The test has packed the package already' },
 	'npm run ': inCheckout,

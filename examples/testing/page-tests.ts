@@ -7,7 +7,7 @@ import { whyNoLinuxSimulation } from '../../harness/runtimes/simulation/linux/in
 import { optimizeLate } from '../../tools/scripts/optimize-late.ts';
 import { type Example, examplesOf, pages } from './markdown-examples.ts';
 import { checkout } from './packed-package.ts';
-import { type PagePlan, plans, type Step, stepOf } from './page-plans.ts';
+import { type ExampleStep, type PagePlan, plans, stepOf } from './page-plans.ts';
 
 export interface Installation {
 	/** A project in which the package is installed. */
@@ -43,7 +43,7 @@ export function testPages(installation: Installation): void {
 	}
 }
 
-function whatIsMissing({ needs = [] }: Step): string | undefined {
+function whatIsMissing({ needs = [] }: ExampleStep): string | undefined {
 	const missing = needs.find((program) => spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0);
 	if (missing !== undefined) return `${missing} is not installed`;
 	return needs.length > 0 ? whyNoLinuxSimulation() : undefined;
@@ -76,7 +76,10 @@ class Reader {
 		this.#prelude = quickNpx;
 	}
 
-	follow({ language, text }: Example, step: Step): Promise<{ readonly exitCode?: number; readonly all: string }> {
+	follow(
+		{ language, text }: Example,
+		step: ExampleStep,
+	): Promise<{ readonly exitCode?: number; readonly all: string }> {
 		if (language === 'sh') return this.#type(step.before, adapted(text, step));
 		if (language !== 'ts' && step.saveAs === undefined) throw new Error(`page-plans.ts needs a step for:\n${text}`);
 		const name = step.saveAs ?? `example-${this.#modules.length}.ts`;
@@ -128,7 +131,7 @@ class Reader {
 }
 
 /** The command with the step's replacements and options, and with a fixed seed. */
-function adapted(command: string, { replace = {}, options = '' }: Step): string {
+function adapted(command: string, { replace = {}, options = '' }: ExampleStep): string {
 	let text = command;
 	for (const [from, to] of Object.entries(replace)) text = text.replace(from, () => to);
 	for (const [name] of options.matchAll(/--[\w-]+/g)) text = text.replace(new RegExp(` ${name} \\S+`), '');

@@ -16,12 +16,12 @@ import { confirm, recorderFor } from './confirm/confirm.ts';
 import { premisesOf } from './confirm/premises.ts';
 import { reportWithRepro } from './shrink/repro/report-with-repro.ts';
 import { formatRepro } from './shrink/repro/repro.ts';
-import { type ShrinkOptions, type Shrunk, shrink } from './shrink/shrink.ts';
+import { type ShrinkSearchOptions, type Shrunk, shrink } from './shrink/shrink.ts';
 import { writeFileOf } from './write-file.ts';
 
 type ExplainEnvironment = Pick<RunEnvironment, 'registry' | 'versions' | 'signal'>;
 
-export interface ExplainOptions {
+export interface ExplainFailureOptions {
 	/** The failure to explain. Default: the first wrong answer. */
 	readonly signature?: Signature | undefined;
 	/** The folder for the script that confirms the failure. Default: the folder of the run, if it has one. */
@@ -32,7 +32,7 @@ export interface ExplainOptions {
 	onStory?(story: Story): void;
 }
 
-export interface ShrinkAndExplainOptions extends ShrinkOptions, Pick<ExplainOptions, 'directory'> {
+export interface ShrinkAndExplainOptions extends ShrinkSearchOptions, Pick<ExplainFailureOptions, 'directory'> {
 	/** The file for the repro. Default: `repro.json` in `directory`, which also gets the story and the report. */
 	readonly file?: string | undefined;
 	/** Called with the smallest run when its story lacks only the confirmation on Linux. */
@@ -95,7 +95,7 @@ export function withStoryOf({ run: { story } }: Shrunk, original: RunRecord): Ru
 export async function explainRun(
 	run: RunRecord,
 	{ registry, versions, signal }: ExplainEnvironment,
-	{ signature, directory = run.directory, needsAllFaults = false, onStory }: ExplainOptions = {},
+	{ signature, directory = run.directory, needsAllFaults = false, onStory }: ExplainFailureOptions = {},
 	repeats: boolean = isExplainingOn(),
 ): Promise<Story | undefined> {
 	const failure = firstFailureOf(run, signature);

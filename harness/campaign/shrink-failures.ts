@@ -20,21 +20,21 @@ import { formatExtent } from './shrink/trials/extent.ts';
 import { formatReproductionRate } from './shrink/trials/reproduction-rate.ts';
 
 /** The main anomaly of a campaign's run, or one of its behaviors to review. */
-export interface CampaignFailure {
+export interface FailureOfRun {
 	readonly run: CampaignRun;
 	/** The name of the behavior; absent for an anomaly. */
 	readonly toReview?: string;
 }
 
 /** The smallest run that fails like a run of the campaign. */
-export interface ShrunkFailure extends CampaignFailure {
+export interface ShrunkFailure extends FailureOfRun {
 	readonly shrunk: Shrunk;
 	/** The `repro.json` of this run. */
 	readonly file: string;
 }
 
 /** One failure to shrink, as plain data. */
-export interface ShrinkTask extends CampaignFailure {
+export interface ShrinkTask extends FailureOfRun {
 	/** The folder for its repro, story and report. */
 	readonly directory: string;
 	/** See `ShrinkOptions`. */
@@ -50,16 +50,16 @@ export interface ShrinkerOptions {
 	/** The total time budget for all failures, as in `ShrinkOptions`; 0 disables shrinking. */
 	readonly budgetMs: number;
 	/** Called for a failure that cannot be shrunk. The run still counts as failed. */
-	onError?(failure: CampaignFailure, error: Error): void;
+	onError?(failure: FailureOfRun, error: Error): void;
 	/** Called with the failures that were skipped because the budget ran out. */
-	onLeftOut?(failures: readonly CampaignFailure[]): void;
+	onLeftOut?(failures: readonly FailureOfRun[]): void;
 }
 
 /** Shrinks and explains one failure of each kind, within one budget. */
 export class Shrinker {
 	readonly shrunk: ShrunkFailure[] = [];
 	readonly #options: ShrinkerOptions;
-	readonly #tried = new Map<string, CampaignFailure>();
+	readonly #tried = new Map<string, FailureOfRun>();
 	#leftMs: number;
 
 	constructor(options: ShrinkerOptions) {
@@ -68,7 +68,7 @@ export class Shrinker {
 	}
 
 	/** Whether the failure is of a new kind, and the budget has time left. */
-	wants(failure: CampaignFailure): boolean {
+	wants(failure: FailureOfRun): boolean {
 		return this.#leftMs > 0 && !this.#tried.has(keyOf(failure));
 	}
 
@@ -79,7 +79,7 @@ export class Shrinker {
 	 * @param waiting the number of failures that may come after it
 	 */
 	async shrink(
-		failure: CampaignFailure,
+		failure: FailureOfRun,
 		waiting: number,
 		execute: (task: ShrinkTask) => Promise<ShrinkResult>,
 	): Promise<number> {
@@ -123,12 +123,12 @@ export function smallestRunOf(failure: ShrunkFailure): SmallestRun {
 
 type ShrinkEnvironment = Pick<RunEnvironment, 'registry' | 'signal'>;
 
-function keyOf({ run, toReview }: CampaignFailure): string {
+function keyOf({ run, toReview }: FailureOfRun): string {
 	return toReview === undefined ? kindOfFailure(run) : kindOfBehavior(run, toReview);
 }
 
 /** The first failure of each kind, and then each behavior to review. */
-function failuresToShrink(runs: readonly CampaignRun[]): readonly CampaignFailure[] {
+function failuresToShrink(runs: readonly CampaignRun[]): readonly FailureOfRun[] {
 	const stored = runs.filter(({ directory }) => directory !== null && existsSync(directory));
 	return [
 		...firstOfEachKind(runs).map((run) => ({ run })),

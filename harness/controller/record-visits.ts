@@ -1,6 +1,6 @@
 import { nodesOf, type RunRecord, type TestOptions } from '../model/index.ts';
 import type { FaultPointVisit } from '../runtimes/fault-point-observer.ts';
-import type { CrashRecording, Moment } from './execute/recorded-crash.ts';
+import type { CrashRecording, VisitMoment } from './execute/recorded-crash.ts';
 import { type RunEnvironment, runTest } from './run-test.ts';
 import type { Work } from './steps/work.ts';
 
@@ -11,7 +11,7 @@ import type { Work } from './steps/work.ts';
 export function recordVisits(
 	options: TestOptions,
 	environment: RunEnvironment,
-	visit: (visit: FaultPointVisit, moment: Moment) => void,
+	visit: (visit: FaultPointVisit, moment: VisitMoment) => void,
 ): Promise<RunRecord> {
 	let work: Work;
 	let recording: CrashRecording;

@@ -1,5 +1,5 @@
 import { nameAnsweringNodes } from '../explain/nodes/answering-nodes.ts';
-import { firstFailureOf, type Setup } from '../explain/subject.ts';
+import { firstFailureOf, type StorySetup } from '../explain/subject.ts';
 import { storyOf } from '../explain/tell-story.ts';
 import {
 	contactsOf,
@@ -120,7 +120,7 @@ function withStory(run: RunRecord, { test, trace }: RecordedRun): RunRecord {
 }
 
 /** What a story needs to know of a test. */
-export function setupOf({ system, program, nodes, options }: PreparedTest): Setup {
+export function setupOf({ system, program, nodes, options }: PreparedTest): StorySetup {
 	const contacts = contactsOf(program, nodes);
 	return {
 		system,

@@ -15,17 +15,17 @@ import type { FaultPointObserver } from '../runtimes/fault-point-observer.ts';
 import type { RunChange } from '../runtimes/run-change.ts';
 
 /** The failure that a story is about. */
-export interface Subject {
+export interface StorySubject {
 	readonly run: Pick<RunRecord, 'history' | 'faults'>;
 	/** The first wrong answer. */
 	readonly anomaly: Anomaly;
-	readonly setup: Setup;
+	readonly setup: StorySetup;
 	/** Whether shrinking has run the run without each of its faults, and it did not fail. */
 	readonly needsAllFaults: boolean;
 }
 
 /** What a story needs to know of the test. */
-export interface Setup {
+export interface StorySetup {
 	readonly system: Pick<System, 'describeChange' | 'hasLeader'>;
 	readonly nodes: readonly NodeId[];
 	/** The nodes that no client contacts. Any answer may depend on them. */
@@ -37,12 +37,12 @@ export interface Setup {
 }
 
 /** Whether the role of a node can explain an answer. */
-export function hasRoles({ system, nodes }: Setup): boolean {
+export function hasRoles({ system, nodes }: StorySetup): boolean {
 	return system.hasLeader !== false && nodes.length > 1;
 }
 
 /** A failure in the simulation, where its run can be repeated. */
-export interface Investigation extends Subject {
+export interface Investigation extends StorySubject {
 	/** Its secrets are masked. */
 	readonly run: RunRecord;
 	readonly signature: Signature;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { witnessAbout } from '../model/fixtures/witness.ts';
 import { type Anomaly, type Fault, type FaultEvent, History, type HistoryEvent } from '../model/index.ts';
-import type { Setup } from './subject.ts';
+import type { StorySetup } from './subject.ts';
 import { tellStory } from './tell-story.ts';
 
 const ms = 1e6;
@@ -59,7 +59,7 @@ interface Given {
 	readonly faults?: readonly FaultEvent[];
 	readonly anomaly?: Anomaly;
 	readonly history?: History;
-	readonly setup?: Partial<Setup>;
+	readonly setup?: Partial<StorySetup>;
 	readonly needsAllFaults?: boolean;
 }
 

@@ -9,14 +9,14 @@ import { clockSteps } from './steps/clock-steps.ts';
 import { commitSteps } from './steps/commit-steps.ts';
 import { faultSteps } from './steps/fault-steps.ts';
 import { OperationSteps } from './steps/operation-steps.ts';
-import type { Subject } from './subject.ts';
+import type { StorySubject } from './subject.ts';
 import type { TracedRun } from './trace-calls.ts';
 
 /** The maximum number of changes of states that are not decisive. */
 const statesMax = 16;
 
 /** The story that a run's own recordings tell. Secrets are masked. */
-export function storyOf(subject: Subject & { readonly run: RunRecord }, trace: Iterable<string>): Story {
+export function storyOf(subject: StorySubject & { readonly run: RunRecord }, trace: Iterable<string>): Story {
 	const draft = new Draft({ headline: headlineOf(subject.anomaly), traceHash: subject.run.verdict.traceHash });
 	draft.add(draft.attemptNow('tell the story', () => tellStory(subject, trace)));
 	return draft.story;
@@ -35,7 +35,7 @@ export function headlineOf(anomaly: Anomaly): string {
  * @param seen what a repetition has recorded of Linux programs
  */
 export function tellStory(
-	subject: Subject,
+	subject: StorySubject,
 	trace: Iterable<string>,
 	{ calls = [], hits = [], clockReads = [] }: Partial<TracedRun> = {},
 ): Pick<Story, 'steps' | 'gaps' | 'likelyCause'> {

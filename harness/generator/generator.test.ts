@@ -32,7 +32,7 @@ import {
 	timeLimitMs,
 	untilOk,
 } from './index.ts';
-import { type Outcome, runVirtually, type VirtualRunOptions } from './virtual-interpreter.ts';
+import { runVirtually, type VirtualOutcome, type VirtualRunOptions } from './virtual-interpreter.ts';
 
 const ms = 1_000_000;
 const read = { f: 'read', value: null };
@@ -42,7 +42,7 @@ const writes = repeat(write);
 const counting = fromFunction((_, index) => ({ f: 'count', value: index }));
 
 /** Latencies from 0 to 50 ms, and some operations with an unknown outcome, depending only on the seed. */
-function randomOutcomes(seed: number): (invocation: unknown) => Outcome {
+function randomOutcomes(seed: number): (invocation: unknown) => VirtualOutcome {
 	const random = createRandom(String(seed), 'outcomes');
 	return () => ({
 		latencyNanos: random.integer(0, 50 * ms),
@@ -339,12 +339,15 @@ describe('limits', () => {
 	});
 
 	test('untilOk continues until one of its own operations is ok', () => {
-		const outcome = (_: unknown, index: number): Outcome => ({ latencyNanos: ms, type: index < 4 ? 'fail' : 'ok' });
+		const outcome = (_: unknown, index: number): VirtualOutcome => ({
+			latencyNanos: ms,
+			type: index < 4 ? 'fail' : 'ok',
+		});
 		expect(names(invokesOf(untilOk(reads), { threads: 1, outcome }))).toBe('rrrrr');
 	});
 
 	test('untilOk ignores successes of other generators', () => {
-		const outcome = (invocation: { f: string }): Outcome => ({
+		const outcome = (invocation: { f: string }): VirtualOutcome => ({
 			latencyNanos: ms,
 			type: invocation.f === 'read' ? 'fail' : 'ok',
 		});

@@ -2,7 +2,7 @@ import type { Generator, GeneratorContext, Next, Random, Scheduled } from '../mo
 import { exhausted, nothing, pending } from './next.ts';
 
 /** One of several generators that compete for the next operation. */
-export interface Candidate {
+export interface CompetingGenerator {
 	readonly generator: Generator;
 	/** Its context, often restricted to some processes. */
 	readonly context: GeneratorContext;
@@ -25,7 +25,7 @@ export interface Soonest {
  *
  * Only the chosen generator advances. The others are asked again for the next operation.
  */
-export function soonest(candidates: readonly Candidate[], random: Random): Soonest {
+export function soonest(candidates: readonly CompetingGenerator[], random: Random): Soonest {
 	const rests: Generator[] = candidates.map(({ generator }) => generator);
 	let best: Extract<Next, { type: 'operation' }> | undefined;
 	let bestIndex = -1;

@@ -2,7 +2,7 @@ import type { Generator, GeneratorEvent, Invocation, ProcessId } from '../model/
 import { createRandom } from '../model/support/seeded-random.ts';
 
 /** The outcome of an operation in a test, and its latency. */
-export interface Outcome {
+export interface VirtualOutcome {
 	readonly latencyNanos: number;
 	readonly type: 'ok' | 'fail' | 'info';
 }
@@ -11,7 +11,7 @@ export interface VirtualRunOptions {
 	readonly threads: number;
 	readonly seed?: number;
 	/** 1 ms and `ok` by default. `index` counts the operations of the run. */
-	readonly outcome?: (invocation: Invocation, index: number) => Outcome;
+	readonly outcome?: (invocation: Invocation, index: number) => VirtualOutcome;
 	/** Ends the run even if the generator continues. */
 	readonly operationsMax?: number;
 	readonly timeMaxNanos?: number;
@@ -31,7 +31,7 @@ interface Open {
 	readonly process: ProcessId;
 	readonly invocation: Invocation;
 	readonly completesAt: number;
-	readonly type: Outcome['type'];
+	readonly type: VirtualOutcome['type'];
 }
 
 /**

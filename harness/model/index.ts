@@ -430,7 +430,7 @@ export {
 } from './system/roles.ts';
 export type { WorkloadOptions } from './system/run-properties.ts';
 export type { KnownObjects, ObjectResolver, RecordedObjects, ScenarioObjects } from './system/scenario-objects.ts';
-export { type Pair, primariesOf, type StandbySupport } from './system/standby.ts';
+export { type FailoverPair, primariesOf, type StandbySupport } from './system/standby.ts';
 export type {
 	MembershipOperations,
 	Mutant,

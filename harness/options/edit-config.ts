@@ -27,17 +27,17 @@ export function allowLines(acceptances: readonly Acceptance[], indent = '\t', qu
 }
 
 /** The new source, or why the file cannot be edited safely, as a clause. */
-export type Edit = string | { readonly obstacle: string };
+export type ConfigEdit = string | { readonly obstacle: string };
 
 /** Adds the acceptances to `allow`, which it creates if necessary. */
-export function withAcceptances(source: string, acceptances: readonly Acceptance[]): Edit {
+export function withAcceptances(source: string, acceptances: readonly Acceptance[]): ConfigEdit {
 	const edit = insert(source, acceptances);
 	return typeof edit === 'string' && configLiteralOf(edit) === undefined
 		? { obstacle: 'the result would not parse' }
 		: edit;
 }
 
-function insert(source: string, acceptances: readonly Acceptance[]): Edit {
+function insert(source: string, acceptances: readonly Acceptance[]): ConfigEdit {
 	const config = configLiteralOf(source);
 	if (config === undefined)
 		return { obstacle: 'its default export is not a config that is written as an object literal' };

@@ -53,7 +53,7 @@ export type DiskDamage =
 export type Unsynced = 'lost' | 'torn';
 
 /** A change that a runtime must apply to match the active faults. */
-export type Change =
+export type ConditionChange =
 	| {
 			readonly kind: 'kill';
 			readonly node: NodeId;

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ClusterFault } from '../model/index.ts';
 import {
-	type Change,
 	type ClockCondition,
+	type ConditionChange,
 	type DiskCondition,
 	healthyDisk,
 	healthyLink,
@@ -20,7 +20,7 @@ class Puppets {
 	readonly disks = new Map<string, DiskCondition>();
 	readonly links = new Map<string, LinkCondition>();
 
-	carryOut(changes: readonly Change[]): void {
+	carryOut(changes: readonly ConditionChange[]): void {
 		for (const change of changes) this.#make(change);
 	}
 
@@ -34,7 +34,7 @@ class Puppets {
 		);
 	}
 
-	#make(change: Change): void {
+	#make(change: ConditionChange): void {
 		switch (change.kind) {
 			case 'link':
 				this.links.set(`${change.link.from}>${change.link.to}`, change.condition);

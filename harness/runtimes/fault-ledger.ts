@@ -1,7 +1,7 @@
 import { type ClusterFault, isConnectionFault, type Link, type LinkFault, type NodeId } from '../model/index.ts';
 import {
-	type Change,
 	type ClockCondition,
+	type ConditionChange,
 	type DiskCondition,
 	type DiskDamage,
 	healthyDisk,
@@ -55,12 +55,12 @@ export class FaultLedger {
 	}
 
 	/** Returns the necessary changes, in order. */
-	inject(fault: ClusterFault): readonly Change[] {
+	inject(fault: ClusterFault): readonly ConditionChange[] {
 		if (this.#active.has(fault)) throw new Error(`The fault is already active: ${JSON.stringify(fault)}`);
 		return this.#changesAround(fault, 'inject', () => this.#active.add(fault));
 	}
 
-	heal(fault: ClusterFault): readonly Change[] {
+	heal(fault: ClusterFault): readonly ConditionChange[] {
 		if (!this.#active.has(fault)) throw new Error(`The fault is not active: ${JSON.stringify(fault)}`);
 		this.#healedAt = this.#now();
 		return this.#changesAround(fault, 'heal', () => {
@@ -69,7 +69,7 @@ export class FaultLedger {
 		});
 	}
 
-	#changesAround(fault: ClusterFault, turn: Turn, alter: () => void): readonly Change[] {
+	#changesAround(fault: ClusterFault, turn: Turn, alter: () => void): readonly ConditionChange[] {
 		if ('links' in fault) {
 			const before = fault.links.map((link) => this.#linkCondition(link));
 			alter();
@@ -171,11 +171,11 @@ function nodeChanges(
 	turn: Turn,
 	before: NodeCondition,
 	after: NodeCondition,
-): Change[] {
+): ConditionChange[] {
 	const restarts = !before.down && !after.down && restartsNodes(fault, turn);
 	const isKilled = restarts || (!before.down && after.down);
 	const isStarted = restarts || (before.down && !after.down);
-	const changes: Change[] = [];
+	const changes: ConditionChange[] = [];
 	// A kill does not resume a paused node, which would process the waiting messages first. A stop does, as systemd sends SIGCONT.
 	if (before.paused && !after.paused && (!isKilled || fault.kind === 'stop')) changes.push({ kind: 'resume', node });
 	if (isKilled) changes.push(kill(node, fault));
@@ -205,7 +205,7 @@ function endsNodes({ kind }: NodeFault): boolean {
 	return kind === 'disk-full' || kind === 'disk-write-error' || kind === 'disk-read-error' || kind === 'disk-bit-flip';
 }
 
-function kill(node: NodeId, fault: NodeFault): Change {
+function kill(node: NodeId, fault: NodeFault): ConditionChange {
 	if (fault.kind === 'stop') return { kind: 'kill', node, isClean: true };
 	const unsynced = fault.kind === 'crash' ? fault.unsynced : fault.kind === 'disk-lost-sync' ? 'lost' : undefined;
 	if (unsynced === undefined) return { kind: 'kill', node };
@@ -226,7 +226,7 @@ function damageOf(fault: NodeFault): DiskDamage | undefined {
 	}
 }
 
-function linkChanges(link: Link, before: LinkCondition, after: LinkCondition): Change[] {
+function linkChanges(link: Link, before: LinkCondition, after: LinkCondition): ConditionChange[] {
 	return isSame(before, after) ? [] : [{ kind: 'link', link, condition: after }];
 }
 

@@ -15,21 +15,21 @@ export interface Conversation {
 
 /** A request and its response, in words and without secrets. */
 export interface Exchange {
-	readonly request: Message;
+	readonly request: WireMessage;
 	/** The request without its identifiers and values: `POST /orders/{id}`, `UPDATE items`. */
 	readonly route: string;
 	/** Absent if no response was sent. */
 	readonly response?: Response;
 }
 
-export interface Response extends Message {
+export interface Response extends WireMessage {
 	readonly isError: boolean;
 	/** All rows, entries or elements that it returns, each in words: `id=5, item=17`. `text` has only the first. A count is none. */
 	items(): readonly string[];
 }
 
 /** A request or a response. Times are nanoseconds since the start of the run. */
-export interface Message {
+export interface WireMessage {
 	/** `UPDATE items SET stock = 4 WHERE id = 1` */
 	readonly text: string;
 	/** The TCP sequence number of its first byte. */

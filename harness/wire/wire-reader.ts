@@ -1,5 +1,5 @@
 import { forDisplay } from '../model/secrets/credentials.ts';
-import type { Conversation, Exchange, Message } from './conversation.ts';
+import type { Conversation, Exchange, WireMessage } from './conversation.ts';
 import type { DecodedExchange, Decoder, Span } from './protocols/decoder.ts';
 import { http } from './protocols/http.ts';
 import { mysql } from './protocols/mysql.ts';
@@ -123,7 +123,7 @@ function exchangeOf(
 	};
 }
 
-function messageOf({ text, start, end }: Span, stream: AssembledStream): Message {
+function messageOf({ text, start, end }: Span, stream: AssembledStream): WireMessage {
 	return {
 		text: forDisplay(text),
 		seq: stream.seq + start,

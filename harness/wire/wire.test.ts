@@ -10,34 +10,35 @@ import {
 	integer,
 	message,
 	postgresqlStartup,
-	type Row,
 	redisCommand,
+	type TrafficRow,
+	type TrafficWrite,
 	traceOf,
 	values,
-	type Write,
 } from './fixtures/traffic.ts';
 import { routeOf } from './route.ts';
 import { wireOf } from './wire-reader.ts';
 
 /** What the packages `pg` and `mysql2` exchanged with PostgreSQL 15 and MariaDB 10.11. */
-const recorded: Record<'postgresql' | 'mysql', [Write[0], string][]> = JSON.parse(
+const recorded: Record<'postgresql' | 'mysql', [TrafficWrite[0], string][]> = JSON.parse(
 	readFileSync(new URL('fixtures/recorded.json', import.meta.url), 'utf8'),
 );
-const replayed = (name: keyof typeof recorded): Write[] => recorded[name].map(([side, bytes]) => [side, atob(bytes)]);
+const replayed = (name: keyof typeof recorded): TrafficWrite[] =>
+	recorded[name].map(([side, bytes]) => [side, atob(bytes)]);
 
 function wordsIn(trace: Iterable<string>): string[][] {
 	return wireOf(trace).conversations.map(({ exchanges }) =>
 		exchanges.map(({ request, response }) => `${request.text} → ${response?.text}`),
 	);
 }
-const wordsOf = (writes: readonly Write[]): string[][] => wordsIn(traceOf(connection('a', 'b', writes)));
+const wordsOf = (writes: readonly TrafficWrite[]): string[][] => wordsIn(traceOf(connection('a', 'b', writes)));
 
 const mysqlPacket = (number: number, body: string): string =>
 	[...integer(body.length, 3)].reverse().join('') + integer(number, 1) + body;
 const mysqlPackets = (...bodies: readonly string[]): string =>
 	bodies.map((body, i) => mysqlPacket(i + 1, body)).join('');
 /** The handshake of MySQL 8, with query attributes and without EOF packets. */
-const mysqlLogin = (flags = '\x01\x02\0\x09'): Write[] => [
+const mysqlLogin = (flags = '\x01\x02\0\x09'): TrafficWrite[] => [
 	['server', mysqlPacket(0, `\x0a8.0.36\0${'x'.repeat(12)}\0\xff\xff\x21\x02\0\xff\xff${'\0'.repeat(11)}`)],
 	['client', mysqlPacket(1, `${flags}${'\0'.repeat(28)}root\0`)],
 	['server', mysqlPacket(2, '\x01\x03') + mysqlPacket(3, '\0\0\0\x02\0')],
@@ -45,7 +46,7 @@ const mysqlLogin = (flags = '\x01\x02\0\x09'): Write[] => [
 const mysqlColumn = (name: string, type: string): string =>
 	`\x03def\0\0\0${integer(name.length, 1)}${name}\0\x0c${'\0'.repeat(6)}${type}${'\0'.repeat(5)}`;
 
-const samples: Record<string, readonly [writes: readonly Write[], words: readonly (readonly string[])[]]> = {
+const samples: Record<string, readonly [writes: readonly TrafficWrite[], words: readonly (readonly string[])[]]> = {
 	'HTTP with pipelining, chunks, an interim response and a body until the end': [
 		[
 			['client', `${httpRequest('POST /orders/17', '{"n": 1}', 'Idempotency-Key: o17\r\n')}HEAD / HTTP/1.1\r\n\r\n`],
@@ -76,7 +77,7 @@ const samples: Record<string, readonly [writes: readonly Write[], words: readonl
 		[
 			['client', message('', integer(80_877_103, 4))],
 			['server', 'N'],
-			...postgresqlStartup.map(([side, bytes]): Write => [side, bytes]),
+			...postgresqlStartup.map(([side, bytes]): TrafficWrite => [side, bytes]),
 			[
 				'client',
 				message('P', "s\0SELECT n, '$1' FROM t WHERE id = $1 AND x = $2\0\0\0") + message('D', 'Ss\0') + message('H'),
@@ -159,9 +160,9 @@ describe.each(Object.entries(samples))('%s', (_, [writes, words]) => {
 	});
 
 	it('is the same with single bytes in packets that are repeated and reordered', () => {
-		const bytes = writes.flatMap(([side, text]) => [...String(text)].map((byte): Write => [side, byte]));
+		const bytes = writes.flatMap(([side, text]) => [...String(text)].map((byte): TrafficWrite => [side, byte]));
 		const rows = connection('a', 'b', bytes);
-		const late = (row: Row): Row => ({ ...row, time: row.time + 2.5e6 });
+		const late = (row: TrafficRow): TrafficRow => ({ ...row, time: row.time + 2.5e6 });
 		const moved = rows.map((row, i) =>
 			row.kind === 'deliver' && row.body.kind === 'data' && i % 3 === 0 ? late(row) : row,
 		);
@@ -173,7 +174,7 @@ describe.each(Object.entries(samples))('%s', (_, [writes, words]) => {
 		const bytes = writes.flatMap(([side, text]) =>
 			String(text)
 				.match(/.{1,7}/gs)!
-				.map((part): Write => [side, part]),
+				.map((part): TrafficWrite => [side, part]),
 		);
 		for (let count = 1; count < bytes.length; count += 2) {
 			const found = wordsOf(bytes.slice(0, count))
@@ -198,7 +199,7 @@ describe.each(Object.entries(samples))('%s', (_, [writes, words]) => {
 	});
 });
 
-it.each<readonly [string, readonly Write[]]>([
+it.each<readonly [string, readonly TrafficWrite[]]>([
 	['TLS', [['client', '\x16\x03\x01\x02\0\x01\0\x01\xfc\x03\x03']]],
 	['HTTP/2', [['client', 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n']]],
 	[
@@ -271,7 +272,7 @@ it('reads on after the masks in a trace', () => {
 	expect(wordsIn(maskTrace(traceOf(rows)))).toEqual([['POST /a {"token": "***"} → 200'], ['GET /b → 404']]);
 });
 
-it.each<readonly [string, readonly Write[]]>([
+it.each<readonly [string, readonly TrafficWrite[]]>([
 	['a query', [['client', httpRequest('GET /a?api_key=hunter2&key=7')]]],
 	['a form', [['client', httpRequest('POST /a', 'user[password]=hunter2')]]],
 	['a header', [['client', httpRequest('GET /a', '', 'X-Own: hunter2\r\n')]]],

@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { aims } from '../aims.ts';
-import type { Bug, Program, Row } from '../program.ts';
-import { readResult, type SearchResult, writeAimedResult, writeResult } from './results.ts';
-import { type Search, search } from './search.ts';
+import type { Bug, KnownBugRow, ReleasedProgram } from '../program.ts';
+import { type RowSearchResult, readResult, writeAimedResult, writeResult } from './results.ts';
+import { type ReleaseSearch, search } from './search.ts';
 
 /** The CPU seconds for a version with a bug. */
 export const faultySeconds = 300;
@@ -13,7 +13,7 @@ const huntSeconds = 600;
 const firstSeed = Number(process.env['FAULTLINE_BENCH_FIRST_SEED'] ?? 1);
 
 /** Measures the faulty versions of these rows, and stores the results. Rows of one version share a search. */
-export async function measureFaulty(program: Program, rows: readonly Row[]): Promise<void> {
+export async function measureFaulty(program: ReleasedProgram, rows: readonly KnownBugRow[]): Promise<void> {
 	for (const version of new Set(rows.map((row) => row.version))) {
 		const own = rows.filter((row) => row.version === version);
 		const isHunt = own.some(({ kind }) => kind === 'hunt');
@@ -26,7 +26,7 @@ export async function measureFaulty(program: Program, rows: readonly Row[]): Pro
 }
 
 /** The same for the corrected versions of rows whose faulty version has a result. */
-export async function measureCorrected(program: Program, rows: readonly Row[]): Promise<void> {
+export async function measureCorrected(program: ReleasedProgram, rows: readonly KnownBugRow[]): Promise<void> {
 	const bugs = bugsIn(rows).filter((bug) => readResult(program, bug) !== undefined);
 	for (const version of new Set(bugs.flatMap(({ corrected }) => corrected ?? []))) {
 		const own = bugs.filter(({ corrected }) => corrected === version);
@@ -37,7 +37,7 @@ export async function measureCorrected(program: Program, rows: readonly Row[]): 
 }
 
 /** The same for the faulty versions with the options in `aims.ts`. */
-export async function measureAimed(program: Program, rows: readonly Row[]): Promise<void> {
+export async function measureAimed(program: ReleasedProgram, rows: readonly KnownBugRow[]): Promise<void> {
 	for (const bug of bugsIn(rows)) {
 		const aim = aims[bug.id];
 		const commit = currentCommit();
@@ -56,26 +56,26 @@ function currentCommit(): string {
 }
 
 async function reported(
-	program: Program,
+	program: ReleasedProgram,
 	version: string,
 	bugs: readonly Bug[],
 	cpuSecondsMax: number,
 	aim: readonly string[] = [],
-): Promise<Search> {
+): Promise<ReleaseSearch> {
 	const result = await search(program, { version, bugs, cpuSecondsMax, firstSeed, aim });
 	console.error(`The runs of ${program.name} ${version} are in ${result.folder}`);
 	return result;
 }
 
-function bugsIn(rows: readonly Row[]): readonly Bug[] {
+function bugsIn(rows: readonly KnownBugRow[]): readonly Bug[] {
 	return rows.filter((row) => row.kind !== 'hunt');
 }
 
 function resultOf(
-	{ cpuSeconds, found, validRuns, faultPoints, others }: Search,
+	{ cpuSeconds, found, validRuns, faultPoints, others }: ReleaseSearch,
 	id: string,
 	version: string,
-): SearchResult {
+): RowSearchResult {
 	const own = found.get(id);
 	return {
 		version,

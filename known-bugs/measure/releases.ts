@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { Program } from '../program.ts';
+import type { ReleasedProgram } from '../program.ts';
 
 /** It keeps the releases and the runs. The simulation hides `/tmp`. */
 export const cacheFolder: string = resolve(
@@ -8,7 +8,7 @@ export const cacheFolder: string = resolve(
 );
 
 /** Returns the folder of a release, and installs it unless it is complete. */
-export async function releaseOf(program: Program, version: string): Promise<string> {
+export async function releaseOf(program: ReleasedProgram, version: string): Promise<string> {
 	const folder = join(cacheFolder, `${program.name}-${version}`);
 	const marker = `${folder}.installed`;
 	if (existsSync(marker)) return folder;

@@ -9,7 +9,7 @@ import {
 	foldersPerFinding,
 	kindOfFailure,
 } from '../../harness/model/index.ts';
-import type { Bug, Program } from '../program.ts';
+import type { Bug, ReleasedProgram } from '../program.ts';
 import { bugsShownBy, describeRun, readJournal, runsIn } from './journal.ts';
 import { cacheFolder, releaseOf } from './releases.ts';
 import { measureProcessTree } from './tree-cpu-time.ts';
@@ -30,7 +30,7 @@ export interface SearchOptions {
 }
 
 /** What the default campaign found in one release. */
-export interface Search {
+export interface ReleaseSearch {
 	readonly cpuSeconds: number;
 	/** By the id of a bug: the CPU seconds until a run showed it, and that run. */
 	readonly found: ReadonlyMap<string, { readonly cpuSeconds: number; readonly run: string }>;
@@ -44,7 +44,7 @@ export interface Search {
 }
 
 /** Runs the default campaign of a release with one job. Its own budget is wall time, so this function interrupts it. */
-export async function search(program: Program, options: SearchOptions): Promise<Search> {
+export async function search(program: ReleasedProgram, options: SearchOptions): Promise<ReleaseSearch> {
 	const { version, bugs, cpuSecondsMax, firstSeed = 1, commandLine = resolve('dist/bin/faultline.js') } = options;
 	const release = await releaseOf(program, version);
 	const upgrade = await upgradeOption(program, bugs);
@@ -134,14 +134,14 @@ class Sightings {
 	}
 }
 
-async function upgradeOption(program: Program, bugs: readonly Bug[]): Promise<readonly string[]> {
+async function upgradeOption(program: ReleasedProgram, bugs: readonly Bug[]): Promise<readonly string[]> {
 	const [next, ...others] = new Set(bugs.map(({ upgrade }) => upgrade));
 	if (others.length > 0)
 		throw new Error(`Expected the rows of one version of ${program.name} to have the same upgrade`);
 	return next === undefined ? [] : ['--upgrade', join(await releaseOf(program, next), 'bin', program.name)];
 }
 
-function coverageOf(journal: string): Pick<Search, 'validRuns' | 'faultPoints'> {
+function coverageOf(journal: string): Pick<ReleaseSearch, 'validRuns' | 'faultPoints'> {
 	const lines = readJournal(journal);
 	const tests = faultPointCoverageOf(lines.flatMap((line) => (line.type === 'faultPoints' ? [line.report] : [])));
 	return {

@@ -1,4 +1,4 @@
-import type { Program } from '../program.ts';
+import type { ReleasedProgram } from '../program.ts';
 import { badger } from './badger/index.ts';
 import { beanstalkd } from './beanstalkd/index.ts';
 import { buntdb } from './buntdb/index.ts';
@@ -52,7 +52,7 @@ import { valkey } from './valkey/index.ts';
 import { zodb } from './zodb/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
 
-export const programs: readonly Program[] = [
+export const programs: readonly ReleasedProgram[] = [
 	badger,
 	beanstalkd,
 	buntdb,

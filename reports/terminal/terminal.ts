@@ -20,7 +20,7 @@ import { explainAnomaly } from '../verdict/anomalies.ts';
 import { AnomalyOperations } from '../verdict/anomaly-operations.ts';
 import { explainVerdict, verdictWord } from '../verdict/explain.ts';
 import { reviewChoices, reviewExplanation, reviewTitle } from '../verdict/to-review.ts';
-import { type DrawnWitness, type Found, firstFound, witnessOf } from '../verdict/witness.ts';
+import { type CheckerAnomaly, type DrawnWitness, firstFound, witnessOf } from '../verdict/witness.ts';
 import { asciiHistory } from './ascii-history.ts';
 import { storyLines } from './story.ts';
 import type { TerminalOptions } from './terminal-options.ts';
@@ -163,13 +163,13 @@ function meaningLines(run: RunRecord, chalk: ChalkInstance, width: number): stri
 }
 
 /** `Stale read (linearizability): client 22 read …` */
-function headed({ checker, anomaly }: Found): string {
+function headed({ checker, anomaly }: CheckerAnomaly): string {
 	const { title, text } = titledAnomaly(anomaly);
 	return `${title} (${checker}): ${text}`;
 }
 
 /** Other findings: a line for each other checker that found an anomaly, and the total number of anomalies. */
-function otherLines(others: readonly Found[], checker: string, chalk: ChalkInstance, width: number): string[] {
+function otherLines(others: readonly CheckerAnomaly[], checker: string, chalk: ChalkInstance, width: number): string[] {
 	if (others.length === 0) return [];
 	const elsewhere = new Map(others.filter((other) => other.checker !== checker).map((one) => [kindOf(one), one]));
 	const lines = [...elsewhere.values()].slice(0, otherKindsMax).flatMap((other) => {
@@ -179,7 +179,7 @@ function otherLines(others: readonly Found[], checker: string, chalk: ChalkInsta
 	return [...(lines.length === 0 ? [] : ['', ...lines]), chalk.dim(`${others.length} more in the report.`)];
 }
 
-function kindOf({ checker, anomaly }: Found): string {
+function kindOf({ checker, anomaly }: CheckerAnomaly): string {
 	return `${anomaly.type} (${checker})`;
 }
 

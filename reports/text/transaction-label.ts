@@ -8,7 +8,7 @@ export interface LabelPart {
 }
 
 /** A step of a transaction: an operation, its key, and the value that it wrote or read. */
-export type Step = readonly [f: string, key: JsonValue, value?: JsonValue];
+export type LabeledStep = readonly [f: string, key: JsonValue, value?: JsonValue];
 
 const verbs: ReadonlyMap<string, string> = new Map([
 	['r', 'read'],
@@ -25,11 +25,11 @@ const elementsMax = 6;
  * The steps of a transaction, from its completion or otherwise from its invocation. Returns undefined for other
  * operations.
  */
-export function stepsOf({ input, output }: Pick<Operation, 'input' | 'output'>): readonly Step[] | undefined {
+export function stepsOf({ input, output }: Pick<Operation, 'input' | 'output'>): readonly LabeledStep[] | undefined {
 	return [output, input].find(isTransaction);
 }
 
-function isTransaction(value: JsonValue): value is readonly Step[] & JsonValue {
+function isTransaction(value: JsonValue): value is readonly LabeledStep[] & JsonValue {
 	return Array.isArray(value) && value.length > 0 && value.every(isStep);
 }
 
@@ -88,7 +88,11 @@ export function transactionParts(
 	];
 }
 
-function stepParts([f, key, value = null]: Step, isAnswered: boolean, common: CommonReads): readonly LabelPart[] {
+function stepParts(
+	[f, key, value = null]: LabeledStep,
+	isAnswered: boolean,
+	common: CommonReads,
+): readonly LabelPart[] {
 	const verb = verbs.get(f) ?? f;
 	const words = `${verb} ${formatValue(key)}`;
 	if (verb !== 'read') return [same(`${words} ${formatValue(value)}`)];

@@ -1,6 +1,6 @@
 import type { CycleEdge, JsonValue, Operation } from '../../harness/model/index.ts';
 import { formatValue } from '../text/format-value.ts';
-import { type LabelPart, type Step, stepsOf } from '../text/transaction-label.ts';
+import { type LabeledStep, type LabelPart, stepsOf } from '../text/transaction-label.ts';
 import type { TransactionCycle } from './cycle.ts';
 
 /** A write of one transaction, and what another transaction read in its place. */
@@ -32,7 +32,7 @@ export function seenWrites({ transactions, edges }: TransactionCycle): readonly 
 
 /** Returns undefined if the steps are not recorded in the usual form. */
 function rowOf(writer: Operation, reader: Operation, { type, key }: Pick<CycleEdge, 'type' | 'key'>) {
-	const isAbout = ([, name]: Step): boolean => JSON.stringify(name) === JSON.stringify(key);
+	const isAbout = ([, name]: LabeledStep): boolean => JSON.stringify(name) === JSON.stringify(key);
 	const written = stepsOf(writer)?.findLast((step) => isAbout(step) && !isRead(step));
 	if (written === undefined) return undefined;
 	const [f, , value = null] = written;
@@ -49,7 +49,7 @@ function rowOf(writer: Operation, reader: Operation, { type, key }: Pick<CycleEd
 	};
 }
 
-function isRead([f]: Step): boolean {
+function isRead([f]: LabeledStep): boolean {
 	return f === 'r' || f === 'read';
 }
 

@@ -26,13 +26,15 @@ export interface DrawnWitness extends Pick<Witness, 'before' | 'states'> {
 }
 
 /** An anomaly, and the name of the checker that found it. */
-export interface Found {
+export interface CheckerAnomaly {
 	readonly checker: string;
 	readonly anomaly: Anomaly;
 }
 
 /** The anomaly of the first wrong answer. One without operations is chosen only if there is no other. */
-export function firstFound({ verdict }: RunRecord): (Found & { readonly others: readonly Found[] }) | undefined {
+export function firstFound({
+	verdict,
+}: RunRecord): (CheckerAnomaly & { readonly others: readonly CheckerAnomaly[] }) | undefined {
 	const all = Object.entries(verdict.checkers).flatMap(([checker, result]) =>
 		result.anomalies.map((anomaly) => ({ checker, anomaly })),
 	);

@@ -12,19 +12,19 @@ import {
 	unknownOperation,
 } from '../../harness/model/index.ts';
 import { MessageClient } from '../message-client.ts';
-import { Reply, ReplyError } from './reply.ts';
+import { MaelstromReply, ReplyError } from './reply.ts';
 
 /** A request without its `msg_id`. */
-export interface Request {
+export interface MaelstromRequest {
 	readonly type: string;
 	readonly [field: string]: JsonValue;
 }
 
 /** Converts one kind of operation to a request, and its reply to a result. */
 export interface Rpc {
-	request(invocation: Invocation): Request;
+	request(invocation: Invocation): MaelstromRequest;
 	/** The value of the completed operation. The reply is `<type>_ok`. */
-	result(reply: Reply, invocation: Invocation): JsonValue;
+	result(reply: MaelstromReply, invocation: Invocation): JsonValue;
 	/** Whether the operation is read-only. If so, every failure is a `fail`. */
 	readonly isRead?: boolean;
 	/** The node to ask. Default: the client's home node. */
@@ -92,7 +92,7 @@ function completionOf(rpc: Rpc, invocation: Invocation, body: MessageBody, node:
 	if (body.type !== expected)
 		return { type: failed, error: `${node} answered \`${body.type}\`, expected \`${expected}\`` };
 	try {
-		return { type: 'ok', value: rpc.result(new Reply(body), invocation) };
+		return { type: 'ok', value: rpc.result(new MaelstromReply(body), invocation) };
 	} catch (error) {
 		if (error instanceof ReplyError) return { type: failed, error: `${node}: ${error.message}` };
 		throw error;

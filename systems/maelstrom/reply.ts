@@ -6,7 +6,7 @@ export class ReplyError extends Error {
 }
 
 /** The fields of a reply. Every method throws a `ReplyError` that names the field; additional fields are ignored. */
-export class Reply {
+export class MaelstromReply {
 	readonly #body: MessageBody;
 
 	constructor(body: MessageBody) {

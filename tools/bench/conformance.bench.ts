@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { findByName } from '../../harness/model/index.ts';
 import { bundleCommandLine } from './command-line.ts';
-import type { Comparison } from './conformance/compare.ts';
+import type { KernelComparison } from './conformance/compare.ts';
 import { checkConformance, suites } from './conformance/index.ts';
 import { whyNoComparison } from './conformance/kernels.ts';
 import type { Measurement } from './measurement.ts';
@@ -17,7 +17,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	const reason = whyNoComparison() ?? chosen.map((suite) => suite.whyMissing()).find(Boolean);
 	if (reason !== undefined) throw new Error(`The conformance suites cannot run: ${reason}`);
 	await bundleCommandLine(programs);
-	const all: Comparison[] = [];
+	const all: KernelComparison[] = [];
 	for (const suite of chosen) {
 		const comparison = await checkConformance(suite, { faultline: `${programs}/faultline.js`, filter, cache });
 		all.push(comparison);
@@ -28,8 +28,9 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	if (all.some(({ problems }) => problems.length > 0)) process.exitCode = 1;
 }
 
-function counts(bench: string, comparisons: readonly Comparison[]): Measurement {
-	const sum = (count: (one: Comparison) => number): number => comparisons.reduce((total, one) => total + count(one), 0);
+function counts(bench: string, comparisons: readonly KernelComparison[]): Measurement {
+	const sum = (count: (one: KernelComparison) => number): number =>
+		comparisons.reduce((total, one) => total + count(one), 0);
 	return {
 		bench,
 		value: sum(({ passed }) => passed),

@@ -1,7 +1,7 @@
 import { strategies } from '../../harness/controller/exploration/strategies.ts';
 import type { Mutant, System } from '../../harness/model/index.ts';
 import { registry } from '../../registry.ts';
-import { cpuSecondsMax, type Find, Hunt, runsMax } from './hunt.ts';
+import { cpuSecondsMax, type Find, MutantHunt, runsMax } from './hunt.ts';
 import { type Measurement, median } from './measurement.ts';
 
 /** The number of hunts for each mutant and strategy, each with its own seeds. */
@@ -46,7 +46,7 @@ interface Hunted {
 }
 
 async function hunt(system: System, mutant: Mutant, strategy: string): Promise<Hunted> {
-	const hunter = new Hunt(system, mutant, strategy === 'default' ? undefined : strategy);
+	const hunter = new MutantHunt(system, mutant, strategy === 'default' ? undefined : strategy);
 	const finds: (Find | undefined)[] = [];
 	for (let base = 1; base <= baseSeeds; base++) {
 		// The first finding ends the hunt, by history or by invariant.

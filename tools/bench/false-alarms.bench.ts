@@ -1,18 +1,18 @@
 import { chosenBehaviours, chosenSeeds, countResults } from './behaviours.ts';
 import {
-	type Behaviour,
+	type BehaviourOutcome,
 	behaviours,
+	type CorrectBehaviour,
 	defaultFaults,
-	type Outcome,
+	type FalseAlarmTrial,
 	runBehaviour,
-	type Trial,
 } from './false-alarms/run-behaviour.ts';
 import type { Measurement } from './measurement.ts';
 
 const nemeses = process.env['FAULTLINE_BENCH_NEMESES'];
 const time = process.env['FAULTLINE_BENCH_TIME'];
 
-type Run = Trial & Outcome;
+type Run = FalseAlarmTrial & BehaviourOutcome;
 
 /** Correct services, tested without code. Fails unless each run is valid, at once or after its acceptances, and tests an operation. */
 export async function* bench(): AsyncGenerator<Measurement> {
@@ -30,7 +30,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 }
 
 /** By default, seeds take turns with the default faults. A behaviour's own schedule is added to each seed. */
-function trialsOf(behaviour: Behaviour): Trial[] {
+function trialsOf(behaviour: CorrectBehaviour): FalseAlarmTrial[] {
 	const own = behaviour.schedule === undefined ? [] : [{ schedule: behaviour.schedule }];
 	return chosenSeeds('1..10').flatMap((seed) => {
 		const inTurn = defaultFaults.at((seed - 1) % defaultFaults.length) ?? 'none';

@@ -42,7 +42,7 @@ interface Run {
 }
 
 /** Hunts one mutant with the runs of the default campaign, or with a strategy in runs of one minute. */
-export class Hunt {
+export class MutantHunt {
 	readonly #system: System;
 	readonly #mutant: Mutant;
 	readonly #strategy: string | undefined;

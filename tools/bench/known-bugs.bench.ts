@@ -8,7 +8,7 @@ import {
 	readFirstResult,
 	readResult,
 } from '../../known-bugs/measure/results.ts';
-import type { Program, Row } from '../../known-bugs/program.ts';
+import type { KnownBugRow, ReleasedProgram } from '../../known-bugs/program.ts';
 import { programs } from '../../known-bugs/programs/index.ts';
 import { type Measurement, median } from './measurement.ts';
 
@@ -24,7 +24,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	const versions = process.env['FAULTLINE_BENCH_VERSIONS']?.split(',') ?? ['faulty', 'corrected'];
 	for (const program of programs) {
 		const rows = (named ?? [...blind, ...published]).filter((one) => one.program === program).map(({ row }) => row);
-		const lacking = (part: 'faulty' | 'corrected'): readonly Row[] =>
+		const lacking = (part: 'faulty' | 'corrected'): readonly KnownBugRow[] =>
 			rows.filter((row) => versions.includes(part) && (named !== undefined || !readResult(program, row)?.[part]));
 		await measureFaulty(program, lacking('faulty'));
 		await measureCorrected(program, lacking('corrected'));
@@ -35,7 +35,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	yield scoreOf('score', published);
 }
 
-function measurementOf(program: Program, row: Row): Measurement {
+function measurementOf(program: ReleasedProgram, row: KnownBugRow): Measurement {
 	const { faulty, corrected } = readResult(program, row) ?? {};
 	return {
 		bench: `known-bugs/${row.id}`,

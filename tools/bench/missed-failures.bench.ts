@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { programsMs } from '../../harness/runtimes/shared/host/cpu-time.ts';
 import { chosenBehaviours, chosenSeeds, countResults, type Judged } from './behaviours.ts';
 import type { Measurement } from './measurement.ts';
-import { behaviours, mistakeOf, runBehaviour, type Trial } from './missed-failures/run-behaviour.ts';
+import { behaviours, type MissedFailureTrial, mistakeOf, runBehaviour } from './missed-failures/run-behaviour.ts';
 
 const folder = process.env['FAULTLINE_BENCH_OUT'];
 
-type Run = Trial & Judged;
+type Run = MissedFailureTrial & Judged;
 
 /** Broken services that try to pass. Fails unless each gets its verdict for the right reason, and its correct form is valid. */
 export async function* bench(): AsyncGenerator<Measurement> {

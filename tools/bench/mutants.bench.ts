@@ -1,5 +1,5 @@
 import { registry } from '../../registry.ts';
-import { type Find, Hunt, type HuntResult } from './hunt.ts';
+import { type Find, type HuntResult, MutantHunt } from './hunt.ts';
 import type { Measurement } from './measurement.ts';
 
 /** The number of hunts for each mutant, each with its own seeds. */
@@ -22,7 +22,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		if (wantedSystems !== undefined && !wantedSystems.includes(system.name)) continue;
 		for (const mutant of system.mutants) {
 			if (wantedMutants !== undefined && !wantedMutants.includes(mutant.name)) continue;
-			const hunt = new Hunt(system, mutant);
+			const hunt = new MutantHunt(system, mutant);
 			const hunts: HuntResult[] = [];
 			for (let base = 1; base <= baseSeeds; base++) {
 				if (base > huntsApart) hunts.push(await hunt.from(base, true, true));

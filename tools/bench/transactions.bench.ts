@@ -1,6 +1,6 @@
 import { checkTransactions, type IsolationLevel } from '../../checkers/index.ts';
 import { recordedTransactions } from '../../checkers/transactions/history/recorded.ts';
-import { Judge } from '../../checkers/transactions/judge.ts';
+import { IsolationJudge } from '../../checkers/transactions/judge.ts';
 import { isolationLevels } from '../../checkers/transactions/levels.ts';
 import type { History } from '../../harness/model/index.ts';
 import { type Measurement, median, timed } from './measurement.ts';
@@ -67,7 +67,7 @@ async function* recorded(): AsyncGenerator<Measurement> {
 		let slowest = 0;
 		for (const { history, initial, expected } of histories) {
 			const { cpuSeconds } = await timed(() => {
-				const judge = new Judge(recordedTransactions(history), initial, () => {});
+				const judge = new IsolationJudge(recordedTransactions(history), initial, () => {});
 				for (const level of isolationLevels) {
 					if (expected[level] === undefined) continue;
 					verdicts++;

@@ -24,7 +24,7 @@ import {
 } from '../../index.ts';
 
 /** What is pinned of a run. */
-export interface Outcome {
+export interface PinnedOutcome {
 	/** The result and its cause, as lines without times and values, which depend on the build of a program. */
 	readonly verdict: readonly string[];
 	/** The trace hashes. */
@@ -32,7 +32,7 @@ export interface Outcome {
 }
 
 /** Executes a run. */
-export type Pin = () => Promise<Outcome>;
+export type Pin = () => Promise<PinnedOutcome>;
 
 /** Enough for every search to end by itself, so that its result does not depend on the speed of the host. */
 const budget = '10m';
@@ -121,7 +121,7 @@ function simulate(definition: TestDefinition): Promise<TestRun> {
 	return run({ runtime: 'sim', seed: 1, nemesis: 'none', ...definition });
 }
 
-function outcomeOf({ result, verdict, story }: TestRun): Outcome {
+function outcomeOf({ result, verdict, story }: TestRun): PinnedOutcome {
 	const checkers = Object.entries(verdict.checkers).sort(([a], [b]) => (a < b ? -1 : 1));
 	const passed = checkers.filter(([, { valid }]) => valid === true).map(([name]) => name);
 	const faults = (story?.steps ?? []).filter(({ kind }) => kind === 'fault');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Outcome, Pin } from './outcomes.ts';
+import type { Pin, PinnedOutcome } from './outcomes.ts';
 
 /** What keeps the host from comparing; undefined if nothing does. */
 export interface Obstacles {
@@ -17,8 +17,8 @@ export function pin(
 	else if (whyNoHashes !== undefined) console.log(`The hashes of "${group}" are not compared: ${whyNoHashes}.`);
 	for (const [name, execute] of Object.entries(pins)) {
 		describe.skipIf(whyNoRuns !== undefined)(`${group}: ${name}`, () => {
-			let outcome: Promise<Outcome> | undefined;
-			const once = (): Promise<Outcome> => {
+			let outcome: Promise<PinnedOutcome> | undefined;
+			const once = (): Promise<PinnedOutcome> => {
 				outcome ??= execute();
 				return outcome;
 			};

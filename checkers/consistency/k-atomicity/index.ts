@@ -3,7 +3,7 @@ import { forcedAge } from './forced-age.ts';
 import { WriteOrders } from './write-orders.ts';
 
 /** The smallest k of k-atomicity. */
-export type Versions =
+export type AtomicityBound =
 	/** `atLeast` and `atMost` are equal if the search was complete. */
 	| { readonly kind: 'bound'; readonly atLeast: number; readonly atMost: number }
 	/** No order of writes and cas agrees with time, or a read returned a value that was written after it. */
@@ -20,7 +20,7 @@ export type Versions =
  * writes are compared by the ages of the values that are still to be read, and dominated ones are dropped. If there
  * are too many, the youngest are kept, and the result is an upper bound.
  */
-export function versionsOf(history: RegisterHistory, deadline: number): Versions {
+export function versionsOf(history: RegisterHistory, deadline: number): AtomicityBound {
 	let atLeast = 1;
 	let atMost = 1;
 	for (const operations of history.keys) {

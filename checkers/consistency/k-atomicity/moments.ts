@@ -1,15 +1,15 @@
 import { noRead, type RegisterHistory } from '../register-history.ts';
 
 /** An event of the history that matters for the order of writes to one key. */
-export type Moment = { readonly at: number } & (
+export type OrderMoment = { readonly at: number } & (
 	| { readonly kind: 'invoke' | 'due'; readonly write: number }
 	| { readonly kind: 'read'; readonly returned: number }
 );
 
 /** All relevant events in the order of the history. */
-export function momentsOf(operations: readonly number[], history: RegisterHistory): Moment[] {
+export function momentsOf(operations: readonly number[], history: RegisterHistory): OrderMoment[] {
 	const due = dueOf(operations, history);
-	const moments: Moment[] = [];
+	const moments: OrderMoment[] = [];
 	for (const operation of operations) {
 		const { invoked: at } = history.operations[operation] as { invoked: number };
 		if (history.writes[operation] === 1) {

@@ -1,6 +1,6 @@
 import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { initialWrite, noRead, type RegisterHistory } from '../register-history.ts';
-import { type Moment, momentsOf } from './moments.ts';
+import { momentsOf, type OrderMoment } from './moments.ts';
 import { ageOf, type OrderPrefix, undominated } from './order-prefixes.ts';
 
 /** The maximum number of prefixes that are explored in parallel. */
@@ -8,7 +8,7 @@ const frontierMax = 500;
 
 /** Explores all orders of the writes to one key that may be optimal. */
 export class WriteOrders {
-	readonly #moments: readonly Moment[];
+	readonly #moments: readonly OrderMoment[];
 	/** By value: the cas that found it. */
 	readonly #casAfter = new Map<number, number>();
 	/** By value: the number of future reads. */
@@ -56,7 +56,7 @@ export class WriteOrders {
 		return front.sort((a, b) => a.worst - b.worst || ageOf(a) - ageOf(b)).slice(0, frontierMax);
 	}
 
-	#after(moment: Moment, front: OrderPrefix[]): OrderPrefix[] {
+	#after(moment: OrderMoment, front: OrderPrefix[]): OrderPrefix[] {
 		switch (moment.kind) {
 			case 'invoke':
 				this.#pending.add(moment.write);

@@ -1,6 +1,6 @@
 import type { Budget } from '../budget.ts';
 import { type Causality, isRead } from '../causality.ts';
-import { type Bounds, type Forced, ForcedAtKey } from '../forced.ts';
+import { type Forced, ForcedAtKey, type PrefixBounds } from '../forced.ts';
 import type { Edge } from '../order-graph.ts';
 import { type Writers, writersByKey } from '../writers.ts';
 
@@ -32,7 +32,7 @@ export function forcedByWritesFollowReads(causality: Causality, suspects: readon
  * Writes to one key: for each writing session, the position of its latest write, plus one. Earlier writes follow from
  * the session's order.
  */
-type Seen = Bounds;
+type Seen = PrefixBounds;
 
 function collectAt(
 	key: number,

@@ -15,7 +15,7 @@ interface Step {
 	readonly pause: number;
 }
 
-export interface Shape {
+export interface HistoryShape {
 	readonly operations: number;
 	readonly processes: number;
 	readonly keys: number;
@@ -23,7 +23,7 @@ export interface Shape {
 }
 
 /** Small histories of registers with random results, most of them wrong. Each value is written once. */
-export function randomHistory({ operations, processes, keys, cas }: Shape): fc.Arbitrary<History> {
+export function randomHistory({ operations, processes, keys, cas }: HistoryShape): fc.Arbitrary<History> {
 	const f = fc.constantFrom(...(['read', 'read', 'read', 'write', 'write', cas ? 'cas' : 'write'] as const));
 	const step: fc.Arbitrary<Step> = fc.record({
 		process: fc.nat(processes - 1),

@@ -1,7 +1,7 @@
 import { History, type HistoryEvent } from '../../../harness/model/index.ts';
 import { createRandom } from '../../linearizability/fixtures/simulate-history.ts';
 
-export interface Replication {
+export interface ReplicatedHistoryOptions {
 	readonly seed: number;
 	/** The number of replicas. Each serves one process. */
 	readonly replicas: number;
@@ -25,7 +25,7 @@ interface Write {
 }
 
 /** Simulates clients whose replicas answer reads at once from the writes that they have applied. */
-export function replicatedHistory({ seed, replicas, operations, keys, order }: Replication): History {
+export function replicatedHistory({ seed, replicas, operations, keys, order }: ReplicatedHistoryOptions): History {
 	const random = createRandom(seed);
 	const log: Write[] = [];
 	const nodes = Array.from({ length: replicas }, (_, replica) => new Replica(replica, replicas));

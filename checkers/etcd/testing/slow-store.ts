@@ -1,6 +1,6 @@
 import type { JsonValue } from '../../../harness/model/index.ts';
-import type { Serve } from '../../testing/any-order.ts';
-import type { Condition, Step, Transaction } from '../requests.ts';
+import type { ServeRequest } from '../../testing/any-order.ts';
+import type { Condition, EtcdStep, Transaction } from '../requests.ts';
 
 interface SlowEntry {
 	readonly value: JsonValue;
@@ -19,11 +19,11 @@ export interface SlowStore {
 /** A new store. */
 export const emptySlowStore: SlowStore = { revision: 1, keys: {} };
 
-export const serve: Serve<SlowStore> = (store, { f, input }) => {
+export const serve: ServeRequest<SlowStore> = (store, { f, input }) => {
 	const revision = store.revision + 1;
 	const keys = { ...store.keys };
 	let isChanged = false;
-	const run = (step: Step): JsonValue => {
+	const run = (step: EtcdStep): JsonValue => {
 		if ('range' in step) {
 			const names = Object.keys(keys).sort();
 			const found = names.filter((key) =>
@@ -51,7 +51,7 @@ export const serve: Serve<SlowStore> = (store, { f, input }) => {
 		const next = isChanged ? { revision, keys } : store;
 		return { state: next, answer: { ...answer, revision: next.revision } as JsonValue };
 	};
-	if (f === 'range') return finish(run(input as Step) as object);
+	if (f === 'range') return finish(run(input as EtcdStep) as object);
 	if (f === 'lease-revoke') {
 		for (const [key, { lease }] of Object.entries(keys)) if (lease === input) run({ delete: key });
 		return finish({});

@@ -3,12 +3,12 @@ import type { JsonValue } from '../../../harness/model/index.ts';
 /** A correct object in memory. */
 export interface CorrectObject {
 	/** The functions that clients call, with their arguments. */
-	readonly calls: { readonly [f: string]: (draw: Draw) => JsonValue };
+	readonly calls: { readonly [f: string]: (draw: ValueSource) => JsonValue };
 	/** Executes a call and returns its answer. */
 	run(f: string, input: JsonValue): JsonValue;
 }
 
-export interface Draw {
+export interface ValueSource {
 	/** A random integer below this limit. */
 	below(limit: number): number;
 	/** One of a few values, all of the same type. */
@@ -20,8 +20,8 @@ export interface Draw {
 type Create = () => CorrectObject;
 
 const none = () => null;
-const value = (draw: Draw) => draw.value();
-const fresh = (draw: Draw) => draw.fresh();
+const value = (draw: ValueSource) => draw.value();
+const fresh = (draw: ValueSource) => draw.fresh();
 const has = (items: readonly JsonValue[], one: JsonValue) => items.includes(one);
 
 const register: Create = () => {
@@ -188,7 +188,7 @@ const transactions =
 	(write: 'append' | 'add' | 'w'): Create =>
 	() => {
 		const state = new Map<JsonValue, JsonValue[]>();
-		const step = (draw: Draw) =>
+		const step = (draw: ValueSource) =>
 			draw.below(2) === 0 ? ['r', draw.below(2), null] : [write, draw.below(2), draw.fresh()];
 		return {
 			calls: { txn: (draw) => Array.from({ length: 1 + draw.below(3) }, () => step(draw)) },

@@ -1,9 +1,9 @@
 import { History, type JsonValue } from '../../../harness/model/index.ts';
 import { createRandom } from '../../linearizability/fixtures/simulate-history.ts';
 import { overlappingHistory } from '../../testing/overlapping-history.ts';
-import { type Draw, objects } from './objects.ts';
+import { objects, type ValueSource } from './objects.ts';
 
-export interface RandomHistory {
+export interface RandomFormHistory {
 	/** The model, as `check --model` names it. */
 	readonly model: string;
 	readonly history: History;
@@ -15,7 +15,7 @@ const words = ['ant', 'bee', 'cat', 'dog', 'eel'];
  * A history of three clients and a correct object. With `isCorrupted`, one answer is another one of the same kind, so that most such
  * histories are invalid. The seed decides everything, also whether values are numbers or words.
  */
-export function randomHistory(object: string, seed: number, isCorrupted: boolean): RandomHistory {
+export function randomHistory(object: string, seed: number, isCorrupted: boolean): RandomFormHistory {
 	const random = createRandom(seed);
 	const draw = drawFrom(random, seed % 3 === 0 && object !== 'priority-queue' ? words : undefined);
 	const { calls, run } = objects[object]!();
@@ -41,7 +41,7 @@ export function randomHistory(object: string, seed: number, isCorrupted: boolean
 	return { model, history: isCorrupted ? corrupted(history, draw) : history };
 }
 
-function drawFrom(random: () => number, texts: readonly string[] | undefined): Draw {
+function drawFrom(random: () => number, texts: readonly string[] | undefined): ValueSource {
 	const below = (limit: number) => Math.floor(random() * limit);
 	let last = 9;
 	return {
@@ -52,7 +52,7 @@ function drawFrom(random: () => number, texts: readonly string[] | undefined): D
 }
 
 /** Replaces one answer by that of another operation of the same function, or by a slightly different one. */
-function corrupted(history: History, draw: Draw): History {
+function corrupted(history: History, draw: ValueSource): History {
 	const answers = [...history.events()].filter(({ type, value }) => type === 'ok' && value !== null);
 	const chosen = answers[draw.below(answers.length)];
 	if (chosen === undefined) return history;

@@ -11,7 +11,7 @@ import type { ModelForms } from '../../forms/model-forms.ts';
 import { meaningOf } from '../../forms/names.ts';
 
 /** What an operation changes, as far as its answer can contradict its request. */
-export type Kind =
+export type ChangeKind =
 	/** `cas [old, new]` */
 	| 'pair'
 	| 'transaction'
@@ -23,7 +23,7 @@ export type Kind =
 	| 'element';
 
 /** The operations of the built-in models that change something. */
-const changes: readonly (readonly [forms: ModelForms, f: string, kind: Kind])[] = [
+const changes: readonly (readonly [forms: ModelForms, f: string, kind: ChangeKind])[] = [
 	[kvForms, 'cas', 'pair'],
 	[kvForms, 'write', 'value'],
 	[kvForms, 'put', 'value'],
@@ -37,13 +37,13 @@ const changes: readonly (readonly [forms: ModelForms, f: string, kind: Kind])[] 
 ];
 
 /** Caches the kinds by name, because `kindOf` is called for each operation. */
-const kinds = new Map<string, Kind | undefined>([
+const kinds = new Map<string, ChangeKind | undefined>([
 	['txn', 'transaction'],
 	['send', 'transaction'],
 ]);
 
 /** Returns undefined for an operation that only reads, or that no built-in model has. */
-export function kindOf(name: string): Kind | undefined {
+export function kindOf(name: string): ChangeKind | undefined {
 	if (!kinds.has(name)) kinds.set(name, changes.find(([forms, f]) => meaningOf(forms, name)?.f === f)?.[2]);
 	return kinds.get(name);
 }

@@ -3,7 +3,7 @@ import { isDoubled } from '../../shared/is-doubled.ts';
 import { addedBy } from '../counter-amount.ts';
 import { isCrashed, NONE, type OperationTable } from '../table/operations.ts';
 import { candidates } from './candidates.ts';
-import type { Diagnose, Diagnosis, Narrator } from './diagnosis.ts';
+import type { Diagnose, Diagnosis, OperationNarrator } from './diagnosis.ts';
 
 /** The number of later reads that are examined for a missing addition, from the last one. */
 const laterReadsMax = 100;
@@ -42,7 +42,7 @@ function amountOf({ f, functions, input, values }: OperationTable, row: number):
 
 interface Position {
 	readonly table: OperationTable;
-	readonly narrator: Narrator;
+	readonly narrator: OperationNarrator;
 }
 
 function tooMuch(read: number, value: number, most: number, initial: number, { table, narrator }: Position): Diagnosis {

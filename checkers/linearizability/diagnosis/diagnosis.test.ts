@@ -8,8 +8,8 @@ import type { Model } from '../model.ts';
 import { findModel } from '../models.ts';
 import { appendList, counter, growOnlySet, register, strings } from '../polynomial/fuzz/objects.ts';
 import { randomHistory, type SimulatedType } from '../polynomial/fuzz/random-history.ts';
-import { type Part, splitIntoParts } from '../search/parts.ts';
-import { type Diagnosis, Narrator } from './diagnosis.ts';
+import { type HistoryPart, splitIntoParts } from '../search/parts.ts';
+import { type Diagnosis, OperationNarrator } from './diagnosis.ts';
 
 const runs = Number(process.env['FAULTLINE_FUZZ'] ?? 1500);
 const types: readonly (readonly [string, string, SimulatedType])[] = [
@@ -31,11 +31,15 @@ const types: readonly (readonly [string, string, SimulatedType])[] = [
 	],
 ];
 
-function diagnosisIn(part: Part, model: Model, history: Parameters<typeof splitIntoParts>[0]): Diagnosis | undefined {
-	return declaredOf(model).diagnose?.(part.table, model.initial, new Narrator(history, part), []);
+function diagnosisIn(
+	part: HistoryPart,
+	model: Model,
+	history: Parameters<typeof splitIntoParts>[0],
+): Diagnosis | undefined {
+	return declaredOf(model).diagnose?.(part.table, model.initial, new OperationNarrator(history, part), []);
 }
 
-function isLinearizable(part: Part): boolean {
+function isLinearizable(part: HistoryPart): boolean {
 	const step = (state: number, id: number) => part.model.step(state, id);
 	return isLinearizableByBruteForce(part.operations, part.model.stateId(part.model.model.initial), step);
 }
@@ -63,11 +67,11 @@ describe('the description of a violation', () => {
 		let found = 0;
 		for (let seed = 1; seed <= runs; seed++) {
 			const history = simulateHistory({ seed, operations: 7, concurrency: 3, values: 3, crashProbability: 0.2 });
-			const [part] = splitIntoParts(history, model) as [Part];
+			const [part] = splitIntoParts(history, model) as [HistoryPart];
 			expect([seed, diagnosisIn(part, model, history)]).toEqual([seed, undefined]);
 			// Some histories are invalid because they start from another value.
 			const other = model.withInitial?.(1) as Model;
-			const [wrong] = splitIntoParts(history, other) as [Part];
+			const [wrong] = splitIntoParts(history, other) as [HistoryPart];
 			const diagnosis = diagnosisIn(wrong, other, history);
 			if (diagnosis === undefined) continue;
 			found++;
@@ -81,7 +85,7 @@ describe('the description of a violation', () => {
 		const messageOf = (...reads: readonly number[]) => {
 			const writes = [1, 2].map((input) => ({ process: 0, f: 'write', input }));
 			const history = shortHistory(...writes, ...reads.map((output, i) => ({ process: i + 1, f: 'read', output })));
-			const [part] = splitIntoParts(history, model) as [Part];
+			const [part] = splitIntoParts(history, model) as [HistoryPart];
 			return diagnosisIn(part, model, history)?.message;
 		};
 		const stale = "Stale read: client 1 read 1, 1 ms after client 0's write of 2 was acknowledged.";
@@ -96,7 +100,7 @@ describe('the description of a violation', () => {
 		const diagnosisOf = (...operations: readonly (number | typeof add)[]) => {
 			const toRead = (output: number) => ({ process: 1, f: 'read', output });
 			const history = shortHistory(add, add, ...operations.map((one) => (typeof one === 'number' ? toRead(one) : one)));
-			const [part] = splitIntoParts(history, model) as [Part];
+			const [part] = splitIntoParts(history, model) as [HistoryPart];
 			return diagnosisIn(part, model, history);
 		};
 		expect(diagnosisOf(1)).toMatchObject({
@@ -131,7 +135,7 @@ describe('the description of a violation', () => {
 			event(0, 'invoke', 'read');
 			event(0, 'ok', 'read', later);
 			if (type === 'ok') event(1, 'ok', 'increment');
-			const [part] = splitIntoParts(history, model) as [Part];
+			const [part] = splitIntoParts(history, model) as [HistoryPart];
 			return diagnosisIn(part, model, history)?.kind;
 		};
 		expect([kindOf(1, 'ok'), kindOf(2, 'ok')]).toEqual(['lost-update', 'stale-read']);

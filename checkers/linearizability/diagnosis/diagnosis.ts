@@ -35,7 +35,7 @@ export interface Diagnosis {
 }
 
 /** Describes operations of one object in messages. */
-export class Narrator {
+export class OperationNarrator {
 	readonly #history: History;
 	readonly #object: ObjectTable;
 
@@ -77,7 +77,12 @@ export class Narrator {
  * An anomaly that the message explains completely. It has no states, because these exist only in orders of the whole
  * history.
  */
-export function anomalyOf(diagnosis: Diagnosis, object: ObjectTable, model: Model, narrator: Narrator): Anomaly {
+export function anomalyOf(
+	diagnosis: Diagnosis,
+	object: ObjectTable,
+	model: Model,
+	narrator: OperationNarrator,
+): Anomaly {
 	const operations = [...new Set(diagnosis.rows)].map((row) => narrator.operation(row).invoked).sort((a, b) => a - b);
 	const failing = narrator.operation(diagnosis.failing);
 	const witness: Witness = {
@@ -111,6 +116,6 @@ export function anomalyOf(diagnosis: Diagnosis, object: ObjectTable, model: Mode
 export type Diagnose = (
 	table: OperationTable,
 	initial: unknown,
-	narrator: Narrator,
+	narrator: OperationNarrator,
 	suspects: readonly number[],
 ) => Diagnosis | undefined;

@@ -3,7 +3,7 @@ import { canonical } from '../../shared/canonical.ts';
 import { plain } from '../../shared/plain.ts';
 import { CRASHED, isCrashed, NONE, type OperationTable } from '../table/operations.ts';
 import { candidates } from './candidates.ts';
-import type { Diagnose, Diagnosis, Narrator } from './diagnosis.ts';
+import type { Diagnose, Diagnosis, OperationNarrator } from './diagnosis.ts';
 
 /** Describes an object whose value grows with each addition, until another operation replaces it. */
 interface Growth {
@@ -163,7 +163,7 @@ class GrowingTable {
 	}
 }
 
-function describeMissing(missing: Missing, rows: GrowingTable, narrator: Narrator): Diagnosis {
+function describeMissing(missing: Missing, rows: GrowingTable, narrator: OperationNarrator): Diagnosis {
 	const { read, addition, start } = missing;
 	const later = rows.laterShown(missing);
 	const isOwn = rows.process(read) === rows.process(addition);

@@ -2,7 +2,7 @@ import type { JsonValue } from '../../../harness/model/index.ts';
 import { plain } from '../../shared/plain.ts';
 import { NONE, type OperationTable } from '../table/operations.ts';
 import { candidates } from './candidates.ts';
-import type { Diagnose, Diagnosis, Narrator } from './diagnosis.ts';
+import type { Diagnose, Diagnosis, OperationNarrator } from './diagnosis.ts';
 
 /**
  * Finds a read (or cas) with an impossible value: one that was replaced before the read began, or one that was never
@@ -132,7 +132,7 @@ class RegisterTable {
 	}
 }
 
-function invention(register: RegisterTable, row: number, narrator: Narrator): Diagnosis {
+function invention(register: RegisterTable, row: number, narrator: OperationNarrator): Diagnosis {
 	const value = register.text(register.found(row));
 	const isZero = value === '0' || value === '-1';
 	const hint = isZero ? ` If ${value} stands for a missing value, set the option \`initial\` to ${value}.` : '';
@@ -151,7 +151,7 @@ interface Stale {
 	readonly source: number;
 }
 
-function staleness(register: RegisterTable, { read, by, source }: Stale, narrator: Narrator): Diagnosis {
+function staleness(register: RegisterTable, { read, by, source }: Stale, narrator: OperationNarrator): Diagnosis {
 	const shown = register.left(by);
 	const isWrite = register.isWriter(by);
 	const sources = [source, isWrite ? NONE : register.writerOf(shown, by)];
@@ -174,7 +174,7 @@ function staleness(register: RegisterTable, { read, by, source }: Stale, narrato
 }
 
 /** `client 12 read nothing from k11` */
-function finds(register: RegisterTable, row: number, narrator: Narrator): string {
+function finds(register: RegisterTable, row: number, narrator: OperationNarrator): string {
 	const who = narrator.process(row);
 	const found = register.text(register.found(row));
 	if (!register.isCas(row)) return `${who} read ${found}${narrator.key('from')}`;

@@ -1,5 +1,5 @@
 import { BLIND, READ_ONLY } from './operation-flags.ts';
-import type { Problem } from './problem.ts';
+import type { KernelProblem } from './problem.ts';
 
 /**
  * Whether a blind operation leaves a state from which operations that are not blind may lead to a state where the
@@ -14,7 +14,7 @@ export interface LookaheadColumns {
 	readonly helpers: Int32Array;
 }
 
-export function layOutLookahead(problem: Problem, classFlags: Int32Array, leadsTo: LeadsTo): LookaheadColumns {
+export function layOutLookahead(problem: KernelProblem, classFlags: Int32Array, leadsTo: LeadsTo): LookaheadColumns {
 	const { length, classOf, entersAt } = problem;
 	const has = (rank: number, flag: number) => (classFlags[classOf[rank]!]! & flag) !== 0;
 	const blind = Int32Array.from({ length }, (_, rank) => rank).filter((rank) => has(rank, BLIND));

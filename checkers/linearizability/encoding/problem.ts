@@ -13,7 +13,7 @@ export interface Intervals {
 }
 
 /** The history of one object in the format of the kernel. `kernel/assembly/problem.ts` explains the terms. */
-export interface Problem {
+export interface KernelProblem {
 	/** The number of completing operations. Their ranks follow the order of their returns. */
 	readonly length: number;
 	/** Indexed by rank: the row in the intervals. */
@@ -42,7 +42,7 @@ export const COUNTED = 2;
  * Prepares operations for the kernel. Skips crashed operations that are read-only or were invoked after the last
  * return, because they cannot matter.
  */
-export function layOut(intervals: Intervals, transitions: Transitions): Problem {
+export function layOut(intervals: Intervals, transitions: Transitions): KernelProblem {
 	const rows = rowsByInvocation(intervals);
 	const rowOf = rowsByReturn(intervals, rows);
 	const window = layOutWindow(intervals, rows, rowOf);

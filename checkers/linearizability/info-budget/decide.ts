@@ -13,7 +13,7 @@ import {
 import { excessOf, type Paths } from './paths.ts';
 
 /** `ok`: an order exists. Otherwise none does, and a search that counts these crashed classes fails. */
-export type Decision = 'ok' | { readonly illegalFor: Iterable<number> };
+export type BudgetDecision = 'ok' | { readonly illegalFor: Iterable<number> };
 
 /** Rounds of the relaxation. A dozen usually suffices. */
 const roundsMax = 100;
@@ -26,7 +26,7 @@ const roundsMax = 100;
  * 2. Count the uses of scarce classes exactly, and keep multipliers for the others. Add a class whenever the path found
  *    exceeds its bounds.
  */
-export function fitsInfoBudget(paths: Paths, limits: CountingLimits): Decision | undefined {
+export function fitsInfoBudget(paths: Paths, limits: CountingLimits): BudgetDecision | undefined {
 	const found = findMultipliers(paths, limits.deadline);
 	return 'decision' in found ? found.decision : countScarce(paths, found, limits);
 }
@@ -37,7 +37,7 @@ interface WithMultipliers {
 	readonly scarce: ReadonlySet<number>;
 }
 
-function findMultipliers(paths: Paths, deadline: number): WithMultipliers | { readonly decision: Decision } {
+function findMultipliers(paths: Paths, deadline: number): WithMultipliers | { readonly decision: BudgetDecision } {
 	const game = new MatrixGame(paths.classOf.length);
 	const scarce = new Set<number>();
 	const seen = new Set<string>();
@@ -64,7 +64,7 @@ function countScarce(
 	paths: Paths,
 	{ multipliers, scarce }: WithMultipliers,
 	limits: CountingLimits,
-): Decision | undefined {
+): BudgetDecision | undefined {
 	const counted = new Set(scarce);
 	let guides = new Guides(paths);
 	while (nowUnlessInterrupted() < limits.deadline) {

@@ -5,7 +5,7 @@ import { layOut } from '../encoding/problem.ts';
 import { createRandom } from '../fixtures/simulate-history.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import { findModel } from '../models.ts';
-import { type Part, splitIntoParts } from '../search/parts.ts';
+import { type HistoryPart, splitIntoParts } from '../search/parts.ts';
 import { constrainedPath } from './constrained-path.ts';
 import { fitsInfoBudget } from './decide.ts';
 import { budgetOf, cheapestToEnd, costs, equalMultipliers } from './multipliers.ts';
@@ -72,8 +72,8 @@ function scarceHistory(seed: number): History {
 }
 
 /** `paths` is absent if there is no path even with unlimited crashed operations. */
-function explored(history: History): { readonly part: Part; readonly paths?: Paths } {
-	const [part] = splitIntoParts(history, casRegister) as [Part];
+function explored(history: History): { readonly part: HistoryPart; readonly paths?: Paths } {
+	const [part] = splitIntoParts(history, casRegister) as [HistoryPart];
 	const problem = layOut(part, part.transitions);
 	const kernel = Kernel.shared();
 	const { outcome } = kernel.exploreBreadthFirst({

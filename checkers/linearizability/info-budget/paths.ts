@@ -1,4 +1,4 @@
-import type { Problem } from '../encoding/problem.ts';
+import type { KernelProblem } from '../encoding/problem.ts';
 import type { Explored } from '../kernel/kernel.ts';
 
 /**
@@ -25,7 +25,7 @@ export interface Paths {
 	readonly classOf: Int32Array;
 }
 
-export function pathsThrough({ fronts, edges }: Explored, { length, crashedStart, crashedFrom }: Problem): Paths {
+export function pathsThrough({ fronts, edges }: Explored, { length, crashedStart, crashedFrom }: KernelProblem): Paths {
 	const end = fronts.length;
 	const count = edges.length / 3;
 	const edgesOf = new Int32Array(end + 2);

@@ -9,7 +9,7 @@ import { findModel } from '../models.ts';
 import { registerSteps } from '../native/registers.ts';
 import { searchRelaxed } from '../search/relaxation.ts';
 import { planReplay } from '../search/transitions.ts';
-import { Kernel, type Search } from './kernel.ts';
+import { Kernel, type KernelSearch } from './kernel.ts';
 
 /** A register with all kinds of operations: read-only, blind, neither. `swap` returns the previous value. */
 const register: Model<number> = {
@@ -88,7 +88,7 @@ function prepare(operations: RandomHistory, model: Model) {
 	}));
 	const transitions = planReplay(interned);
 	const step = (state: number, operationClass: number) => interned.step(state, operationClass);
-	const search: Search = {
+	const search: KernelSearch = {
 		problem: layOut(
 			{
 				length: intervals.length,
@@ -121,7 +121,7 @@ function judge(operations: RandomHistory, model: Model) {
 }
 
 /** Whether any search from anywhere proves that there is no order. */
-function fromEveryRank(search: Search, kernel: Kernel): string {
+function fromEveryRank(search: KernelSearch, kernel: Kernel): string {
 	if (search.transitions.table === undefined) return 'ok';
 	const { length } = search.problem;
 	for (let rank = 0; rank < length; rank++) {

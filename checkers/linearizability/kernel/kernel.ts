@@ -1,6 +1,6 @@
 import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { type LeadsTo, layOutLookahead } from '../encoding/lookahead.ts';
-import type { Problem } from '../encoding/problem.ts';
+import type { KernelProblem } from '../encoding/problem.ts';
 import { Kind } from '../encoding/step-kinds.ts';
 import type { TransitionData } from '../encoding/transition-data.ts';
 import { wasmBase64 } from './kernel.generated.ts';
@@ -9,7 +9,7 @@ import { wasmBase64 } from './kernel.generated.ts';
  * A callback of the kernel: returns the next state, or -1 if there is none. With a lookahead, a class plus the number
  * of classes asks whether an operation of the class may become possible: -1 if not.
  */
-export type Step = (state: number, operationClass: number) => number;
+export type KernelStep = (state: number, operationClass: number) => number;
 
 export interface SearchLimits {
 	/** The maximum number of configurations to expand. */
@@ -20,11 +20,11 @@ export interface SearchLimits {
 }
 
 /** The input of a search. */
-export interface Search {
-	readonly problem: Problem;
+export interface KernelSearch {
+	readonly problem: KernelProblem;
 	readonly transitions: TransitionData;
 	readonly initialState: number;
-	readonly step: Step;
+	readonly step: KernelStep;
 	readonly limits: SearchLimits;
 	/** For models with a lookahead; see `Model.lookAhead`. Native steps of strings and lists always have one. */
 	readonly lookahead?: LeadsTo | undefined;
@@ -140,7 +140,7 @@ let compiled: WebAssembly.Module | undefined;
 /** The WebAssembly kernel. Each thread has one instance and uses it for one search at a time. */
 export class Kernel {
 	readonly #exports: Exports;
-	#step: Step = () => -1;
+	#step: KernelStep = () => -1;
 	#words = 1;
 	#hasQueues = false;
 
@@ -164,21 +164,21 @@ export class Kernel {
 	 * Searches depth first, which finds a linearization fastest if there is one. Gives up after `stallLimit` configurations
 	 * without progress in the history. Exceptions from `step` propagate.
 	 */
-	searchDepthFirst(search: Search, stallLimit: number = Number.POSITIVE_INFINITY): SearchResult {
+	searchDepthFirst(search: KernelSearch, stallLimit: number = Number.POSITIVE_INFINITY): SearchResult {
 		const { initialState, limits } = search;
 		const run = () => this.#exports.searchDepthFirst(initialState, limits.steps, stallLimit, limits.deadline);
 		return this.#run(search, run, this.#exports.frontMax);
 	}
 
 	/** Searches return by return, with little memory. */
-	searchBreadthFirst(search: Search): SearchResult {
+	searchBreadthFirst(search: KernelSearch): SearchResult {
 		const { initialState, limits } = search;
 		const run = () => this.#exports.searchBreadthFirst(initialState, limits.steps, limits.deadline);
 		return this.#run(search, run, this.#exports.layer);
 	}
 
 	/** Like `searchBreadthFirst`, but stores all configurations and all edges: see `explored`. */
-	exploreBreadthFirst(search: Search): SearchResult {
+	exploreBreadthFirst(search: KernelSearch): SearchResult {
 		const { initialState, limits } = search;
 		const run = () => this.#exports.exploreBreadthFirst(initialState, limits.steps, limits.deadline);
 		return this.#run(search, run, this.#exports.layer);
@@ -188,7 +188,7 @@ export class Kernel {
 	 * Searches return by return from the operation `rank` to the operation `end`, as if every state had been possible
 	 * before. `illegal` is a proof; `ok` proves nothing. Only for models with a table of transitions.
 	 */
-	searchFromAnywhere(search: Search, rank: number, end: number): SearchResult {
+	searchFromAnywhere(search: KernelSearch, rank: number, end: number): SearchResult {
 		const { transitions, limits } = search;
 		const run = () =>
 			this.#exports.searchFromAnywhere(rank, end, transitions.stateCount, limits.steps, limits.deadline);
@@ -279,7 +279,7 @@ export class Kernel {
 		return Array.from({ length }, (_, i) => [pairs[2 * i]!, pairs[2 * i + 1]!]);
 	}
 
-	#run(search: Search, run: () => number, reached: WebAssembly.Global): SearchResult {
+	#run(search: KernelSearch, run: () => number, reached: WebAssembly.Global): SearchResult {
 		const kernel = this.#exports;
 		this.#step = search.step;
 		kernel.reset(search.limits.memoryBytes);
@@ -306,7 +306,7 @@ export class Kernel {
 		}
 	}
 
-	#write({ problem, transitions, lookahead, counted }: Search): void {
+	#write({ problem, transitions, lookahead, counted }: KernelSearch): void {
 		this.#words = Math.max(1, Math.ceil(problem.slotCount / 64));
 		this.#hasQueues = transitions.rows?.some((kind, i) => i % 3 === 0 && kind === Kind.ENQUEUE) === true;
 		const put = (numbers: Int32Array): number => {

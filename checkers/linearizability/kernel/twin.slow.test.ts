@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { History } from '../../../harness/model/index.ts';
 import { layOut } from '../encoding/problem.ts';
-import { createRandom, type SimulationOptions, simulateHistory } from '../fixtures/simulate-history.ts';
+import { createRandom, type SimulatedHistoryOptions, simulateHistory } from '../fixtures/simulate-history.ts';
 import type { Model } from '../model.ts';
 import { findModel } from '../models.ts';
-import { type Part, splitIntoParts } from '../search/parts.ts';
+import { type HistoryPart, splitIntoParts } from '../search/parts.ts';
 import { searchRelaxed } from '../search/relaxation.ts';
-import { Kernel, type Search } from './kernel.ts';
+import { Kernel, type KernelSearch } from './kernel.ts';
 import { searchPlainly } from './plain-search.ts';
 
 const casRegister = findModel('cas-register')!;
@@ -38,7 +38,7 @@ describe('histories with a wrong answer', () => {
 		const found = { ok: 0, illegal: 0 };
 		for (let seed = 1; seed <= runs(400); seed++) {
 			const history = withWrongAnswer(simulateHistory({ seed, ...shortOptions(seed) }), seed);
-			const [part] = splitIntoParts(history, seed % 4 === 0 ? unknown : casRegister) as [Part];
+			const [part] = splitIntoParts(history, seed % 4 === 0 ? unknown : casRegister) as [HistoryPart];
 			const failing = searchPlainly(part.operations, part.model.stateId(null), (state, id) =>
 				part.model.step(state, id),
 			);
@@ -63,7 +63,7 @@ describe('histories with a wrong answer', () => {
 	});
 });
 
-function longOptions(seed: number): Partial<SimulationOptions> {
+function longOptions(seed: number): Partial<SimulatedHistoryOptions> {
 	const random = createRandom(seed + 1_000_000);
 	return {
 		operations: 100 + Math.floor(random() * 200),
@@ -75,7 +75,7 @@ function longOptions(seed: number): Partial<SimulationOptions> {
 	};
 }
 
-function shortOptions(seed: number): Partial<SimulationOptions> {
+function shortOptions(seed: number): Partial<SimulatedHistoryOptions> {
 	const random = createRandom(seed + 2_000_000);
 	return {
 		operations: 20 + Math.floor(random() * 60),
@@ -87,11 +87,11 @@ function shortOptions(seed: number): Partial<SimulationOptions> {
 	};
 }
 
-function searchFor(history: History, model: Model): Search {
+function searchFor(history: History, model: Model): KernelSearch {
 	return searchOf(splitIntoParts(history, model)[0]!);
 }
 
-function searchOf(part: Part): Search {
+function searchOf(part: HistoryPart): KernelSearch {
 	return {
 		problem: layOut(part, part.transitions),
 		transitions: part.transitions,
@@ -102,7 +102,7 @@ function searchOf(part: Part): Search {
 }
 
 /** Whether a search from anywhere claims a proof, starting from some of the ranks. */
-function refutedFromAnywhere(search: Search): boolean {
+function refutedFromAnywhere(search: KernelSearch): boolean {
 	const { length } = search.problem;
 	if (search.transitions.table === undefined) return false;
 	const limited = { ...search, limits: { ...search.limits, steps: 3000 } };

@@ -3,7 +3,7 @@ import { kvForms } from '../../forms/built-in-forms.ts';
 import { canonical } from '../../shared/canonical.ts';
 import { ModelError } from '../../shared/model-error.ts';
 import { declare } from '../declared.ts';
-import type { Diagnosis, Narrator } from '../diagnosis/diagnosis.ts';
+import type { Diagnosis, OperationNarrator } from '../diagnosis/diagnosis.ts';
 import { diagnoseString } from '../diagnosis/growth-diagnosis.ts';
 import { diagnoseRegister } from '../diagnosis/register-diagnosis.ts';
 import { inconsistent, type Model, type SequentialOperation, unknownOperation } from '../model.ts';
@@ -37,7 +37,7 @@ function kvModel(initial: JsonValue): Model<JsonValue> {
 	return declare(model, { forms: kvForms, monitor: kvMonitor, steps: stringSteps, isRegister: true, diagnose });
 }
 
-type Rest = [initial: unknown, narrator: Narrator, suspects: readonly number[]];
+type Rest = [initial: unknown, narrator: OperationNarrator, suspects: readonly number[]];
 
 /**
  * Each key has one kind of operations. If both are mixed, the diagnosis of one kind does not see the writes of the

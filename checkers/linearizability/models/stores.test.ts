@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { History, JsonValue } from '../../../harness/model/index.ts';
 import { checkLinearizable } from '../../check-linearizable.ts';
-import { hasAnyOrder, type Serve } from '../../testing/any-order.ts';
+import { hasAnyOrder, type ServeRequest } from '../../testing/any-order.ts';
 import { overlappingHistory } from '../../testing/overlapping-history.ts';
 
 const runs = Number(process.env['FAULTLINE_FUZZ'] ?? 1000);
@@ -20,7 +20,7 @@ type Step = typeof step extends fc.Arbitrary<infer One> ? One : never;
 /** Histories of an object that applies each operation at its return, and sometimes reads a stale state or loses a write. */
 function histories<State>(
 	initial: State,
-	serve: Serve<State>,
+	serve: ServeRequest<State>,
 	requestOf: (step: Step) => { readonly f: string; readonly input: JsonValue },
 ): fc.Arbitrary<History> {
 	return fc.array(step, { minLength: 3, maxLength: 9 }).map((steps) => {
@@ -43,7 +43,7 @@ function histories<State>(
 async function expectSameVerdicts<State>(
 	model: string,
 	initial: State,
-	serve: Serve<State>,
+	serve: ServeRequest<State>,
 	some: fc.Arbitrary<History>,
 ) {
 	const seen = { valid: 0, invalid: 0 };
@@ -59,7 +59,7 @@ async function expectSameVerdicts<State>(
 }
 
 it('versioned-kv agrees with all orders of small histories', async () => {
-	const serve: Serve<{ readonly value: JsonValue; readonly version: number }> = (state, { f, input }) => {
+	const serve: ServeRequest<{ readonly value: JsonValue; readonly version: number }> = (state, { f, input }) => {
 		if (f === 'get') return { state, answer: state };
 		const { value, version } = input as { readonly value: JsonValue; readonly version?: number };
 		if (version !== undefined && version !== state.version) return { state, answer: false };
@@ -74,7 +74,7 @@ it('versioned-kv agrees with all orders of small histories', async () => {
 });
 
 it('multi-register agrees with all orders of small histories', async () => {
-	const serve: Serve<readonly JsonValue[]> = (state, { input }) => {
+	const serve: ServeRequest<readonly JsonValue[]> = (state, { input }) => {
 		const next = [...state];
 		const answer = (input as readonly (readonly [string, number, JsonValue])[]).map(([f, key, value]) => {
 			if (f === 'w') next[key] = value;

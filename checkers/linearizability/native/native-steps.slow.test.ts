@@ -3,12 +3,12 @@ import type { History, JsonValue } from '../../../harness/model/index.ts';
 import { isLinearizableByBruteForce } from '../brute-force.ts';
 import { layOut } from '../encoding/problem.ts';
 import { createRandom } from '../fixtures/simulate-history.ts';
-import { Kernel, type Search } from '../kernel/kernel.ts';
+import { Kernel, type KernelSearch } from '../kernel/kernel.ts';
 import { searchPlainly } from '../kernel/plain-search.ts';
 import { inconsistent, type Model } from '../model.ts';
 import { findModel } from '../models.ts';
 import { type HistoryOptions, randomHistory, type SimulatedType } from '../polynomial/fuzz/random-history.ts';
-import { type Part, splitIntoParts } from '../search/parts.ts';
+import { type HistoryPart, splitIntoParts } from '../search/parts.ts';
 import { searchRelaxed } from '../search/relaxation.ts';
 
 /** Histories for each type; the nightly run sets a larger number. */
@@ -131,7 +131,7 @@ it('all texts that are never read, now or later, share one state', () => {
 	expect(transitions.stateCount).toBeLessThan(400);
 });
 
-function expectJudged(seed: number, part: Part, expected: 'ok' | 'illegal') {
+function expectJudged(seed: number, part: HistoryPart, expected: 'ok' | 'illegal') {
 	const { search, outcomes } = judge(part, 200_000);
 	const { deep, broad, isAcceptedRelaxed, isRefutedRelaxed } = outcomes;
 	expect([seed, deep.outcome, broad.outcome]).toEqual([seed, expected, expected]);
@@ -140,7 +140,7 @@ function expectJudged(seed: number, part: Part, expected: 'ok' | 'illegal') {
 	return { deep, broad, search };
 }
 
-function judge(part: Part, steps: number) {
+function judge(part: HistoryPart, steps: number) {
 	const search = searchOf(part, steps);
 	const kernel = Kernel.shared();
 	const relaxed = searchRelaxed({ ...search, limits: { ...search.limits, steps: 16_000 } }, (result) => result);
@@ -153,13 +153,13 @@ function judge(part: Part, steps: number) {
 	return { search, outcomes };
 }
 
-function nativePart(history: History, specification: Model): Part {
+function nativePart(history: History, specification: Model): HistoryPart {
 	const part = splitIntoParts(history, specification)[0]!;
 	expect(part.transitions.states).toBeDefined();
 	return part;
 }
 
-function searchOf(part: Part, steps: number): Search {
+function searchOf(part: HistoryPart, steps: number): KernelSearch {
 	const { transitions, model } = part;
 	return {
 		problem: layOut(part, transitions),
@@ -171,7 +171,7 @@ function searchOf(part: Part, steps: number): Search {
 	};
 }
 
-function isRefutedFromAnywhere(search: Search, stride: number): boolean {
+function isRefutedFromAnywhere(search: KernelSearch, stride: number): boolean {
 	const { length } = search.problem;
 	if (search.transitions.stateCount === 0) return false;
 	for (let rank = 0; rank < length; rank += stride) {

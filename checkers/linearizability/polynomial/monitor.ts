@@ -10,18 +10,18 @@ export interface Monitor {
 	 * @param table the operations on one object
 	 * @param initial the model's initial state
 	 */
-	decide(table: OperationTable, initial: unknown): Decision;
+	decide(table: OperationTable, initial: unknown): MonitorDecision;
 }
 
-export type Decision =
+export type MonitorDecision =
 	| { readonly outcome: 'ok' }
 	/** No order explains the operations. The evidence is computed on demand. */
-	| { readonly outcome: 'illegal'; readonly evidence: () => Evidence }
+	| { readonly outcome: 'illegal'; readonly evidence: () => MonitorEvidence }
 	/** The history does not qualify, or lies between the lower and the upper bound. */
 	| { readonly outcome: 'undecided'; readonly because: string };
 
 /** A few operations that prove that a history is not linearizable. */
-export interface Evidence {
+export interface MonitorEvidence {
 	/** Rows of the table, in any order and possibly with duplicates. No order explains them. */
 	readonly rows: readonly number[];
 	/**
@@ -35,13 +35,13 @@ export interface Evidence {
 	readonly kind?: ViolationKind;
 }
 
-export const ok: Decision = { outcome: 'ok' };
+export const ok: MonitorDecision = { outcome: 'ok' };
 
-export function illegal(evidence: () => Evidence): Decision {
+export function illegal(evidence: () => MonitorEvidence): MonitorDecision {
 	return { outcome: 'illegal', evidence };
 }
 
-export function undecided(because: string): Decision {
+export function undecided(because: string): MonitorDecision {
 	return { outcome: 'undecided', because };
 }
 

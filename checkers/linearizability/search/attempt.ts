@@ -1,29 +1,29 @@
 import type { LeadsTo } from '../encoding/lookahead.ts';
-import type { Problem } from '../encoding/problem.ts';
+import type { KernelProblem } from '../encoding/problem.ts';
 import type { TransitionData } from '../encoding/transition-data.ts';
 import {
 	type Checkpoint,
 	type Configuration,
 	Kernel,
-	type Search,
+	type KernelSearch,
+	type KernelStep,
 	type SearchResult,
-	type Step,
 } from '../kernel/kernel.ts';
 import { searchRelaxed } from './relaxation.ts';
 import type { SolveLimits } from './solved-part.ts';
 
 /** The search for a linearization of one part, in the kernel's format. */
 export interface SearchTask {
-	readonly problem: Problem;
+	readonly problem: KernelProblem;
 	readonly transitions: TransitionData;
 	readonly initialState: number;
 	/** For models without a table or native steps. */
-	readonly step: Step;
+	readonly step: KernelStep;
 	readonly lookahead: LeadsTo | undefined;
 }
 
 /** The result of an attempt, as plain data. */
-export interface Attempt {
+export interface SearchAttempt {
 	/** Undefined if the budget or the time ran out. */
 	outcome?: 'ok' | 'illegal' | 'out-of-memory';
 	/** Configurations expanded. */
@@ -49,12 +49,12 @@ export interface Attempt {
  * 3. Over all paths with unlimited crashed operations, and their use of these; see `searchRelaxed`.
  * 4. Breadth first, return by return: the cost is the same with or without an order, in little memory.
  */
-export function attempt(task: SearchTask, budget: number, limits: SolveLimits): Attempt {
+export function attempt(task: SearchTask, budget: number, limits: SolveLimits): SearchAttempt {
 	return new SearchPortfolio(task, budget, limits).run();
 }
 
 /** Runs only the depth-first search, which finds an order fastest if there is one. */
-export function attemptDepthFirst(task: SearchTask, budget: number, limits: SolveLimits): Attempt {
+export function attemptDepthFirst(task: SearchTask, budget: number, limits: SolveLimits): SearchAttempt {
 	return new SearchPortfolio(task, budget, limits).runDepthFirst();
 }
 
@@ -62,7 +62,7 @@ class SearchPortfolio {
 	readonly #task: SearchTask;
 	readonly #budget: number;
 	readonly #limits: SolveLimits;
-	readonly #attempt: Attempt = { steps: 0, transitions: 0, memoryBytes: 0, wasShortOfMemory: false };
+	readonly #attempt: SearchAttempt = { steps: 0, transitions: 0, memoryBytes: 0, wasShortOfMemory: false };
 
 	constructor(task: SearchTask, budget: number, limits: SolveLimits) {
 		this.#task = task;
@@ -71,7 +71,7 @@ class SearchPortfolio {
 	}
 
 	/** Runs one search after the other until one decides. */
-	run(): Attempt {
+	run(): SearchAttempt {
 		const deep = this.#depthFirst();
 		if (this.#isDecided || deep.outcome === 'out-of-time') return this.#attempt;
 		if (this.#fromAnywhere(deep.frontMax)) return this.#attempt;
@@ -81,7 +81,7 @@ class SearchPortfolio {
 		return this.#attempt;
 	}
 
-	runDepthFirst(): Attempt {
+	runDepthFirst(): SearchAttempt {
 		this.#depthFirst();
 		return this.#attempt;
 	}
@@ -133,7 +133,7 @@ class SearchPortfolio {
 		return false;
 	}
 
-	#search(steps: number): Search {
+	#search(steps: number): KernelSearch {
 		return { ...this.#task, limits: { ...this.#limits, steps } };
 	}
 

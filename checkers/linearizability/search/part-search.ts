@@ -3,15 +3,15 @@ import { TooManyStates } from '../encoding/interned-model.ts';
 import { layOut } from '../encoding/problem.ts';
 import { dataOf } from '../encoding/transition-data.ts';
 import type { Checkpoint, Configuration } from '../kernel/kernel.ts';
-import { type Attempt, attempt, attemptDepthFirst, type SearchTask } from './attempt.ts';
-import type { Part } from './parts.ts';
+import { attempt, attemptDepthFirst, type SearchAttempt, type SearchTask } from './attempt.ts';
+import type { HistoryPart } from './parts.ts';
 import { findRevisions, tryRevisions } from './revisions/find-revisions.ts';
 import { RevisionGuard } from './revisions/revision-guard.ts';
 import type { ThreadTask } from './search-threads.ts';
 import type { PartOutcome, SolvedPart, SolveLimits } from './solved-part.ts';
 
 /** The result if revisions contradict real time: no search is necessary. */
-const refutedAtOnce: Attempt = {
+const refutedAtOnce: SearchAttempt = {
 	outcome: 'illegal',
 	steps: 0,
 	transitions: 0,
@@ -22,17 +22,17 @@ const refutedAtOnce: Attempt = {
 
 /** The search for a linearization of one part, in this thread or in another one. */
 export class PartSearch {
-	readonly part: Part;
+	readonly part: HistoryPart;
 	outcome: PartOutcome | undefined;
 	wasTried = false;
 	#task: SearchTask | undefined;
 	#stepsMade = 0;
 	#transitions = 0;
 	#memoryBytes = 0;
-	#refuting: Attempt | undefined;
+	#refuting: SearchAttempt | undefined;
 	#guard: RevisionGuard | undefined;
 
-	constructor(part: Part) {
+	constructor(part: HistoryPart) {
 		this.part = part;
 	}
 
@@ -113,7 +113,7 @@ export class PartSearch {
 	}
 
 	/** Adds the result of an attempt, from this thread or another one. */
-	note({ outcome, steps, transitions, memoryBytes, ...rest }: Attempt): void {
+	note({ outcome, steps, transitions, memoryBytes, ...rest }: SearchAttempt): void {
 		this.wasTried = true;
 		this.#stepsMade += steps;
 		this.#transitions += transitions;
@@ -151,13 +151,13 @@ export class PartSearch {
 		return this.part.transitions.appended ? undefined : this.part.model.prepareLookahead();
 	}
 
-	#refutationBy({ failing, checkpoints = [], queues }: Attempt) {
+	#refutationBy({ failing, checkpoints = [], queues }: SearchAttempt) {
 		const { problem } = this.#ownTask();
 		return { problem, failing: failing!, checkpoints: this.#inStatesOfModel(checkpoints, queues) };
 	}
 
 	/** Converts checkpoints to states of the model, from which an explanation can start. */
-	#inStatesOfModel(checkpoints: readonly Checkpoint[], queues: Attempt['queues']): readonly Checkpoint[] {
+	#inStatesOfModel(checkpoints: readonly Checkpoint[], queues: SearchAttempt['queues']): readonly Checkpoint[] {
 		const { model, transitions } = this.part;
 		const { states } = transitions;
 		if (states === undefined) return checkpoints;

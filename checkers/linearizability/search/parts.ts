@@ -17,7 +17,7 @@ export interface PlacedOperation {
 }
 
 /** The operations on one object. Each object can be checked separately (Herlihy and Wing 1990, locality). */
-export interface Part extends Intervals {
+export interface HistoryPart extends Intervals {
 	/** Undefined if the history is about one object. */
 	readonly key: JsonValue | undefined;
 	readonly model: InternedModel;
@@ -43,12 +43,12 @@ export function splitIntoObjects(history: History, model: Model, only?: readonly
 }
 
 /** All parts of a history, as split by `splitIntoObjects`. */
-export function splitIntoParts(history: History, model: Model, only?: readonly string[]): Part[] {
+export function splitIntoParts(history: History, model: Model, only?: readonly string[]): HistoryPart[] {
 	return splitIntoObjects(history, model, only).map((object) => partOf(history, object, model));
 }
 
 /** Prepares the operations in these sorted rows, or all of them, for the search. */
-export function partOf(history: History, object: ObjectTable, model: Model, rows?: readonly number[]): Part {
+export function partOf(history: History, object: ObjectTable, model: Model, rows?: readonly number[]): HistoryPart {
 	const table = rows === undefined ? object.table : pickRows(object.table, rows);
 	const interned = new InternedModel(model);
 	const operationClass = classify(table, interned, model.partitionable === false);

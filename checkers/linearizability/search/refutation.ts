@@ -1,9 +1,9 @@
-import type { Problem } from '../encoding/problem.ts';
+import type { KernelProblem } from '../encoding/problem.ts';
 import type { Checkpoint } from '../kernel/kernel.ts';
 
 /** The proof that a part is not linearizable. */
 export interface Refutation {
-	readonly problem: Problem;
+	readonly problem: KernelProblem;
 	/** The rank of an operation whose return no order can explain. */
 	readonly failing: number;
 	/**

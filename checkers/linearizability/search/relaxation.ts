@@ -1,6 +1,6 @@
 import { fitsInfoBudget } from '../info-budget/decide.ts';
 import { pathsThrough } from '../info-budget/paths.ts';
-import { Kernel, type Search, type SearchResult } from '../kernel/kernel.ts';
+import { Kernel, type KernelSearch, type SearchResult } from '../kernel/kernel.ts';
 import type { Refutation } from './refutation.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { Refutation } from './refutation.ts';
  * Returns undefined if a limit was reached.
  */
 export function searchRelaxed(
-	search: Search,
+	search: KernelSearch,
 	note: (result: SearchResult) => SearchResult,
 ): 'ok' | Omit<Refutation, 'problem'> | undefined {
 	const { limits, problem } = search;
@@ -40,7 +40,7 @@ const stepsMax = 4_000_000;
 
 /** Searches again and counts the classes that caused the violation, to find where it fails. The result is illegal either way. */
 function showRefuted(
-	search: Search,
+	search: KernelSearch,
 	counted: ReadonlySet<number>,
 	note: (result: SearchResult) => SearchResult,
 ): Omit<Refutation, 'problem'> {
@@ -55,7 +55,7 @@ function refutedBy({ frontMax }: SearchResult, kernel: Kernel): Omit<Refutation,
 }
 
 /** Whether the order found uses each crashed operation at most once, and none before its invocation. */
-function usesOnlyAvailable({ problem: { crashedStart, crashedFrom } }: Search, kernel: Kernel): boolean {
+function usesOnlyAvailable({ problem: { crashedStart, crashedFrom } }: KernelSearch, kernel: Kernel): boolean {
 	const uses = new Map<number, number[]>();
 	for (const { move, front } of kernel.movesBackwards()) {
 		if (move >= 0) continue;

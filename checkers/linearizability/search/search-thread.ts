@@ -1,13 +1,13 @@
 import { parentPort } from 'node:worker_threads';
 import { layOut } from '../encoding/problem.ts';
 import { transitionsOf } from '../encoding/transition-data.ts';
-import { type Attempt, attempt } from './attempt.ts';
+import { attempt, type SearchAttempt } from './attempt.ts';
 import type { ThreadRequest } from './search-threads.ts';
 
 /** A thread of `SearchThreads`. It processes one request at a time. */
 parentPort?.on('message', (request: ThreadRequest) => parentPort?.postMessage(answer(request)));
 
-function answer({ task, budget, deadline, memoryBytes }: ThreadRequest): Attempt {
+function answer({ task, budget, deadline, memoryBytes }: ThreadRequest): SearchAttempt {
 	const { intervals, initialState } = task;
 	const transitions = transitionsOf(task.transitions);
 	const problem = layOut(intervals, transitions);

@@ -8,7 +8,7 @@ import { findModel } from '../models.ts';
 import { container, counter, register, strings } from '../polynomial/fuzz/objects.ts';
 import { randomHistory, type SimulatedType } from '../polynomial/fuzz/random-history.ts';
 import { PartSearch } from './part-search.ts';
-import { type Part, splitIntoParts } from './parts.ts';
+import { type HistoryPart, splitIntoParts } from './parts.ts';
 import { SearchThreads } from './search-threads.ts';
 
 const casRegister = findModel('cas-register')!;
@@ -99,7 +99,7 @@ it('an attempt has the same result in a thread, for every model', async () => {
 });
 
 /** Small parts, some of which are not linearizable. */
-function partsOf(model: Model, type: SimulatedType): Part[] {
+function partsOf(model: Model, type: SimulatedType): HistoryPart[] {
 	const sizes = { operations: 20, clients: 4, crashProbability: 0.05, span: 60 };
 	return Array.from({ length: 10 }, (_, seed) => {
 		const history = randomHistory(type, seed, { ...sizes, lies: seed % 3 });

@@ -3,7 +3,7 @@ import { extname } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Intervals } from '../encoding/problem.ts';
 import type { TransitionData } from '../encoding/transition-data.ts';
-import type { Attempt } from './attempt.ts';
+import type { SearchAttempt } from './attempt.ts';
 import type { SolveLimits } from './solved-part.ts';
 
 /** A part to search, in a form that can be sent to another thread. */
@@ -38,10 +38,10 @@ export class SearchThreads {
 		tasks: readonly ThreadTask[],
 		budget: number,
 		limits: SolveLimits,
-	): Promise<readonly (Attempt | undefined)[]> {
+	): Promise<readonly (SearchAttempt | undefined)[]> {
 		const deadline = limits.deadline + performance.timeOrigin;
 		const memoryBytes = Math.floor(limits.memoryBytes / this.#size);
-		const results: (Attempt | undefined)[] = tasks.map(() => undefined);
+		const results: (SearchAttempt | undefined)[] = tasks.map(() => undefined);
 		let next = 0;
 		const work = async (thread: Thread) => {
 			while (next < tasks.length && !thread.isOver) {
@@ -67,18 +67,18 @@ export class SearchThreads {
 
 class Thread {
 	readonly #worker: Worker;
-	#resolve: ((attempt: Attempt | undefined) => void) | undefined;
+	#resolve: ((attempt: SearchAttempt | undefined) => void) | undefined;
 	isOver = false;
 
 	constructor(file: URL) {
 		this.#worker = file.pathname.endsWith('.ts') ? new Worker(loadSource(file), { eval: true }) : new Worker(file);
-		this.#worker.on('message', (attempt: Attempt) => this.#resolve?.(attempt));
+		this.#worker.on('message', (attempt: SearchAttempt) => this.#resolve?.(attempt));
 		this.#worker.on('error', () => this.#fail());
 		this.#worker.on('exit', () => this.#fail());
 	}
 
 	/** Resolves to undefined if the thread exits first. */
-	ask(request: ThreadRequest): Promise<Attempt | undefined> {
+	ask(request: ThreadRequest): Promise<SearchAttempt | undefined> {
 		return new Promise((resolve) => {
 			this.#resolve = resolve;
 			if (this.isOver) resolve(undefined);

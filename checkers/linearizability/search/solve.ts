@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { isMainThread } from 'node:worker_threads';
 import { nowUnlessInterrupted } from '../../../harness/model/support/interruption.ts';
 import { PartSearch } from './part-search.ts';
-import type { Part } from './parts.ts';
+import type { HistoryPart } from './parts.ts';
 import { SearchThreads, type ThreadTask } from './search-threads.ts';
 import type { SolvedPart, SolveLimits } from './solved-part.ts';
 
@@ -15,7 +15,7 @@ const budgetFactor = 8;
  * first round that finds a violation is the last; the remaining parts stay undecided. Each round repeats the work of
  * the previous ones, which costs less than a seventh of the last attempt.
  */
-export function solve(parts: readonly Part[], limits: SolveLimits): SolvedPart[] {
+export function solve(parts: readonly HistoryPart[], limits: SolveLimits): SolvedPart[] {
 	const searches = parts.map((part) => new PartSearch(part));
 	for (let budget = firstBudget; ; budget *= budgetFactor) {
 		attemptHere(undecided(searches), budget, limits);
@@ -29,7 +29,7 @@ export function solve(parts: readonly Part[], limits: SolveLimits): SolvedPart[]
  * result does not depend on the number or speed of threads. Only a timeout does.
  */
 export async function solveInThreads(
-	parts: readonly Part[],
+	parts: readonly HistoryPart[],
 	limits: SolveLimits,
 	threads: number,
 ): Promise<SolvedPart[]> {

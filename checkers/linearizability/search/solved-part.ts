@@ -1,4 +1,4 @@
-import type { Part } from './parts.ts';
+import type { HistoryPart } from './parts.ts';
 import type { Refutation } from './refutation.ts';
 import type { Overtaken } from './revisions/stated-order.ts';
 
@@ -6,7 +6,7 @@ import type { Overtaken } from './revisions/stated-order.ts';
 export type PartOutcome = 'ok' | 'illegal' | 'out-of-time' | 'out-of-memory' | 'too-many-states';
 
 export interface SolvedPart {
-	readonly part: Part;
+	readonly part: HistoryPart;
 	readonly outcome: PartOutcome;
 	/** The number of expanded configurations, in all attempts. */
 	readonly steps: number;

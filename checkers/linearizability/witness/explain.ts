@@ -2,9 +2,9 @@ import type { Anomaly, FinalPath, JsonValue, Operation } from '../../../harness/
 import { countOf } from '../../../harness/model/support/words.ts';
 import { describeOperation, shorten } from '../../shared/describe-operation.ts';
 import { plain } from '../../shared/plain.ts';
-import type { Part, PlacedOperation } from '../search/parts.ts';
+import type { HistoryPart, PlacedOperation } from '../search/parts.ts';
 import { finalPathsFrom } from './final-paths.ts';
-import { judge, type ReplaySearch, searchFrom, type Witness } from './witness-judge.ts';
+import { judge, type ReplaySearch, type SearchWitness, searchFrom } from './witness-judge.ts';
 
 /** The maximum number of paths to show. */
 const shownMax = 8;
@@ -12,7 +12,12 @@ const shownMax = 8;
 const statesInMessage = 3;
 
 /** Describes a witness in words and as data. Returns undefined if there is no time for another search. */
-export function explain(part: Part, witness: Witness, search: ReplaySearch, minimized: boolean): Anomaly | undefined {
+export function explain(
+	part: HistoryPart,
+	witness: SearchWitness,
+	search: ReplaySearch,
+	minimized: boolean,
+): Anomaly | undefined {
 	const judgement = judge(witness, search);
 	if (judgement === undefined) return undefined;
 	const failing = judgement.failing.source;
@@ -51,7 +56,7 @@ export function explain(part: Part, witness: Witness, search: ReplaySearch, mini
 }
 
 /** The anomaly for a violation without time for a smaller witness. */
-export function explainWithoutWitness(part: Part, involved: readonly PlacedOperation[]): Anomaly {
+export function explainWithoutWitness(part: HistoryPart, involved: readonly PlacedOperation[]): Anomaly {
 	const operations = involved.map(({ invoked }) => invoked);
 	const sentence = `no order explains these ${operations.length} operations. Time ran out before a smaller set was found.`;
 	return {
@@ -69,14 +74,14 @@ export function ofKey(key: JsonValue | undefined, sentence: string): string {
 }
 
 /** With a lookahead, no path reaches the operation that it rules out. */
-function messageWithoutStates(part: Part, failing: Operation, { operations }: Witness): string {
+function messageWithoutStates(part: HistoryPart, failing: Operation, { operations }: SearchWitness): string {
 	const action = `${describeOperation(failing)} by client ${failing.process}`;
 	const others = operations.length - 1;
 	const together = others === 0 ? '' : ` together with the ${countOf(others, 'other operation')} shown`;
 	return ofKey(part.key, `no order explains ${action}${together}.`);
 }
 
-function messageOf(part: Part, failing: Operation, states: readonly string[]): string {
+function messageOf(part: HistoryPart, failing: Operation, states: readonly string[]): string {
 	const shown = states.slice(0, statesInMessage).map(shorten).join(' or ');
 	const more = states.length > statesInMessage ? ` (and ${states.length - statesInMessage} more)` : '';
 	const action = `${describeOperation(failing)} by client ${failing.process}`;

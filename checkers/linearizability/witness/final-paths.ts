@@ -3,7 +3,7 @@ import { describeOperation } from '../../shared/describe-operation.ts';
 import type { InternedModel } from '../encoding/interned-model.ts';
 import { PASS } from '../kernel/kernel.ts';
 import type { PlacedOperation } from '../search/parts.ts';
-import type { DeadEnd, Start } from './witness-judge.ts';
+import type { SearchDeadEnd, WitnessStart } from './witness-judge.ts';
 
 /** The maximum number of steps of a path to show: the last ones. */
 const orderMax = 40;
@@ -12,7 +12,12 @@ const orderMax = 40;
  * The longest partial linearizations of a dead end. The search has stored the path to each configuration without
  * read-only operations, which it linearizes as soon as they are possible. This function repeats the path with them.
  */
-export function finalPathsFrom(start: Start, dead: DeadEnd, model: InternedModel, limit: number): FinalPath[] {
+export function finalPathsFrom(
+	start: WitnessStart,
+	dead: SearchDeadEnd,
+	model: InternedModel,
+	limit: number,
+): FinalPath[] {
 	if (!dead.isWhole) return [];
 	const last: number[] = [];
 	let id = 0;
@@ -29,7 +34,7 @@ interface Move {
 	readonly isPassed: boolean;
 }
 
-function movesTo(id: number, dead: DeadEnd): Move[] {
+function movesTo(id: number, dead: SearchDeadEnd): Move[] {
 	const moves: Move[] = [];
 	const usedLater = new Map<number, number>();
 	let configuration = dead.configuration(id);
@@ -51,7 +56,7 @@ function movesTo(id: number, dead: DeadEnd): Move[] {
 	return moves.reverse();
 }
 
-function walk(moves: readonly Move[], start: Start, dead: DeadEnd, model: InternedModel): FinalPath {
+function walk(moves: readonly Move[], start: WitnessStart, dead: SearchDeadEnd, model: InternedModel): FinalPath {
 	const completing = Array.from({ length: dead.problem.length }, (_, rank) => dead.completing(rank));
 	const placed = new Set<PlacedOperation>();
 	const order: { readonly operation: PlacedOperation; readonly state: number }[] = [];

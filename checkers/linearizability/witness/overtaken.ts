@@ -1,11 +1,11 @@
 import type { Anomaly, History } from '../../../harness/model/index.ts';
-import { anomalyOf, type Diagnosis, Narrator } from '../diagnosis/diagnosis.ts';
-import type { Part } from '../search/parts.ts';
+import { anomalyOf, type Diagnosis, OperationNarrator } from '../diagnosis/diagnosis.ts';
+import type { HistoryPart } from '../search/parts.ts';
 import type { Overtaken } from '../search/revisions/stated-order.ts';
 
 /** Describes a reply with an outdated revision. */
-export function explainOvertaken(history: History, part: Part, { row, by, revisions }: Overtaken): Anomaly {
-	const narrator = new Narrator(history, part);
+export function explainOvertaken(history: History, part: HistoryPart, { row, by, revisions }: Overtaken): Anomaly {
+	const narrator = new OperationNarrator(history, part);
 	const [stated, passed] = revisions;
 	const isRead = part.model.isReadOnly(part.operationClass[row]!);
 	const diagnosis: Diagnosis = {

@@ -1,18 +1,18 @@
 import { type InternedModel, TooManyStates } from '../encoding/interned-model.ts';
-import { type Intervals, layOut, type Problem } from '../encoding/problem.ts';
+import { type Intervals, type KernelProblem, layOut } from '../encoding/problem.ts';
 import type { Transitions } from '../encoding/transition-data.ts';
-import { type Configuration, Kernel, PASS, type Search, type SearchLimits } from '../kernel/kernel.ts';
+import { type Configuration, Kernel, type KernelSearch, PASS, type SearchLimits } from '../kernel/kernel.ts';
 import type { PlacedOperation } from '../search/parts.ts';
 
 /** Operations that no order explains, from any of their start configurations. */
-export interface Witness {
+export interface SearchWitness {
 	/** In invocation order. Operations that returned after the last return of the witness count as crashed. */
 	readonly operations: readonly PlacedOperation[];
-	readonly starts: readonly Start[];
+	readonly starts: readonly WitnessStart[];
 }
 
 /** A start configuration of a witness: a state, and the operations of the witness that have already taken effect. */
-export interface Start {
+export interface WitnessStart {
 	/** The state's id in `InternedModel`. */
 	readonly state: number;
 	readonly applied: ReadonlySet<PlacedOperation>;
@@ -40,7 +40,7 @@ export function withoutLookahead(search: ReplaySearch): ReplaySearch {
 }
 
 /** The proof that a set of operations is a witness. */
-export interface Judgement {
+export interface WitnessProof {
 	/**
 	 * An operation whose return no order can explain. If the start configurations fail at different operations, it is the
 	 * last of them.
@@ -51,7 +51,7 @@ export interface Judgement {
 }
 
 /** Returns a judgement if no order explains the operations. Returns undefined if some order does, or if a limit was reached. */
-export function judge({ operations, starts }: Witness, search: ReplaySearch): Judgement | undefined {
+export function judge({ operations, starts }: SearchWitness, search: ReplaySearch): WitnessProof | undefined {
 	let failing: PlacedOperation | undefined;
 	const placed = new Set<PlacedOperation>();
 	for (const start of starts) {
@@ -64,8 +64,8 @@ export function judge({ operations, starts }: Witness, search: ReplaySearch): Ju
 }
 
 /** A search that found no order, with all configurations that it visited. Valid until the next search. */
-export interface DeadEnd {
-	readonly problem: Problem;
+export interface SearchDeadEnd {
+	readonly problem: KernelProblem;
 	readonly failing: PlacedOperation;
 	readonly frontMax: number;
 	/**
@@ -88,11 +88,11 @@ export interface DeadEnd {
  */
 export function searchFrom(
 	operations: readonly PlacedOperation[],
-	start: Start,
+	start: WitnessStart,
 	{ model, transitions, limits, lookahead }: ReplaySearch,
-): DeadEnd | undefined {
+): SearchDeadEnd | undefined {
 	const rest = operations.filter((operation) => !start.applied.has(operation));
-	const search: Search = {
+	const search: KernelSearch = {
 		problem: layOut(intervalsOf(rest), transitions),
 		transitions,
 		initialState: start.state,
@@ -117,11 +117,11 @@ export function searchFrom(
 
 function deadEnd(
 	operations: readonly PlacedOperation[],
-	problem: Problem,
+	problem: KernelProblem,
 	kernel: Kernel,
 	frontMax: number,
 	isWhole: boolean,
-): DeadEnd {
+): SearchDeadEnd {
 	const completing = (rank: number) => operations[problem.rowOf[rank]!]!;
 	const crashed = (crashedClass: number) => {
 		const { crashedStart, crashedRow } = problem;
@@ -157,7 +157,7 @@ function intervalsOf(operations: readonly PlacedOperation[]): Intervals {
 }
 
 /** Indexed by slot: the rank of the pending operation, in the window of a configuration. */
-function pendingRanks(front: number, { invocationOrder, invokedBefore, slotOf }: Problem): Map<number, number> {
+function pendingRanks(front: number, { invocationOrder, invokedBefore, slotOf }: KernelProblem): Map<number, number> {
 	const ranks = new Map<number, number>();
 	for (const rank of invocationOrder.subarray(0, invokedBefore[front])) {
 		if (rank >= front) ranks.set(slotOf[rank]!, rank);
@@ -171,7 +171,7 @@ function pendingRanks(front: number, { invocationOrder, invokedBefore, slotOf }:
  */
 export function linearizedSets(
 	{ front, slots, absorbed }: Configuration,
-	problem: Problem,
+	problem: KernelProblem,
 	limit: number,
 ): number[][] | undefined {
 	if (2 ** absorbed.length > limit) return undefined;

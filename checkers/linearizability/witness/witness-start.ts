@@ -1,12 +1,12 @@
 import type { Configuration } from '../kernel/kernel.ts';
 import type { PlacedOperation } from '../search/parts.ts';
 import {
-	type DeadEnd,
 	linearizedSets,
 	type ReplaySearch,
-	type Start,
+	type SearchDeadEnd,
+	type SearchWitness,
 	searchFrom,
-	type Witness,
+	type WitnessStart,
 } from './witness-judge.ts';
 
 /** A later start must keep at least this number of returns before the failing one, for context. */
@@ -24,7 +24,7 @@ const startsMax = 8;
  * dead ends. Fewer configurations are easier to explain. On a tie, the later return wins. The caller tries the
  * different distances.
  */
-export function startLater({ operations, starts }: Witness, search: ReplaySearch): Witness[] {
+export function startLater({ operations, starts }: SearchWitness, search: ReplaySearch): SearchWitness[] {
 	const [only] = starts;
 	if (only === undefined || starts.length > 1) return [];
 	const dead = searchFrom(operations, only, search);
@@ -41,7 +41,7 @@ export function startLater({ operations, starts }: Witness, search: ReplaySearch
 
 /** Indexed by front: the number of configurations that enter it. */
 function countEntries(
-	{ frontMax }: DeadEnd,
+	{ frontMax }: SearchDeadEnd,
 	configurations: readonly Configuration[],
 	fronts: (id: number) => number,
 ): Int32Array {
@@ -70,9 +70,9 @@ function bestFront(entries: Int32Array, frontMax: number, back: number): number 
 function restartIn(
 	entering: readonly Configuration[],
 	operations: readonly PlacedOperation[],
-	dead: DeadEnd,
-): Witness | undefined {
-	const starts = new Map<string, Start>();
+	dead: SearchDeadEnd,
+): SearchWitness | undefined {
+	const starts = new Map<string, WitnessStart>();
 	for (const configuration of entering) {
 		const sets = appliedSets(configuration, dead);
 		if (sets === undefined) return undefined;
@@ -86,7 +86,7 @@ function restartIn(
 }
 
 /** The operations that a configuration has linearized, and those that had returned before it. */
-function appliedSets(configuration: Configuration, dead: DeadEnd): Set<PlacedOperation>[] | undefined {
+function appliedSets(configuration: Configuration, dead: SearchDeadEnd): Set<PlacedOperation>[] | undefined {
 	const returned = Array.from({ length: configuration.front }, (_, rank) => dead.completing(rank));
 	const used = configuration.crashed.flatMap(([crashedClass, count]) => dead.crashed(crashedClass).slice(0, count));
 	return linearizedSets(configuration, dead.problem, startsMax)?.map(
@@ -95,7 +95,7 @@ function appliedSets(configuration: Configuration, dead: DeadEnd): Set<PlacedOpe
 }
 
 /** Removes operations that every start configuration has already applied. */
-export function withoutCommon(operations: readonly PlacedOperation[], starts: readonly Start[]): Witness {
+export function withoutCommon(operations: readonly PlacedOperation[], starts: readonly WitnessStart[]): SearchWitness {
 	const rest = operations.filter((operation) => !starts.every(({ applied }) => applied.has(operation)));
 	const inRest = new Set(rest);
 	return {

@@ -1,10 +1,10 @@
 import type { Checkpoint, Configuration } from '../kernel/kernel.ts';
 import { startsMax } from '../search/attempt.ts';
-import type { Part, PlacedOperation } from '../search/parts.ts';
+import type { HistoryPart, PlacedOperation } from '../search/parts.ts';
 import type { Refutation } from '../search/refutation.ts';
 import type { SolvedPart } from '../search/solved-part.ts';
 import { wholeOf } from './witness.ts';
-import { linearizedSets, type Start, type Witness } from './witness-judge.ts';
+import { linearizedSets, type SearchWitness, type WitnessStart } from './witness-judge.ts';
 import { withoutCommon } from './witness-start.ts';
 
 /** A part with at most this number of operations is reduced as a whole. */
@@ -16,14 +16,18 @@ const startsGood = 8;
  * Returns operations that no order explains. For a long history, the window starts shortly before the failing return,
  * with all configurations that were possible there. The reduction then takes the same time for every length.
  */
-export function windowOf({ part, refutation }: SolvedPart): Witness {
+export function windowOf({ part, refutation }: SolvedPart): SearchWitness {
 	if (part.length <= wholeMax || refutation === undefined) return wholeOf(part);
 	const windows = refutation.checkpoints.flatMap((checkpoint) => beginAt(checkpoint, part, refutation) ?? []);
 	const good = windows.find(({ starts }) => starts.length <= startsGood);
 	return good ?? windows.reduce((a, b) => (b.starts.length < a.starts.length ? b : a), windows[0] ?? wholeOf(part));
 }
 
-function beginAt({ front, configurations }: Checkpoint, part: Part, refutation: Refutation): Witness | undefined {
+function beginAt(
+	{ front, configurations }: Checkpoint,
+	part: HistoryPart,
+	refutation: Refutation,
+): SearchWitness | undefined {
 	const { failing, problem } = refutation;
 	if (failing - front < 2) return undefined;
 	const sets = configurations.map((configuration) => linearizedSets(configuration, problem, startsMax));
@@ -32,7 +36,7 @@ function beginAt({ front, configurations }: Checkpoint, part: Part, refutation: 
 	const completing = ranksFrom(front, refutation).map((rank) => pool.get(problem.rowOf[rank]!));
 	const crashed = crashedFor(configurations, refutation, completing.length);
 	const starts = configurations.flatMap((configuration, i) =>
-		(sets[i] ?? []).map((ranks): Start => {
+		(sets[i] ?? []).map((ranks): WitnessStart => {
 			const linearized = ranks.map((rank) => pool.get(problem.rowOf[rank]!));
 			const used = crashed.flatMap((group) =>
 				group.rows.slice(0, usedOf(configuration, group.crashedClass) - group.first),
@@ -49,10 +53,10 @@ function beginAt({ front, configurations }: Checkpoint, part: Part, refutation: 
 
 /** Creates one object per row, so that sets can compare them by identity. */
 class Pool {
-	readonly #part: Part;
+	readonly #part: HistoryPart;
 	readonly #objects = new Map<number, PlacedOperation>();
 
-	constructor(part: Part) {
+	constructor(part: HistoryPart) {
 		this.#part = part;
 	}
 

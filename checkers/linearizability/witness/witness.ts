@@ -1,11 +1,11 @@
-import type { Part, PlacedOperation } from '../search/parts.ts';
+import type { HistoryPart, PlacedOperation } from '../search/parts.ts';
 import { groupByValues } from './independent-values.ts';
 import {
-	type Judgement,
 	judge,
 	type ReplaySearch,
-	type Start,
-	type Witness,
+	type SearchWitness,
+	type WitnessProof,
+	type WitnessStart,
 	withoutLookahead,
 } from './witness-judge.ts';
 import { startLater } from './witness-start.ts';
@@ -14,7 +14,7 @@ import { startLater } from './witness-start.ts';
 const readableLength = 6;
 
 /** All operations of a part, from the initial state or from `before`. */
-export function wholeOf({ model, operations }: Part, before: unknown = model.model.initial): Witness {
+export function wholeOf({ model, operations }: HistoryPart, before: unknown = model.model.initial): SearchWitness {
 	return { operations, starts: [{ state: model.stateId(before), applied: new Set() }] };
 }
 
@@ -32,7 +32,7 @@ export function wholeOf({ model, operations }: Part, before: unknown = model.mod
  *
  * If time runs out, the witness is larger but still valid.
  */
-export function findWitness(unexplained: Witness, search: ReplaySearch): Witness | undefined {
+export function findWitness(unexplained: SearchWitness, search: ReplaySearch): SearchWitness | undefined {
 	const whole = judged(unexplained, search);
 	if (whole === undefined) return undefined;
 	const reduced = deleteReads(deleteValues(whole, search), search);
@@ -45,16 +45,16 @@ export function findWitness(unexplained: Witness, search: ReplaySearch): Witness
 /**
  * Repeats the search without a lookahead, which finds dead ends early but not the first return that no order can explain.
  */
-function exact(witness: Witness, search: ReplaySearch): Witness {
+function exact(witness: SearchWitness, search: ReplaySearch): SearchWitness {
 	return judged(witness, withoutLookahead(search)) ?? witness;
 }
 
-function reduceLater(later: Witness, search: ReplaySearch): Witness[] {
+function reduceLater(later: SearchWitness, search: ReplaySearch): SearchWitness[] {
 	const whole = judged(later, search);
 	return whole === undefined ? [] : [withoutUnused(deleteReads(deleteValues(whole, search), search), search)];
 }
 
-function smallest(witnesses: readonly Witness[]): Witness {
+function smallest(witnesses: readonly SearchWitness[]): SearchWitness {
 	return witnesses.reduce((a, b) => (b.operations.length < a.operations.length ? b : a));
 }
 
@@ -62,7 +62,7 @@ function smallest(witnesses: readonly Witness[]): Witness {
  * The witness up to the return that cannot be explained. Returns undefined if it can be explained, or if this is
  * unknown.
  */
-function judged(witness: Witness, search: ReplaySearch): Witness | undefined {
+function judged(witness: SearchWitness, search: ReplaySearch): SearchWitness | undefined {
 	const judgement = judge(witness, search);
 	return judgement && cutOff(witness, judgement);
 }
@@ -71,7 +71,7 @@ function judged(witness: Witness, search: ReplaySearch): Witness | undefined {
  * Operations that are still pending at the cut become crashed ones: they may have taken effect or not. Their results
  * may depend on operations after the cut, so they prove nothing.
  */
-function cutOff({ operations, starts }: Witness, { failing }: Judgement): Witness {
+function cutOff({ operations, starts }: SearchWitness, { failing }: WitnessProof): SearchWitness {
 	const kept = new Map<PlacedOperation, PlacedOperation>();
 	for (const operation of operations) {
 		if (operation.invoked > failing.completed) continue;
@@ -85,13 +85,23 @@ function cutOff({ operations, starts }: Witness, { failing }: Judgement): Witnes
 	};
 }
 
-function keepOnly({ operations, starts }: Witness, isKept: (operation: PlacedOperation) => boolean): Witness {
-	const kept = ({ state, applied }: Start): Start => ({ state, applied: new Set([...applied].filter(isKept)) });
+function keepOnly(
+	{ operations, starts }: SearchWitness,
+	isKept: (operation: PlacedOperation) => boolean,
+): SearchWitness {
+	const kept = ({ state, applied }: WitnessStart): WitnessStart => ({
+		state,
+		applied: new Set([...applied].filter(isKept)),
+	});
 	return { operations: operations.filter(isKept), starts: starts.map(kept) };
 }
 
 /** Deletes as many of these groups as possible: all at once, otherwise half of them, and so on. */
-function deleteGroups(witness: Witness, groups: readonly PlacedOperation[][], search: ReplaySearch): Witness {
+function deleteGroups(
+	witness: SearchWitness,
+	groups: readonly PlacedOperation[][],
+	search: ReplaySearch,
+): SearchWitness {
 	if (groups.length === 0) return witness;
 	const deleted = new Set(groups.flat());
 	const smaller = judged(
@@ -104,15 +114,15 @@ function deleteGroups(witness: Witness, groups: readonly PlacedOperation[][], se
 	return deleteGroups(deleteGroups(witness, groups.slice(0, middle), search), groups.slice(middle), search);
 }
 
-function deleteReads(witness: Witness, search: ReplaySearch): Witness {
+function deleteReads(witness: SearchWitness, search: ReplaySearch): SearchWitness {
 	return deleteGroups(witness, readsOf(witness, search), search);
 }
 
-function readsOf({ operations }: Witness, { model }: ReplaySearch): PlacedOperation[][] {
+function readsOf({ operations }: SearchWitness, { model }: ReplaySearch): PlacedOperation[][] {
 	return operations.filter(({ operationClass }) => model.isReadOnly(operationClass)).map((read) => [read]);
 }
 
-function deleteValues(witness: Witness, search: ReplaySearch): Witness {
+function deleteValues(witness: SearchWitness, search: ReplaySearch): SearchWitness {
 	return deleteGroups(witness, groupByValues(witness.operations, search.model), search);
 }
 
@@ -120,7 +130,7 @@ function deleteValues(witness: Witness, search: ReplaySearch): Witness {
  * Deletes operations that were pending at the end and that the search never linearized: the search is the same
  * without them. Of equal crashed operations, it keeps as many as any configuration used.
  */
-function withoutUnused(witness: Witness, search: ReplaySearch): Witness {
+function withoutUnused(witness: SearchWitness, search: ReplaySearch): SearchWitness {
 	const judgement = judge(witness, search);
 	if (judgement === undefined) return witness;
 	const { failing, placed } = judgement;
@@ -133,7 +143,7 @@ function withoutUnused(witness: Witness, search: ReplaySearch): Witness {
  * write of 3, then a cas from 1. No order uses the first cas. But without it, the last cas would fail even without
  * the write of 3.
  */
-function leaveOut(witness: Witness, unused: readonly PlacedOperation[], search: ReplaySearch): Witness {
+function leaveOut(witness: SearchWitness, unused: readonly PlacedOperation[], search: ReplaySearch): SearchWitness {
 	if (unused.length === 0) return witness;
 	const left = new Set(unused);
 	const fewer = keepOnly(witness, (operation) => !left.has(operation));
@@ -143,7 +153,7 @@ function leaveOut(witness: Witness, unused: readonly PlacedOperation[], search: 
 	return leaveOut(leaveOut(witness, unused.slice(0, middle), search), unused.slice(middle), search);
 }
 
-function hasSuperfluous(witness: Witness, search: ReplaySearch): boolean {
+function hasSuperfluous(witness: SearchWitness, search: ReplaySearch): boolean {
 	const groups = [...readsOf(witness, search), ...groupByValues(witness.operations, search.model)];
 	return groups.some((group) => {
 		const rest = keepOnly(witness, (operation) => !group.includes(operation));

@@ -1,5 +1,5 @@
 import type { FaultEvent, JsonValue } from '../../../harness/model/index.ts';
-import type { Evidence, InDoubt } from './evidence.ts';
+import type { CommitmentEvidence, InDoubt } from './evidence.ts';
 
 /** A shorter wait for a decision is normal. */
 const ordinaryMs = 500;
@@ -22,7 +22,7 @@ interface Blocked {
  * Measured between readings of a node's log, on the controller's clock, so the result is a lower bound.
  */
 export function blockingMeter(
-	{ readings }: Evidence,
+	{ readings }: CommitmentEvidence,
 	faults: readonly FaultEvent[],
 ): { readonly [field: string]: JsonValue } {
 	const all: Blocked[] = [];

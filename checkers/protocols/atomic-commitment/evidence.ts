@@ -1,7 +1,7 @@
 import { type CheckerInput, type JsonValue, type Operation, truncate } from '../../../harness/model/index.ts';
 
 /** One reading of a node's durable log. */
-export interface Reading {
+export interface LogReading {
 	readonly node: string;
 	/** Index of the operation's `invoke`. */
 	readonly operation: number;
@@ -42,17 +42,17 @@ export interface ClientView {
 	readonly completedAt: number;
 }
 
-export interface Evidence {
+export interface CommitmentEvidence {
 	/** In the order of their completions. */
-	readonly readings: readonly Reading[];
+	readonly readings: readonly LogReading[];
 	/** The last whole log of each node. */
-	readonly finalLogs: ReadonlyMap<string, Reading>;
+	readonly finalLogs: ReadonlyMap<string, LogReading>;
 	readonly clients: readonly ClientView[];
 }
 
 /** Collects the votes and decisions in a history. Throws a `TypeError` if a `log` has another shape. */
-export function gather({ history }: CheckerInput): Evidence {
-	const readings: Reading[] = [];
+export function gather({ history }: CheckerInput): CommitmentEvidence {
+	const readings: LogReading[] = [];
 	const clients: ClientView[] = [];
 	for (const operation of history.operations()) {
 		if (operation.f === 'log') {
@@ -69,7 +69,7 @@ export function gather({ history }: CheckerInput): Evidence {
 
 type Fields = { readonly [field: string]: JsonValue | undefined };
 
-function readingOf({ input, output, invoked, invokedAt, completedAt }: Operation): Reading {
+function readingOf({ input, output, invoked, invokedAt, completedAt }: Operation): LogReading {
 	const { node, transactions, inDoubt } = output as Fields;
 	if (typeof node !== 'string' || !Array.isArray(transactions) || !Array.isArray(inDoubt)) {
 		throw new TypeError(

@@ -1,5 +1,5 @@
 import type { Anomaly, FaultEvent } from '../../../harness/model/index.ts';
-import type { ClientView, Evidence, LoggedTransaction, Reading } from './evidence.ts';
+import type { ClientView, CommitmentEvidence, LoggedTransaction, LogReading } from './evidence.ts';
 
 /** The source of a decision: a node's log or a client. */
 interface Witness {
@@ -9,7 +9,11 @@ interface Witness {
 }
 
 /** Finds violations of the five properties of atomic commitment (Bernstein, Hadzilacos and Goodman, section 7.3). */
-export function brokenRules(evidence: Evidence, faults: readonly FaultEvent[], boundMs: number): readonly Anomaly[] {
+export function brokenRules(
+	evidence: CommitmentEvidence,
+	faults: readonly FaultEvent[],
+	boundMs: number,
+): readonly Anomaly[] {
 	return [
 		...disagreements(evidence),
 		...reversals(evidence),
@@ -23,7 +27,7 @@ export function brokenRules(evidence: Evidence, faults: readonly FaultEvent[], b
  * AC1: "All processes that reach a decision reach the same one." This includes the results of clients, and nodes that
  * crashed later.
  */
-function disagreements({ readings, clients }: Evidence): readonly Anomaly[] {
+function disagreements({ readings, clients }: CommitmentEvidence): readonly Anomaly[] {
 	const first = new Map<string, { commit?: Witness; abort?: Witness }>();
 	const add = (tx: string, witness: Witness): void => {
 		const known = first.get(tx) ?? {};
@@ -51,7 +55,7 @@ function disagreements({ readings, clients }: Evidence): readonly Anomaly[] {
  * AC2: "A process cannot reverse its decision after it has reached one": neither within one log, nor from one reading
  * to the next.
  */
-function reversals({ readings }: Evidence): readonly Anomaly[] {
+function reversals({ readings }: CommitmentEvidence): readonly Anomaly[] {
 	const before = new Map<string, { readonly decision: 'commit' | 'abort'; readonly operation: number }>();
 	const anomalies = new Map<string, Anomaly>();
 	for (const { node, operation, transactions } of readings) {
@@ -75,9 +79,9 @@ function reversals({ readings }: Evidence): readonly Anomaly[] {
 }
 
 /** AC3: "The Commit decision can only be reached if all processes voted Yes." A log keeps each vote forever. */
-function commitsWithoutYes({ finalLogs }: Evidence): readonly Anomaly[] {
+function commitsWithoutYes({ finalLogs }: CommitmentEvidence): readonly Anomaly[] {
 	const votes = new Map<string, Map<string, LoggedTransaction['vote']>>();
-	const commits = new Map<string, { readonly reading: Reading; readonly participants: readonly string[] }>();
+	const commits = new Map<string, { readonly reading: LogReading; readonly participants: readonly string[] }>();
 	for (const reading of finalLogs.values()) {
 		for (const { tx, participants = [], vote, decisions } of reading.transactions) {
 			if (vote !== undefined) votes.set(tx, (votes.get(tx) ?? new Map()).set(reading.node, vote));
@@ -103,7 +107,10 @@ function commitsWithoutYes({ finalLogs }: Evidence): readonly Anomaly[] {
 const aftermathNanos = 2e9;
 
 /** AC4: "If there are no failures and all processes voted Yes, then the decision will be to Commit." */
-function abortsWithoutCause({ finalLogs, clients }: Evidence, faults: readonly FaultEvent[]): readonly Anomaly[] {
+function abortsWithoutCause(
+	{ finalLogs, clients }: CommitmentEvidence,
+	faults: readonly FaultEvent[],
+): readonly Anomaly[] {
 	const calm = calmTimes(faults);
 	const aborted = new Map(clients.filter(({ outcome }) => outcome === 'abort').map((view) => [view.tx, view]));
 	return several(aborted, (tx, view) => {
@@ -138,7 +145,7 @@ function calmTimes(faults: readonly FaultEvent[]): (view: ClientView) => boolean
  * controller's clock.
  */
 function undecided(
-	{ readings, finalLogs }: Evidence,
+	{ readings, finalLogs }: CommitmentEvidence,
 	faults: readonly FaultEvent[],
 	boundMs: number,
 ): readonly Anomaly[] {

@@ -9,11 +9,11 @@ export interface Transfer {
 
 /** A recorded state of all nodes and channels. Channels are named `n1>n2`. */
 export interface GlobalState {
-	readonly nodes: Readonly<Record<NodeId, NodeState>>;
+	readonly nodes: Readonly<Record<NodeId, CutNodeState>>;
 	readonly channels: Readonly<Record<string, readonly Transfer[]>>;
 }
 
-export interface NodeState {
+export interface CutNodeState {
 	readonly balance: number;
 	/** How many transfers it had sent over each channel, by receiver. */
 	readonly sent: Readonly<Record<NodeId, number>>;
@@ -35,7 +35,7 @@ export function globalStateOf({ output }: Operation): GlobalState | undefined {
 	const state = output as GlobalState | null;
 	if (!isObject(state?.nodes) || !isObject(state?.channels)) return undefined;
 	const nodes = Object.values(state.nodes);
-	const isNode = ({ balance, sent, received }: NodeState): boolean =>
+	const isNode = ({ balance, sent, received }: CutNodeState): boolean =>
 		typeof balance === 'number' && isObject(sent) && isObject(received);
 	return nodes.every(isNode) && Object.values(state.channels).every(Array.isArray) ? state : undefined;
 }

@@ -2,7 +2,7 @@ import { type CheckerInput, type JsonValue, type Operation, truncate } from '../
 import type { ExactlyOnceOptions } from './options.ts';
 
 /** The requests of clients with one id, and their outcomes. */
-export interface Request {
+export interface ObservedRequest {
 	readonly id: string;
 	/** The operation and its argument. */
 	readonly asked: string;
@@ -37,8 +37,8 @@ export interface BalancesRead {
 	readonly balances: Readonly<Record<string, JsonValue>>;
 }
 
-export interface Evidence {
-	readonly requests: ReadonlyMap<string, Request>;
+export interface ExactlyOnceEvidence {
+	readonly requests: ReadonlyMap<string, ObservedRequest>;
 	/** All in the order of the history. */
 	readonly effects: readonly EffectsRead[];
 	readonly settled: readonly EffectsRead[];
@@ -49,8 +49,11 @@ export interface Evidence {
 }
 
 /** Collects the requests and effects of a history. Throws a `TypeError` if an operation has another shape. */
-export function gather({ history, faults }: CheckerInput, { operation, read }: ExactlyOnceOptions): Evidence {
-	const requests = new Map<string, Request>();
+export function gather(
+	{ history, faults }: CheckerInput,
+	{ operation, read }: ExactlyOnceOptions,
+): ExactlyOnceEvidence {
+	const requests = new Map<string, ObservedRequest>();
 	const effects: EffectsRead[] = [];
 	const unsettled: UnsettledRead[] = [];
 	const balances: BalancesRead[] = [];
@@ -78,10 +81,10 @@ function idOf({ f, input }: Operation): string {
 }
 
 function withOperation(
-	before: Request | undefined,
+	before: ObservedRequest | undefined,
 	id: string,
 	{ f, type, input, invoked, completed }: Operation,
-): Request {
+): ObservedRequest {
 	const promisedAt = before?.promisedAt ?? Number.POSITIVE_INFINITY;
 	const first = type === 'ok' ? Math.min(promisedAt, completed) : promisedAt;
 	return {

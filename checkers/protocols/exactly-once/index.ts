@@ -2,7 +2,7 @@ import { type Checker, type CheckerInput, defineChecker } from '../../../harness
 import { requireOneObject } from '../../forms/one-object.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { verdictOf } from '../../shared/verdict.ts';
-import { type Evidence, gather } from './evidence.ts';
+import { type ExactlyOnceEvidence, gather } from './evidence.ts';
 import { type ExactlyOnceOptions, optionsOf } from './options.ts';
 import { brokenRules } from './rules.ts';
 
@@ -70,7 +70,7 @@ function judge(input: CheckerInput, options: ExactlyOnceOptions) {
 }
 
 function whyUnknown(
-	{ settled, unsettled, balances }: Evidence,
+	{ settled, unsettled, balances }: ExactlyOnceEvidence,
 	{ read, total }: ExactlyOnceOptions,
 ): string | undefined {
 	if (settled.length === 0 && unsettled.length === 0) {

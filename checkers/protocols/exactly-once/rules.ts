@@ -1,9 +1,9 @@
 import type { Anomaly } from '../../../harness/model/index.ts';
-import type { EffectsRead, Evidence, Request } from './evidence.ts';
+import type { EffectsRead, ExactlyOnceEvidence, ObservedRequest } from './evidence.ts';
 import type { ExactlyOnceOptions } from './options.ts';
 
 /** Finds all anomalies, at most one for each id. */
-export function brokenRules(evidence: Evidence, options: ExactlyOnceOptions): readonly Anomaly[] {
+export function brokenRules(evidence: ExactlyOnceEvidence, options: ExactlyOnceOptions): readonly Anomaly[] {
 	const effects = wrongEffects(evidence, options);
 	return [
 		...effects,
@@ -14,7 +14,10 @@ export function brokenRules(evidence: Evidence, options: ExactlyOnceOptions): re
 	];
 }
 
-function wrongEffects({ requests, effects }: Evidence, { outcomes }: ExactlyOnceOptions): readonly Anomaly[] {
+function wrongEffects(
+	{ requests, effects }: ExactlyOnceEvidence,
+	{ outcomes }: ExactlyOnceOptions,
+): readonly Anomaly[] {
 	const anomalies = new Map<string, Anomaly>();
 	for (const read of effects) {
 		for (const id of new Set([...requests.keys(), ...read.effects.keys()])) {
@@ -35,7 +38,7 @@ function isMissing({ type }: Anomaly): boolean {
 /** Checks one request against a read. */
 function wrongEffect(
 	id: string,
-	request: Request | undefined,
+	request: ObservedRequest | undefined,
 	read: EffectsRead,
 	outcomes: readonly (readonly string[])[],
 ): Anomaly | undefined {
@@ -90,7 +93,7 @@ function isWithin(effects: readonly string[], others: readonly string[]): boolea
 	return effects.every((effect) => count(effects, effect) <= count(others, effect));
 }
 
-function wrongTotals({ balances }: Evidence, { total }: ExactlyOnceOptions): readonly Anomaly[] {
+function wrongTotals({ balances }: ExactlyOnceEvidence, { total }: ExactlyOnceOptions): readonly Anomaly[] {
 	if (total === null) return [];
 	const anomalies: Anomaly[] = [];
 	for (const read of balances) {
@@ -107,7 +110,10 @@ function wrongTotals({ balances }: Evidence, { total }: ExactlyOnceOptions): rea
 	return anomalies;
 }
 
-function negativeBalances({ balances }: Evidence, { mayBeNegative }: ExactlyOnceOptions): readonly Anomaly[] {
+function negativeBalances(
+	{ balances }: ExactlyOnceEvidence,
+	{ mayBeNegative }: ExactlyOnceOptions,
+): readonly Anomaly[] {
 	if (mayBeNegative) return [];
 	const anomalies: Anomaly[] = [];
 	for (const { f, invoked, balances: read } of balances) {
@@ -126,7 +132,7 @@ function negativeBalances({ balances }: Evidence, { mayBeNegative }: ExactlyOnce
 
 /** Only the last read counts, and only if there was enough time before it. */
 function notSettled(
-	{ settled, unsettled, healedAt }: Evidence,
+	{ settled, unsettled, healedAt }: ExactlyOnceEvidence,
 	{ settleMs, read }: ExactlyOnceOptions,
 ): readonly Anomaly[] {
 	const last = unsettled.at(-1);

@@ -9,7 +9,7 @@ export type OutputFile = {
 };
 
 /** A client's view of a job's output. */
-export interface Reading {
+export interface OutputReading {
 	readonly job: string;
 	readonly isDone: boolean;
 	readonly files: readonly OutputFile[];
@@ -18,18 +18,18 @@ export interface Reading {
 	readonly process: number | string;
 }
 
-export interface Evidence {
+export interface MapReduceEvidence {
 	readonly specifications: ReadonlyMap<string, Specification>;
 	/** By job, in the order of their completions. */
-	readonly readings: ReadonlyMap<string, readonly Reading[]>;
+	readonly readings: ReadonlyMap<string, readonly OutputReading[]>;
 	/** The operations that waited for all jobs, in order. */
 	readonly settled: readonly Operation[];
 }
 
 /** Collects the jobs and outputs of a history. Throws a `TypeError` if a result has another shape. */
-export function gather({ history }: CheckerInput): Evidence {
+export function gather({ history }: CheckerInput): MapReduceEvidence {
 	const specifications = new Map<string, Specification>();
-	const readings = new Map<string, Reading[]>();
+	const readings = new Map<string, OutputReading[]>();
 	const settled: Operation[] = [];
 	const operations = [...history.operations()].sort((a, b) => a.completed - b.completed);
 	for (const operation of operations) {
@@ -47,7 +47,7 @@ export function gather({ history }: CheckerInput): Evidence {
 	return { specifications, readings, settled };
 }
 
-function readingOf({ f, output, invoked, process }: Operation): Reading {
+function readingOf({ f, output, invoked, process }: Operation): OutputReading {
 	const { job, state, files } = (output ?? {}) as { readonly [field: string]: JsonValue | undefined };
 	if (typeof job !== 'string' || (state !== 'running' && state !== 'done') || !Array.isArray(files)) {
 		throw new TypeError(

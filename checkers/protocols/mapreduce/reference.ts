@@ -9,7 +9,7 @@ export type Specification = Text & {
 };
 
 /** A line of the text. */
-export interface Line {
+export interface InputLine {
 	readonly number: number;
 	readonly document: number;
 	readonly text: string;
@@ -17,7 +17,7 @@ export interface Line {
 
 /** The functions of a user's job, for an execution without MapReduce. */
 export interface SequentialJob {
-	map(line: Line, emit: (key: string, value: JsonValue) => void): void;
+	map(line: InputLine, emit: (key: string, value: JsonValue) => void): void;
 	reduce(key: string, values: readonly JsonValue[]): JsonValue;
 	/** Whether all output files together are sorted, and not only each of them. */
 	readonly isOrdered?: boolean;
@@ -26,10 +26,10 @@ export interface SequentialJob {
 /** MapReduce jobs by name, for a sequential execution. */
 export type SequentialJobs = { readonly [kind: string]: SequentialJob };
 
-export type Output = ReadonlyMap<string, JsonValue>;
+export type JobOutput = ReadonlyMap<string, JsonValue>;
 
 /** The result of a sequential execution, by key: one loop over the text, without splits or partitions. */
-export function executeSequentially({ map, reduce }: SequentialJob, text: Text): Output {
+export function executeSequentially({ map, reduce }: SequentialJob, text: Text): JobOutput {
 	const values = new Map<string, JsonValue[]>();
 	for (let number = 0; number < text.lines; number++) {
 		map({ number, document: documentOf(text, number), text: lineOf(text, number) }, (key, value) => {

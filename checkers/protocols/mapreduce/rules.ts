@@ -1,8 +1,8 @@
 import { type Anomaly, isSameJson, type JsonValue, type Operation, truncate } from '../../../harness/model/index.ts';
-import type { Evidence, OutputFile, Reading } from './evidence.ts';
+import type { MapReduceEvidence, OutputFile, OutputReading } from './evidence.ts';
 import {
 	executeSequentially,
-	type Output,
+	type JobOutput,
 	type SequentialJob,
 	type SequentialJobs,
 	type Specification,
@@ -12,7 +12,10 @@ import {
 const keysNamed = 3;
 
 /** Compares the output of jobs with a sequential execution, and checks intermediate outputs. */
-export function brokenRules({ specifications, readings, settled }: Evidence, jobs: SequentialJobs): readonly Anomaly[] {
+export function brokenRules(
+	{ specifications, readings, settled }: MapReduceEvidence,
+	jobs: SequentialJobs,
+): readonly Anomaly[] {
 	const anomalies: Anomaly[] = [];
 	for (const [job, seen] of readings) {
 		const specification = specifications.get(job);
@@ -30,8 +33,8 @@ function jobOf({ job, kind }: Specification, jobs: SequentialJobs): SequentialJo
 }
 
 /** A visible file must be complete and must not change. */
-function changes(readings: readonly Reading[]): readonly Anomaly[] {
-	const first = new Map<number, { readonly file: OutputFile; readonly reading: Reading }>();
+function changes(readings: readonly OutputReading[]): readonly Anomaly[] {
+	const first = new Map<number, { readonly file: OutputFile; readonly reading: OutputReading }>();
 	for (const reading of readings) {
 		for (const file of reading.files) {
 			const before = first.get(file.partition);
@@ -46,7 +49,7 @@ function changes(readings: readonly Reading[]): readonly Anomaly[] {
 	return [];
 }
 
-function change(before: OutputFile, then: Reading, after: OutputFile, now: Reading): Anomaly | undefined {
+function change(before: OutputFile, then: OutputReading, after: OutputFile, now: OutputReading): Anomaly | undefined {
 	const where = `Partition ${after.partition} of ${now.job}`;
 	const operations = [...new Set([then.operation, now.operation])].sort((a, b) => a - b);
 	if (before.attempt !== after.attempt) {
@@ -73,7 +76,7 @@ function change(before: OutputFile, then: Reading, after: OutputFile, now: Readi
 function wrongOutput(
 	specification: Specification,
 	job: SequentialJob,
-	readings: readonly Reading[],
+	readings: readonly OutputReading[],
 ): readonly Anomaly[] {
 	const expected = executeSequentially(job, specification);
 	const isOrdered = job.isOrdered === true;
@@ -86,9 +89,9 @@ function wrongOutput(
 
 function* wrongRecords(
 	{ job, kind }: Specification,
-	expected: Output,
+	expected: JobOutput,
 	isOrdered: boolean,
-	reading: Reading,
+	reading: OutputReading,
 ): Iterable<Anomaly> {
 	const anomaly = (type: string, keys: readonly string[], message: string): Anomaly => ({
 		type,

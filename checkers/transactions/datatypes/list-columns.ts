@@ -1,6 +1,6 @@
 import { type JsonValue, truncate } from '../../../harness/model/index.ts';
 import { type Atom, atomOf, Integers, textOf } from '../history/columns.ts';
-import { FAIL, OK, type Recorded } from '../history/recorded.ts';
+import { FAIL, OK, type RecordedTransactions } from '../history/recorded.ts';
 import { isRead, NotTransactions } from '../history/steps.ts';
 import { AppendIndex } from './append-index.ts';
 
@@ -45,7 +45,7 @@ export class ListColumns {
 	 * Elements that `isCounted` rejects are removed from the results of reads. Throws a `NotTransactions` for an
 	 * ambiguous element.
 	 */
-	constructor({ count, steps, outcome }: Recorded, isCounted?: (transaction: number) => boolean) {
+	constructor({ count, steps, outcome }: RecordedTransactions, isCounted?: (transaction: number) => boolean) {
 		for (let transaction = 0; transaction < count; transaction++) {
 			for (const step of steps[transaction] ?? []) {
 				if (!isRead(step)) this.#addAppend(transaction, this.#listOf(atomOf(step[1])), atomOf(step[2]), outcome);

@@ -2,9 +2,9 @@ import { zeros } from '../../../harness/model/history/growth.ts';
 import type { JsonValue } from '../../../harness/model/index.ts';
 import { atomOf, groupsOf, Integers } from '../history/columns.ts';
 import { describeList, describeRead } from '../history/describe.ts';
-import { FAIL, INFO, OK, type Recorded } from '../history/recorded.ts';
+import { FAIL, INFO, OK, type RecordedTransactions } from '../history/recorded.ts';
 import type { IsolationLevel } from '../levels.ts';
-import { ABSENT, COMMITTED, INITIAL, type Problem, type ReadAnomaly } from '../problem.ts';
+import { ABSENT, COMMITTED, INITIAL, type IsolationProblem, type ReadAnomaly } from '../problem.ts';
 import { type List, ListColumns } from './list-columns.ts';
 
 /** The maximum number of read anomalies to report. Each read has at most one. */
@@ -15,7 +15,7 @@ const readAnomaliesMax = 50;
  * append before it in order, so the longest read of a key shows the order of its versions (Kingsbury and Alvaro, *Elle*, VLDB
  * 2020). Linear in the size of the history.
  */
-export function listProblem(recorded: Recorded): Problem {
+export function listProblem(recorded: RecordedTransactions): IsolationProblem {
 	return new Lists(recorded, new ListColumns(recorded), 'read-committed').problem();
 }
 
@@ -23,13 +23,13 @@ export function listProblem(recorded: Recorded): Problem {
  * Like `listProblem`, for read uncommitted: elements of transactions that may not have committed are ignored, and a
  * read may see a transaction partially.
  */
-export function uncommittedListProblem(recorded: Recorded): Problem {
+export function uncommittedListProblem(recorded: RecordedTransactions): IsolationProblem {
 	const columns = new ListColumns(recorded, (transaction) => recorded.outcome[transaction] === OK);
 	return new Lists(recorded, columns, 'read-uncommitted').problem();
 }
 
 class Lists {
-	readonly #recorded: Recorded;
+	readonly #recorded: RecordedTransactions;
 	readonly #columns: ListColumns;
 	readonly #level: IsolationLevel;
 	readonly #readAnomalies: ReadAnomaly[] = [];
@@ -44,7 +44,7 @@ class Lists {
 	/** Indexed by append: whether a read contained it. */
 	readonly #isSeen: Uint8Array;
 
-	constructor(recorded: Recorded, columns: ListColumns, level: IsolationLevel) {
+	constructor(recorded: RecordedTransactions, columns: ListColumns, level: IsolationLevel) {
 		this.#recorded = recorded;
 		this.#columns = columns;
 		this.#level = level;
@@ -54,7 +54,7 @@ class Lists {
 		this.#isSeen = zeros(Uint8Array, columns.appends.transaction.length);
 	}
 
-	problem(): Problem {
+	problem(): IsolationProblem {
 		const { lists, reads } = this.#columns;
 		for (const list of lists) {
 			this.#orderOf(list);

@@ -1,9 +1,9 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import { type Atom, atomOf, groupsOf, Integers, textOf } from '../history/columns.ts';
 import { describeRead } from '../history/describe.ts';
-import { FAIL, INFO, OK, type Recorded } from '../history/recorded.ts';
-import { isRead, type Step } from '../history/steps.ts';
-import { ABSENT, CHOICE, COMMITTED, INITIAL, OPTIONAL, type Problem, type ReadAnomaly } from '../problem.ts';
+import { FAIL, INFO, OK, type RecordedTransactions } from '../history/recorded.ts';
+import { isRead, type RecordedStep } from '../history/steps.ts';
+import { ABSENT, CHOICE, COMMITTED, INITIAL, type IsolationProblem, OPTIONAL, type ReadAnomaly } from '../problem.ts';
 
 /** A write of a value, linked to the next write of the same value to the same key. */
 interface Write {
@@ -25,7 +25,7 @@ interface Register {
  * Transactions over registers: `['w', key, value]` and `['r', key, value]`. If a value was written once, a read
  * identifies its writer; otherwise the read is ambiguous. `initial` is the value of a key before the first write.
  */
-export function registerProblem(recorded: Recorded, initial: Atom): Problem {
+export function registerProblem(recorded: RecordedTransactions, initial: Atom): IsolationProblem {
 	const registers = new Registers(recorded);
 	return new ReadsOfRegisters(recorded, registers, initial).problem();
 }
@@ -39,7 +39,7 @@ class Registers {
 	/** Indexed by version: its revision, if a write or a read contains one. */
 	readonly revisions = new Map<number, number>();
 
-	constructor({ count, steps, outcome }: Recorded) {
+	constructor({ count, steps, outcome }: RecordedTransactions) {
 		const last = new Map<Register, Write>();
 		for (let transaction = 0; transaction < count; transaction++) {
 			last.clear();
@@ -72,7 +72,7 @@ class Registers {
 }
 
 class ReadsOfRegisters {
-	readonly #recorded: Recorded;
+	readonly #recorded: RecordedTransactions;
 	readonly #registers: Registers;
 	readonly #initial: Atom;
 	readonly #start: Int32Array;
@@ -82,7 +82,7 @@ class ReadsOfRegisters {
 	readonly #choices = new Map<number, readonly number[]>();
 	readonly #readAnomalies: ReadAnomaly[] = [];
 
-	constructor(recorded: Recorded, registers: Registers, initial: Atom) {
+	constructor(recorded: RecordedTransactions, registers: Registers, initial: Atom) {
 		this.#recorded = recorded;
 		this.#registers = registers;
 		this.#initial = initial;
@@ -93,7 +93,7 @@ class ReadsOfRegisters {
 		}
 	}
 
-	problem(): Problem {
+	problem(): IsolationProblem {
 		const { keys, versionKey, versionTransaction } = this.#registers;
 		const committed = this.#committed();
 		// Renumbers the versions key by key, and drops writes that had no effect.
@@ -252,6 +252,6 @@ class ReadsOfRegisters {
 	}
 }
 
-function revisionOf(step: Step): number | undefined {
+function revisionOf(step: RecordedStep): number | undefined {
 	return typeof step[3] === 'number' ? step[3] : undefined;
 }

@@ -1,9 +1,9 @@
 import { type JsonValue, truncate } from '../../../harness/model/index.ts';
 import { type Atom, atomOf, jsonOf, textOf } from '../history/columns.ts';
 import { describeList, describeRead } from '../history/describe.ts';
-import { OK, type Recorded } from '../history/recorded.ts';
-import { isRead, NotTransactions, type Step } from '../history/steps.ts';
-import type { Problem, ReadAnomaly } from '../problem.ts';
+import { OK, type RecordedTransactions } from '../history/recorded.ts';
+import { isRead, NotTransactions, type RecordedStep } from '../history/steps.ts';
+import type { IsolationProblem, ReadAnomaly } from '../problem.ts';
 import { registerProblem } from './registers.ts';
 
 /**
@@ -12,11 +12,11 @@ import { registerProblem } from './registers.ts';
  * each other, and a read of the set reads all of them. The time is proportional to the number of reads times the size
  * of their sets.
  */
-export function setProblem(recorded: Recorded): Problem {
+export function setProblem(recorded: RecordedTransactions): IsolationProblem {
 	const elements = elementsByKey(recorded);
 	const readAnomalies: ReadAnomaly[] = [];
 	const steps = recorded.steps.map((transaction, index) =>
-		transaction.flatMap((step): readonly Step[] => {
+		transaction.flatMap((step): readonly RecordedStep[] => {
 			const key = atomOf(step[1]);
 			if (!isRead(step)) return [['w', elementKey(key, atomOf(step[2])), true]];
 			if (step.length === 2 || recorded.outcome[index] !== OK) return [];
@@ -42,7 +42,7 @@ function elementKey(key: Atom, element: Atom): JsonValue {
 	return [jsonOf(key), jsonOf(element)];
 }
 
-function elementsByKey({ steps }: Recorded): ReadonlyMap<Atom, ReadonlySet<Atom>> {
+function elementsByKey({ steps }: RecordedTransactions): ReadonlyMap<Atom, ReadonlySet<Atom>> {
 	const elements = new Map<Atom, Set<Atom>>();
 	for (const step of steps.flat()) {
 		if (isRead(step)) continue;
@@ -53,13 +53,13 @@ function elementsByKey({ steps }: Recorded): ReadonlyMap<Atom, ReadonlySet<Atom>
 }
 
 function readsOfElements(
-	recorded: Recorded,
+	recorded: RecordedTransactions,
 	transaction: number,
 	key: Atom,
 	value: JsonValue,
 	all: ReadonlySet<Atom>,
 	readAnomalies: ReadAnomaly[],
-): readonly Step[] {
+): readonly RecordedStep[] {
 	const read = value ?? [];
 	if (!Array.isArray(read)) {
 		throw new NotTransactions(`Expected a read of a set to return a list, got ${truncate(JSON.stringify(value), 200)}`);
@@ -79,7 +79,7 @@ function readsOfElements(
 }
 
 /** Converts a read anomaly of an element's register to a message about the set. */
-function ofSet(anomaly: ReadAnomaly, recorded: Recorded): ReadAnomaly {
+function ofSet(anomaly: ReadAnomaly, recorded: RecordedTransactions): ReadAnomaly {
 	const { set, element } = elementOf(anomaly.key);
 	const reader = anomaly.transactions.at(-1)!;
 	const why = {

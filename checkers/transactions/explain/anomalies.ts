@@ -2,29 +2,37 @@ import type { Anomaly, CycleEdge, History } from '../../../harness/model/index.t
 import type { KnownOrder } from '../graph/points.ts';
 import { atomOf, jsonOf } from '../history/columns.ts';
 import { isRead } from '../history/steps.ts';
-import type { Problem, ReadAnomaly } from '../problem.ts';
+import type { IsolationProblem, ReadAnomaly } from '../problem.ts';
 import { type Cycle, findCycles } from './cycles.ts';
 import { type Dependency, dependenciesOf } from './dependencies.ts';
 import { headline } from './headline.ts';
-import { Narrator, nameOfKey } from './sentences.ts';
+import { nameOfKey, TransactionNarrator } from './sentences.ts';
 
 /** The maximum number of cycles that are described one by one. */
 const cyclesMax = 20;
 
-export function anomalyOfRead({ recorded }: Problem, { type, message, transactions, key }: ReadAnomaly): Anomaly {
+export function anomalyOfRead(
+	{ recorded }: IsolationProblem,
+	{ type, message, transactions, key }: ReadAnomaly,
+): Anomaly {
 	return { type, message, operations: invocations(recorded.invoked, transactions), details: { key: jsonOf(key) } };
 }
 
 /** Describes cycles of transactions, with a sentence for each edge, as Elle does. */
-export function anomaliesOfCycles(problem: Problem, known: KnownOrder, history: History): readonly Anomaly[] {
+export function anomaliesOfCycles(problem: IsolationProblem, known: KnownOrder, history: History): readonly Anomaly[] {
 	return findCycles(known)
 		.slice(0, cyclesMax)
 		.map((cycle) => anomalyOfCycle(cycle, problem, known, history));
 }
 
-function anomalyOfCycle({ phenomenon, edges }: Cycle, problem: Problem, known: KnownOrder, history: History): Anomaly {
+function anomalyOfCycle(
+	{ phenomenon, edges }: Cycle,
+	problem: IsolationProblem,
+	known: KnownOrder,
+	history: History,
+): Anomaly {
 	const cycle = dependenciesOf(edges, known);
-	const narrator = new Narrator(problem, history);
+	const narrator = new TransactionNarrator(problem, history);
 	for (const { from } of cycle) narrator.name(from);
 	const told = cycle.map((dependency) => ({ ...dependency, because: narrator.because(dependency) }));
 	const keys = new Set(cycle.map((dependency) => narrator.keyOf(dependency)));
@@ -49,7 +57,12 @@ function anomalyOfCycle({ phenomenon, edges }: Cycle, problem: Problem, known: K
 }
 
 /** Some phenomena have a common name if the cycle is small. */
-function usualName(phenomenon: string, cycle: readonly Dependency[], narrator: Narrator, problem: Problem): string {
+function usualName(
+	phenomenon: string,
+	cycle: readonly Dependency[],
+	narrator: TransactionNarrator,
+	problem: IsolationProblem,
+): string {
 	const types = cycle.map(({ type }) => type);
 	const keys = cycle.map((dependency) => narrator.keyOf(dependency));
 	const count = (type: Dependency['type']): number => types.filter((one) => one === type).length;
@@ -64,7 +77,7 @@ function usualName(phenomenon: string, cycle: readonly Dependency[], narrator: N
 	return phenomenon;
 }
 
-function reads(problem: Problem, transaction: number, key: number): boolean {
+function reads(problem: IsolationProblem, transaction: number, key: number): boolean {
 	const name = nameOfKey(problem, key);
 	return (problem.recorded.steps[transaction] ?? []).some((step) => isRead(step) && atomOf(step[1]) === name);
 }

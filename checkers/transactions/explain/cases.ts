@@ -1,12 +1,12 @@
 import { knownOrder } from '../graph/known-order.ts';
 import type { KnownOrder } from '../graph/points.ts';
 import type { LevelDefinition } from '../levels.ts';
-import type { Problem } from '../problem.ts';
-import { Candidate, type Earlier, searchOf } from '../search/candidate.ts';
+import type { IsolationProblem } from '../problem.ts';
+import { CandidateExecution, type Earlier, searchOf } from '../search/candidate.ts';
 import { contradictionsOf } from '../search/decide.ts';
 import { findCycles } from './cycles.ts';
 import { dependenciesOf } from './dependencies.ts';
-import type { Narrator } from './sentences.ts';
+import type { TransactionNarrator } from './sentences.ts';
 
 /** The maximum depth of nested cases, and the maximum number of lines. */
 const depthMax = 4;
@@ -17,18 +17,22 @@ const linesMax = 24;
  * comes first, both possibilities lead to a cycle. Returns no lines if a read matches several writes, because there
  * would be too many cases.
  */
-export function describeCases(problem: Problem, definition: LevelDefinition, narrator: Narrator): readonly string[] {
+export function describeCases(
+	problem: IsolationProblem,
+	definition: LevelDefinition,
+	narrator: TransactionNarrator,
+): readonly string[] {
 	if (problem.reads.choices.size > 0) return [];
 	const lines = new Cases(problem, definition, narrator).describe([], 1);
 	return lines.length <= linesMax ? lines : [...lines.slice(0, linesMax), `  … ${lines.length - linesMax} more lines`];
 }
 
 class Cases {
-	readonly #problem: Problem;
+	readonly #problem: IsolationProblem;
 	readonly #definition: LevelDefinition;
-	readonly #narrator: Narrator;
+	readonly #narrator: TransactionNarrator;
 
-	constructor(problem: Problem, definition: LevelDefinition, narrator: Narrator) {
+	constructor(problem: IsolationProblem, definition: LevelDefinition, narrator: TransactionNarrator) {
 		this.#problem = problem;
 		this.#definition = definition;
 		this.#narrator = narrator;
@@ -43,7 +47,7 @@ class Cases {
 		if (depth > depthMax) return [`${indent}…`];
 		const broken = contradictionsOf(
 			searchOf(this.#problem, this.#definition, known),
-			new Candidate(this.#problem, order, new Map()),
+			new CandidateExecution(this.#problem, order, new Map()),
 		);
 		const constraint = broken.toSorted((a, b) => a.length - b.length)[0]!;
 		const ways = constraint as readonly Earlier[];

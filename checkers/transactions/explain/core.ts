@@ -1,6 +1,6 @@
 import { groupsOf, Integers } from '../history/columns.ts';
-import type { Recorded } from '../history/recorded.ts';
-import { ABSENT, CHOICE, INITIAL, type Problem } from '../problem.ts';
+import type { RecordedTransactions } from '../history/recorded.ts';
+import { ABSENT, CHOICE, INITIAL, type IsolationProblem } from '../problem.ts';
 
 /** The maximum number of subsets to try: enough for a core of ten among a million transactions. */
 const trialsMax = 400;
@@ -10,7 +10,7 @@ const trialsMax = 400;
  * invalid subset proves that the whole is invalid (Zeller and Hildebrandt, *Simplifying and Isolating Failure-Inducing
  * Input*, 2002).
  */
-export function smallestCore(problem: Problem, fails: (part: Problem) => boolean): Problem {
+export function smallestCore(problem: IsolationProblem, fails: (part: IsolationProblem) => boolean): IsolationProblem {
 	const pair = twoOverwriters(problem, fails);
 	if (pair !== undefined) return pair;
 	let core = partOf(problem, membersOf(problem));
@@ -34,12 +34,15 @@ export function smallestCore(problem: Problem, fails: (part: Problem) => boolean
 	return core;
 }
 
-function membersOf({ committed }: Problem): readonly number[] {
+function membersOf({ committed }: IsolationProblem): readonly number[] {
 	return [...committed.keys()].filter((transaction) => committed[transaction] !== ABSENT);
 }
 
 /** Two transactions that read the same version of a key and both write the key: the most common core, found in linear time. */
-function twoOverwriters(problem: Problem, fails: (part: Problem) => boolean): Problem | undefined {
+function twoOverwriters(
+	problem: IsolationProblem,
+	fails: (part: IsolationProblem) => boolean,
+): IsolationProblem | undefined {
 	const { reads, writers } = problem;
 	const writes = new Set<string>();
 	for (let key = 0; key < problem.keys.length; key++) {
@@ -72,7 +75,7 @@ function twoOverwriters(problem: Problem, fails: (part: Problem) => boolean): Pr
 }
 
 /** Restricts the problem to these transactions, in order, and the reads between them. */
-export function partOf(problem: Problem, members: readonly number[]): Problem {
+export function partOf(problem: IsolationProblem, members: readonly number[]): IsolationProblem {
 	const { recorded, keys, writers, ordered, committed } = problem;
 	const numbers = new Map(members.map((member, number) => [member, number]));
 	const renumbered = new Int32Array(writers.items.length).fill(CHOICE);
@@ -101,7 +104,7 @@ export function partOf(problem: Problem, members: readonly number[]): Problem {
 	};
 }
 
-function recordedOf(recorded: Recorded, members: readonly number[]): Recorded {
+function recordedOf(recorded: RecordedTransactions, members: readonly number[]): RecordedTransactions {
 	const pick = (column: Int32Array): Int32Array => Int32Array.from(members, (member) => column[member]!);
 	return {
 		...recorded,
@@ -116,7 +119,11 @@ function recordedOf(recorded: Recorded, members: readonly number[]): Recorded {
 }
 
 /** Reads whose writer was removed prove nothing about the rest. */
-function readsWithin({ reads }: Problem, members: readonly number[], renumbered: Int32Array): Problem['reads'] {
+function readsWithin(
+	{ reads }: IsolationProblem,
+	members: readonly number[],
+	renumbered: Int32Array,
+): IsolationProblem['reads'] {
 	const transaction = new Integers();
 	const key = new Integers();
 	const version = new Integers();

@@ -1,17 +1,17 @@
 import type { Anomaly, History } from '../../../harness/model/index.ts';
-import type { Judge } from '../judge.ts';
+import type { IsolationJudge } from '../judge.ts';
 import { definitionOf, type IsolationLevel, impliedBy, type LevelDefinition, type Visibility } from '../levels.ts';
-import { ABSENT, type Problem } from '../problem.ts';
+import { ABSENT, type IsolationProblem } from '../problem.ts';
 import { decide, type OnConflict } from '../search/decide.ts';
 import { anomaliesOfCycles, anomalyOfRead, invocations } from './anomalies.ts';
 import { describeCases } from './cases.ts';
 import { smallestCore } from './core.ts';
 import { phenomenonName } from './headline.ts';
-import { Narrator } from './sentences.ts';
+import { TransactionNarrator } from './sentences.ts';
 
 /** Explains why a level does not hold. The weakest violated level gives the best explanation. */
 export function explain(
-	judge: Judge,
+	judge: IsolationJudge,
 	level: IsolationLevel,
 	history: History,
 	onConflict: OnConflict,
@@ -36,9 +36,14 @@ export function explain(
 }
 
 /** A small set of transactions that no order explains, although the history has no certain cycle. */
-function anomalyOfCore(core: Problem, level: IsolationLevel, history: History, onConflict: OnConflict): Anomaly {
+function anomalyOfCore(
+	core: IsolationProblem,
+	level: IsolationLevel,
+	history: History,
+	onConflict: OnConflict,
+): Anomaly {
 	const definition = definitionOf(level);
-	const narrator = new Narrator(core, history);
+	const narrator = new TransactionNarrator(core, history);
 	const members = [...core.committed.keys()].filter((transaction) => core.committed[transaction] !== ABSENT);
 	const keys = sharedKeys(core);
 	const type = usualName(core, members.length, definition, onConflict);
@@ -55,7 +60,7 @@ function anomalyOfCore(core: Problem, level: IsolationLevel, history: History, o
 }
 
 /** Keys that several of the transactions use. */
-function sharedKeys({ keys, writers, reads }: Problem): ReadonlySet<number> {
+function sharedKeys({ keys, writers, reads }: IsolationProblem): ReadonlySet<number> {
 	const users = keys.map((_, key) => new Set(writers.items.subarray(writers.start[key], writers.start[key + 1])));
 	for (let read = 0; read < reads.count; read++) {
 		users[reads.key[read]!]?.add(reads.transaction[read]!);
@@ -64,7 +69,7 @@ function sharedKeys({ keys, writers, reads }: Problem): ReadonlySet<number> {
 }
 
 /** The common name of the phenomenon, determined from the levels that hold for these transactions. */
-function usualName(core: Problem, count: number, definition: LevelDefinition, onConflict: OnConflict): string {
+function usualName(core: IsolationProblem, count: number, definition: LevelDefinition, onConflict: OnConflict): string {
 	const holds = (visibility: Visibility): boolean => decide(core, { ...definition, visibility }, onConflict).holds;
 	const isPlain = definition.keeps === 'none' || !decide(core, { ...definition, keeps: 'none' }, onConflict).holds;
 	const suffix = isPlain ? '' : definition.keeps === 'session' ? '-process' : '-realtime';

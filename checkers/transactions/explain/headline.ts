@@ -1,5 +1,5 @@
 import type { Dependency } from './dependencies.ts';
-import type { Narrator } from './sentences.ts';
+import type { TransactionNarrator } from './sentences.ts';
 
 /** The usual names of phenomena, without their suffix for real time and sessions. */
 const names: ReadonlyMap<string, string> = new Map([
@@ -21,7 +21,7 @@ const edgesMax = 3;
  *
  * @param type the type of the anomaly
  */
-export function headline(type: string, cycle: readonly Dependency[], narrator: Narrator): string {
+export function headline(type: string, cycle: readonly Dependency[], narrator: TransactionNarrator): string {
 	const missed = cycle.filter((dependency) => dependency.type === 'rw');
 	const own = type.startsWith('G-single') && missed.length === 1 && narrator.missedOwnWrite(missed[0]!);
 	if (own) return `Missed own write: ${own}.`;
@@ -46,7 +46,7 @@ function missedWriteName(cycle: readonly Dependency[]): string | undefined {
 }
 
 /** A transaction that saw one write of another transaction, and missed another one. */
-function partlySeen(cycle: readonly Dependency[], narrator: Narrator): string | undefined {
+function partlySeen(cycle: readonly Dependency[], narrator: TransactionNarrator): string | undefined {
 	const [seen, missed] = ['wr', 'rw'].map((type) => cycle.find((dependency) => dependency.type === type));
 	if (cycle.length !== 2 || seen === undefined || missed === undefined) return undefined;
 	const seenKey = narrator.keyOf(seen);
@@ -65,7 +65,7 @@ function partlySeen(cycle: readonly Dependency[], narrator: Narrator): string | 
 }
 
 /** A transaction that read a value, and changed it after another transaction had done so. */
-function changedBetween(cycle: readonly Dependency[], narrator: Narrator): string | undefined {
+function changedBetween(cycle: readonly Dependency[], narrator: TransactionNarrator): string | undefined {
 	const [earlier, missed] = ['ww', 'rw'].map((type) => cycle.find((dependency) => dependency.type === type));
 	if (cycle.length !== 2 || earlier === undefined || missed === undefined) return undefined;
 	const key = narrator.keyOf(earlier);

@@ -4,18 +4,18 @@ import { elementOf } from '../datatypes/sets.ts';
 import { Writes } from '../graph/writes.ts';
 import { type Atom, atomOf, textOf } from '../history/columns.ts';
 import { describeList } from '../history/describe.ts';
-import { isRead, type Step } from '../history/steps.ts';
-import type { Problem } from '../problem.ts';
+import { isRead, type RecordedStep } from '../history/steps.ts';
+import type { IsolationProblem } from '../problem.ts';
 import type { Dependency } from './dependencies.ts';
 
 /** Describes transactions and their dependencies. Names such as `T1` are assigned in the order of first use. */
-export class Narrator {
-	readonly #problem: Problem;
+export class TransactionNarrator {
+	readonly #problem: IsolationProblem;
 	readonly #history: History;
 	readonly #writes: Writes;
 	readonly #names = new Map<number, string>();
 
-	constructor(problem: Problem, history: History) {
+	constructor(problem: IsolationProblem, history: History) {
 		this.#problem = problem;
 		this.#history = history;
 		this.#writes = new Writes(problem);
@@ -127,12 +127,12 @@ export class Narrator {
 }
 
 /** The name of a key in the history. For an element of a set, this is the set. */
-export function nameOfKey({ kind, keys }: Problem, key: number): Atom {
+export function nameOfKey({ kind, keys }: IsolationProblem, key: number): Atom {
 	const name = keys[key] ?? null;
 	return kind === 'set' && name !== null ? elementOf(name).set : name;
 }
 
-function describeStep(step: Step): string {
+function describeStep(step: RecordedStep): string {
 	const key = textOf(atomOf(step[1]));
 	if (!isRead(step)) return `${step[0]} ${key} ${textOf(atomOf(step[2]))}`;
 	if (step.length === 2) return `read ${key}`;

@@ -1,9 +1,14 @@
-import { INITIAL, type Problem } from '../problem.ts';
+import { INITIAL, type IsolationProblem } from '../problem.ts';
 import { RW, VISIBLE } from './order-graph.ts';
 import type { KnownOrder } from './points.ts';
 
 /** Adds the constraint that the reader sees this version, which is not the one that it read. */
-export function addVisible({ reads, writers }: Problem, { graph }: KnownOrder, read: number, visible: number): void {
+export function addVisible(
+	{ reads, writers }: IsolationProblem,
+	{ graph }: KnownOrder,
+	read: number,
+	visible: number,
+): void {
 	const version = reads.version[read]!;
 	const writer = writers.items[visible]!;
 	// Nothing precedes the initial state, so the reader missed the write.

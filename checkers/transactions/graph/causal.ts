@@ -1,7 +1,7 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import { groupsOf } from '../history/columns.ts';
 import { INFO } from '../history/recorded.ts';
-import { ABSENT, type Problem } from '../problem.ts';
+import { ABSENT, type IsolationProblem } from '../problem.ts';
 import { addVisible } from './add-visible.ts';
 import { OrderGraph } from './order-graph.ts';
 import type { KnownOrder } from './points.ts';
@@ -12,7 +12,7 @@ import { Writes } from './writes.ts';
  * everything that these see. Vector clocks track the visible prefix of each session. Only each session's last visible
  * write of a key matters. Takes O(n · sessions) time, and reuses the clocks that are no longer needed.
  */
-export function addCausallyVisible(problem: Problem, order: KnownOrder): void {
+export function addCausallyVisible(problem: IsolationProblem, order: KnownOrder): void {
 	const chains = new Chains(problem);
 	const sorted = chains.sorted();
 	// A causal cycle is already a cycle in the graph.
@@ -44,7 +44,7 @@ class Chains {
 	readonly causes: OrderGraph;
 	count: number;
 
-	constructor({ recorded, committed, reads, writers }: Problem) {
+	constructor({ recorded, committed, reads, writers }: IsolationProblem) {
 		this.chain = zeros(Int32Array, recorded.count).fill(-1);
 		this.place = zeros(Int32Array, recorded.count);
 		this.causes = new OrderGraph(recorded.count, recorded.count + reads.count);
@@ -132,7 +132,7 @@ class WritersByChain {
 	readonly #place: Int32Array;
 	readonly #start: Int32Array;
 
-	constructor(problem: Problem, { chain, place }: Chains) {
+	constructor(problem: IsolationProblem, { chain, place }: Chains) {
 		const { writers, keys } = problem;
 		const { keyOf } = new Writes(problem);
 		// A stable linear-time sort, first by position and then by chain, gives the required order of each key's

@@ -1,7 +1,7 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import { INFO, NEVER } from '../history/recorded.ts';
 import type { LevelDefinition } from '../levels.ts';
-import { ABSENT, CHOICE, COMMITTED, INITIAL, type Problem } from '../problem.ts';
+import { ABSENT, CHOICE, COMMITTED, INITIAL, type IsolationProblem } from '../problem.ts';
 import { Latecomers } from './latecomers.ts';
 import { OrderGraph, REALTIME, RW, SESSION, THROUGH, WITHIN, WR, WW } from './order-graph.ts';
 import { addOverwrites } from './overwrites.ts';
@@ -15,7 +15,7 @@ import { addVisibleWrites } from './visible-writes.ts';
  * For snapshot isolation and prefix, a transaction has two points: it reads the state at its start and writes at its
  * commit (Cerone and Gotsman, *Analysing Snapshot Isolation*, 2018, as a graph with two layers).
  */
-export function knownOrder(problem: Problem, { visibility, keeps }: LevelDefinition): KnownOrder {
+export function knownOrder(problem: IsolationProblem, { visibility, keeps }: LevelDefinition): KnownOrder {
 	const { recorded, reads } = problem;
 	const hasSnapshots = visibility === 'snapshot-isolation' || visibility === 'prefix';
 	const points = hasSnapshots ? twoPoints(recorded.count) : onePoint(recorded.count);
@@ -51,7 +51,7 @@ function twoPoints(count: number): Points {
 	};
 }
 
-function addReadsFrom({ reads, writers }: Problem, { graph, points }: KnownOrder): void {
+function addReadsFrom({ reads, writers }: IsolationProblem, { graph, points }: KnownOrder): void {
 	for (let read = 0; read < reads.count; read++) {
 		const version = reads.version[read]!;
 		if (version < 0) continue;
@@ -65,7 +65,7 @@ function addReadsFrom({ reads, writers }: Problem, { graph, points }: KnownOrder
  * Adds an edge from each version to the next one. Under snapshot isolation, the second transaction starts after the
  * first one's commit.
  */
-function addVersionOrder(problem: Problem, { graph, points }: KnownOrder, isExclusive: boolean): void {
+function addVersionOrder(problem: IsolationProblem, { graph, points }: KnownOrder, isExclusive: boolean): void {
 	const { keys, writers, ordered, restIsLater } = problem;
 	const next = isExclusive ? points.start : points.commit;
 	for (let key = 0; key < keys.length; key++) {
@@ -84,7 +84,7 @@ function addVersionOrder(problem: Problem, { graph, points }: KnownOrder, isExcl
 }
 
 /** Adds anti-dependency (rw) edges from a transaction that read a version to the writers of later versions. */
-function addAntiDependencies(problem: Problem, { graph, points }: KnownOrder): void {
+function addAntiDependencies(problem: IsolationProblem, { graph, points }: KnownOrder): void {
 	const { reads, writers, ordered, restIsLater, committed } = problem;
 	const latecomers = new Latecomers(problem, graph, points);
 	for (let read = 0; read < reads.count; read++) {
@@ -112,7 +112,7 @@ function addAntiDependencies(problem: Problem, { graph, points }: KnownOrder): v
  * Each committed transaction comes before the next one of its session. A transaction with an unknown outcome may
  * commit at any later time.
  */
-function addSessions({ recorded, committed }: Problem, { graph, points }: KnownOrder): void {
+function addSessions({ recorded, committed }: IsolationProblem, { graph, points }: KnownOrder): void {
 	const last = zeros(Int32Array, recorded.sessionCount).fill(-1);
 	for (let transaction = 0; transaction < recorded.count; transaction++) {
 		if (committed[transaction] === ABSENT) continue;
@@ -127,7 +127,7 @@ function addSessions({ recorded, committed }: Problem, { graph, points }: KnownO
  * Adds real-time order with a linear number of edges: a chain of points, each after all transactions that had
  * returned by then.
  */
-function addRealTime({ recorded, committed }: Problem, { graph, points }: KnownOrder): void {
+function addRealTime({ recorded, committed }: IsolationProblem, { graph, points }: KnownOrder): void {
 	const transactionAt = zeros(Int32Array, recorded.length).fill(-1);
 	for (let transaction = 0; transaction < recorded.count; transaction++) {
 		if (committed[transaction] === ABSENT) continue;

@@ -1,4 +1,4 @@
-import { COMMITTED, type Problem } from '../problem.ts';
+import { COMMITTED, type IsolationProblem } from '../problem.ts';
 import { type OrderGraph, RW, THROUGH } from './order-graph.ts';
 import type { Points } from './points.ts';
 
@@ -21,12 +21,12 @@ interface Chains {
  * With two chains of points, this takes two edges for each reader.
  */
 export class Latecomers {
-	readonly #problem: Problem;
+	readonly #problem: IsolationProblem;
 	readonly #graph: OrderGraph;
 	readonly #points: Points;
 	readonly #chains = new Map<number, Chains>();
 
-	constructor(problem: Problem, graph: OrderGraph, points: Points) {
+	constructor(problem: IsolationProblem, graph: OrderGraph, points: Points) {
 		this.#problem = problem;
 		this.#graph = graph;
 		this.#points = points;

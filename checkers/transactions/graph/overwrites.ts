@@ -1,5 +1,5 @@
 import type { Visibility } from '../levels.ts';
-import { CHOICE, INITIAL, type Problem } from '../problem.ts';
+import { CHOICE, INITIAL, type IsolationProblem } from '../problem.ts';
 import { RW } from './order-graph.ts';
 import type { KnownOrder } from './points.ts';
 import { Writes } from './writes.ts';
@@ -10,7 +10,7 @@ import { Writes } from './writes.ts';
  * transactions see what they overwrite (Huang et al., *MTC*, ICDE 2025). Takes linear time, and avoids the search for
  * histories of updates.
  */
-export function addOverwrites(problem: Problem, order: KnownOrder, visibility: Visibility): void {
+export function addOverwrites(problem: IsolationProblem, order: KnownOrder, visibility: Visibility): void {
 	const { reads } = problem;
 	const overwriters = findOverwriters(problem);
 	const { graph, points } = order;
@@ -36,7 +36,7 @@ interface Overwriter {
 }
 
 /** Indexed by version: the transactions that read it and write the key. Two are enough. */
-function findOverwriters(problem: Problem): ReadonlyMap<number, readonly Overwriter[]> {
+function findOverwriters(problem: IsolationProblem): ReadonlyMap<number, readonly Overwriter[]> {
 	const { reads } = problem;
 	const writes = new Writes(problem);
 	const overwriters = new Map<number, Overwriter[]>();
@@ -52,7 +52,7 @@ function findOverwriters(problem: Problem): ReadonlyMap<number, readonly Overwri
 }
 
 /** The version of a read. The initial version of each key has a separate negative number. */
-function versionOf({ reads }: Problem, read: number): number {
+function versionOf({ reads }: IsolationProblem, read: number): number {
 	const version = reads.version[read]!;
 	return version === INITIAL ? INITIAL - reads.key[read]! - 2 : version;
 }

@@ -1,7 +1,7 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import { INFO } from '../history/recorded.ts';
 import type { Visibility } from '../levels.ts';
-import { ABSENT, type Problem } from '../problem.ts';
+import { ABSENT, type IsolationProblem } from '../problem.ts';
 import { addVisible } from './add-visible.ts';
 import { addCausallyVisible } from './causal.ts';
 import type { KnownOrder } from './points.ts';
@@ -14,7 +14,7 @@ import { Writes } from './writes.ts';
  * *AWDIT*, PLDI 2025).
  */
 export function addVisibleWrites(
-	problem: Problem,
+	problem: IsolationProblem,
 	order: KnownOrder,
 	visibility: Visibility,
 	keepsSessions: boolean,
@@ -29,7 +29,7 @@ export function addVisibleWrites(
 }
 
 /** A transaction sees the transactions that it reads from. For monotonic atomic view, only its later reads do. */
-function addDirectlyVisible(problem: Problem, order: KnownOrder, isOnlyLater: boolean): void {
+function addDirectlyVisible(problem: IsolationProblem, order: KnownOrder, isOnlyLater: boolean): void {
 	const { recorded, reads, writers } = problem;
 	const writes = new Writes(problem);
 	/** Indexed by transaction: the last reader that was compared with it. */
@@ -58,7 +58,7 @@ function addDirectlyVisible(problem: Problem, order: KnownOrder, isOnlyLater: bo
  * A transaction sees the earlier ones of its session. The last write of each key is enough, because session order is
  * preserved.
  */
-function addVisibleInSession(problem: Problem, order: KnownOrder): void {
+function addVisibleInSession(problem: IsolationProblem, order: KnownOrder): void {
 	const { recorded, reads, committed } = problem;
 	const writes = new Writes(problem);
 	const last = Array.from({ length: recorded.sessionCount }, () => new Map<number, number>());

@@ -1,13 +1,13 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import { type Groups, groupsOf } from '../history/columns.ts';
-import type { Problem } from '../problem.ts';
+import type { IsolationProblem } from '../problem.ts';
 
 /** The versions that each transaction wrote, by key. */
 export class Writes {
 	readonly keyOf: Int32Array;
 	readonly #versions: Groups;
 
-	constructor({ recorded, writers, keys }: Problem) {
+	constructor({ recorded, writers, keys }: IsolationProblem) {
 		this.keyOf = zeros(Int32Array, writers.items.length);
 		for (let key = 0; key < keys.length; key++) this.keyOf.fill(key, writers.start[key], writers.start[key + 1]);
 		this.#versions = groupsOf(recorded.count, writers.items, (version) => version);

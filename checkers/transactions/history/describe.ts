@@ -1,12 +1,12 @@
 import type { JsonValue } from '../../../harness/model/index.ts';
 import { type Atom, textOf } from './columns.ts';
-import type { Recorded } from './recorded.ts';
+import type { RecordedTransactions } from './recorded.ts';
 
 /** The maximum number of list elements to show. A longer list shows its tail, where histories differ. */
 const elementsMax = 8;
 
 /** `A transaction of client 3 read x as [1, 2]`. */
-export function describeRead({ process }: Recorded, transaction: number, key: Atom, shown: string): string {
+export function describeRead({ process }: RecordedTransactions, transaction: number, key: Atom, shown: string): string {
 	return `A transaction of client ${process[transaction]} read ${textOf(key)} as ${shown}`;
 }
 

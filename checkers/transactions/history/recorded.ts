@@ -1,6 +1,6 @@
 import { zeros } from '../../../harness/model/history/growth.ts';
 import type { History, JsonValue } from '../../../harness/model/index.ts';
-import { type Step, stepsOf } from './steps.ts';
+import { type RecordedStep, stepsOf } from './steps.ts';
 
 /** The outcome of a transaction. */
 export const FAIL = 0;
@@ -11,7 +11,7 @@ export const INFO = 2;
 export const NEVER: number = 0x7fffffff;
 
 /** The transactions of a history, in invocation order. All other data refers to them by position. */
-export interface Recorded {
+export interface RecordedTransactions {
 	readonly count: number;
 	readonly outcome: Uint8Array;
 	/** Positions of the invocation and of the completion in the history; `NEVER` for an unknown outcome. */
@@ -22,7 +22,7 @@ export interface Recorded {
 	readonly session: Int32Array;
 	readonly sessionCount: number;
 	/** The writes of every transaction, and the reads with their results if the outcome is `OK`. */
-	readonly steps: readonly (readonly Step[])[];
+	readonly steps: readonly (readonly RecordedStep[])[];
 	/** The number of events in the history. */
 	readonly length: number;
 }
@@ -31,7 +31,7 @@ export interface Recorded {
  * Returns the operations `txn` of the history. If there are none, returns all operations whose value is a list of
  * steps.
  */
-export function recordedTransactions(history: History): Recorded {
+export function recordedTransactions(history: History): RecordedTransactions {
 	const { columns } = history;
 	const invocations = transactionsIn(history);
 	const count = invocations.length;
@@ -44,7 +44,7 @@ export function recordedTransactions(history: History): Recorded {
 		session: zeros(Int32Array, count),
 	};
 	const sessions = new Map<number, number>();
-	const steps: (readonly Step[])[] = new Array(count);
+	const steps: (readonly RecordedStep[])[] = new Array(count);
 	for (let transaction = 0; transaction < count; transaction++) {
 		const invoked = invocations[transaction]!;
 		const partner = columns.partners[invoked]!;

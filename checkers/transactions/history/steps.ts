@@ -4,7 +4,7 @@ import { isSameJson, type JsonValue, truncate } from '../../../harness/model/ind
  * A recorded step of a transaction: `[f, key, value]`. A read without a result may have only two elements. A fourth
  * element is the version of the value, if the system reports it.
  */
-export type Step = readonly JsonValue[];
+export type RecordedStep = readonly JsonValue[];
 
 /** The history contains no transactions, or not enough information to check them. */
 export class NotTransactions extends Error {
@@ -16,7 +16,7 @@ export class NotTransactions extends Error {
  * Clients may omit writes or everything in the completion, and this must not count against the system: a read without
  * a result is ignored, but a write remains. Steps that the invocation lacks are rejected.
  */
-export function stepsOf(asked: JsonValue, answered: JsonValue): readonly Step[] {
+export function stepsOf(asked: JsonValue, answered: JsonValue): readonly RecordedStep[] {
 	if (!Array.isArray(answered)) return listOfSteps(asked).filter((step) => !isRead(step));
 	const output = listOfSteps(answered);
 	if (!Array.isArray(asked)) return output;
@@ -24,14 +24,14 @@ export function stepsOf(asked: JsonValue, answered: JsonValue): readonly Step[] 
 	return isAnswerOf(input, output) ? output : merged(input, output);
 }
 
-export function isRead(step: Step): boolean {
+export function isRead(step: RecordedStep): boolean {
 	return step[0] === 'r' || step[0] === 'read';
 }
 
-function listOfSteps(value: JsonValue): readonly Step[] {
+function listOfSteps(value: JsonValue): readonly RecordedStep[] {
 	if (!Array.isArray(value)) throw malformed(value);
 	for (const step of value) if (!Array.isArray(step) || step.length < 2 || step.length > 4) throw malformed(step);
-	return value as readonly Step[];
+	return value as readonly RecordedStep[];
 }
 
 function malformed(value: JsonValue): NotTransactions {
@@ -42,24 +42,24 @@ function malformed(value: JsonValue): NotTransactions {
 }
 
 /** Whether the completion has the same steps, as with most clients. */
-function isAnswerOf(input: readonly Step[], output: readonly Step[]): boolean {
+function isAnswerOf(input: readonly RecordedStep[], output: readonly RecordedStep[]): boolean {
 	if (input.length !== output.length) return false;
 	for (let i = 0; i < input.length; i++) if (!answers(output[i]!, input[i]!)) return false;
 	return true;
 }
 
-function answers(answer: Step, question: Step): boolean {
+function answers(answer: RecordedStep, question: RecordedStep): boolean {
 	if (answer[0] !== question[0] || !isSameJson(answer[1], question[1])) return false;
 	return isRead(question) || isSameJson(answer[2], question[2]);
 }
 
 /** The invoked steps, with the results that can be assigned with certainty. */
-function merged(input: readonly Step[], output: readonly Step[]): readonly Step[] {
+function merged(input: readonly RecordedStep[], output: readonly RecordedStep[]): readonly RecordedStep[] {
 	const earliest = matches(input, output);
 	const latest = matches(input.toReversed(), output.toReversed())
 		.map((position) => input.length - 1 - position)
 		.reverse();
-	const answerOf = new Map<number, Step>();
+	const answerOf = new Map<number, RecordedStep>();
 	for (const [i, position] of earliest.entries()) {
 		if (position === latest[i]) answerOf.set(position, output[i]!);
 	}
@@ -71,7 +71,7 @@ function merged(input: readonly Step[], output: readonly Step[]): readonly Step[
 }
 
 /** For each completed step, the first invoked step that it can belong to. Both are in order. */
-function matches(input: readonly Step[], output: readonly Step[]): readonly number[] {
+function matches(input: readonly RecordedStep[], output: readonly RecordedStep[]): readonly number[] {
 	let next = 0;
 	return output.map((answer) => {
 		while (next < input.length && !answers(answer, input[next]!)) next++;

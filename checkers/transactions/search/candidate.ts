@@ -1,7 +1,7 @@
 import type { KnownOrder, Points } from '../graph/points.ts';
 import { Writes } from '../graph/writes.ts';
 import type { LevelDefinition } from '../levels.ts';
-import { CHOICE, COMMITTED, OPTIONAL, type Problem } from '../problem.ts';
+import { CHOICE, COMMITTED, type IsolationProblem, OPTIONAL } from '../problem.ts';
 
 /** A way to avoid a contradiction: one point comes before another, or a read returned a different version. */
 export type Alternative = Earlier | { readonly read: number; readonly isNot: number };
@@ -18,30 +18,30 @@ export interface Earlier {
 export type Constraint = readonly Alternative[];
 
 /** The data that stays constant during a search. */
-export interface Search {
-	readonly problem: Problem;
+export interface IsolationSearch {
+	readonly problem: IsolationProblem;
 	readonly definition: LevelDefinition;
 	readonly known: KnownOrder;
 	readonly writes: Writes;
 }
 
-export function searchOf(problem: Problem, definition: LevelDefinition, known: KnownOrder): Search {
+export function searchOf(problem: IsolationProblem, definition: LevelDefinition, known: KnownOrder): IsolationSearch {
 	return { problem, definition, known, writes: new Writes(problem) };
 }
 
 /**
  * A complete execution that may satisfy the level: all points in an order, and a version for each read with a choice.
  */
-export class Candidate {
+export class CandidateExecution {
 	readonly order: Int32Array;
 	/** Indexed by point: its position in `order`. */
 	readonly rank: Int32Array;
-	readonly #problem: Problem;
+	readonly #problem: IsolationProblem;
 	readonly #chosen: ReadonlyMap<number, number>;
 	/** By transaction with an unknown outcome that took effect: a read that proves it. */
 	readonly #shownBy = new Map<number, number>();
 
-	constructor(problem: Problem, order: Int32Array, chosen: ReadonlyMap<number, number>) {
+	constructor(problem: IsolationProblem, order: Int32Array, chosen: ReadonlyMap<number, number>) {
 		this.#problem = problem;
 		this.#chosen = chosen;
 		this.order = order;
@@ -76,7 +76,7 @@ export class Candidate {
 }
 
 /** Calls `each` for transactions in commit order, with their positions. */
-export function commitsOf(points: Points, { order }: Candidate, each: (transaction: number) => void): void {
+export function commitsOf(points: Points, { order }: CandidateExecution, each: (transaction: number) => void): void {
 	for (const point of order) {
 		const transaction = points.transactionOf(point);
 		if (transaction !== -1 && points.commit(transaction) === point) each(transaction);

@@ -1,8 +1,8 @@
 import { knownOrder } from '../graph/known-order.ts';
 import type { KnownOrder } from '../graph/points.ts';
 import type { LevelDefinition } from '../levels.ts';
-import { INITIAL, type Problem } from '../problem.ts';
-import { type Alternative, Candidate, type Constraint, type Search, searchOf } from './candidate.ts';
+import { INITIAL, type IsolationProblem } from '../problem.ts';
+import { type Alternative, CandidateExecution, type Constraint, type IsolationSearch, searchOf } from './candidate.ts';
 import { addFromTimes } from './from-times.ts';
 import { IncrementalOrder } from './incremental-order.ts';
 import { saturate } from './saturate.ts';
@@ -15,7 +15,7 @@ import { executeByVisibility } from './visibility.ts';
 export type OnConflict = (searchBytes: number) => void;
 
 /** Whether a history satisfies a level. If the graph already has a cycle, `known` is the evidence. */
-export type Decision =
+export type LevelDecision =
 	| { readonly holds: true }
 	| {
 			readonly holds: false;
@@ -37,7 +37,7 @@ const attemptInRealTimeMax = 300;
  * the transactions are executed in a topological order of the graph. If the result contradicts the history, the
  * contradiction becomes a clause, and a solver finds the next order, until one fits or none is left.
  */
-export function decide(problem: Problem, definition: LevelDefinition, onConflict: OnConflict): Decision {
+export function decide(problem: IsolationProblem, definition: LevelDefinition, onConflict: OnConflict): LevelDecision {
 	const known = knownOrder(problem, definition);
 	const order = known.graph.topologicalOrder();
 	if (order === undefined) return { holds: false, known, isCycle: true, isDerived: false };
@@ -62,7 +62,7 @@ function hasSnapshots({ visibility }: LevelDefinition): boolean {
  * Whether the graph alone decides the level: every read identifies its version, and visibility does not depend on the
  * commit order.
  */
-function isDecidedByGraph({ reads }: Problem, definition: LevelDefinition): boolean {
+function isDecidedByGraph({ reads }: IsolationProblem, definition: LevelDefinition): boolean {
 	if (definition.visibility === 'read-uncommitted') return true;
 	return (
 		reads.choices.size === 0 && !hasSnapshots(definition) && definition.visibility !== 'parallel-snapshot-isolation'
@@ -84,7 +84,7 @@ function strongerForms(definition: LevelDefinition): readonly LevelDefinition[] 
 	return orders.map((order) => ({ ...definition, keeps: order }));
 }
 
-function isQuicklyFound(problem: Problem, definition: LevelDefinition, onConflict: OnConflict): boolean {
+function isQuicklyFound(problem: IsolationProblem, definition: LevelDefinition, onConflict: OnConflict): boolean {
 	const known = knownOrder(problem, definition);
 	const order = known.graph.topologicalOrder();
 	if (order === undefined) return false;
@@ -93,27 +93,27 @@ function isQuicklyFound(problem: Problem, definition: LevelDefinition, onConflic
 }
 
 /** Looks for an execution within a conflict budget. */
-function findExecution(search: Search, order: Int32Array, onConflict: OnConflict): boolean | undefined {
+function findExecution(search: IsolationSearch, order: Int32Array, onConflict: OnConflict): boolean | undefined {
 	const likely = hasSnapshots(search.definition) ? schedule(search) : order;
 	const conflictsMax = search.definition.keeps === 'real-time' ? attemptInRealTimeMax : attemptMax;
 	return isExecution(search, likely) || new Executions(search, likely).find(onConflict, conflictsMax);
 }
 
 /** Whether a topological order of the graph is a valid execution at this level. With few ambiguous reads, it usually is. */
-function isExecution(search: Search, order: Int32Array): boolean {
+function isExecution(search: IsolationSearch, order: Int32Array): boolean {
 	const { problem } = search;
 	if (problem.reads.choices.size > 0) return false;
-	return contradictionsOf(search, new Candidate(problem, order, new Map())).length === 0;
+	return contradictionsOf(search, new CandidateExecution(problem, order, new Map())).length === 0;
 }
 
 /** The conditions that a candidate violates; none if it is an execution of the level. */
-export function contradictionsOf(search: Search, candidate: Candidate): readonly Constraint[] {
+export function contradictionsOf(search: IsolationSearch, candidate: CandidateExecution): readonly Constraint[] {
 	if (hasSnapshots(search.definition)) return execute(search, candidate);
 	return search.definition.visibility === 'read-committed' ? [] : executeByVisibility(search, candidate);
 }
 
 class Executions {
-	readonly #search: Search;
+	readonly #search: IsolationSearch;
 	readonly #order: IncrementalOrder;
 	readonly #solver: Solver;
 	/** Indexed by pair of points: the variable for their order. */
@@ -121,7 +121,7 @@ class Executions {
 	/** By read with a choice, and by version: its variable. */
 	readonly #choices = new Map<number, ReadonlyMap<number, number>>();
 
-	constructor(search: Search, order: Int32Array) {
+	constructor(search: IsolationSearch, order: Int32Array) {
 		this.#search = search;
 		this.#order = new IncrementalOrder(search.known.graph, order);
 		this.#solver = new Solver(this.#order);
@@ -138,7 +138,7 @@ class Executions {
 		for (;;) {
 			const isPossible = this.#solver.solve(count);
 			if (isPossible !== true) return isPossible;
-			const candidate = new Candidate(this.#search.problem, this.#order.order, this.#chosen());
+			const candidate = new CandidateExecution(this.#search.problem, this.#order.order, this.#chosen());
 			const broken = contradictionsOf(this.#search, candidate);
 			if (broken.length === 0) return true;
 			if (!count()) return undefined;

@@ -1,6 +1,6 @@
 import { RW, VISIBLE, WW } from '../graph/order-graph.ts';
 import { COMMITTED } from '../problem.ts';
-import type { Search } from './candidate.ts';
+import type { IsolationSearch } from './candidate.ts';
 
 /**
  * Adds constraints from real time and reads together. A writer that returned before the reader was invoked comes before
@@ -8,14 +8,14 @@ import type { Search } from './candidate.ts';
  * reader. Only concurrent writers of the key are examined, so this takes nearly linear time; the other constraints
  * follow from real time alone. Returns false if there is a cycle.
  */
-export function addFromTimes(search: Search): boolean {
+export function addFromTimes(search: IsolationSearch): boolean {
 	const { keeps } = search.definition;
 	if (keeps !== 'real-time' || search.problem.kind === 'list') return true;
 	addAll(search);
 	return search.known.graph.topologicalOrder() !== undefined;
 }
 
-function addAll({ problem, known, definition }: Search): void {
+function addAll({ problem, known, definition }: IsolationSearch): void {
 	const { graph, points } = known;
 	const { reads, writers, recorded, committed } = problem;
 	const byCall = new WritersByTime(problem, recorded.invoked);
@@ -47,7 +47,7 @@ class WritersByTime {
 	readonly #start: Int32Array;
 	readonly #times: Int32Array;
 
-	constructor({ writers, keys }: Search['problem'], times: Int32Array) {
+	constructor({ writers, keys }: IsolationSearch['problem'], times: Int32Array) {
 		this.#start = writers.start;
 		this.#times = times;
 		this.#writers = writers.items.slice();

@@ -1,6 +1,6 @@
 import { RW, VISIBLE, WW } from '../graph/order-graph.ts';
 import { CHOICE, COMMITTED, INITIAL } from '../problem.ts';
-import type { Search } from './candidate.ts';
+import type { IsolationSearch } from './candidate.ts';
 
 /** A larger table of predecessors would need more than 256 MB. */
 const tableWordsMax = 1 << 26;
@@ -13,7 +13,7 @@ const tableWordsMax = 1 << 26;
  *
  * Returns a topological order, or undefined if there is a cycle.
  */
-export function saturate(search: Search, onRound: () => void): Int32Array | undefined {
+export function saturate(search: IsolationSearch, onRound: () => void): Int32Array | undefined {
 	const { graph, points } = search.known;
 	const words = (points.perTransaction * search.problem.recorded.count + 31) >> 5;
 	for (;;) {
@@ -33,7 +33,7 @@ class Before {
 	readonly #words: number;
 	readonly #bits: Int32Array;
 
-	constructor({ known }: Search, order: Int32Array, words: number) {
+	constructor({ known }: IsolationSearch, order: Int32Array, words: number) {
 		const { graph, points } = known;
 		this.#words = words;
 		this.#bits = new Int32Array(words * graph.count);
@@ -58,7 +58,7 @@ class Before {
 	}
 }
 
-function addFromReads({ problem, known }: Search, before: Before): void {
+function addFromReads({ problem, known }: IsolationSearch, before: Before): void {
 	const { graph, points } = known;
 	const { reads, writers, committed } = problem;
 	for (let read = 0; read < reads.count; read++) {
@@ -84,7 +84,7 @@ function addFromReads({ problem, known }: Search, before: Before): void {
 }
 
 /** For two transactions that write the same key: if one starts before the other commits, it also commits before the other starts. */
-function addFromConflicts({ problem, known }: Search, before: Before): void {
+function addFromConflicts({ problem, known }: IsolationSearch, before: Before): void {
 	const { graph, points } = known;
 	const { keys, writers, committed } = problem;
 	for (let key = 0; key < keys.length; key++) {

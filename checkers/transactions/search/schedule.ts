@@ -1,6 +1,6 @@
 import { type Groups, groupsOf } from '../history/columns.ts';
 import { CHOICE, INITIAL } from '../problem.ts';
-import type { Search } from './candidate.ts';
+import type { IsolationSearch } from './candidate.ts';
 
 /** The maximum number of points that are examined before one with a conflict is chosen. */
 const choicesMax = 64;
@@ -11,12 +11,12 @@ const choicesMax = 64;
  * transactions is roughly known, for example from real time, the result is usually an execution. Otherwise it is a good
  * start for the solver. The graph must have no cycle.
  */
-export function schedule(search: Search): Int32Array {
+export function schedule(search: IsolationSearch): Int32Array {
 	return new Schedule(search).order();
 }
 
 class Schedule {
-	readonly #search: Search;
+	readonly #search: IsolationSearch;
 	readonly #outgoing: Groups;
 	/** Indexed by point: the number of remaining predecessors. */
 	readonly #waiting: Int32Array;
@@ -29,7 +29,7 @@ class Schedule {
 	/** Indexed by key: the transactions that have started and will write it. */
 	readonly #writing: Int32Array;
 
-	constructor(search: Search) {
+	constructor(search: IsolationSearch) {
 		const { graph } = search.known;
 		const { reads, keys, writers } = search.problem;
 		this.#search = search;

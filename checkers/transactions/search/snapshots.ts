@@ -1,6 +1,6 @@
 import { RW, VISIBLE, WW } from '../graph/order-graph.ts';
 import { INITIAL } from '../problem.ts';
-import type { Candidate, Constraint, Search } from './candidate.ts';
+import type { CandidateExecution, Constraint, IsolationSearch } from './candidate.ts';
 
 /** The maximum number of earlier writes that are compared with one read or write. Later rounds find the rest. */
 const comparedMax = 8;
@@ -9,7 +9,7 @@ const comparedMax = 8;
  * Executes a candidate for serializable, snapshot isolation or prefix: each transaction reads the state at its start,
  * and writes at its commit. Returns the violated conditions; none means that the level holds. Takes linear time.
  */
-export function execute(search: Search, candidate: Candidate): readonly Constraint[] {
+export function execute(search: IsolationSearch, candidate: CandidateExecution): readonly Constraint[] {
 	const execution = new Execution(search, candidate);
 	const { points } = search.known;
 	for (const point of candidate.order) {
@@ -23,13 +23,13 @@ export function execute(search: Search, candidate: Candidate): readonly Constrai
 
 class Execution {
 	readonly broken: Constraint[] = [];
-	readonly #search: Search;
-	readonly #candidate: Candidate;
+	readonly #search: IsolationSearch;
+	readonly #candidate: CandidateExecution;
 	/** Indexed by key: the last version; and by version: the previous one. */
 	readonly #last: Int32Array;
 	readonly #before: Int32Array;
 
-	constructor(search: Search, candidate: Candidate) {
+	constructor(search: IsolationSearch, candidate: CandidateExecution) {
 		this.#search = search;
 		this.#candidate = candidate;
 		this.#last = new Int32Array(search.problem.keys.length).fill(INITIAL);

@@ -1,7 +1,7 @@
 import { VISIBLE, WW } from '../graph/order-graph.ts';
 import { INFO } from '../history/recorded.ts';
-import { INITIAL, type Problem } from '../problem.ts';
-import { type Candidate, type Constraint, commitsOf, type Search } from './candidate.ts';
+import { INITIAL, type IsolationProblem } from '../problem.ts';
+import { type CandidateExecution, type Constraint, commitsOf, type IsolationSearch } from './candidate.ts';
 
 /** A transaction that another one sees directly, and the conditions under which it would not. */
 interface Source {
@@ -16,7 +16,7 @@ interface Source {
  * causal, and parallel snapshot isolation. Each read must return the last visible write. Takes n²/32 steps and at
  * most 64 MB for the table of visible transactions.
  */
-export function executeByVisibility(search: Search, candidate: Candidate): readonly Constraint[] {
+export function executeByVisibility(search: IsolationSearch, candidate: CandidateExecution): readonly Constraint[] {
 	return new Visibility(search, candidate).check();
 }
 
@@ -24,13 +24,13 @@ export function executeByVisibility(search: Search, candidate: Candidate): reado
 const tableWordsMax = 1 << 24;
 
 class Visibility {
-	readonly #search: Search;
-	readonly #candidate: Candidate;
+	readonly #search: IsolationSearch;
+	readonly #candidate: CandidateExecution;
 	readonly #sources: Source[][];
 	readonly #isTransitive: boolean;
 	readonly #broken: Constraint[] = [];
 
-	constructor(search: Search, candidate: Candidate) {
+	constructor(search: IsolationSearch, candidate: CandidateExecution) {
 		this.#search = search;
 		this.#candidate = candidate;
 		const { visibility } = search.definition;
@@ -123,7 +123,7 @@ class Visibility {
 		return sources;
 	}
 
-	#addReadFrom({ reads, writers }: Problem, sources: Source[][]): void {
+	#addReadFrom({ reads, writers }: IsolationProblem, sources: Source[][]): void {
 		for (let read = 0; read < reads.count; read++) {
 			const version = this.#candidate.versionOf(read);
 			if (version === INITIAL) continue;
@@ -134,7 +134,7 @@ class Visibility {
 	}
 
 	/** On levels below causal, a session only adds its own transactions, so each sees all earlier ones. */
-	#addSessions({ recorded }: Problem, sources: Source[][]): void {
+	#addSessions({ recorded }: IsolationProblem, sources: Source[][]): void {
 		const earlier = Array.from({ length: recorded.sessionCount }, () => [] as number[]);
 		for (let transaction = 0; transaction < recorded.count; transaction++) {
 			if (!this.#candidate.hasCommitted(transaction)) continue;
@@ -147,7 +147,7 @@ class Visibility {
 	}
 
 	/** Parallel snapshot isolation: a transaction that overwrites a version sees its writer. */
-	#addOverwritten({ keys, writers }: Problem, sources: Source[][]): void {
+	#addOverwritten({ keys, writers }: IsolationProblem, sources: Source[][]): void {
 		const { writes, known } = this.#search;
 		const { points } = known;
 		const last = new Int32Array(keys.length).fill(-1);

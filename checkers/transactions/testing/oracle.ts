@@ -1,14 +1,19 @@
 import { type Atom, atomOf } from '../history/columns.ts';
-import { INFO, NEVER, OK, type Recorded } from '../history/recorded.ts';
-import { isRead, type Step } from '../history/steps.ts';
+import { INFO, NEVER, OK, type RecordedTransactions } from '../history/recorded.ts';
+import { isRead, type RecordedStep } from '../history/steps.ts';
 import { definitionOf, type IsolationLevel } from '../levels.ts';
-import type { Kind } from '../problem.ts';
+import type { DatatypeKind } from '../problem.ts';
 
 /**
  * A brute-force implementation of the definitions in README.md, for tests. Tries every choice of transactions with an
  * unknown outcome, every commit order, and every writer for each read. Slow for six transactions.
  */
-export function isAllowed(recorded: Recorded, kind: Kind, initial: Atom, level: IsolationLevel): boolean {
+export function isAllowed(
+	recorded: RecordedTransactions,
+	kind: DatatypeKind,
+	initial: Atom,
+	level: IsolationLevel,
+): boolean {
 	if (level === 'read-uncommitted') return isAllowedUncommitted(recorded, kind, initial);
 	const known = transactionsWith(recorded, OK);
 	return subsets(transactionsWith(recorded, INFO)).some((some) =>
@@ -16,7 +21,7 @@ export function isAllowed(recorded: Recorded, kind: Kind, initial: Atom, level: 
 	);
 }
 
-function transactionsWith({ outcome }: Recorded, wanted: number): number[] {
+function transactionsWith({ outcome }: RecordedTransactions, wanted: number): number[] {
 	return [...outcome.keys()].filter((transaction) => outcome[transaction] === wanted);
 }
 
@@ -32,13 +37,19 @@ interface Placed {
 }
 
 class Search {
-	readonly #recorded: Recorded;
-	readonly #kind: Kind;
+	readonly #recorded: RecordedTransactions;
+	readonly #kind: DatatypeKind;
 	readonly #initial: Atom;
 	readonly #level: IsolationLevel;
 	readonly #members: readonly number[];
 
-	constructor(recorded: Recorded, kind: Kind, initial: Atom, level: IsolationLevel, members: readonly number[]) {
+	constructor(
+		recorded: RecordedTransactions,
+		kind: DatatypeKind,
+		initial: Atom,
+		level: IsolationLevel,
+		members: readonly number[],
+	) {
 		this.#recorded = recorded;
 		this.#kind = kind;
 		this.#initial = initial;
@@ -84,10 +95,14 @@ class Search {
 		return choices;
 	}
 
-	#sourcesOf(step: Step, own: readonly Step[], order: readonly Placed[]): readonly (readonly Source[])[] {
+	#sourcesOf(
+		step: RecordedStep,
+		own: readonly RecordedStep[],
+		order: readonly Placed[],
+	): readonly (readonly Source[])[] {
 		const key = atomOf(step[1]);
 		const ownWrites = own.filter((one) => atomOf(one[1]) === key);
-		const writersOf = (isWrite: (one: Step) => boolean): readonly number[] =>
+		const writersOf = (isWrite: (one: RecordedStep) => boolean): readonly number[] =>
 			order.map(({ transaction }) => transaction).filter((one) => this.#writes(one).some(isWrite));
 		if (this.#kind === 'set') return this.#sourcesOfSet(step, ownWrites, order);
 		const writers = [-1, ...writersOf((one) => atomOf(one[1]) === key)];
@@ -110,16 +125,20 @@ class Search {
 	}
 
 	/** Each element of a set is a separate register. */
-	#sourcesOfSet(step: Step, own: readonly Step[], order: readonly Placed[]): readonly (readonly Source[])[] {
+	#sourcesOfSet(
+		step: RecordedStep,
+		own: readonly RecordedStep[],
+		order: readonly Placed[],
+	): readonly (readonly Source[])[] {
 		const set = atomOf(step[1]);
-		const isOfSet = (one: Step): boolean => !isRead(one) && atomOf(one[1]) === set;
+		const isOfSet = (one: RecordedStep): boolean => !isRead(one) && atomOf(one[1]) === set;
 		const all = new Set(
 			this.#recorded.steps
 				.flat()
 				.filter(isOfSet)
 				.map((one) => atomOf(one[2])),
 		);
-		const read = ((step[2] ?? []) as readonly Step[number][]).map(atomOf);
+		const read = ((step[2] ?? []) as readonly RecordedStep[number][]).map(atomOf);
 		if (new Set(read).size < read.length || read.some((element) => !all.has(element))) return [];
 		let choices: readonly (readonly Source[])[] = [[]];
 		for (const element of all) {
@@ -177,7 +196,7 @@ class Search {
 		}
 	}
 
-	#writes(transaction: number): readonly Step[] {
+	#writes(transaction: number): readonly RecordedStep[] {
 		return this.#recorded.steps[transaction]!.filter((step) => !isRead(step));
 	}
 
@@ -199,25 +218,26 @@ interface Source {
 }
 
 /** Read uncommitted: every value that was read was written. For lists, there must also be an order of all appends. */
-function isAllowedUncommitted(recorded: Recorded, kind: Kind, initial: Atom): boolean {
+function isAllowedUncommitted(recorded: RecordedTransactions, kind: DatatypeKind, initial: Atom): boolean {
 	const { steps, outcome } = recorded;
 	const writes = steps.flat().filter((step) => !isRead(step));
 	const reads = steps.flatMap((transaction, i) => (outcome[i] === OK ? transaction.filter(isRead) : []));
-	const isWritten = (key: Step[number], value: Step[number] | undefined): boolean =>
+	const isWritten = (key: RecordedStep[number], value: RecordedStep[number] | undefined): boolean =>
 		writes.some((one) => atomOf(one[1]) === atomOf(key) && atomOf(one[2]) === atomOf(value));
-	const elementsOf = (read: Step): readonly Step[number][] => (read[2] ?? []) as readonly Step[number][];
+	const elementsOf = (read: RecordedStep): readonly RecordedStep[number][] =>
+		(read[2] ?? []) as readonly RecordedStep[number][];
 	if (kind === 'register') {
-		return reads.every((read) => atomOf(read[2]) === initial || isWritten(read[1] as Step[number], read[2]));
+		return reads.every((read) => atomOf(read[2]) === initial || isWritten(read[1] as RecordedStep[number], read[2]));
 	}
 	const areWritten = reads.every((read) => {
 		const elements = elementsOf(read);
 		const areUnique = new Set(elements.map(atomOf)).size === elements.length;
-		return areUnique && elements.every((element) => isWritten(read[1] as Step[number], element));
+		return areUnique && elements.every((element) => isWritten(read[1] as RecordedStep[number], element));
 	});
 	if (!areWritten || kind === 'set') return areWritten;
 	return permutations(transactionsWith(recorded, OK)).some((order) =>
 		reads.every((read) => {
-			const isOfKey = (one: Step): boolean => !isRead(one) && atomOf(one[1]) === atomOf(read[1]);
+			const isOfKey = (one: RecordedStep): boolean => !isRead(one) && atomOf(one[1]) === atomOf(read[1]);
 			const whole = order.flatMap((one) => steps[one]!.filter(isOfKey)).map((one) => atomOf(one[2]));
 			const seen = elementsOf(read)
 				.map(atomOf)

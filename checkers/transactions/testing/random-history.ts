@@ -1,9 +1,9 @@
 import type { History, JsonValue } from '../../../harness/model/index.ts';
-import type { Kind } from '../problem.ts';
+import type { DatatypeKind } from '../problem.ts';
 import { historyOf, type Steps, type Told } from './history-of.ts';
 
-export interface RandomHistory {
-	readonly kind: Kind;
+export interface RandomTransactionHistory {
+	readonly kind: DatatypeKind;
 	/** Whether registers and sets use few values repeatedly. */
 	readonly repeats: boolean;
 	/** A random number in [0, 1). */
@@ -14,7 +14,7 @@ export interface RandomHistory {
  * A few transactions over two keys. Most reads return the newest state, some an older one, a part of a transaction or
  * a wrong value. So every level holds for some histories and is violated by others.
  */
-export function randomHistory({ kind, repeats, random }: RandomHistory): History {
+export function randomHistory({ kind, repeats, random }: RandomTransactionHistory): History {
 	const below = (count: number): number => Math.floor(random() * count);
 	const states = new Map<string, JsonValue[]>();
 	const f = { list: 'append', register: 'w', set: 'add' }[kind];

@@ -1,9 +1,9 @@
 import type { Anomaly } from '../../../harness/model/index.ts';
 import { formatSeconds, listOf } from '../../../harness/model/support/words.ts';
-import type { LostElement } from './final-reads.ts';
+import type { LostBroadcast } from './final-reads.ts';
 
 /** @param nodeCount the number of nodes with a final read */
-export function lostElement({ element, missedBy }: LostElement, nodeCount: number): Anomaly {
+export function lostElement({ element, missedBy }: LostBroadcast, nodeCount: number): Anomaly {
 	const { add, known, value } = element;
 	const event = add?.type === 'ok' ? 'was acknowledged' : 'was seen in a read';
 	const nodes = missedBy.map(({ input }) => String(input)).sort();

@@ -16,7 +16,7 @@ import { quantilesOf } from '../../shared/quantiles.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, unexpectedElement } from '../set-full/anomalies.ts';
-import { type Element, evidenceOf } from '../set-full/elements.ts';
+import { evidenceOf, type SetElement } from '../set-full/elements.ts';
 import { outcomeOf } from '../set-full/outcomes.ts';
 import { lostElement } from './anomalies.ts';
 import { finalReadsOf, lostElementsOf } from './final-reads.ts';
@@ -86,7 +86,7 @@ function judge(history: History, allowsDuplicates: boolean): Omit<CheckerResult,
 /**
  * The time from when an element was known until the last read without it began. Elements with such a read are stale.
  */
-function latencies(elements: readonly Element[], lost: ReadonlySet<Element>) {
+function latencies(elements: readonly SetElement[], lost: ReadonlySet<SetElement>) {
 	const visible = elements.flatMap((element) => {
 		const outcome = outcomeOf(element);
 		return outcome.kind === 'stable' && !lost.has(element) ? [{ value: element.value, ...outcome }] : [];

@@ -1,7 +1,7 @@
 import { type History, type Operation, UsageError } from '../../../harness/model/index.ts';
 
 /** The evidence of a history about a counter. */
-export interface Evidence {
+export interface CounterEvidence {
 	/** Additions that did not fail. */
 	readonly additions: readonly Operation[];
 	/** Successful reads before the final reads. */
@@ -10,7 +10,7 @@ export interface Evidence {
 	readonly finalReads: readonly Operation[];
 }
 
-export function evidenceOf(history: History): Evidence {
+export function evidenceOf(history: History): CounterEvidence {
 	const additions: Operation[] = [];
 	const reads: Operation[] = [];
 	const finalReads: Operation[] = [];

@@ -1,6 +1,6 @@
 import type { Anomaly } from '../../../harness/model/index.ts';
 import { isDoubled } from '../../shared/is-doubled.ts';
-import type { Evidence } from './evidence.ts';
+import type { CounterEvidence } from './evidence.ts';
 import type { SubsetSums } from './subset-sums.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { SubsetSums } from './subset-sums.ts';
  * @param possible the possible sums of the additions with an unknown outcome
  */
 export function wrongFinalReads(
-	{ additions, finalReads }: Evidence,
+	{ additions, finalReads }: CounterEvidence,
 	total: number,
 	possible: SubsetSums,
 ): readonly Anomaly[] {
@@ -30,7 +30,7 @@ export function wrongFinalReads(
 }
 
 /** A node may lag behind and lack any additions. It cannot have additions that were not requested yet. */
-export function impossibleReads({ additions, reads }: Evidence): readonly Anomaly[] {
+export function impossibleReads({ additions, reads }: CounterEvidence): readonly Anomaly[] {
 	const byInvocation = additions.toSorted((a, b) => a.invoked - b.invoked);
 	const anomalies: Anomaly[] = [];
 	let begun = 0;

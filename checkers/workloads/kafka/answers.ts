@@ -4,7 +4,7 @@ import { type HistoryColumns, type JsonValue, truncate, UsageError } from '../..
 export type Offsets = { readonly [key: string]: number };
 
 /** `[offset, message]` */
-export type Pair = readonly [offset: number, message: JsonValue];
+export type OffsetAndMessage = readonly [offset: number, message: JsonValue];
 
 /** A successful poll: its request and its result. */
 export interface Poll {
@@ -13,7 +13,7 @@ export interface Poll {
 	readonly process: number;
 	/** The first requested offset, by key. */
 	readonly from: Offsets;
-	readonly records: { readonly [key: string]: readonly Pair[] };
+	readonly records: { readonly [key: string]: readonly OffsetAndMessage[] };
 	/** The node that was asked, for a `final-poll`. */
 	readonly node: string | undefined;
 }
@@ -33,14 +33,14 @@ export function pollAt(columns: HistoryColumns, invoked: number): Poll {
 }
 
 /** The records that a poll returned for one key. Throws a `UsageError` if they have another shape. */
-export function pairsOf(records: JsonValue, invoked: number): readonly Pair[] {
+export function pairsOf(records: JsonValue, invoked: number): readonly OffsetAndMessage[] {
 	if (Array.isArray(records) && records.every(isPair)) return records;
 	throw new UsageError(
 		`Expected a poll to return a list of [offset, message] for each key, got ${truncate(JSON.stringify(records), 200)} at index ${invoked}`,
 	);
 }
 
-function isPair(record: JsonValue): record is Pair {
+function isPair(record: JsonValue): record is OffsetAndMessage {
 	return Array.isArray(record) && record.length >= 2 && typeof record[0] === 'number';
 }
 

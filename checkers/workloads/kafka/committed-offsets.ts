@@ -3,13 +3,13 @@ import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { ownField } from '../../shared/own-field.ts';
 import { fieldsOf, type Offsets } from './answers.ts';
 import { type Commit, CommittedOffset } from './committed-offset.ts';
-import type { Evidence } from './evidence.ts';
+import type { KafkaEvidence } from './evidence.ts';
 
 /**
  * A committed offset must not decrease, unless a client committed a smaller one. A node may also return the offset
  * after the committed one, because a consumer continues there.
  */
-export function judgeCommittedOffsets({ commits }: Evidence, collector: AnomalyCollector): void {
+export function judgeCommittedOffsets({ commits }: KafkaEvidence, collector: AnomalyCollector): void {
 	const keys = new Map<string, CommittedOffset>();
 	const ofKey = (key: string): CommittedOffset => {
 		const found = keys.get(key) ?? new CommittedOffset();

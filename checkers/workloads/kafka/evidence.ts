@@ -12,7 +12,7 @@ import { JepsenClients } from './jepsen.ts';
 import { Log } from './log.ts';
 
 /** The evidence of a history about logs. */
-export interface Evidence {
+export interface KafkaEvidence {
 	/** By key. */
 	readonly logs: ReadonlyMap<string, Log>;
 	/** The indices of polls that succeeded. */
@@ -29,14 +29,14 @@ export interface Evidence {
 const functions = ['send', 'poll', 'final-poll', 'commit_offsets', 'list_committed_offsets'];
 const [invocation, success, failure] = ['invoke', 'ok', 'fail'].map((type) => eventTypes.indexOf(type as EventType));
 
-export function evidenceOf(history: History): Evidence {
+export function evidenceOf(history: History): KafkaEvidence {
 	const isJepsen = JepsenClients.haveWritten(history.columns, history.length);
 	// Only our own `send` names its log in the key.
 	requireOneObject('kafka', history, (f) => isJepsen || f !== 'send');
 	return isJepsen ? evidenceOfJepsen(history) : evidenceOfOurs(history);
 }
 
-function evidenceOfJepsen({ columns, length }: History): Evidence {
+function evidenceOfJepsen({ columns, length }: History): KafkaEvidence {
 	const logs = new Map<string, Log>();
 	const clients = new JepsenClients(columns, (key) => logOf(logs, key));
 	const polls: number[] = [];
@@ -51,7 +51,7 @@ function evidenceOfJepsen({ columns, length }: History): Evidence {
 	return { logs, polls, finalPolls: [], commits: [], transactions, pollAt: (index) => clients.pollAt(index) };
 }
 
-function evidenceOfOurs(history: History): Evidence {
+function evidenceOfOurs(history: History): KafkaEvidence {
 	const logs = new Map<string, Log>();
 	const polls: number[] = [];
 	const finalPolls: number[] = [];

@@ -3,12 +3,16 @@ import { listOf } from '../../../harness/model/support/words.ts';
 import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { ownField } from '../../shared/own-field.ts';
 import { pollAt } from './answers.ts';
-import type { Evidence } from './evidence.ts';
+import type { KafkaEvidence } from './evidence.ts';
 import type { Log, LogRecord } from './log.ts';
 import { firstFrom } from './poll-rules.ts';
 
 /** After everything has settled, every node must return what was acknowledged, up to the end of each log. */
-export function judgeFinalPolls(history: History, { logs, finalPolls }: Evidence, collector: AnomalyCollector): void {
+export function judgeFinalPolls(
+	history: History,
+	{ logs, finalPolls }: KafkaEvidence,
+	collector: AnomalyCollector,
+): void {
 	const begin = finalPolls[0] ?? Number.POSITIVE_INFINITY;
 	const ends = endsOf(history, finalPolls);
 	for (const log of logs.values()) {

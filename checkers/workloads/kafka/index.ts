@@ -3,7 +3,7 @@ import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { judgeCommittedOffsets } from './committed-offsets.ts';
-import { type Evidence, evidenceOf } from './evidence.ts';
+import { evidenceOf, type KafkaEvidence } from './evidence.ts';
 import { judgeFinalPolls } from './final-polls.ts';
 import { judgeLogs } from './log-rules.ts';
 import { judgePolls } from './poll-rules.ts';
@@ -54,7 +54,7 @@ function judge(history: History): Omit<CheckerResult, 'millis'> {
 	return { ...verdictOf(collector, statistics.polled === 0 ? untested : undefined), statistics };
 }
 
-function countRecords({ logs }: Evidence) {
+function countRecords({ logs }: KafkaEvidence) {
 	const counts = { logs: logs.size, acknowledged: 0, polled: 0 };
 	for (const log of logs.values()) {
 		for (const { acknowledged, poll } of log.records) {

@@ -1,5 +1,5 @@
 import { type HistoryColumns, type JsonValue, UsageError } from '../../../harness/model/index.ts';
-import { fieldsOf, type Offsets, type Pair, type Poll, pairsOf } from './answers.ts';
+import { fieldsOf, type OffsetAndMessage, type Offsets, type Poll, pairsOf } from './answers.ts';
 import type { Log } from './log.ts';
 
 /** `['send', key, message]`, answered with `['send', key, [offset, message]]`; `['poll']`, answered with `['poll', records]`. */
@@ -95,7 +95,7 @@ export class JepsenClients {
 			if (positions !== undefined) this.#positions.set(process, new Map());
 			return false;
 		}
-		const records = new Map<string, Pair[]>();
+		const records = new Map<string, OffsetAndMessage[]>();
 		for (const [f, found = null] of answered) {
 			if (f !== 'poll') continue;
 			for (const [key, pairs] of Object.entries(fieldsOf(found, invoked))) {

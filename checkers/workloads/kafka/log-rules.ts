@@ -1,9 +1,9 @@
 import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
-import type { Evidence } from './evidence.ts';
+import type { KafkaEvidence } from './evidence.ts';
 import type { Conflict, Log, LogRecord } from './log.ts';
 
 /** Checks the logs themselves, independently of single polls. */
-export function judgeLogs({ logs }: Evidence, collector: AnomalyCollector): void {
+export function judgeLogs({ logs }: KafkaEvidence, collector: AnomalyCollector): void {
 	for (const log of logs.values()) {
 		for (const conflict of log.conflicts) reportConflict(log, conflict, collector);
 		const newest = newestPolled(log);

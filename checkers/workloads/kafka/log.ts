@@ -1,5 +1,5 @@
 import { type JsonValue, UsageError } from '../../../harness/model/index.ts';
-import { Values } from '../../shared/values-by-key.ts';
+import { ValueMap } from '../../shared/values-by-key.ts';
 
 /** A message of a log, with its evidence in the history. */
 export interface LogRecord {
@@ -30,7 +30,7 @@ export class Log {
 	readonly key: string;
 	/** One for each affected message or offset. */
 	readonly conflicts: Conflict[] = [];
-	readonly #records = new Values<LogRecord>();
+	readonly #records = new ValueMap<LogRecord>();
 	readonly #byOffset = new Map<number, LogRecord>();
 	readonly #disputed = new Set<number>();
 	#offsets: Float64Array | undefined;

@@ -1,11 +1,11 @@
 import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { ownField } from '../../shared/own-field.ts';
-import type { Pair, Poll } from './answers.ts';
-import type { Evidence } from './evidence.ts';
+import type { OffsetAndMessage, Poll } from './answers.ts';
+import type { KafkaEvidence } from './evidence.ts';
 import type { Log } from './log.ts';
 
 /** Checks single polls: offsets must increase from the requested one, and skip no record. */
-export function judgePolls({ logs, polls, finalPolls, pollAt }: Evidence, collector: AnomalyCollector): void {
+export function judgePolls({ logs, polls, finalPolls, pollAt }: KafkaEvidence, collector: AnomalyCollector): void {
 	for (const index of [polls, finalPolls].flat()) {
 		const poll = pollAt(index);
 		for (const key in poll.records) {
@@ -15,7 +15,7 @@ export function judgePolls({ logs, polls, finalPolls, pollAt }: Evidence, collec
 	}
 }
 
-function judgeRecords(poll: Poll, log: Log, pairs: readonly Pair[], collector: AnomalyCollector): void {
+function judgeRecords(poll: Poll, log: Log, pairs: readonly OffsetAndMessage[], collector: AnomalyCollector): void {
 	const { offsets } = log;
 	const from = ownField(poll.from, log.key) ?? pairs[0]?.[0] ?? 0;
 	/** The index of the record that must come next. */

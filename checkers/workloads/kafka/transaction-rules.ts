@@ -1,12 +1,12 @@
 import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { SKIPPED, strongComponents } from '../../shared/strong-components.ts';
-import type { Evidence } from './evidence.ts';
+import type { KafkaEvidence } from './evidence.ts';
 
 /**
  * Checks transactions that both send and poll: consumers see only what was committed before. So no transaction polls its own
  * messages, and no two of them poll messages of each other.
  */
-export function judgeTransactions({ transactions, logs, pollAt }: Evidence, collector: AnomalyCollector): void {
+export function judgeTransactions({ transactions, logs, pollAt }: KafkaEvidence, collector: AnomalyCollector): void {
 	const numbers = new Map(transactions.map((invoked, number) => [invoked, number]));
 	const sources = transactions.map((invoked) => {
 		const found = new Set<number>();

@@ -9,7 +9,7 @@ export interface Observation {
 }
 
 /** A row of a table that was read as a whole. */
-export interface Row {
+export interface MonotonicRow {
 	readonly value: number;
 	readonly time: JsonValue | undefined;
 }
@@ -17,7 +17,7 @@ export interface Row {
 type Fields = { readonly [field: string]: JsonValue };
 
 /** `[time, value]`, `{val, sts}`, or a number. Undefined for anything else. */
-export function rowOf(value: JsonValue): Row | undefined {
+export function rowOf(value: JsonValue): MonotonicRow | undefined {
 	if (typeof value === 'number') return { value, time: undefined };
 	if (Array.isArray(value)) {
 		const [time, own] = value as readonly JsonValue[];
@@ -29,7 +29,7 @@ export function rowOf(value: JsonValue): Row | undefined {
 }
 
 /** The rows of a read of a whole table. Undefined for other operations. */
-export function tableOf({ output }: Operation): readonly Row[] | undefined {
+export function tableOf({ output }: Operation): readonly MonotonicRow[] | undefined {
 	if (!Array.isArray(output) || output.length === 0) return undefined;
 	const items = output as readonly JsonValue[];
 	if (!items.every((item) => typeof item === 'object' && item !== null)) return undefined;

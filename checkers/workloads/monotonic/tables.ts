@@ -1,7 +1,7 @@
 import type { Operation } from '../../../harness/model/index.ts';
 import type { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { same } from '../../shared/canonical.ts';
-import { type Observation, type Row, tableOf } from './observations.ts';
+import { type MonotonicRow, type Observation, tableOf } from './observations.ts';
 import { compareTimes } from './timestamps.ts';
 
 /**
@@ -28,7 +28,7 @@ export function judgeTables(
 	}
 }
 
-function judgeOrder(read: Operation, rows: readonly Row[], collector: AnomalyCollector): void {
+function judgeOrder(read: Operation, rows: readonly MonotonicRow[], collector: AnomalyCollector): void {
 	for (const [i, row] of rows.entries()) {
 		const before = rows[i - 1];
 		if (before === undefined || before.value < row.value) continue;

@@ -1,7 +1,7 @@
 import type { Anomaly, JsonValue, Operation } from '../../../harness/model/index.ts';
 import { formatDuration, formatSeconds } from '../../../harness/model/support/words.ts';
 import { plain } from '../../shared/plain.ts';
-import type { Element } from './elements.ts';
+import type { SetElement } from './elements.ts';
 import type { LostElement } from './first-miss.ts';
 
 export function lostElement({ element, firstMiss }: LostElement): Anomaly {
@@ -16,7 +16,7 @@ export function lostElement({ element, firstMiss }: LostElement): Anomaly {
 	});
 }
 
-export function staleElement(element: Element, latency: number): Anomaly {
+export function staleElement(element: SetElement, latency: number): Anomaly {
 	const { add, lastPresent, lastAbsent } = element;
 	return anomaly('stale-element', element, [add, lastAbsent, lastPresent], {
 		message:
@@ -27,19 +27,19 @@ export function staleElement(element: Element, latency: number): Anomaly {
 }
 
 /** `was acknowledged at 1.250 s` */
-function becameKnown({ add, known }: Element): string {
+function becameKnown({ add, known }: SetElement): string {
 	const isAcknowledged = add?.type === 'ok' && add.completed === known?.position;
 	return `${isAcknowledged ? 'was acknowledged' : 'was in the set'} at ${seconds(known?.at)}`;
 }
 
-export function duplicatedElement(element: Element): Anomaly {
+export function duplicatedElement(element: SetElement): Anomaly {
 	const { read, times } = element.duplicate!;
 	return anomaly('duplicated-element', element, [element.add, read], {
 		message: `${name(element)} was listed ${times} times in one read by client ${read.process}: a set contains it once.`,
 	});
 }
 
-export function unexpectedElement(element: Element): Anomaly {
+export function unexpectedElement(element: SetElement): Anomaly {
 	const { add, failedAdd, unexpected } = element;
 	const why =
 		add !== undefined
@@ -54,7 +54,7 @@ export function unexpectedElement(element: Element): Anomaly {
 
 function anomaly(
 	type: string,
-	{ key, value, add }: Element,
+	{ key, value, add }: SetElement,
 	operations: readonly (Operation | undefined)[],
 	{ message, by }: { readonly message: string; readonly by?: Operation | undefined },
 ): Anomaly {

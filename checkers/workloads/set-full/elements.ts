@@ -1,10 +1,10 @@
 import { type History, type JsonValue, type Operation, UsageError } from '../../../harness/model/index.ts';
 import { canonical } from '../../shared/canonical.ts';
-import { type Values, ValuesByKey } from '../../shared/values-by-key.ts';
+import { type ValueMap, ValuesByKey } from '../../shared/values-by-key.ts';
 import { ElementSet } from './element-set.ts';
 
 /** The evidence of a history about one element of a set. */
-export interface Element {
+export interface SetElement {
 	/** Its number among the elements with the same key, from 0. */
 	readonly index: number;
 	readonly key: JsonValue | undefined;
@@ -34,9 +34,9 @@ export interface SetOperations {
 }
 
 export interface SetEvidence {
-	readonly elements: readonly Element[];
+	readonly elements: readonly SetElement[];
 	/** The reads that succeeded. */
-	readonly reads: readonly Shown[];
+	readonly reads: readonly SetRead[];
 }
 
 const addAndRead: SetOperations = { add: ['add'], read: ['read'] };
@@ -45,7 +45,7 @@ const addAndRead: SetOperations = { add: ['add'], read: ['read'] };
  * Collects the evidence of `add` and `read` operations about each element, in time linear in the size of the reads.
  */
 export function evidenceOf(history: History, names: SetOperations = addAndRead): SetEvidence {
-	const elements = new ValuesByKey<Element>();
+	const elements = new ValuesByKey<SetElement>();
 	const reads: Operation[] = [];
 	for (const operation of history.operations()) {
 		if (names.add.includes(operation.f))
@@ -68,13 +68,13 @@ function unexpectedOperation({ f }: Operation, { add, read }: SetOperations): Us
 }
 
 /** A read with its elements, without duplicates. */
-export interface Shown {
+export interface SetRead {
 	readonly read: Operation;
 	readonly elements: ElementSet;
 }
 
 /** Makes the elements that an operation is the first to name. */
-function creatorFor({ key }: Operation): (value: JsonValue, index: number) => Element {
+function creatorFor({ key }: Operation): (value: JsonValue, index: number) => SetElement {
 	return (value, index) => ({
 		index,
 		key,
@@ -89,7 +89,7 @@ function creatorFor({ key }: Operation): (value: JsonValue, index: number) => El
 	});
 }
 
-function noteAdd(operation: Operation, element: Element): void {
+function noteAdd(operation: Operation, element: SetElement): void {
 	if (operation.type === 'fail') {
 		element.failedAdd ??= operation;
 		return;
@@ -98,12 +98,12 @@ function noteAdd(operation: Operation, element: Element): void {
 	if (operation.type === 'ok') noteKnown(operation, element);
 }
 
-function noteKnown({ completed, completedAt }: Operation, element: Element): void {
+function noteKnown({ completed, completedAt }: Operation, element: SetElement): void {
 	if (element.known !== undefined && element.known.position <= completed) return;
 	element.known = { position: completed, at: completedAt };
 }
 
-function shownBy(read: Operation, known: Values<Element>): Shown {
+function shownBy(read: Operation, known: ValueMap<SetElement>): SetRead {
 	const { output } = read;
 	if (output !== null && !Array.isArray(output)) {
 		throw new UsageError(
@@ -113,7 +113,7 @@ function shownBy(read: Operation, known: Values<Element>): Shown {
 	const values = (output ?? []) as readonly JsonValue[];
 	const elements = new ElementSet(known.size + values.length);
 	const create = creatorFor(read);
-	const repeated = new Map<Element, number>();
+	const repeated = new Map<SetElement, number>();
 	for (const value of values) {
 		const element = known.getOrCreate(value, create);
 		if (!elements.add(element.index)) repeated.set(element, (repeated.get(element) ?? 1) + 1);
@@ -126,11 +126,11 @@ function shownBy(read: Operation, known: Values<Element>): Shown {
 
 /** The reads and the elements of one key. */
 interface SameKey {
-	readonly reads: Shown[];
-	readonly elements: Element[];
+	readonly reads: SetRead[];
+	readonly elements: SetElement[];
 }
 
-function groupByKey(shown: readonly Shown[], elements: readonly Element[]): ReadonlyMap<string, SameKey> {
+function groupByKey(shown: readonly SetRead[], elements: readonly SetElement[]): ReadonlyMap<string, SameKey> {
 	const groups = new Map<string, SameKey>();
 	const groupOf = (key: JsonValue | undefined) => {
 		const name = canonical(key);

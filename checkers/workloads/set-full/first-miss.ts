@@ -1,15 +1,15 @@
 import type { Operation } from '../../../harness/model/index.ts';
 import { canonical } from '../../shared/canonical.ts';
-import type { Element, Shown } from './elements.ts';
+import type { SetElement, SetRead } from './elements.ts';
 
 /** A lost element, with the first read that misses it after it was last known to be in the set. */
 export interface LostElement {
-	readonly element: Element;
+	readonly element: SetElement;
 	readonly firstMiss: Operation;
 }
 
 /** Sorts lost elements by the first read that misses them. */
-export function firstMissed(lost: readonly Element[], reads: readonly Shown[]): readonly LostElement[] {
+export function firstMissed(lost: readonly SetElement[], reads: readonly SetRead[]): readonly LostElement[] {
 	const byKey = new Map<string, Operation[]>();
 	for (const { read } of reads) {
 		const name = canonical(read.key);
@@ -26,7 +26,7 @@ export function firstMissed(lost: readonly Element[], reads: readonly Shown[]): 
 }
 
 /** The position at which the element was last seen: the call of the last read with it, or when it was first known. */
-function lastKnown({ known, lastPresent }: Element): number {
+function lastKnown({ known, lastPresent }: SetElement): number {
 	return Math.max(known?.position ?? -1, lastPresent?.invoked ?? -1);
 }
 

@@ -14,9 +14,9 @@ import { quantilesOf } from '../../shared/quantiles.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, lostElement, staleElement, unexpectedElement } from './anomalies.ts';
-import { type Element, evidenceOf } from './elements.ts';
+import { evidenceOf, type SetElement } from './elements.ts';
 import { firstMissed } from './first-miss.ts';
-import { type Outcome, outcomeOf } from './outcomes.ts';
+import { type ElementOutcome, outcomeOf } from './outcomes.ts';
 
 /** The number of listed elements that took longest to appear in all reads. */
 const worstMax = 8;
@@ -40,8 +40,8 @@ export const setFull: Checker = defineChecker({
 });
 
 interface Judged {
-	readonly element: Element;
-	readonly outcome: Outcome;
+	readonly element: SetElement;
+	readonly outcome: ElementOutcome;
 }
 
 function judge(history: History, linearizable: boolean | 'review'): Omit<CheckerResult, 'millis'> {

@@ -1,4 +1,4 @@
-import type { Element } from './elements.ts';
+import type { SetElement } from './elements.ts';
 
 /**
  * The outcome of an element, in Jepsen's terms.
@@ -7,7 +7,7 @@ import type { Element } from './elements.ts';
  * - `lost`: it was known, and from some time on, no read contained it.
  * - `never-read`: neither. No read began after it was known, or it was never known and never read.
  */
-export type Outcome =
+export type ElementOutcome =
 	| {
 			readonly kind: 'stable';
 			/** The time from when it was known to the invocation of the last read without it, in nanoseconds. */
@@ -26,7 +26,7 @@ export type Outcome =
  * A read that overlaps the add may miss the element. If it contains the element, the element is known, and only reads
  * that begin afterwards must contain it.
  */
-export function outcomeOf({ known, lastPresent, lastAbsent }: Element): Outcome {
+export function outcomeOf({ known, lastPresent, lastAbsent }: SetElement): ElementOutcome {
 	const presentSince = lastPresent?.invoked ?? -1;
 	const absentSince = lastAbsent?.invoked ?? -1;
 	if (known !== undefined && lastPresent !== undefined && absentSince < presentSince) {

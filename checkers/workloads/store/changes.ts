@@ -1,14 +1,14 @@
 import { type CheckerInput, type Operation, UsageError } from '../../../harness/model/index.ts';
 
 /** A `put` or a `delete` that may have taken effect. */
-export interface Change extends Operation {
+export interface StoreChange extends Operation {
 	/** The position in the history after which it cannot be executed any more; `Infinity` if there is none. */
 	readonly ended: number;
 }
 
 /** The operations on one key, in the order of their invocations. */
 export interface KeyHistory {
-	readonly changes: Change[];
+	readonly changes: StoreChange[];
 	/** The puts that certainly had no effect. */
 	readonly refused: Operation[];
 	readonly gets: Operation[];

@@ -1,9 +1,9 @@
 import { type Anomaly, isSameJson, type JsonValue, type Operation } from '../../../harness/model/index.ts';
 import { formatSeconds } from '../../../harness/model/support/words.ts';
-import type { Violation } from './possible-values.ts';
+import type { GetViolation } from './possible-values.ts';
 
 /** @param refused the puts of the key that certainly had no effect */
-export function anomalyOf(get: Operation, violation: Violation, refused: readonly Operation[]): Anomaly {
+export function anomalyOf(get: Operation, violation: GetViolation, refused: readonly Operation[]): Anomaly {
 	if (violation === 'unwritten') return unwrittenValue(get, refused);
 	const { missed, source } = violation;
 	const proof = {

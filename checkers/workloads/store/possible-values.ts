@@ -1,10 +1,10 @@
 import { canonicalJson, type Operation } from '../../../harness/model/index.ts';
-import { type Change, countWhile } from './changes.ts';
+import { countWhile, type StoreChange } from './changes.ts';
 
 /** Why a `get` cannot have returned its result. */
-export type Violation =
+export type GetViolation =
 	/** An acknowledged change had replaced the result. `source` is the put of the result, and absent for a missing key. */
-	| { readonly missed: Change; readonly source?: Change }
+	| { readonly missed: StoreChange; readonly source?: StoreChange }
 	/** No put had written the result. */
 	| 'unwritten';
 
@@ -17,21 +17,21 @@ export type Violation =
  * anything. So only a put replaces an unacknowledged put, and a delete replaces nothing while an earlier one is in doubt.
  */
 export class PossibleValues {
-	readonly #putsByValue = new Map<string, Change[]>();
+	readonly #putsByValue = new Map<string, StoreChange[]>();
 	readonly #deletes: Latest;
 	readonly #acknowledgedPuts: Latest;
 	readonly #replacing: Latest;
 
-	constructor(changes: readonly Change[]) {
+	constructor(changes: readonly StoreChange[]) {
 		const puts = changes.filter(({ f }) => f === 'put');
 		const deletes = changes.filter(({ f }) => f === 'delete');
 		for (const put of puts) this.#putsByValue.set(canonicalJson(put.input), [...this.#putsOf(put.input), put]);
-		const isAcknowledged = ({ type }: Change): boolean => type === 'ok';
+		const isAcknowledged = ({ type }: StoreChange): boolean => type === 'ok';
 		const inDoubt = deletes.filter((change) => !isAcknowledged(change));
 		const doubtful = new Latest(inDoubt, 'invoked', 'ended');
 		this.#deletes = new Latest(deletes, 'invoked', 'ended');
 		this.#acknowledgedPuts = new Latest(puts.filter(isAcknowledged), 'ended', 'invoked');
-		const isCertain = (change: Change): boolean => {
+		const isCertain = (change: StoreChange): boolean => {
 			const earlier = doubtful.before(change.ended);
 			return earlier === undefined || replacerOf(earlier, this.#acknowledgedPuts, change) !== undefined;
 		};
@@ -40,7 +40,7 @@ export class PossibleValues {
 	}
 
 	/** Undefined if the result is possible. */
-	violationOf(get: Operation): Violation | undefined {
+	violationOf(get: Operation): GetViolation | undefined {
 		if (get.output === null) {
 			const missed = this.#acknowledgedPuts.before(get.invoked);
 			const deletion = this.#deletes.before(get.completed);
@@ -48,7 +48,7 @@ export class PossibleValues {
 				? undefined
 				: { missed };
 		}
-		let violation: Violation = 'unwritten';
+		let violation: GetViolation = 'unwritten';
 		for (const source of this.#putsOf(get.output)) {
 			if (source.invoked > get.completed) break;
 			const missed = replacerOf(source, source.type === 'ok' ? this.#replacing : this.#acknowledgedPuts, get);
@@ -58,13 +58,13 @@ export class PossibleValues {
 		return violation;
 	}
 
-	#putsOf(value: Operation['input']): readonly Change[] {
+	#putsOf(value: Operation['input']): readonly StoreChange[] {
 		return this.#putsByValue.get(canonicalJson(value)) ?? [];
 	}
 }
 
 /** The latest of the candidates that lies wholly between a change and an operation. */
-function replacerOf(change: Change, candidates: Latest, { invoked }: Operation): Change | undefined {
+function replacerOf(change: StoreChange, candidates: Latest, { invoked }: Operation): StoreChange | undefined {
 	const latest = candidates.before(invoked);
 	return latest !== undefined && latest.invoked > change.ended ? latest : undefined;
 }
@@ -74,9 +74,9 @@ type Position = 'invoked' | 'ended';
 /** Finds the change with the greatest position `greatest` among those whose position `by` is below a limit. */
 class Latest {
 	readonly #positions: readonly number[];
-	readonly #best: Change[] = [];
+	readonly #best: StoreChange[] = [];
 
-	constructor(changes: readonly Change[], by: Position, greatest: Position) {
+	constructor(changes: readonly StoreChange[], by: Position, greatest: Position) {
 		const sorted = [...changes].sort((a, b) => a[by] - b[by]);
 		this.#positions = sorted.map((change) => change[by]);
 		for (const change of sorted) {
@@ -85,7 +85,7 @@ class Latest {
 		}
 	}
 
-	before(limit: number): Change | undefined {
+	before(limit: number): StoreChange | undefined {
 		return this.#best[countWhile(this.#positions.length, (index) => this.#positions[index]! < limit) - 1];
 	}
 }

@@ -3,9 +3,9 @@ import { canonical } from '../../shared/canonical.ts';
 import { ValuesByKey } from '../../shared/values-by-key.ts';
 
 /** The evidence of a history about one value in one queue. Values may repeat, so it consists of counts. */
-export interface Element {
+export interface QueueElement {
 	readonly value: JsonValue;
-	readonly queue: Queue;
+	readonly queue: ObservedQueue;
 	/** Attempts to enqueue it that did not fail, in invocation order. Each may have taken effect. */
 	readonly attempts: Operation[];
 	readonly failedAttempts: Operation[];
@@ -14,7 +14,7 @@ export interface Element {
 }
 
 /** The evidence of a history about one queue. */
-export interface Queue {
+export interface ObservedQueue {
 	readonly key: JsonValue | undefined;
 	/** The operations that show that the queue was empty, in invocation order. */
 	empty: Operation[];
@@ -26,9 +26,9 @@ export interface Queue {
 	readonly crashedDrains: Operation[];
 }
 
-export interface Evidence {
-	readonly queues: readonly Queue[];
-	readonly elements: readonly Element[];
+export interface QueueEvidence {
+	readonly queues: readonly ObservedQueue[];
+	readonly elements: readonly QueueElement[];
 }
 
 /**
@@ -38,9 +38,9 @@ export interface Evidence {
  * A broker may answer a dequeue with nil while it has elements: its replica lags, or the elements wait for redelivery. So in
  * a test with drains, only a drain shows that the queue is empty.
  */
-export function evidenceOf(history: History): Evidence {
-	const queues = new Map<string, Queue>();
-	const elements = new ValuesByKey<Element>();
+export function evidenceOf(history: History): QueueEvidence {
+	const queues = new Map<string, ObservedQueue>();
+	const elements = new ValuesByKey<QueueElement>();
 	const queueOf = (key: JsonValue | undefined) => {
 		const name = canonical(key);
 		const queue = queues.get(name) ?? {
@@ -53,7 +53,7 @@ export function evidenceOf(history: History): Evidence {
 		queues.set(name, queue);
 		return queue;
 	};
-	const find = (queue: Queue, value: JsonValue) =>
+	const find = (queue: ObservedQueue, value: JsonValue) =>
 		elements.getOrCreate(queue.key, value, () => ({ value, queue, attempts: [], failedAttempts: [], taken: [] }));
 	for (const operation of history.operations()) {
 		const queue = queueOf(operation.key);

@@ -12,7 +12,7 @@ import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { quantilesOf } from '../../shared/quantiles.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
-import { type Element, evidenceOf } from './evidence.ts';
+import { evidenceOf, type QueueElement } from './evidence.ts';
 import {
 	duplicatedElement,
 	lostAmongMissing,
@@ -97,12 +97,12 @@ function whyUnknown(missing: readonly Missing[], acknowledged: number): string |
 	return `${enqueues.length} acknowledged elements were never dequeued, but ${takers.length} dequeues crashed and may have taken them`;
 }
 
-function acknowledgedOf({ attempts }: Element): number {
+function acknowledgedOf({ attempts }: QueueElement): number {
 	return attempts.filter(({ type }) => type === 'ok').length;
 }
 
 /** The number of dequeued elements whose enqueue had an unknown outcome. */
-function recoveredOf(element: Element): number {
+function recoveredOf(element: QueueElement): number {
 	const { attempts, taken } = element;
 	return Math.max(0, Math.min(taken.length, attempts.length) - acknowledgedOf(element));
 }
@@ -111,7 +111,7 @@ function recoveredOf(element: Element): number {
  * The time from when an element was known to be in the queue until it was dequeued. Matches the k-th enqueue of a
  * value with its k-th dequeue.
  */
-function latenciesOf({ attempts, taken }: Element): number[] {
+function latenciesOf({ attempts, taken }: QueueElement): number[] {
 	const known = attempts.filter(({ type }) => type === 'ok').sort((a, b) => a.completed - b.completed);
 	const out = taken.toSorted((a, b) => a.completed - b.completed);
 	return known
@@ -119,7 +119,7 @@ function latenciesOf({ attempts, taken }: Element): number[] {
 		.map(({ completedAt }, i) => Math.max(0, (out[i]?.completedAt as number) - completedAt));
 }
 
-function sum(elements: readonly Element[], count: (element: Element) => number): number {
+function sum(elements: readonly QueueElement[], count: (element: QueueElement) => number): number {
 	return elements.reduce((total, element) => total + count(element), 0);
 }
 

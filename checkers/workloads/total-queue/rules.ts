@@ -1,11 +1,11 @@
 import type { Anomaly, Operation } from '../../../harness/model/index.ts';
-import type { Element, Evidence, Queue } from './evidence.ts';
+import type { ObservedQueue, QueueElement, QueueEvidence } from './evidence.ts';
 
 /** The number of elements that a message names. */
 const namedMax = 10;
 
 /** Returns the operations that dequeued a value without an enqueue. */
-export function unexpectedOf({ attempts, taken }: Element): readonly Operation[] {
+export function unexpectedOf({ attempts, taken }: QueueElement): readonly Operation[] {
 	if (attempts.length === 0) return taken;
 	// Match the k-th dequeue with the k-th enqueue: it cannot have completed before that enqueue was invoked.
 	const byEnd = taken.toSorted((a, b) => a.completed - b.completed);
@@ -13,7 +13,7 @@ export function unexpectedOf({ attempts, taken }: Element): readonly Operation[]
 }
 
 /** The number of dequeues beyond the possible enqueues. */
-export function surplusOf({ attempts, taken }: Element): number {
+export function surplusOf({ attempts, taken }: QueueElement): number {
 	return attempts.length === 0 ? 0 : Math.max(0, taken.length - attempts.length);
 }
 
@@ -22,7 +22,7 @@ export function surplusOf({ attempts, taken }: Element): number {
  * acknowledged first, of those that had begun. So the number of missing elements is minimal, and they are the latest
  * ones.
  */
-function missingOf({ attempts, taken }: Element): readonly Operation[] {
+function missingOf({ attempts, taken }: QueueElement): readonly Operation[] {
 	const left = attempts.toSorted((a, b) => a.completed - b.completed);
 	for (const one of taken.toSorted((a, b) => a.completed - b.completed)) {
 		const at = left.findIndex(({ invoked }) => invoked < one.completed);
@@ -40,7 +40,7 @@ export interface Missing {
 	readonly takers: readonly Operation[];
 	/** The minimum number of lost elements, even if the crashed operations took as many as possible. */
 	readonly lostMin: number;
-	readonly queue: Queue;
+	readonly queue: ObservedQueue;
 }
 
 /**
@@ -48,8 +48,8 @@ export interface Missing {
  *
  * @param isDrained the queue is known to be empty at the end, although the history does not show it
  */
-export function missingByQueue({ queues, elements }: Evidence, isDrained: boolean): Missing[] {
-	const byQueue = new Map<Queue, Operation[]>(queues.map((queue) => [queue, []]));
+export function missingByQueue({ queues, elements }: QueueEvidence, isDrained: boolean): Missing[] {
+	const byQueue = new Map<ObservedQueue, Operation[]>(queues.map((queue) => [queue, []]));
 	for (const element of elements) byQueue.get(element.queue)?.push(...missingOf(element));
 	return [...byQueue].map(([queue, enqueues]) => {
 		const lastEmpty = queue.empty.at(-1);
@@ -85,7 +85,7 @@ export function lostAmongMissing({ queue, beforeEmpty, takers: crashed, lostMin 
 	};
 }
 
-export function lostElement(enqueue: Operation, { empty }: Queue): Anomaly {
+export function lostElement(enqueue: Operation, { empty }: ObservedQueue): Anomaly {
 	const { process, input, invoked, completed } = enqueue;
 	const firstEmpty = empty.find((one) => one.invoked > completed)?.invoked;
 	return {
@@ -101,7 +101,7 @@ function emptiness(seen: unknown): string {
 	return seen === undefined ? 'the queue was drained' : 'the queue was seen empty afterwards';
 }
 
-export function duplicatedElement({ value, attempts, taken }: Element): Anomaly {
+export function duplicatedElement({ value, attempts, taken }: QueueElement): Anomaly {
 	const times = attempts.length === 1 ? 'once' : `${attempts.length} times`;
 	return {
 		type: 'duplicated-element',
@@ -111,7 +111,7 @@ export function duplicatedElement({ value, attempts, taken }: Element): Anomaly 
 	};
 }
 
-export function unexpectedElement(element: Element, taken: readonly Operation[]): Anomaly {
+export function unexpectedElement(element: QueueElement, taken: readonly Operation[]): Anomaly {
 	const { value, attempts, failedAttempts } = element;
 	const why =
 		attempts.length > 0

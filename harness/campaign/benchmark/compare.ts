@@ -19,7 +19,7 @@ export interface Regression {
 	readonly worseBy: number;
 }
 
-export interface Comparison {
+export interface BaselineComparison {
 	readonly regressions: readonly Regression[];
 	/** Rows of the baseline that are now missing or have no figures, as `system × fault`. */
 	readonly missing: readonly string[];
@@ -43,7 +43,7 @@ const differencesMin: { readonly [unit in FigureKind['unit']]: number } = {
 };
 
 /** Compares medians, row by row. Only rows in both benchmarks are compared; rows that are now missing are reported. */
-export function compareBenchmarks(baseline: Benchmark, now: Benchmark, maxRegression: number): Comparison {
+export function compareBenchmarks(baseline: Benchmark, now: Benchmark, maxRegression: number): BaselineComparison {
 	const rows = new Map(now.rows.map((row) => [nameOf(row), row]));
 	const regressions: Regression[] = [];
 	const missing: string[] = [];

@@ -1,18 +1,18 @@
 import { posix } from 'node:path';
 import { patternOf } from '../../runtimes/simulation/fault-points/file-targets.ts';
-import { type Call, type IncarnationEvent, isFailedCall } from './incarnations.ts';
-import type { Injection } from './step.ts';
+import { type IncarnationCall, type IncarnationEvent, isFailedCall } from './incarnations.ts';
+import type { StraceInjection } from './step.ts';
 
 export interface Aim {
 	/** The index of the event at which strace attaches: a request, the `stop`, or the `start`. */
 	readonly anchor: number;
 	/** The index of the call. */
 	readonly target: number;
-	readonly injection: Injection;
+	readonly injection: StraceInjection;
 }
 
 export interface AimOptions {
-	readonly effect: Injection['do'];
+	readonly effect: StraceInjection['do'];
 	/** The index of the earliest event at which strace may attach. */
 	readonly from: number;
 	/** The index of the call. */
@@ -33,10 +33,10 @@ const earlierCallsMax = 30;
  */
 export function aimAt(events: readonly IncarnationEvent[], options: AimOptions): Aim | undefined {
 	const { effect, from, target, workingFolder, isAlternative } = options;
-	const call = events[target] as IncarnationEvent & Call;
+	const call = events[target] as IncarnationEvent & IncarnationCall;
 	const file = stableFileOf(call);
 	// strace filters only by whole names. The script can match patterns, but that is too late for an error.
-	const isAlike = (event: IncarnationEvent): event is IncarnationEvent & Call =>
+	const isAlike = (event: IncarnationEvent): event is IncarnationEvent & IncarnationCall =>
 		event.kind === 'call' &&
 		event.syscall === call.syscall &&
 		(file === undefined
@@ -60,7 +60,7 @@ export function aimAt(events: readonly IncarnationEvent[], options: AimOptions):
 		moments.find((index) => index > target),
 	);
 	const times = lengthOfPrefix(untilIdle.filter(counts), isFailedCall);
-	const injection: Injection = {
+	const injection: StraceInjection = {
 		do: effect,
 		syscall: call.syscall,
 		paths: file === undefined ? [] : spellingsOf(file, workingFolder),
@@ -73,7 +73,7 @@ export function aimAt(events: readonly IncarnationEvent[], options: AimOptions):
 }
 
 /** The name that strace can wait for. Of a rename, it sees only the old name. */
-function stableFileOf({ syscall, from, path }: Call): string | undefined {
+function stableFileOf({ syscall, from, path }: IncarnationCall): string | undefined {
 	const file = from ?? path;
 	return file === undefined || file === '/' || syscall === 'msync' || isVolatile(file) ? undefined : file;
 }
@@ -94,7 +94,7 @@ function isVolatile(path: string): boolean {
 	return /[1-9]\d\d/.test(path) || patternOf(path) !== path.replaceAll(/\d+/g, 'N').replaceAll(/N{2,}/g, 'N');
 }
 
-function nameOf({ path }: Call): string | undefined {
+function nameOf({ path }: IncarnationCall): string | undefined {
 	return path && patternOf(path);
 }
 
@@ -104,14 +104,14 @@ function spellingsOf(file: string, workingFolder: string): readonly string[] {
 	return [...new Set([posix.resolve(workingFolder, file), file, ...relative, posix.basename(file)])];
 }
 
-function patternFor({ call, path, syscall, sent }: Call): string {
+function patternFor({ call, path, syscall, sent }: IncarnationCall): string {
 	if (call === 'answer') return sent === undefined ? String.raw`\(1<pipe:` : '<socket:';
 	if (path === undefined || path === '/' || syscall === 'msync') return '';
 	const parts = patternOf(posix.basename(path)).split('N');
 	return `[/"]${parts.map((part) => part.replaceAll(/[^\w-]/g, '\\$&')).join(String.raw`[\w-]+`)}[">]`;
 }
 
-function describe({ call, syscall, path, from }: Call): string {
+function describe({ call, syscall, path, from }: IncarnationCall): string {
 	if (call === 'answer') return `${syscall} of an answer`;
 	if (path === undefined || path === '/') return syscall;
 	const file = path === '.' ? 'its folder' : path;

@@ -13,7 +13,7 @@ export interface Bytes {
 	readonly text: string;
 }
 
-export interface Call extends SyscallArguments {
+export interface IncarnationCall extends SyscallArguments {
 	readonly kind: 'call';
 	readonly call: FaultPointCall;
 	result(): SyscallResult;
@@ -22,7 +22,7 @@ export interface Call extends SyscallArguments {
 /** `time` is in nanoseconds since the start of the run. */
 export type IncarnationEvent = { readonly time: number } & (
 	| Bytes
-	| Call
+	| IncarnationCall
 	| { readonly kind: 'close'; readonly connection: number }
 	| { readonly kind: 'start' | 'stop' }
 );
@@ -45,6 +45,6 @@ export function isBytes(event: IncarnationEvent): event is IncarnationEvent & By
 }
 
 /** Whether the call returned an error that a fault has caused. */
-export function isFailedCall(event: IncarnationEvent): event is IncarnationEvent & Call {
+export function isFailedCall(event: IncarnationEvent): event is IncarnationEvent & IncarnationCall {
 	return event.kind === 'call' && ['EIO', 'ENOSPC', 'EMFILE'].includes(event.result().error ?? '');
 }

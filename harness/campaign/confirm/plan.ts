@@ -4,7 +4,7 @@ import type { CrashState, Launch } from '../../runtimes/fault-point-observer.ts'
 import { CannotTry } from './cannot-try.ts';
 import { stepsOf } from './incarnation-steps.ts';
 import type { Incarnation } from './incarnations.ts';
-import { type Injection, isInjection, type ReproStep } from './step.ts';
+import { isInjection, type ReproStep, type StraceInjection } from './step.ts';
 import type { Symptom } from './symptom.ts';
 
 /** What a control leaves out: see `Program` in `program.py`. */
@@ -116,7 +116,7 @@ function withOverlap(steps: readonly ReproStep[]): readonly ReproStep[] {
 	return steps;
 }
 
-function describeFault({ error, description }: Injection): string {
+function describeFault({ error, description }: StraceInjection): string {
 	return error === undefined ? `a kill at its ${description}` : `${error.name} from its ${description}`;
 }
 

@@ -6,7 +6,7 @@ export type ReproStep =
 	| { readonly do: 'expect'; readonly connection: number; readonly text: string; readonly isProof: boolean }
 	| { readonly do: 'close'; readonly connection: number }
 	| ExitStep
-	| Injection;
+	| StraceInjection;
 
 export interface ExitStep {
 	readonly do: 'expect_exit';
@@ -18,7 +18,7 @@ export interface ExitStep {
 }
 
 /** Makes strace wait for a call. */
-export interface Injection {
+export interface StraceInjection {
 	readonly do: 'kill_after' | 'fail';
 	readonly syscall: string;
 	/** The names by which the program may refer to the file. Empty if its name differs between runs. */
@@ -33,6 +33,6 @@ export interface Injection {
 	readonly description: string;
 }
 
-export function isInjection(step: ReproStep): step is Injection {
+export function isInjection(step: ReproStep): step is StraceInjection {
 	return step.do === 'kill_after' || step.do === 'fail';
 }

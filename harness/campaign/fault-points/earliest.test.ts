@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { FaultPointCall, FaultPointEffect } from '../../model/index.ts';
-import { type Cause, earliestCause } from './earliest.ts';
+import { earliestCause, type FaultAtCall } from './earliest.ts';
 import type { RecordedCall } from './trials.ts';
 
 const kinds = ['kill', 'power-failure', 'error'] as const;
@@ -14,10 +14,10 @@ async function search(
 	calls: readonly RecordedCall[],
 	index: number,
 	effect: FaultPointEffect,
-	isFailing: (cause: Cause) => boolean,
+	isFailing: (cause: FaultAtCall) => boolean,
 ) {
 	let runs = 0;
-	const fails = async (cause: Cause): Promise<boolean> => ++runs > 0 && isFailing(cause);
+	const fails = async (cause: FaultAtCall): Promise<boolean> => ++runs > 0 && isFailing(cause);
 	const cause = await earliestCause({ call: calls[index]!, effect }, { calls, kinds, fails });
 	return { index: cause.call.index, effect: cause.effect, runs };
 }
@@ -38,7 +38,8 @@ test('a power failure becomes a kill if that fails too, also if it only fails at
 		index: 5,
 		effect: 'kill',
 	});
-	const untilSync = ({ call, effect }: Cause): boolean => (effect === 'kill' ? call.index === 5 : call.index >= 5);
+	const untilSync = ({ call, effect }: FaultAtCall): boolean =>
+		effect === 'kill' ? call.index === 5 : call.index >= 5;
 	expect(await search(callsOf(20), 9, 'lost', untilSync)).toMatchObject({ index: 5, effect: 'kill' });
 });
 

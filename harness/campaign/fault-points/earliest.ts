@@ -3,34 +3,34 @@ import { isolate } from '../../model/support/delta-debugging.ts';
 import type { RecordedCall, Trial } from './trials.ts';
 
 /** A fault at any recorded call, also at one without details. */
-export type Cause = Trial<RecordedCall>;
+export type FaultAtCall = Trial<RecordedCall>;
 
 export interface CauseSearch {
 	/** The calls of the recording. */
 	readonly calls: readonly RecordedCall[];
 	readonly kinds: readonly EffectKind[];
 	/** Whether a whole run with this fault has the anomaly. */
-	fails(cause: Cause): Promise<boolean>;
+	fails(cause: FaultAtCall): Promise<boolean>;
 }
 
 /**
  * Returns the mildest and earliest fault with the anomaly of a failed trial. A bug opens a window in which every crash
  * shows it, and the call that opens the window is nearest to the cause.
  */
-export async function earliestCause(failed: Cause, search: CauseSearch): Promise<Cause> {
+export async function earliestCause(failed: FaultAtCall, search: CauseSearch): Promise<FaultAtCall> {
 	if (isConnectionEffect(failed.effect)) return failed;
 	const mildest = (await firstFailing(milderThan(failed, search), search)) ?? failed;
 	const start = kindOfEffect(mildest.effect) === 'error' ? mildest : await startOfWindow(mildest, search);
 	return (await firstFailing(earlierAlike(start, search), search)) ?? start;
 }
 
-async function firstFailing(causes: readonly Cause[], search: CauseSearch): Promise<Cause | undefined> {
+async function firstFailing(causes: readonly FaultAtCall[], search: CauseSearch): Promise<FaultAtCall | undefined> {
 	for (const cause of causes) if (await search.fails(cause)) return cause;
 	return undefined;
 }
 
 /** The same code may open the window many times. These are earlier calls on the same file, in the earliest phases. */
-function earlierAlike({ call, effect }: Cause, { calls }: CauseSearch): readonly Cause[] {
+function earlierAlike({ call, effect }: FaultAtCall, { calls }: CauseSearch): readonly FaultAtCall[] {
 	const isAlike = ({ index, at }: RecordedCall): boolean =>
 		index < call.index && at.call === call.at.call && at.target === call.at.target;
 	const alike = calls.filter(isAlike);
@@ -40,9 +40,12 @@ function earlierAlike({ call, effect }: Cause, { calls }: CauseSearch): readonly
 }
 
 /** A failed call changes nothing, like a kill before it. A failed sync is followed by a power failure. */
-export function milderThan({ call, effect }: Cause, { calls, kinds }: Omit<CauseSearch, 'fails'>): readonly Cause[] {
-	const lost: readonly Cause[] = kinds.includes('power-failure') ? [{ call, effect: 'lost' }] : [];
-	const kill: Cause = { call, effect: 'kill' };
+export function milderThan(
+	{ call, effect }: FaultAtCall,
+	{ calls, kinds }: Omit<CauseSearch, 'fails'>,
+): readonly FaultAtCall[] {
+	const lost: readonly FaultAtCall[] = kinds.includes('power-failure') ? [{ call, effect: 'lost' }] : [];
+	const kill: FaultAtCall = { call, effect: 'kill' };
 	if (effect === 'kill') return [];
 	if (kindOfEffect(effect) === 'power-failure') return effect === 'lost' ? [kill] : [kill, ...lost];
 	if (call.at.call === 'sync') return [kill, ...lost];
@@ -54,7 +57,7 @@ export function milderThan({ call, effect }: Cause, { calls, kinds }: Omit<Cause
  * Steps back through the node's calls until a crash passes, and then bisects. The steps end at multiples of growing
  * powers of two, so that searches from different calls share their runs.
  */
-async function startOfWindow({ call, effect }: Cause, search: CauseSearch): Promise<Cause> {
+async function startOfWindow({ call, effect }: FaultAtCall, search: CauseSearch): Promise<FaultAtCall> {
 	const own = search.calls.filter(({ node }) => node === call.node);
 	const failsAt = (position: number): Promise<boolean> => search.fails({ call: own[position]!, effect });
 	let failing = own.indexOf(call);
@@ -64,7 +67,7 @@ async function startOfWindow({ call, effect }: Cause, search: CauseSearch): Prom
 		if (await failsAt(position)) failing = position;
 		else passing = position;
 	}
-	const start: Cause = { call: own[await isolate(passing, failing, failsAt)]!, effect };
-	const kill: Cause = { ...start, effect: 'kill' };
+	const start: FaultAtCall = { call: own[await isolate(passing, failing, failsAt)]!, effect };
+	const kill: FaultAtCall = { ...start, effect: 'kill' };
 	return effect !== 'kill' && (await search.fails(kill)) ? kill : start;
 }

@@ -10,13 +10,13 @@ import {
 	type TestOptions,
 	type TrialBatch,
 } from '../../model/index.ts';
-import { type Cause, earliestCause, milderThan } from './earliest.ts';
+import { earliestCause, type FaultAtCall, milderThan } from './earliest.ts';
 import type { Recording } from './recording.ts';
 import { type Invalid, shows, type TrialResult } from './trial-result.ts';
 import { faultOf } from './trials.ts';
 
 /** Repeats a recording with triggered faults. */
-export interface Runs {
+export interface RecordingRuns {
 	readonly recording: Recording;
 	optionsOf(faults: readonly FaultAtPoint[]): TestOptions;
 	/** The result of a run with little patience. `invalid` is only a suspected failure. */
@@ -34,14 +34,14 @@ interface OpenFailure extends FaultPointFailure {
  */
 export class Failures {
 	suspect: FaultPointReport['suspect'];
-	readonly #runs: Runs;
+	readonly #runs: RecordingRuns;
 	readonly #kinds: readonly EffectKind[];
 	readonly #announced: readonly string[] | undefined;
 	readonly #all: OpenFailure[] = [];
 	/** The failure of the recording itself. It explains every trial with the same anomalies. */
 	readonly #ofRecording: OpenFailure | undefined;
 
-	constructor(runs: Runs, { kinds, announced }: Pick<TrialBatch, 'kinds' | 'announced'>) {
+	constructor(runs: RecordingRuns, { kinds, announced }: Pick<TrialBatch, 'kinds' | 'announced'>) {
 		this.#announced = announced;
 		this.#runs = runs;
 		this.#kinds = kinds;
@@ -54,7 +54,7 @@ export class Failures {
 	}
 
 	/** Tries to explain a failed recovery without a whole run of its own trial: by the recording, or by a milder crash at its call. */
-	async explain(trial: Cause, suspected: Invalid): Promise<boolean> {
+	async explain(trial: FaultAtCall, suspected: Invalid): Promise<boolean> {
 		if (this.#isOfRecording(trial, suspected)) return true;
 		for (const milder of milderThan(trial, { calls: this.#runs.recording.calls, kinds: this.#kinds })) {
 			const result = await this.#runs.quick([faultOf(milder)]);
@@ -65,7 +65,7 @@ export class Failures {
 	}
 
 	/** Decides about a trial whose quick run has failed. Returns its verdict. */
-	async judge(trial: Cause, suspected: Invalid): Promise<TrialResult> {
+	async judge(trial: FaultAtCall, suspected: Invalid): Promise<TrialResult> {
 		if (this.#isOfRecording(trial, suspected) || (await this.#attribute(trial, trial, suspected))) return suspected;
 		return this.#judgeAlone([faultOf(trial)]);
 	}
@@ -77,20 +77,20 @@ export class Failures {
 		return this.#judgeAlone(isFirstEnough ? [faults[0]] : faults);
 	}
 
-	#isOfRecording(trial: Cause, suspected: Invalid): boolean {
+	#isOfRecording(trial: FaultAtCall, suspected: Invalid): boolean {
 		if (this.#newIn(suspected).length > 0) return false;
 		this.#ofRecording?.others.push(describeTriggeredFault(faultOf(trial)));
 		return true;
 	}
 
 	/** Lists a trial under the earliest cause of a failed quick run. Returns false if an ordinary run does not confirm that cause. */
-	async #attribute(trial: Cause, failed: Cause, suspected: Invalid): Promise<boolean> {
+	async #attribute(trial: FaultAtCall, failed: FaultAtCall, suspected: Invalid): Promise<boolean> {
 		const { type } = this.#newIn(suspected)[0]!;
 		if (this.#announced?.includes(type) === false) {
 			this.suspect = { options: this.#runs.optionsOf([faultOf(failed)]), fault: faultOf(failed), type };
 			return true;
 		}
-		const fails = async (cause: Cause): Promise<boolean> => {
+		const fails = async (cause: FaultAtCall): Promise<boolean> => {
 			const result = await this.#runs.quick([faultOf(cause)]);
 			if (result.kind !== 'invalid' || !this.#isAlike(result, suspected)) return false;
 			return !isOtherBug([cause.call.at.phase, result], [failed.call.at.phase, suspected]);

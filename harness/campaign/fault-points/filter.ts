@@ -29,7 +29,7 @@ export interface DiskState {
 	readonly crash: RecordedCrash;
 }
 
-export interface Recovery {
+export interface StateRecovery {
 	readonly result: TrialResult;
 	readonly calls: readonly RecordedCall[];
 }
@@ -92,12 +92,16 @@ async function collect({ options, visits, crashes }: StatesSpec, environment: Ru
 	throw new Error(`The run is not deterministic: the same seed made ${visits} calls at fault points, then ${count}`);
 }
 
-export function recover(recording: Recording, { crash }: DiskState, environment: RunEnvironment): Promise<Recovery> {
+export function recover(
+	recording: Recording,
+	{ crash }: DiskState,
+	environment: RunEnvironment,
+): Promise<StateRecovery> {
 	const impatient = { ...environment, patience: patienceFor(recording) };
 	return cached(recoverOnce, { options: recording.options, from: crash }, impatient, ({ calls }) => calls.length);
 }
 
-async function recoverOnce(spec: RunSpec, environment: RunEnvironment): Promise<Recovery> {
+async function recoverOnce(spec: RunSpec, environment: RunEnvironment): Promise<StateRecovery> {
 	const calls: RecordedCall[] = [];
 	// The recovery ends with the first answer. The check starts the node once more after that.
 	let isRecovering = true;
@@ -118,7 +122,7 @@ const knownFaultPoints = new WeakMap<Recording, ReadonlySet<string>>();
 export function secondCrashesOf(
 	recording: Recording,
 	{ crash }: DiskState,
-	recovery: Recovery,
+	recovery: StateRecovery,
 	kinds: readonly EffectKind[],
 ): readonly SecondCrash[] {
 	const keyOf = ({ at, details }: RecordedCall): string =>

@@ -1,5 +1,5 @@
 import { cached } from '../../controller/execute/environment.ts';
-import type { Moment } from '../../controller/execute/recorded-crash.ts';
+import type { VisitMoment } from '../../controller/execute/recorded-crash.ts';
 import type { RunSpec } from '../../controller/execute/run-spec.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { recordVisits } from '../../controller/record-visits.ts';
@@ -37,7 +37,7 @@ async function recordOnce({ options }: RunSpec, environment: RunEnvironment): Pr
 	const calls: RecordedCall[] = [];
 	let visits = 0;
 	const external = externalNodesOf(test.program);
-	const visit = (one: FaultPointVisit, { work, time }: Moment): void => {
+	const visit = (one: FaultPointVisit, { work, time }: VisitMoment): void => {
 		const index = visits++;
 		if (external.includes(one.node)) return;
 		// A bootstrap need not survive a fault.

@@ -24,7 +24,7 @@ import { freshTest } from './fresh-test.ts';
 const needs = ['a traitor', 'a damaged disk', 'a restart', 'a wrong clock', 'lost time', 'load', 'nothing'] as const;
 type Need = (typeof needs)[number];
 
-export interface Shape {
+export interface FindingShape {
 	/** The most precise type of the anomaly that is nearest to the cause. */
 	readonly type: string;
 	readonly shape: readonly string[];
@@ -45,7 +45,12 @@ const mildRuns = 8;
  *   smallest run,
  *   then in the whole test.
  */
-export async function shapeOf(run: RunRecord, given: Signature, test: FindingTest, registry: Registry): Promise<Shape> {
+export async function shapeOf(
+	run: RunRecord,
+	given: Signature,
+	test: FindingTest,
+	registry: Registry,
+): Promise<FindingShape> {
 	const { checker } = given;
 	const candidate = candidateOf(run);
 	const first = firstOf(run, checker);

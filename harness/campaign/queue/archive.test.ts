@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { endedRun } from '../testing/runs.ts';
-import { type Entry, pack, unpack } from './archive.ts';
+import { type ArchiveEntry, pack, unpack } from './archive.ts';
 import { importRun } from './run-folders.ts';
 
 let root: string;
@@ -28,15 +28,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-const file = (path: string, mode = 0o644): Entry => ({ path, content: Buffer.from('after'), mode });
-const link = (path: string, target: string): Entry => ({ path, target });
+const file = (path: string, mode = 0o644): ArchiveEntry => ({ path, content: Buffer.from('after'), mode });
+const link = (path: string, target: string): ArchiveEntry => ({ path, target });
 
 function expectNothingOutside(): void {
 	expect([readdirSync(root), readdirSync(outside)]).toEqual([['inside', 'outside'], ['kept']]);
 	expect(readFileSync(join(outside, 'kept'), 'utf8')).toBe('before');
 }
 
-it.each<[string, () => Entry[]]>([
+it.each<[string, () => ArchiveEntry[]]>([
 	['a file below an absolute link', () => [link('link', outside), file('link/escaped')]],
 	['a file below a relative link', () => [link('link', '../outside'), file('link/a/escaped')]],
 	['a file in place of a link', () => [link('link', '../outside/kept'), file('link')]],
@@ -69,7 +69,7 @@ it('unpacks the absolute paths and the links of a bundle, without set-user-ID bi
 });
 
 it('stores a result only in a new folder of its own', () => {
-	const result = (directory: string, ...entries: Entry[]) => ({
+	const result = (directory: string, ...entries: ArchiveEntry[]) => ({
 		number: 1,
 		run: { ...endedRun(1), directory },
 		...(entries.length > 0 && { folder: pack(entries) }),

@@ -5,13 +5,13 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { isWithin } from '../../runtimes/shared/host/user-code.ts';
 
 /** A file or a symbolic link. Its path is relative to the folder that it is unpacked into. */
-export type Entry = { readonly path: string } & (
+export type ArchiveEntry = { readonly path: string } & (
 	| { readonly content: Buffer; readonly mode: number }
 	| { readonly target: string }
 );
 
 /** Only the same Node version can unpack it. */
-export function pack(entries: readonly Entry[]): Buffer {
+export function pack(entries: readonly ArchiveEntry[]): Buffer {
 	return gzipSync(serialize(entries), { level: 1 });
 }
 
@@ -25,7 +25,7 @@ export function unpack(
 	{ allowsLinks }: { readonly allowsLinks?: boolean } = {},
 ): void {
 	const root = resolve(folder);
-	for (const entry of deserialize(gunzipSync(archive)) as readonly Entry[]) {
+	for (const entry of deserialize(gunzipSync(archive)) as readonly ArchiveEntry[]) {
 		const path = join(root, entry.path);
 		if (path === root || !isWithin(path, root))
 			throw new Error(`Expected a path inside the archive, got ${entry.path}`);
@@ -54,7 +54,7 @@ function staysInside(target: string, from: string, root: string): boolean {
 }
 
 /** Reads a regular file. */
-export function entryOf(file: string, path: string): Entry & { readonly content: Buffer } {
+export function entryOf(file: string, path: string): ArchiveEntry & { readonly content: Buffer } {
 	return { path, content: readFileSync(file), mode: lstatSync(file).mode & 0o777 };
 }
 

@@ -5,7 +5,7 @@ import { withNamedFiles } from '../../controller/identity/named-files.ts';
 import { UsageError } from '../../model/index.ts';
 import { importsOfModule, isFaultline } from '../../runtimes/shared/host/user-code.ts';
 import type { Builds } from '../plan/builds.ts';
-import { type Entry, entryOf, filesBelow, pack } from './archive.ts';
+import { type ArchiveEntry, entryOf, filesBelow, pack } from './archive.ts';
 
 /** Half of Redis's maximum value size. */
 const bytesMax = 256 * 2 ** 20;
@@ -66,7 +66,7 @@ class Contents {
 		}
 	}
 
-	entries(): readonly Entry[] {
+	entries(): readonly ArchiveEntry[] {
 		const files = [...this.#files].sort();
 		const bytes = files.reduce((sum, file) => sum + statSync(file).size, 0);
 		if (bytes > bytesMax) {

@@ -16,10 +16,10 @@ import { heartbeatMs, ProjectStore } from './project-store.ts';
 import {
 	type CampaignEntry,
 	queueNameOf,
-	type Report,
 	type RunResult,
 	releaseOf,
 	sha256,
+	type WorkerReport,
 	whyIncompatible,
 } from './protocol.ts';
 import { importRun } from './run-folders.ts';
@@ -170,7 +170,7 @@ export class Coordinator implements Executor {
 		}
 	}
 
-	#handle(report: Report): void {
+	#handle(report: WorkerReport): void {
 		if (report.type === 'results') {
 			for (const result of report.results.filter(({ number }) => this.#open.has(number))) {
 				const { millis } = result.run;

@@ -1,7 +1,7 @@
 import { deserialize, serialize } from 'node:v8';
 import type { Redis } from 'ioredis';
 import type { ProjectKey } from './project-key.ts';
-import { type Batch, type CampaignEntry, type Report, sha256, type WorkerEntry } from './protocol.ts';
+import { type CampaignEntry, type QueueBatch, sha256, type WorkerEntry, type WorkerReport } from './protocol.ts';
 
 interface Entries {
 	readonly campaign: CampaignEntry;
@@ -73,27 +73,27 @@ export class ProjectStore {
 	}
 
 	/** The data of a job. */
-	seal(batch: Batch): string {
+	seal(batch: QueueBatch): string {
 		return this.#key.encrypt('batch', Buffer.from(JSON.stringify(batch))).toString('base64');
 	}
 
 	/** Undefined for a job that the project's key has not encrypted. */
-	open(data: unknown): Batch | undefined {
+	open(data: unknown): QueueBatch | undefined {
 		const payload = typeof data === 'string' ? this.#key.decrypt('batch', Buffer.from(data, 'base64')) : undefined;
 		return payload && JSON.parse(payload.toString());
 	}
 
-	async report(session: string, report: Report): Promise<void> {
+	async report(session: string, report: WorkerReport): Promise<void> {
 		const name = this.#name('reports', session);
 		const encrypted = this.#key.encrypt('report', serialize({ session, report }));
 		await Promise.all([this.#redis.rpush(name, encrypted), this.#redis.pexpire(name, leftoverMs)]);
 	}
 
 	/** Waits for the next report, for at most one heartbeat. It blocks the connection. */
-	async nextReport(session: string): Promise<Report | undefined> {
+	async nextReport(session: string): Promise<WorkerReport | undefined> {
 		const popped = await this.#redis.blpopBuffer(this.#name('reports', session), heartbeatMs / 1000);
 		const payload = popped === null ? undefined : this.#key.decrypt('report', popped[1]);
-		const message = payload && (deserialize(payload) as { readonly session: string; readonly report: Report });
+		const message = payload && (deserialize(payload) as { readonly session: string; readonly report: WorkerReport });
 		return message?.session === session ? message.report : undefined;
 	}
 

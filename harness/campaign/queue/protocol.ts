@@ -42,7 +42,7 @@ export interface CampaignEntry {
 }
 
 /** One BullMQ job: runs that one core executes sequentially. */
-export interface Batch {
+export interface QueueBatch {
 	readonly campaign: string;
 	readonly session: string;
 	readonly runs: readonly NumberedRun[];
@@ -62,7 +62,7 @@ export interface RunResult {
 }
 
 /** A worker's message to the coordinator. */
-export type Report =
+export type WorkerReport =
 	| { readonly type: 'results'; readonly results: readonly RunResult[] }
 	/** The worker cannot run these, or their process died. */
 	| { readonly type: 'failed'; readonly numbers: readonly number[]; readonly reason: string }

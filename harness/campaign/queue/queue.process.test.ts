@@ -5,7 +5,7 @@ import { Queue } from 'bullmq';
 import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type RunningProgram, setUpProgram, stderrOf } from '../../cli/testing/program.ts';
+import { type RunningCli, setUpProgram, stderrOf } from '../../cli/testing/program.ts';
 import { secretsIn } from '../../controller/secrets/fixtures/find-leaks.ts';
 import { readRecord } from '../journal/read-record.ts';
 import { endedRun } from '../testing/runs.ts';
@@ -23,7 +23,7 @@ const hasRedis =
 if (!hasRedis) console.log('redis-server is not installed: tests of the queue are skipped');
 
 /** Collects the notes of a running program. */
-function notesOf(running: RunningProgram): () => string {
+function notesOf(running: RunningCli): () => string {
 	let text = '';
 	running.stderr.on('data', (chunk) => {
 		text += chunk;
@@ -52,7 +52,7 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 			.sort();
 	let server: RedisServer;
 	let url: string;
-	let worker: RunningProgram;
+	let worker: RunningCli;
 	let workerNotes: () => string;
 
 	beforeAll(async () => {

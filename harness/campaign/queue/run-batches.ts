@@ -6,7 +6,7 @@ import { listOf } from '../../model/support/words.ts';
 import { withConfig } from '../../options/config.ts';
 import { programKey } from '../plan/builds.ts';
 import { createExecutor, type Executor } from '../workers/executor.ts';
-import type { CampaignEntry, NumberedRun, Report, RunResult } from './protocol.ts';
+import type { CampaignEntry, NumberedRun, RunResult, WorkerReport } from './protocol.ts';
 import { exportRun } from './run-folders.ts';
 
 /** The first message to `bin/queue-runner`. Batches follow. */
@@ -23,7 +23,7 @@ export interface BatchEnvironment {
 	/** The built-in parts. */
 	readonly registry: Registry;
 	readonly signal: AbortSignal;
-	report(report: Report): void;
+	report(report: WorkerReport): void;
 }
 
 /** Executes batches in a worker's child process, with the executors of a local campaign. */

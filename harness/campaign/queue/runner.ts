@@ -9,7 +9,7 @@ import { ancestorsOf } from './bundle.ts';
 import { passwordVariable } from './connect.ts';
 import { keyVariable } from './project-key.ts';
 import type { ProjectStore } from './project-store.ts';
-import { type CampaignEntry, type NumberedRun, type Report, sha256 } from './protocol.ts';
+import { type CampaignEntry, type NumberedRun, sha256, type WorkerReport } from './protocol.ts';
 import type { RunnerSetup } from './run-batches.ts';
 
 /** The grace period for a runner to heal its faults and remove its nodes. */
@@ -101,7 +101,7 @@ export class Runner {
 			detached: true,
 			stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
 		});
-		child.on('message', (report: Report) => void this.#report(report));
+		child.on('message', (report: WorkerReport) => void this.#report(report));
 		// `close` follows.
 		child.on('error', () => {});
 		child.once('close', (code, signal) => this.#exited(signal ?? `exit code ${code}`));
@@ -128,7 +128,7 @@ export class Runner {
 		void this.#report(this.#isStopped ? { type: 'returned', numbers } : { type: 'failed', numbers, reason });
 	}
 
-	async #report(given: Report): Promise<void> {
+	async #report(given: WorkerReport): Promise<void> {
 		const { store, worker, note } = this.#options;
 		const report = given.type === 'failed' ? { ...given, reason: `Worker ${worker}: ${given.reason}` } : given;
 		if (report.type === 'failed') note(report.reason);
@@ -144,7 +144,7 @@ export class Runner {
 	}
 }
 
-function numbersIn(report: Report): readonly number[] {
+function numbersIn(report: WorkerReport): readonly number[] {
 	return report.type === 'results' ? report.results.map(({ number }) => number) : report.numbers;
 }
 

@@ -9,7 +9,7 @@ import type { FaultPointSearch } from '../fault-points/fault-point-search.ts';
 import { runKey } from '../plan/plan.ts';
 import { type ExecutedRun, reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
-import type { Job, Search } from './scheduler.ts';
+import type { SchedulerJob, Search } from './scheduler.ts';
 import type { SeedSearch } from './seed-search.ts';
 
 interface Tried {
@@ -64,7 +64,7 @@ export class FaultPointSearches implements Search {
 		return [...this.#usedMs.keys()].some(({ begun }) => begun > 0) ? 0 : (this.#seeds.firstRunMs ?? 0);
 	}
 
-	next(): Job | undefined {
+	next(): SchedulerJob | undefined {
 		const open = this.#open().sort((a, b) => this.#usedMs.get(a)! - this.#usedMs.get(b)! || a.begun - b.begun);
 		const usedMs = [...this.#usedMs.values()].reduce((sum, one) => sum + one, 0);
 		const search = (usedMs <= 2 * this.#recordingsMs && open.find(({ begun }) => begun > 0)) || open[0];

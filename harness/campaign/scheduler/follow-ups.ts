@@ -11,7 +11,7 @@ import { runKey, testKey } from '../plan/plan.ts';
 import { comparePlanOrder } from '../shrink-failures.ts';
 import { awaitsRecording, type ExecutedRun, repetitionOf, reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
-import type { Job, Search } from './scheduler.ts';
+import type { SchedulerJob, Search } from './scheduler.ts';
 import type { SeedSearch } from './seed-search.ts';
 
 /** Shrinks and explains failures while a campaign goes on. */
@@ -65,7 +65,7 @@ export class FollowUps implements Search {
 		} else this.#state.end(run);
 	}
 
-	next(): Job | undefined {
+	next(): SchedulerJob | undefined {
 		const firsts = [...this.#firsts.values()].sort(
 			(a, b) => Number(b.result === 'invalid') - Number(a.result === 'invalid'),
 		);
@@ -117,7 +117,7 @@ export class FollowUps implements Search {
 		return true;
 	}
 
-	#recording(run: CampaignRun, budgetMs = Number.POSITIVE_INFINITY): Job {
+	#recording(run: CampaignRun, budgetMs = Number.POSITIVE_INFINITY): SchedulerJob {
 		this.#unrecorded.delete(run);
 		return async () => {
 			const executed = await this.#state.execute('recording', repetitionOf(run), budgetMs);
@@ -194,7 +194,7 @@ export class DeterminismChecks implements Search {
 		if (earlier === undefined || (earlier.nemeses.length === 0 && run.nemeses.length > 0)) this.#waiting.set(test, run);
 	}
 
-	next(): Job | undefined {
+	next(): SchedulerJob | undefined {
 		const [run] = this.#waiting.values();
 		if (run === undefined || this.#state.isOver) return undefined;
 		this.#waiting.delete(testKey(run));

@@ -3,7 +3,7 @@ import type { FaultPointSearch } from '../fault-points/fault-point-search.ts';
 import { type CampaignEnvironment, CampaignState } from './campaign-state.ts';
 import { FaultPointSearches } from './fault-point-searches.ts';
 import { DeterminismChecks, type FailureShrinker, FollowUps } from './follow-ups.ts';
-import { Scheduler } from './scheduler.ts';
+import { CampaignScheduler } from './scheduler.ts';
 import { type RunPlanner, SeedSearch } from './seed-search.ts';
 
 /** The work in one runtime. */
@@ -21,7 +21,7 @@ export interface RuntimeWork {
 	capacity?(): number | undefined;
 }
 
-export interface CampaignOptions extends Pick<CampaignPlan, 'budgetMs'> {
+export interface CampaignLimits extends Pick<CampaignPlan, 'budgetMs'> {
 	readonly thresholds: Thresholds;
 	/** Starts no further run after this number of runs that are not valid; `null` never stops early. */
 	readonly bail: number | null;
@@ -37,7 +37,7 @@ export interface CampaignOptions extends Pick<CampaignPlan, 'budgetMs'> {
  */
 export async function runCampaign(
 	runtimes: readonly RuntimeWork[],
-	options: CampaignOptions,
+	options: CampaignLimits,
 	environment: CampaignEnvironment,
 ): Promise<CampaignSummary> {
 	const state = new CampaignState(environment, options.bail);
@@ -58,7 +58,7 @@ export async function runCampaign(
 async function search(
 	{ runtime, plan, runsPerSeed = 1, faultPoints, shrinker, jobs, capacity }: RuntimeWork,
 	state: CampaignState,
-	{ runTimeoutMs = Number.POSITIVE_INFINITY }: CampaignOptions,
+	{ runTimeoutMs = Number.POSITIVE_INFINITY }: CampaignLimits,
 	signal: AbortSignal | undefined,
 ): Promise<void> {
 	const onVerdict = (run: CampaignRun): void => {
@@ -69,7 +69,7 @@ async function search(
 	const followUps = new FollowUps(state, seeds, shrinker, jobs);
 	const checks = new DeterminismChecks(state);
 	const trials = new FaultPointSearches(state, faultPoints, seeds, onVerdict);
-	const scheduler = new Scheduler([seeds, trials, followUps, checks, followUps.duplicates()]);
+	const scheduler = new CampaignScheduler([seeds, trials, followUps, checks, followUps.duplicates()]);
 	for (const run of state.earlier?.runs.values() ?? []) if (run.runtime === runtime) onVerdict(run);
 	const running = new Tasks();
 	for (;;) {

@@ -3,8 +3,8 @@ import { type CampaignRun, defaultThresholds, type PlannedRun } from '../../mode
 import { runKey, testKey } from '../plan/plan.ts';
 import { endedRun, plannedRun } from '../testing/runs.ts';
 import type { ExecutedRun } from '../workers/run-planned.ts';
-import { type CampaignOptions, runCampaign } from './run-campaign.ts';
-import { Scheduler, type Search } from './scheduler.ts';
+import { type CampaignLimits, runCampaign } from './run-campaign.ts';
+import { CampaignScheduler, type Search } from './scheduler.ts';
 
 /** Runs jobs one at a time, and returns their kinds. A search has no job while its cost is undefined. */
 async function turnsOf(
@@ -17,7 +17,7 @@ async function turnsOf(
 		const job = async (): Promise<number> => costOf(turns.push(kind) - 1)!;
 		return { kind, isNeeded: true, next: () => (costOf(turns.length) === undefined ? undefined : job) };
 	});
-	const scheduler = new Scheduler(searches);
+	const scheduler = new CampaignScheduler(searches);
 	while (turns.length < count) await scheduler.start();
 	return turns;
 }
@@ -36,7 +36,7 @@ test('a search without a job saves no time for later', async () => {
 
 const lost = { result: 'invalid', anomalies: [{ checker: 'set', type: 'lost', message: 'lost' }] } as const;
 
-interface Setup extends Partial<CampaignOptions> {
+interface Setup extends Partial<CampaignLimits> {
 	readonly seeds: number;
 	readonly jobs?: number;
 	readonly earlier?: readonly CampaignRun[];

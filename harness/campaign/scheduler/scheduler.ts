@@ -28,7 +28,7 @@ const weights = {
 } as const;
 
 /** Does a piece of work, and returns its CPU time in milliseconds. */
-export type Job = () => Promise<number>;
+export type SchedulerJob = () => Promise<number>;
 
 /** A source of jobs. */
 export interface Search {
@@ -41,7 +41,7 @@ export interface Search {
 	 */
 	readonly isNeeded: boolean;
 	/** Returns undefined if there is nothing to do now. The end of any job may change that. */
-	next(): Job | undefined;
+	next(): SchedulerJob | undefined;
 }
 
 interface Account {
@@ -54,7 +54,7 @@ interface Account {
 }
 
 /** Shares CPU time between searches. */
-export class Scheduler {
+export class CampaignScheduler {
 	readonly #accounts: readonly Account[];
 
 	constructor(searches: readonly Search[]) {
@@ -86,7 +86,7 @@ export class Scheduler {
 		);
 	}
 
-	async #charge(account: Account, job: Job): Promise<void> {
+	async #charge(account: Account, job: SchedulerJob): Promise<void> {
 		account.running++;
 		account.lastMs = Math.max(1, await job());
 		account.used += account.lastMs / weights[account.search.kind];

@@ -3,7 +3,7 @@ import { runKey, testKey } from '../plan/plan.ts';
 import type { Experience } from '../plan/vary-runs.ts';
 import { type ExecutedRun, reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
-import type { Job, Search } from './scheduler.ts';
+import type { SchedulerJob, Search } from './scheduler.ts';
 
 /** Plans the runs of a campaign, one at a time. It may ask what the earlier runs of a test have shown. */
 export type RunPlanner = (experienceOf: (test: string) => Experience) => Iterable<PlannedRun>;
@@ -76,7 +76,7 @@ export class SeedSearch implements Search {
 		return haveBegun && ![...this.#running].some(isEarlier);
 	}
 
-	next(): Job | undefined {
+	next(): SchedulerJob | undefined {
 		if (!this.isNeeded) return undefined;
 		const { done, value: planned } = this.#runs.next();
 		this.#isExhausted = done === true;

@@ -20,19 +20,19 @@ import {
 	needsFinalOperations,
 	prefixClosedCheckers,
 } from './trials/control-runs.ts';
-import { type Failure, shortest } from './trials/failures.ts';
+import { type RunFailure, shortest } from './trials/failures.ts';
 import { type Guard, judgeOnce, judgeRepeatedly, runsOfPrograms } from './trials/judges.ts';
 import type { RunObjects } from './trials/objects.ts';
 import type { Pass, TrialRules, Trials } from './trials/trials.ts';
 
 /** The failure to shrink. */
-export interface Subject {
+export interface ShrinkSubject {
 	readonly signature: Signature;
 	readonly objects: RunObjects;
 	/** For trials. In the simulation its signal aborts when the budget ends. */
 	readonly environment: RunEnvironment;
 	/** Returns the failures in a repetition of the whole run. Rejects if there is none. */
-	expectFailures(repetition: RunRecord | undefined): Promise<readonly Failure[]>;
+	expectFailures(repetition: RunRecord | undefined): Promise<readonly RunFailure[]>;
 }
 
 /** How to shrink one kind of run. The kinds differ in what a trial costs, and in whether its result depends on chance. */
@@ -44,7 +44,7 @@ export interface Method extends TrialRules {
 }
 
 /** For nodes that run in this process. A trial takes milliseconds, so it tries every pass, and many seeds. */
-export function forFastTrials({ signature, objects: { whole }, environment }: Subject): Method {
+export function forFastTrials({ signature, objects: { whole }, environment }: ShrinkSubject): Method {
 	const mutant = new MutantGuard(whole, environment);
 	const guards: Guard[] = [mutant.rejects];
 	return {
@@ -96,7 +96,7 @@ const fewEvents = 5;
  * For Linux programs in the simulation. Each trial starts the programs, and the whole run may take a minute. So the search
  * begins with small runs that it builds from the proof, and repeats the whole run only if none of them fails.
  */
-export function forLinuxPrograms({ signature, objects, environment, expectFailures }: Subject): Method {
+export function forLinuxPrograms({ signature, objects, environment, expectFailures }: ShrinkSubject): Method {
 	const { whole } = objects;
 	const { workload, program, nodes } = prepareTest(whole, environment.registry, environment.runtime);
 	const needsOperations =
@@ -159,7 +159,7 @@ function cutsOfWholeRun(objects: RunObjects): readonly Pass[] {
 }
 
 /** For runs outside the simulation. A candidate is accepted if it fails twice in a few runs. */
-export function forRealTime({ signature, objects, environment }: Subject): Method {
+export function forRealTime({ signature, objects, environment }: ShrinkSubject): Method {
 	return {
 		judge: judgeRepeatedly(signature, environment),
 		async open(trials) {

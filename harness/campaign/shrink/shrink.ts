@@ -13,18 +13,18 @@ import {
 import { countOf } from '../../model/support/words.ts';
 import { measureSimulation, measureTime, type Stopwatch } from '../../runtimes/shared/host/cpu-time.ts';
 import { Deadline, TrialsEnded } from '../../runtimes/shared/host/deadline.ts';
-import { forFastTrials, forLinuxPrograms, forRealTime, type Method, type Subject } from './methods.ts';
+import { forFastTrials, forLinuxPrograms, forRealTime, type Method, type ShrinkSubject } from './methods.ts';
 import { type Repro, reproOf } from './repro/repro.ts';
 import { type Candidate, outcomesOf, type Size, sizeOf, sizeOfRun, withOwnTime } from './trials/candidate.ts';
 import { type EndReason, type Extent, extentOf } from './trials/extent.ts';
-import { chooseFailure, type Failure, failuresIn, shortest } from './trials/failures.ts';
+import { chooseFailure, failuresIn, type RunFailure, shortest } from './trials/failures.ts';
 import { hasSlowTrials, runTraced, trialEnvironment } from './trials/judges.ts';
 import { RunObjects } from './trials/objects.ts';
 import { repeat, reproductionRateOf } from './trials/repeat.ts';
 import type { ReproductionRate } from './trials/reproduction-rate.ts';
 import { Trials } from './trials/trials.ts';
 
-export interface ShrinkOptions {
+export interface ShrinkSearchOptions {
 	/**
 	 * After this time the smallest candidate so far is the result. In the simulation it counts CPU time, so that the
 	 * result does not depend on host load. Other runtimes count wall-clock time.
@@ -75,7 +75,7 @@ export function defaultBudget({ options }: RunRecord, registry: Registry): strin
 export async function shrink(
 	original: RunRecord,
 	environment: RunEnvironment,
-	options: ShrinkOptions,
+	options: ShrinkSearchOptions,
 ): Promise<Shrunk> {
 	const task = taskOf(original, environment, options);
 	// The wait for a node that never starts costs a dozen starts. Only the result gets the whole wait.
@@ -96,14 +96,14 @@ interface Task {
 	/** For trials. */
 	readonly environment: RunEnvironment;
 	readonly signal: AbortSignal | undefined;
-	readonly options: ShrinkOptions;
-	readonly method: (subject: Subject) => Method;
+	readonly options: ShrinkSearchOptions;
+	readonly method: (subject: ShrinkSubject) => Method;
 	readonly isSimulated: boolean;
 	/** Measures what counts against the budget. */
 	readonly usedMs: Stopwatch;
 }
 
-function taskOf(run: RunRecord, given: RunEnvironment, options: ShrinkOptions): Task {
+function taskOf(run: RunRecord, given: RunEnvironment, options: ShrinkSearchOptions): Task {
 	const { registry, versions, runtime, signal } = given;
 	const isSimulated = traitsOf(run.options.runtime).deterministic;
 	const usedMs = isSimulated ? measureSimulation() : measureTime();
@@ -172,14 +172,14 @@ async function reduce(trials: Trials, method: Method): Promise<EndReason> {
 }
 
 /** A fast run is repeated whatever the budget, and with a trace: it is the result if there is no time for a smaller one. */
-async function firstFailure(task: Task): Promise<Failure> {
+async function firstFailure(task: Task): Promise<RunFailure> {
 	const { original, signature, objects, method, environment } = task;
 	if (method !== forFastTrials) return shortest(failuresIn(original, signature));
 	const [first] = await expectFailures(task, await runTraced(objects.whole, environment));
 	return first!;
 }
 
-async function expectFailures(task: Task, repetition: RunRecord | undefined): Promise<readonly Failure[]> {
+async function expectFailures(task: Task, repetition: RunRecord | undefined): Promise<readonly RunFailure[]> {
 	const failures = repetition === undefined ? [] : failuresIn(repetition, task.signature);
 	if (failures.length === 0) throw await notReproducedError(task);
 	return failures;

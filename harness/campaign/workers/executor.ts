@@ -29,7 +29,7 @@ export interface Executor {
 }
 
 /** A task other than a campaign run, such as a benchmark repetition. */
-export interface Job<Task extends { readonly options: TestOptions }, Result> {
+export interface WorkerJob<Task extends { readonly options: TestOptions }, Result> {
 	/** The export of `bin/campaign-worker` that calls `run` in a thread. */
 	readonly name: string;
 	run(task: Task, environment: RunEnvironment): Promise<Result>;
@@ -38,7 +38,10 @@ export interface Job<Task extends { readonly options: TestOptions }, Result> {
 /** An executor on this host. */
 export interface JobExecutor extends Executor {
 	/** Rejects with the error of the job. */
-	call<Task extends { readonly options: TestOptions }, Result>(job: Job<Task, Result>, task: Task): Promise<Result>;
+	call<Task extends { readonly options: TestOptions }, Result>(
+		job: WorkerJob<Task, Result>,
+		task: Task,
+	): Promise<Result>;
 	/** Shrinks and explains a failure. If the signal aborts, the smallest run so far is the result. */
 	shrink(task: ShrinkTask): Promise<ShrinkResult>;
 }

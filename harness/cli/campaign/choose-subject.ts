@@ -12,7 +12,7 @@ type Arguments = Parameters<typeof systemOfService>[1] & {
 };
 
 /** What a campaign tests. */
-export interface Subject {
+export interface CampaignSubject {
 	/** Absent if the config or `--system` lists the systems. */
 	readonly program?: SystemChoice | undefined;
 	/** The file that each run names. Absent for the default config. */
@@ -23,14 +23,14 @@ export interface Subject {
 }
 
 /** Returns what the arguments name, or else the project in the current folder. */
-export async function chooseSubject(args: Arguments, environment: CommandEnvironment): Promise<Subject> {
+export async function chooseSubject(args: Arguments, environment: CommandEnvironment): Promise<CampaignSubject> {
 	const { registry, programArguments } = environment;
-	const ofProgram = (program: SystemChoice, other?: string): Subject => {
+	const ofProgram = (program: SystemChoice, other?: string): CampaignSubject => {
 		const client = clientModuleOf(program);
 		const config = client ?? other;
 		return { program, config, load: () => withConfig(registry, config, client ? 'client' : 'config') };
 	};
-	const ofFile = (config: string | undefined, loaded?: LoadedConfig): Subject => {
+	const ofFile = (config: string | undefined, loaded?: LoadedConfig): CampaignSubject => {
 		refuseUnusedHints(args, config ?? 'a config');
 		return { config, load: async () => loaded ?? withConfig(registry, config) };
 	};

@@ -13,7 +13,7 @@ import {
 	UnknownFormError,
 	withDecisions,
 } from '../../model/index.ts';
-import type { Judge } from './choose-judge.ts';
+import type { ChosenChecker } from './choose-judge.ts';
 
 export interface CheckedFile {
 	readonly file: string;
@@ -23,14 +23,14 @@ export interface CheckedFile {
 	readonly checkers: { readonly [name: string]: CheckerResult };
 	readonly readMillis: number;
 	readonly timeoutMs: number;
-	readonly judge: Judge;
+	readonly judge: ChosenChecker;
 }
 
 /** Reads a history for a model, and checks it. Throws a `HistoryFileError` for an invalid file. */
 export async function checkFile(
 	file: string,
 	format: HistoryFormat,
-	chosen: Judge,
+	chosen: ChosenChecker,
 	timeoutMs: number,
 	{ successMin, ...decisions }: { readonly successMin?: number | undefined } & ReviewDecisions = {},
 ): Promise<CheckedFile> {
@@ -50,7 +50,7 @@ export async function checkFile(
 }
 
 /** Downgrades a valid verdict to unknown if the log contains facts that the model did not check. */
-function withExtraFacts(result: CheckerResult, { extra }: History, { model }: Judge): CheckerResult {
+function withExtraFacts(result: CheckerResult, { extra }: History, { model }: ChosenChecker): CheckerResult {
 	if (result.valid !== true || extra === undefined || extra.isKept) return result;
 	const instead = extra.model === undefined ? '' : `. Use \`--model ${extra.model}\`, which checks them`;
 	const reason = `the operations are valid for the model ${model}, which does not check ${extra.what}${instead}`;
@@ -58,7 +58,12 @@ function withExtraFacts(result: CheckerResult, { extra }: History, { model }: Ju
 }
 
 /** Runs the checker, and adds the line number to errors about unreadable values. A client bug is not blamed on the system. */
-async function checkWithLines(file: string, history: History, judge: Judge, timeoutMs: number): Promise<CheckerResult> {
+async function checkWithLines(
+	file: string,
+	history: History,
+	judge: ChosenChecker,
+	timeoutMs: number,
+): Promise<CheckerResult> {
 	const clients = await judge.clientAnswers?.check({ history, faults: [] }, { timeoutMs });
 	if (clients?.valid === 'unknown') return clients;
 	try {

@@ -16,7 +16,7 @@ import { importModule } from '../../options/import-module.ts';
 import { parseValues } from '../../options/parse.ts';
 
 /** A checker with its options, and the name of its model. */
-export interface Judge {
+export interface ChosenChecker {
 	readonly checker: Checker;
 	/** Checks first whether the clients contradicted their requests. */
 	readonly clientAnswers?: Checker | undefined;
@@ -27,7 +27,7 @@ export interface Judge {
 	/** Maps the operations of the history to those of the model. */
 	readonly map?: OperationMap | undefined;
 	/** Returns the judge that checks facts of this history that the model does not know, such as versions. */
-	readonly insteadFor?: (history: History) => Judge | undefined;
+	readonly insteadFor?: (history: History) => ChosenChecker | undefined;
 	/** The options that selected this checker, as typed in a shell. */
 	readonly words: string;
 }
@@ -43,7 +43,7 @@ export async function chooseJudge(
 	optionsText: string | undefined,
 	registry: Registry,
 	mapText?: string,
-): Promise<Judge> {
+): Promise<ChosenChecker> {
 	const map = mapText === undefined ? undefined : await mapOf(mapText);
 	const clientAnswers = registry.checkers.find(({ name }) => name === 'client-answers');
 	const mapWords = mapText === undefined ? '' : ` --map ${quoted(mapText)}`;
@@ -63,7 +63,7 @@ export async function chooseJudge(
 	}
 	const optionWords = optionsText === undefined ? '' : ` --options ${quoted(optionsText)}`;
 	const words = `${optionWords}${mapWords}`;
-	const judgeOf = (name: string): Judge => {
+	const judgeOf = (name: string): ChosenChecker => {
 		const chosen = modelNamed(name, registry);
 		const checker = findByName(registry.checkers, chosen.checker, 'checker');
 		const all = { ...chosen.options, ...options };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Comparison, compareBenchmarks } from '../../campaign/benchmark/compare.ts';
+import { type BaselineComparison, compareBenchmarks } from '../../campaign/benchmark/compare.ts';
 import { readBenchmark } from '../../campaign/benchmark/read-benchmark.ts';
 import { type BenchmarkOptions, defaultPhasesMs, runBenchmark } from '../../campaign/benchmark/run-benchmark.ts';
 import { runRepetition } from '../../campaign/benchmark/run-repetition.ts';
@@ -301,7 +301,11 @@ function store(benchmark: Benchmark, out: string, registry: Registry): string {
 	return page;
 }
 
-function printComparison({ regressions, missing, compared }: Comparison, max: string, { line, chalk }: Output): void {
+function printComparison(
+	{ regressions, missing, compared }: BaselineComparison,
+	max: string,
+	{ line, chalk }: Output,
+): void {
 	for (const { system, fault, figure, before, after, worseBy } of regressions) {
 		const { unit } = figureKinds[figure];
 		const how = Number.isFinite(worseBy) ? `${Math.round(worseBy * 100)}% worse` : 'worse';
@@ -311,7 +315,7 @@ function printComparison({ regressions, missing, compared }: Comparison, max: st
 	line(`${compared} figures compared, ${regressions.length} worse by more than ${max}`);
 }
 
-function exitCodeOf({ rows }: Benchmark, comparison: Comparison | undefined): ExitCode {
+function exitCodeOf({ rows }: Benchmark, comparison: BaselineComparison | undefined): ExitCode {
 	const isWorse = comparison !== undefined && comparison.regressions.length + comparison.missing.length > 0;
 	if (isWorse || rows.some(({ runs }) => runs.invalid > 0)) return exitCodes.invalid;
 	return rows.some(({ runs }) => runs.unknown > 0) ? exitCodes.unknown : exitCodes.valid;

@@ -14,7 +14,7 @@ import {
 import { parseChoice, parseDurationMs, parseList, parseMegabytes, parseShare } from '../../options/parse.ts';
 import { testOptions } from '../arguments/test-options.ts';
 import { type CheckedFile, checkFile } from '../check/check-file.ts';
-import { chooseJudge, type Judge } from '../check/choose-judge.ts';
+import { type ChosenChecker, chooseJudge } from '../check/choose-judge.ts';
 import {
 	type Command,
 	type CommandEnvironment,
@@ -96,7 +96,7 @@ export const check: Command = defineCommand({
 const searching = ['linearizability', 'transactions', 'list-append', 'rw-register'];
 
 /** Sets the memory limit of the search. Checkers without a search have none. */
-function withMemory(judge: Judge, memory: string | undefined): Judge {
+function withMemory(judge: ChosenChecker, memory: string | undefined): ChosenChecker {
 	if (memory === undefined) return judge;
 	const memoryMb = parseMegabytes('--memory', memory);
 	if (!searching.includes(judge.checker.name)) {

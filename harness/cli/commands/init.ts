@@ -8,7 +8,7 @@ import { exitCodes } from '../exit-codes.ts';
 import { exampleFile, filesFor, skillsFor } from '../init/files.ts';
 import type { NewFile } from '../init/new-file.ts';
 import { dependsOn, findRepository, type Repository } from '../init/repository.ts';
-import { findTargets, type Target } from '../init/targets.ts';
+import { findTargets, type InitTarget } from '../init/targets.ts';
 import { workflowFor } from '../init/workflow.ts';
 import type { Output } from '../print/output.ts';
 
@@ -74,7 +74,7 @@ function ignoreRuns(output: Output): void {
 	output.line('wrote .gitignore: runs/ has the results');
 }
 
-function nextSteps(targets: readonly Target[], repository: Repository): string {
+function nextSteps(targets: readonly InitTarget[], repository: Repository): string {
 	const install = dependsOn('faultline', repository)
 		? []
 		: [`${repository.manager.add} faultline   # the config and CI need it`];

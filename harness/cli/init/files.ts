@@ -6,13 +6,13 @@ import { configFiles } from '../../options/config.ts';
 import { skill } from '../agents/skill.ts';
 import type { NewFile } from './new-file.ts';
 import { dependsOn, manifestIn, pathFrom, type Repository } from './repository.ts';
-import type { Target } from './targets.ts';
+import type { InitTarget } from './targets.ts';
 
 /** The system with a planted bug. */
 export const exampleFile = 'lazy-register.faultline.ts';
 
 /** A config beside each service, and the example with its test. A Compose file needs no config. */
-export function filesFor(targets: readonly Target[], repository: Repository): readonly NewFile[] {
+export function filesFor(targets: readonly InitTarget[], repository: Repository): readonly NewFile[] {
 	const services = targets.filter(({ system }) => system !== undefined);
 	const test = runnerTestOf(exampleFile, repository);
 	return [

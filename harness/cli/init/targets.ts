@@ -10,7 +10,7 @@ import { dependencySteps } from './dependencies.ts';
 import { manifestIn } from './repository.ts';
 
 /** A service or a Compose project that a campaign can test. */
-export interface Target {
+export interface InitTarget {
 	/** Relative to the current folder; `.` for the folder itself. */
 	readonly folder: string;
 	/** A human-readable description of what was found. */
@@ -29,11 +29,11 @@ const skipped = /^(\.|(node_modules|vendor|venv|target|build|dist|runs|docs?|tes
 const depthMax = 2;
 
 /** The target in the current folder. Without one, as in the root of a monorepo, those in its subfolders. */
-export async function findTargets(output: Output, folder = '.', depth = 0): Promise<readonly Target[]> {
+export async function findTargets(output: Output, folder = '.', depth = 0): Promise<readonly InitTarget[]> {
 	const own = await targetIn(folder, output);
 	if (own !== undefined) return [own];
 	if (depth === depthMax) return [];
-	const found: Target[] = [];
+	const found: InitTarget[] = [];
 	for (const name of subfoldersOf(folder))
 		found.push(...(await findTargets(output, folder === '.' ? name : `${folder}/${name}`, depth + 1)));
 	return found;
@@ -45,7 +45,7 @@ function subfoldersOf(folder: string): readonly string[] {
 }
 
 /** Detects a target the way `faultline run` would in that folder. */
-async function targetIn(folder: string, output: Output): Promise<Target | undefined> {
+async function targetIn(folder: string, output: Output): Promise<InitTarget | undefined> {
 	const before = process.cwd();
 	try {
 		process.chdir(folder);
@@ -71,7 +71,7 @@ function isWorkspaceRoot(): boolean {
 	return existsSync('pnpm-workspace.yaml') || 'workspaces' in manifestIn('.');
 }
 
-function targetOfService(folder: string, start: FoundStart, setup: readonly string[]): Target {
+function targetOfService(folder: string, start: FoundStart, setup: readonly string[]): InitTarget {
 	const { folder: main, openapi, port } = start;
 	const program = main === undefined ? undefined : `./${basename(start.command)}`;
 	return {

@@ -1,10 +1,10 @@
 import { join, posix } from 'node:path';
 import type { NewFile } from './new-file.ts';
 import { pathFrom, type Repository } from './repository.ts';
-import type { Target } from './targets.ts';
+import type { InitTarget } from './targets.ts';
 
 /** A workflow for GitHub Actions in the root of the repository, with a job for each target. Without a target it runs the example. */
-export function workflowFor(targets: readonly Target[], repository: Repository): NewFile {
+export function workflowFor(targets: readonly InitTarget[], repository: Repository): NewFile {
 	const here = pathFrom(repository.root, '.');
 	const name = nameOf('faultline', here);
 	const jobs = targets.length > 0 ? targets : [{ folder: '.', found: 'the example', setup: [] }];
@@ -30,7 +30,7 @@ function nameOf(first: string, folder: string): string {
 }
 
 /** @param folder relative to the repository root */
-function jobOf({ argument, setup }: Target, folder: string, { packages, manager }: Repository): string {
+function jobOf({ argument, setup }: InitTarget, folder: string, { packages, manager }: Repository): string {
 	const campaign = ['npx faultline campaign', argument].filter((word) => word !== undefined).join(' ');
 	const defaults = folder === '.' ? '' : `    defaults: { run: { working-directory: ${JSON.stringify(folder)} } }\n`;
 	const elsewhere = packages === folder ? '' : `\n        working-directory: ${JSON.stringify(packages)}`;

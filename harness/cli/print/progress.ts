@@ -2,7 +2,7 @@ import { hearBusy } from '../../model/support/busy-programs.ts';
 import type { Output } from './output.ts';
 
 /** The progress display of a long task. */
-export interface Progress {
+export interface ProgressDisplay {
 	/** Idempotent. */
 	stop(): void;
 }
@@ -18,7 +18,7 @@ const silenceMsMax = 60_000;
  *
  * @param news the part of the description that is not the elapsed time
  */
-export function startProgress(output: Output, describe: () => string, news: () => string = describe): Progress {
+export function startProgress(output: Output, describe: () => string, news: () => string = describe): ProgressDisplay {
 	if (output.short) return { stop() {} };
 	let busy = { text: '', until: 0 };
 	const withBusy = (text: () => string) => () => `${text()}${performance.now() < busy.until ? `; ${busy.text}` : ''}`;
@@ -35,7 +35,7 @@ export function startProgress(output: Output, describe: () => string, news: () =
 	};
 }
 
-interface Display extends Progress {
+interface Display extends ProgressDisplay {
 	/** Does what is due. A busy program may keep the timer from firing. */
 	update(): void;
 }

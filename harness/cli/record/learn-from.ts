@@ -16,7 +16,7 @@ import type { Output } from '../print/output.ts';
 import { withInherited } from '../run/detect-project.ts';
 import { readHar } from './read-har.ts';
 import { recordCommand } from './record-command.ts';
-import type { Recording } from './recording.ts';
+import type { TrafficRecording } from './recording.ts';
 
 export interface LearnArguments {
 	readonly 'learn-from'?: string | undefined;
@@ -101,7 +101,7 @@ function startOf(file: string): string {
 	}
 }
 
-async function fromHar(file: string, port: number, output: Output, signal: AbortSignal): Promise<Recording> {
+async function fromHar(file: string, port: number, output: Output, signal: AbortSignal): Promise<TrafficRecording> {
 	const { recording, host, others } = await readHar(file, port, signal);
 	if (others > 0)
 		output.line(`Using the requests to ${host}, and leaving out ${countOf(others, 'request')} to other hosts.`);
@@ -115,7 +115,7 @@ async function fromCommand(
 	loaded: LoadedConfig,
 	output: Output,
 	signal: AbortSignal,
-): Promise<Recording> {
+): Promise<TrafficRecording> {
 	const { registry } = loaded;
 	const { port } = choice.server!;
 	const words = withInherited(

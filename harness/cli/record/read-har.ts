@@ -3,11 +3,11 @@ import { createReadStream } from 'node:fs';
 import { JSONParser } from '@streamparser/json';
 import * as z from 'zod';
 import { type HttpExchange, UsageError } from '../../model/index.ts';
-import { bodyBytesMax, headersOf, Recording } from './recording.ts';
+import { bodyBytesMax, headersOf, TrafficRecording } from './recording.ts';
 
 export interface Archive {
 	/** The exchanges with the service. */
-	readonly recording: Recording;
+	readonly recording: TrafficRecording;
 	/** Its host and port in the archive. */
 	readonly host: string;
 	/** The number of requests to other hosts. */
@@ -33,8 +33,8 @@ const hostsMax = 12;
  * archive, or has no request.
  */
 export async function readHar(file: string, port: number, signal: AbortSignal): Promise<Archive> {
-	const hosts = new Map<string, Recording>();
-	const rankOf = ([host, { routeCount }]: readonly [string, Recording]): number =>
+	const hosts = new Map<string, TrafficRecording>();
+	const rankOf = ([host, { routeCount }]: readonly [string, TrafficRecording]): number =>
 		routeCount === 0 ? 0 : routeCount + (host.endsWith(`:${port}`) ? 1e9 : 0);
 	const ranked = () => [...hosts].sort((a, b) => rankOf(b) - rankOf(a));
 	let count = 0;
@@ -45,7 +45,7 @@ export async function readHar(file: string, port: number, signal: AbortSignal): 
 		const { host } = new URL(data.request.url);
 		if (!hosts.has(host) && hosts.size >= hostsMax) hosts.delete(ranked().at(-1)![0]);
 		hosts
-			.set(host, hosts.get(host) ?? new Recording())
+			.set(host, hosts.get(host) ?? new TrafficRecording())
 			.get(host)!
 			.add(exchangeOf(data));
 	});

@@ -5,10 +5,10 @@ import { createInterface } from 'node:readline';
 import type { ServedSystem } from '../../controller/execute/serve.ts';
 import { truncate, UsageError } from '../../model/index.ts';
 import { HttpTap } from './http-tap.ts';
-import { Recording } from './recording.ts';
+import { TrafficRecording } from './recording.ts';
 
 export interface CommandRecording {
-	readonly recording: Recording;
+	readonly recording: TrafficRecording;
 	/** How the command has ended, unless it has succeeded: `exited with code 1`. */
 	readonly problem: string | undefined;
 	/** The end of its output. Secrets are not masked. */
@@ -31,7 +31,7 @@ export async function recordCommand(
 	service: ServedSystem,
 	{ silenceMs, totalMs }: CommandLimits = defaultLimits,
 ): Promise<CommandRecording> {
-	const recording = new Recording();
+	const recording = new TrafficRecording();
 	const began = performance.now();
 	let activeAt = began;
 	const sockets = new Set<Socket>();

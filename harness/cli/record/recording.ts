@@ -12,7 +12,7 @@ const assetTypes = /^(image|font|audio|video)\/|css|javascript|wasm/;
 const assetPaths = /\.(css|m?js|map|png|jpe?g|gif|svg|ico|webp|woff2?|ttf)(\?|$)/;
 
 /** The exchanges with one service, in bounded memory. It keeps the first ones of each route, and no scripts, styles or images. */
-export class Recording {
+export class TrafficRecording {
 	readonly exchanges: HttpExchange[] = [];
 	/** The number of requests, also of those that were not kept. */
 	count = 0;

@@ -6,15 +6,15 @@ import { afterAll, inject } from 'vitest';
 import { optimizeLate } from '../../../tools/scripts/optimize-late.ts';
 
 /** Resolves with a result, whatever the exit code. */
-export type RunningProgram = ResultPromise<{ cwd: string; reject: false }>;
+export type RunningCli = ResultPromise<{ cwd: string; reject: false }>;
 
 /** The CLI, run in a separate folder. */
-export interface Program {
+export interface CliProgram {
 	readonly folder: string;
 	/** Starts the program. Never rejects: the result contains the exit code. */
-	start(...args: readonly string[]): RunningProgram;
+	start(...args: readonly string[]): RunningCli;
 	/** Runs a printed command in a shell. `npx` finds the program as in a user's project. */
-	paste(command: string): RunningProgram;
+	paste(command: string): RunningCli;
 	/** Writes a file to the folder, line by line. */
 	write(name: string, ...lines: readonly string[]): string;
 	/** Replaces text that differs from run to run, such as times and folders. */
@@ -22,7 +22,7 @@ export interface Program {
 }
 
 /** The real program, in a folder that is removed after the tests of the calling file. */
-export function setUpProgram(env: Record<string, string> = {}): Program {
+export function setUpProgram(env: Record<string, string> = {}): CliProgram {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-cli-'));
 	const programs = inject('programs');
 	const shims = join(programs, 'shims');
@@ -37,12 +37,12 @@ export function setUpProgram(env: Record<string, string> = {}): Program {
 	return {
 		folder,
 		start: (...args) =>
-			execa(process.execPath, [...optimizeLate, join(programs, 'faultline.js'), ...args], options) as RunningProgram,
+			execa(process.execPath, [...optimizeLate, join(programs, 'faultline.js'), ...args], options) as RunningCli,
 		paste: (command) =>
 			execa('sh', ['-c', command], {
 				...options,
 				env: { ...options.env, PATH: `${shims}:${process.env['PATH']}` },
-			}) as RunningProgram,
+			}) as RunningCli,
 		write(name, ...lines) {
 			writeFileSync(join(folder, name), lines.map((line) => `${line}\n`).join(''));
 			return name;
@@ -56,7 +56,7 @@ export function setUpProgram(env: Record<string, string> = {}): Program {
 }
 
 /** Waits for a matching line of a running program. */
-export function outputOf(running: RunningProgram, wanted: RegExp): Promise<string> {
+export function outputOf(running: RunningCli, wanted: RegExp): Promise<string> {
 	return new Promise((resolve, reject) => {
 		let text = '';
 		running.stdout.on('data', (chunk) => {

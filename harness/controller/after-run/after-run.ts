@@ -10,7 +10,7 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
-import type { CallResult } from '../clients/call-once.ts';
+import type { ClientScriptResult } from '../clients/call-once.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import { whyFailed } from '../faults/operator.ts';
 import { judgeBackups } from './backups.ts';
@@ -74,7 +74,7 @@ async function askUntilAnswered(
 	check: NonNullable<System['checkIntegrity']>,
 	node: NodeId,
 	{ operator }: RecoveredRun,
-): Promise<CallResult<readonly string[]>> {
+): Promise<ClientScriptResult<readonly string[]>> {
 	let result = await operator.call(check, { node, subject });
 	for (const backoffMs of backoffsMs) {
 		if (result.type === 'returned') break;

@@ -1,7 +1,7 @@
 import { isSameJson, type JsonValue, type Operation, type ReplicaState } from '../../model/index.ts';
 
 /** One change that an operation makes if it takes effect. */
-export interface Write {
+export interface OperationWrite {
 	readonly operation: Operation;
 	/** Absent for an element of a set. */
 	readonly key?: string;
@@ -18,12 +18,12 @@ type Step = readonly [f: string, key: JsonValue, value: JsonValue];
  *
  * @param adds the function that adds an element to a set
  */
-export function writesOf(operation: Operation, adds: string): readonly Write[] {
+export function writesOf(operation: Operation, adds: string): readonly OperationWrite[] {
 	const { f, key, input } = operation;
 	if (f === adds) return [{ operation, value: input, replaces: false }];
 	if (f !== 'txn' && key === undefined) return [];
 	const steps = f === 'txn' ? (input as readonly Step[]) : [[f, key ?? null, input] as const];
-	return steps.flatMap(([step, name, value]): readonly Write[] => {
+	return steps.flatMap(([step, name, value]): readonly OperationWrite[] => {
 		const write = { operation, key: String(name), value, replaces: step !== 'append' };
 		if (step === 'cas') return [{ ...write, value: (value as readonly JsonValue[])[1] ?? null }];
 		if (step === 'delete') return [{ ...write, value: null }];
@@ -36,10 +36,10 @@ export function writesOf(operation: Operation, adds: string): readonly Write[] {
  * any write that can have taken effect after it.
  */
 export function findMissingWrite(
-	writes: readonly Write[],
+	writes: readonly OperationWrite[],
 	restored: readonly JsonValue[] | ReplicaState['data'],
 	time: number,
-): Write | undefined {
+): OperationWrite | undefined {
 	const values = new Map<string, JsonValue>(Object.entries(restored));
 	const elements = Array.isArray(restored) ? restored : [...values.values()].flat();
 	const survivedUntil = new Map<string | undefined, number>();
@@ -47,7 +47,7 @@ export function findMissingWrite(
 		if (replaces && operation.type !== 'fail' && isSameJson(values.get(key!) ?? null, value))
 			survivedUntil.set(key, Math.max(survivedUntil.get(key) ?? -1, operation.completedAt));
 	}
-	const isPresent = ({ operation, key, value }: Write): boolean => {
+	const isPresent = ({ operation, key, value }: OperationWrite): boolean => {
 		if ((survivedUntil.get(key) ?? -1) >= operation.invokedAt) return true;
 		const list = key === undefined ? elements : values.get(key);
 		return Array.isArray(list) && list.some((element) => isSameJson(element, value));

@@ -5,20 +5,20 @@ import { isReferral, isRefusal } from './refusals.ts';
  * The result of an attempt. A refusal is an ordinary answer. A failure is `doubtful` if the system may be working
  * anyway: a non-leader rejected the operation, or another tool's log gives no reason.
  */
-export type Outcome = 'success' | 'refusal' | 'error' | 'doubtful';
+export type AttemptOutcome = 'success' | 'refusal' | 'error' | 'doubtful';
 
 /** All operations of one kind, in the order of their invocations. */
-export interface Attempts {
+export interface AttemptsOfKind {
 	readonly f: string;
 	/** The indices of their invocations. */
 	readonly invoked: readonly number[];
-	readonly outcomes: readonly Outcome[];
+	readonly outcomes: readonly AttemptOutcome[];
 }
 
 /** The operations of a history by function. */
-export function attemptsOf(history: History, workload: Pick<Workload, 'mayAlwaysFail'>): readonly Attempts[] {
+export function attemptsOf(history: History, workload: Pick<Workload, 'mayAlwaysFail'>): readonly AttemptsOfKind[] {
 	const { types, partners, functionIds, functions } = history.columns;
-	const kinds = functions.map((f) => ({ f, invoked: [] as number[], outcomes: [] as Outcome[] }));
+	const kinds = functions.map((f) => ({ f, invoked: [] as number[], outcomes: [] as AttemptOutcome[] }));
 	for (let index = 0; index < history.length; index++) {
 		if (eventTypes[types[index]!] !== 'invoke') continue;
 		const kind = kinds[functionIds[index]!]!;
@@ -32,7 +32,7 @@ export function attemptsOf(history: History, workload: Pick<Workload, 'mayAlways
 	return kinds;
 }
 
-function outcomeOf(f: string, error: string | undefined, workload: Pick<Workload, 'mayAlwaysFail'>): Outcome {
+function outcomeOf(f: string, error: string | undefined, workload: Pick<Workload, 'mayAlwaysFail'>): AttemptOutcome {
 	if (isRefusal(f, error ?? '', workload)) return 'refusal';
 	return error === undefined || isReferral(error) ? 'doubtful' : 'error';
 }

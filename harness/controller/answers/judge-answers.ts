@@ -1,7 +1,7 @@
 import { isNotUnderstood, isWrongAnswer } from '../../model/client/rpc-client.ts';
 import { type CheckerResult, eventTypes, type History, homeOf, type NodeId, type Workload } from '../../model/index.ts';
 import { countOf, listOf } from '../../model/support/words.ts';
-import { type Attempts, attemptsOf } from './attempts.ts';
+import { type AttemptsOfKind, attemptsOf } from './attempts.ts';
 import { errorOf, frequentErrors } from './frequent-errors.ts';
 import { type Disturbances, isHealthy } from './healthy-time.ts';
 import { defaultSuccessMin, findShortfall } from './success-share.ts';
@@ -54,12 +54,12 @@ function reasonOf(input: AnswersInput): string | undefined {
 	return `${problems.slice(0, kindsMax).join('; ')}${rest}`;
 }
 
-function hasSucceeded({ outcomes }: Attempts): boolean {
+function hasSucceeded({ outcomes }: AttemptsOfKind): boolean {
 	return outcomes.includes('success');
 }
 
 /** Describes what is wrong with one kind of operation. */
-function problemOf(kind: Attempts, someSucceeded: boolean, input: AnswersInput): string | undefined {
+function problemOf(kind: AttemptsOfKind, someSucceeded: boolean, input: AnswersInput): string | undefined {
 	const { history, successMin = defaultSuccessMin } = input;
 	if (!hasSucceeded(kind)) {
 		if (someSucceeded && isExcused(kind, input)) return undefined;
@@ -70,7 +70,7 @@ function problemOf(kind: Attempts, someSucceeded: boolean, input: AnswersInput):
 }
 
 /** Whether a kind of operation may have had no success by chance, or because of faults. */
-function isExcused({ f, invoked, outcomes }: Attempts, input: AnswersInput): boolean {
+function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput): boolean {
 	const { history, workload } = input;
 	const refused = invoked.filter((_, position) => outcomes[position] === 'refusal');
 	if (refused.length > 0) {

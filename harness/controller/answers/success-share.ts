@@ -1,5 +1,5 @@
 import { percentOf } from '../../model/support/words.ts';
-import type { Attempts, Outcome } from './attempts.ts';
+import type { AttemptOutcome, AttemptsOfKind } from './attempts.ts';
 import { type Disturbances, isDisturbed, isHealthy } from './healthy-time.ts';
 
 /** The default of `successMin`. */
@@ -17,7 +17,7 @@ const recoveredMin = 10;
 const rareRecoveredMin = 3;
 
 /** A kind of operation that did not work, and the invocations that show it. */
-export interface Shortfall {
+export interface SuccessShortfall {
 	readonly summary: string;
 	readonly failed: readonly number[];
 }
@@ -27,7 +27,11 @@ export interface Shortfall {
  *
  * @param successMin the share of attempts that must succeed, from 0 to 1; 0 turns both rules off
  */
-export function findShortfall(kind: Attempts, time: Disturbances, successMin: number): Shortfall | undefined {
+export function findShortfall(
+	kind: AttemptsOfKind,
+	time: Disturbances,
+	successMin: number,
+): SuccessShortfall | undefined {
 	if (kind.invoked.length < attemptsMin || successMin === 0) return undefined;
 	const end = findEnd(kind, time);
 	if (end !== undefined) return end;
@@ -36,7 +40,7 @@ export function findShortfall(kind: Attempts, time: Disturbances, successMin: nu
 }
 
 /** Clients make many attempts while a node is down, so the successes between frequent crashes may never add up to a good period. */
-function failedOnlyUnderFaults({ invoked, outcomes }: Attempts, time: Disturbances): boolean {
+function failedOnlyUnderFaults({ invoked, outcomes }: AttemptsOfKind, time: Disturbances): boolean {
 	const works = outcomes.map((outcome) => outcome !== 'error');
 	const isHealed = isHealthy(time);
 	const afterHealing = works.filter((_, position) => isHealed(invoked[position]!));
@@ -46,13 +50,13 @@ function failedOnlyUnderFaults({ invoked, outcomes }: Attempts, time: Disturbanc
 }
 
 /** The number of retries after a fault says how long the recovery took, not how much was tested. */
-function beforeFaults({ f, invoked, outcomes }: Attempts, { history, faults }: Disturbances): Attempts {
+function beforeFaults({ f, invoked, outcomes }: AttemptsOfKind, { history, faults }: Disturbances): AttemptsOfKind {
 	const firstAt = faults?.[0]?.time ?? Number.POSITIVE_INFINITY;
 	const before = invoked.filter((index) => history.columns.times[index]! < firstAt);
 	return { f, invoked: before, outcomes: outcomes.slice(0, before.length) };
 }
 
-function findEnd({ f, invoked, outcomes }: Attempts, time: Disturbances): Shortfall | undefined {
+function findEnd({ f, invoked, outcomes }: AttemptsOfKind, time: Disturbances): SuccessShortfall | undefined {
 	const isCounted = time.faults === undefined ? () => true : isHealthy(time);
 	const share = time.faults === undefined ? endingShareUnderFaults : endingShare;
 	const failed = invoked.slice(outcomes.findLastIndex(isAnswer) + 1).filter(isCounted);
@@ -60,11 +64,15 @@ function findEnd({ f, invoked, outcomes }: Attempts, time: Disturbances): Shortf
 	return { summary: `the last ${failed.length} of ${invoked.length} \`${f}\` all failed`, failed };
 }
 
-function isAnswer(outcome: Outcome): boolean {
+function isAnswer(outcome: AttemptOutcome): boolean {
 	return outcome === 'success' || outcome === 'refusal';
 }
 
-function findLowShare({ f, invoked, outcomes }: Attempts, isUnderFaults: boolean, min: number): Shortfall | undefined {
+function findLowShare(
+	{ f, invoked, outcomes }: AttemptsOfKind,
+	isUnderFaults: boolean,
+	min: number,
+): SuccessShortfall | undefined {
 	const { length } = invoked;
 	if (length < attemptsMin) return undefined;
 	const works = outcomes.map((outcome) => outcome !== 'error');

@@ -16,7 +16,7 @@ export interface CallOptions {
 }
 
 /** How a script has ended. */
-export type CallResult<Value> =
+export type ClientScriptResult<Value> =
 	| { readonly type: 'returned'; readonly value: Value }
 	| { readonly type: 'threw'; readonly error: string }
 	| { readonly type: 'timed-out' };
@@ -25,9 +25,9 @@ export type CallResult<Value> =
 export function callOnce<Value>(
 	script: (context: ScriptContext) => Promise<Value>,
 	{ cluster, process, home, subject, timeoutMs, failed }: CallOptions,
-	done: (result: CallResult<Value>) => void,
+	done: (result: ClientScriptResult<Value>) => void,
 ): void {
-	let result: CallResult<Value> = { type: 'timed-out' };
+	let result: ClientScriptResult<Value> = { type: 'timed-out' };
 	const create = asyncClient((context) => ({
 		async invoke(_, signal) {
 			try {
@@ -54,8 +54,8 @@ export function callOnce<Value>(
 export async function driveCall<Value>(
 	script: (context: ScriptContext) => Promise<Value>,
 	options: Omit<CallOptions, 'failed'>,
-): Promise<CallResult<Value>> {
-	let result: CallResult<Value> = { type: 'timed-out' };
+): Promise<ClientScriptResult<Value>> {
+	let result: ClientScriptResult<Value> = { type: 'timed-out' };
 	await options.cluster.drive((finish) => {
 		callOnce(script, { ...options, failed: finish }, (ended) => {
 			result = ended;

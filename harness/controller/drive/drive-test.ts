@@ -23,7 +23,7 @@ import { FaultInjector } from '../faults/fault-injector.ts';
 import { MembershipChanges } from '../faults/membership-changes.ts';
 import { NemesisProcess } from '../faults/nemesis-process.ts';
 import { Operator } from '../faults/operator.ts';
-import { Recovery } from '../faults/recovery.ts';
+import { RecoveryTimer } from '../faults/recovery.ts';
 import { RefusalWatch } from '../faults/refusal-watch.ts';
 import { RunningActions } from '../faults/running-actions.ts';
 import { TriggeredFaults } from '../faults/triggered-faults.ts';
@@ -89,7 +89,7 @@ export async function driveTest(
 		new MembershipChanges({ cluster, create: createClient, operations: system.membership, load, failed });
 	const injector = new FaultInjector({ cluster, load, membership, failed });
 	const traitorsMax = Math.max(1, system.traitorsMax?.(cluster.nodes.length) ?? 0);
-	const recovery = new Recovery({
+	const recovery = new RecoveryTimer({
 		nemeses: pace === undefined ? waiting : [],
 		timeMs: options.timeMs,
 		random: cluster.random('recovery'),

@@ -12,7 +12,7 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
-import { type CallResult, driveCall } from '../clients/call-once.ts';
+import { type ClientScriptResult, driveCall } from '../clients/call-once.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 
 /** The name of the result in a verdict. */
@@ -31,7 +31,7 @@ const firstProcess = 65_000;
 export const declareKind =
 	'Declare the check as `{ always: … }` if a violation is never right, or as `{ eventually: … }` if it waits for work';
 
-type Attempt = CallResult<readonly unknown[]>;
+type Attempt = ClientScriptResult<readonly unknown[]>;
 
 interface Outcome {
 	readonly check: NamedFinalCheck;

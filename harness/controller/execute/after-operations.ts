@@ -4,7 +4,7 @@ import { type AfterRun, checkAfterRun } from '../after-run/after-run.ts';
 import type { Driven } from '../drive/drive-test.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import { isQuiet } from '../prepare/silence.ts';
-import { type Attempt, attemptsIn } from '../recovery/attempts.ts';
+import { attemptsIn, type RecoveryAttempt } from '../recovery/attempts.ts';
 import { awaitEndOfErrors, type ProbedErrors } from '../recovery/await-errors.ts';
 import { awaitRecovery, type RecoveryOutcome } from '../recovery/await-recovery.ts';
 import { staysOverloaded } from '../recovery/open-loop.ts';
@@ -15,7 +15,7 @@ import type { RunSpec } from './run-spec.ts';
 
 export interface AfterOperations {
 	/** The operations of the history. Empty unless the result `recovery` is wanted. */
-	readonly attempts: readonly Attempt[];
+	readonly attempts: readonly RecoveryAttempt[];
 	/** Undefined if there was no outage to wait for. */
 	readonly recovery: RecoveryOutcome | undefined;
 	/** The errors that were unfinished at the end of the history. */

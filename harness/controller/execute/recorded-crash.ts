@@ -7,14 +7,14 @@ import type { WorkState } from '../steps/work.ts';
  * are durable, even after a kill, and `/tmp`, `/run` and `/dev/shm` are empty.
  */
 export interface RecordedCrash {
-	readonly moment: Moment;
+	readonly moment: VisitMoment;
 	readonly effect: 'kill' | PowerOutcome;
 	/** The disk that the crash leaves. */
 	readonly state: CrashState;
 }
 
 /** The moment of a visit in a recording run. It is small, and can be used once the recording run has ended. */
-export interface Moment {
+export interface VisitMoment {
 	/** Nanoseconds since the start of the run; negative before it. */
 	readonly time: number;
 	readonly recording: CrashRecording;
@@ -50,7 +50,7 @@ export interface HistoryUntil {
 const downNanos = 50e6;
 
 /** An operation whose whole answer had been sent keeps its result. Other pending operations end in `info`. */
-export function historyUntil(moment: Moment, effect: 'kill' | PowerOutcome): HistoryUntil {
+export function historyUntil(moment: VisitMoment, effect: 'kill' | PowerOutcome): HistoryUntil {
 	const { recording, visits } = moment;
 	const time = Math.max(0, moment.time);
 	const events = recording.events.slice(0, moment.events);
@@ -70,7 +70,11 @@ export function historyUntil(moment: Moment, effect: 'kill' | PowerOutcome): His
 }
 
 /** The crash also ends a stop that was under way. */
-function faultsUntil({ recording, time }: Moment, effect: 'kill' | PowerOutcome, restartedAt: number): FaultEvent[] {
+function faultsUntil(
+	{ recording, time }: VisitMoment,
+	effect: 'kill' | PowerOutcome,
+	restartedAt: number,
+): FaultEvent[] {
 	const before = recording.faults.filter((event) => event.time <= time);
 	const power = effect !== 'kill' && { unsynced: 'lost' as const, outcome: effect };
 	const fault = { kind: 'crash' as const, nodes: recording.nodes, ...power };

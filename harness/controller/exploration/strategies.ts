@@ -4,7 +4,7 @@ import type { Runtime } from '../../runtimes/runtime.ts';
 import { drawSwarm, type Swarm } from './swarm.ts';
 
 /** The options that a strategy draws for one seed. The caller's options take precedence. */
-export interface Draw extends Swarm {
+export interface StrategyDraw extends Swarm {
 	/** Absent if messages have the normal delays of the runtime. */
 	readonly delays?: Delays;
 }
@@ -17,7 +17,7 @@ export interface Strategy {
 	/** Whether it needs control over message delays, which only the simulation has. */
 	readonly simulationOnly: boolean;
 	/** @param nodeCount the size of the cluster, if the caller set it */
-	draw(system: System, registry: Registry, runtime: Runtime, seed: string, nodeCount?: number): Draw;
+	draw(system: System, registry: Registry, runtime: Runtime, seed: string, nodeCount?: number): StrategyDraw;
 }
 
 const swarm: Strategy = {

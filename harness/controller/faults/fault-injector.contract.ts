@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { RepeatedFault } from '../../model/index.ts';
 import { deploymentOf, newRunId } from '../../runtimes/contract/node-programs.ts';
-import { Session } from '../../runtimes/contract/session.ts';
+import { ContractSession } from '../../runtimes/contract/session.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { Load } from '../clients/load.ts';
 import { FaultInjector, type InjectedFault } from './fault-injector.ts';
@@ -9,12 +9,12 @@ import { FaultInjector, type InjectedFault } from './fault-injector.ts';
 /** The effect of repeated faults, such as crash loops, on real nodes. */
 export function describeRepeatedFaults(runtime: Runtime): void {
 	describe(`repeated faults on ${runtime.name}`, () => {
-		let session: Session;
+		let session: ContractSession;
 		const errors: Error[] = [];
 		let injector: FaultInjector;
 
 		beforeAll(async () => {
-			session = new Session(await runtime.deploy(deploymentOf(newRunId())));
+			session = new ContractSession(await runtime.deploy(deploymentOf(newRunId())));
 			const { cluster } = session;
 			injector = new FaultInjector({
 				cluster,
@@ -87,7 +87,7 @@ export function describeRepeatedFaults(runtime: Runtime): void {
 	});
 }
 
-function kills(session: Session, node: string): number {
+function kills(session: ContractSession, node: string): number {
 	return [...session.cluster.trace()]
 		.map((line) => JSON.parse(line) as { readonly kind: string; readonly node?: string })
 		.filter((row) => row.kind === 'kill' && row.node === node).length;

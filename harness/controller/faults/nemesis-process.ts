@@ -16,7 +16,7 @@ import {
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Failover } from './failover.ts';
 import type { FaultInjector, InjectedFault } from './fault-injector.ts';
-import type { Recovery } from './recovery.ts';
+import type { RecoveryTimer } from './recovery.ts';
 import type { RunningActions } from './running-actions.ts';
 import type { TriggeredFaults } from './triggered-faults.ts';
 
@@ -50,7 +50,7 @@ export class NemesisProcess {
 	readonly #nemeses: readonly Nemesis[];
 	readonly #random: Random;
 	readonly #traitorsMax: number;
-	readonly #recovery: Recovery;
+	readonly #recovery: RecoveryTimer;
 	readonly #failover: Failover;
 	readonly #triggeredFaults: TriggeredFaults;
 	readonly #aim: Aim;
@@ -75,7 +75,7 @@ export class NemesisProcess {
 		injector: FaultInjector,
 		nemeses: readonly Nemesis[],
 		traitorsMax: number,
-		recovery: Recovery,
+		recovery: RecoveryTimer,
 		failover: Failover,
 		triggeredFaults: TriggeredFaults,
 		aim: Aim,

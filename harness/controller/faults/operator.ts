@@ -10,7 +10,7 @@ import {
 	type TestOptions,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
-import { type CallOptions, type CallResult, callOnce, driveCall } from '../clients/call-once.ts';
+import { type CallOptions, type ClientScriptResult, callOnce, driveCall } from '../clients/call-once.ts';
 
 /** The numbers of its clients. They are above those of the history, and each has an address in the simulation. */
 const processes = { first: 50_000, count: 15_000 } as const;
@@ -67,7 +67,10 @@ export class Operator {
 	}
 
 	/** Calls a script after the run, and lets the cluster's time pass until it has ended. */
-	call<Value>(script: (context: ActionContext) => Promise<Value>, where: ScriptOptions): Promise<CallResult<Value>> {
+	call<Value>(
+		script: (context: ActionContext) => Promise<Value>,
+		where: ScriptOptions,
+	): Promise<ClientScriptResult<Value>> {
 		return driveCall((context) => script(this.#contextOf(context, where)), this.#optionsOf(where));
 	}
 
@@ -90,7 +93,7 @@ export class Operator {
 
 /** Why a script did not succeed. */
 export function whyFailed(
-	result: Exclude<CallResult<unknown>, { readonly type: 'returned' }>,
+	result: Exclude<ClientScriptResult<unknown>, { readonly type: 'returned' }>,
 	{ timeoutMs = timeoutMsDefault }: Pick<Action, 'timeoutMs'>,
 ): string {
 	return result.type === 'threw' ? result.error : `it did not end within ${timeoutMs} ms`;

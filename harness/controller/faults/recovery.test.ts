@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fault, Nemesis } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
-import { Recovery } from './recovery.ts';
+import { RecoveryTimer } from './recovery.ts';
 
 const ms = 1e6;
 const kill: Fault = { kind: 'crash', nodes: ['n1'] };
@@ -13,11 +13,11 @@ const nemesis = (name: string, kind: Fault['kind']): Nemesis => ({
 });
 const crash = nemesis('crash', 'crash');
 const pause = nemesis('pause', 'pause');
-const recoveryOf = (...nemeses: Nemesis[]): Recovery =>
-	new Recovery({ nemeses, timeMs: 60_000, random: createRandom('1', 'test') });
+const recoveryOf = (...nemeses: Nemesis[]): RecoveryTimer =>
+	new RecoveryTimer({ nemeses, timeMs: 60_000, random: createRandom('1', 'test') });
 
 /** A client asks and gets an answer. */
-function serve(recovery: Recovery, fromMs: number, toMs: number): void {
+function serve(recovery: RecoveryTimer, fromMs: number, toMs: number): void {
 	recovery.hear({ type: 'invoke', process: 1, time: fromMs * ms });
 	recovery.hear({ type: 'ok', process: 1, time: toMs * ms });
 }

@@ -19,7 +19,7 @@ export interface RecoveryOptions {
  * getting killed before it has served a client, and nothing is tested. Other faults never wait: they only delay a
  * start.
  */
-export class Recovery {
+export class RecoveryTimer {
 	readonly #options: RecoveryOptions;
 	/** The last kill or restart, in nanoseconds. */
 	#changedAt = 0;

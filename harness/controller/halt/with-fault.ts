@@ -10,7 +10,7 @@ import {
 } from '../../model/index.ts';
 import { prepareTest } from '../prepare/prepare-test.ts';
 import type { RunEnvironment } from '../run-test.ts';
-import type { Statement } from '../schedule/fault-schedule.ts';
+import type { ScheduleStatement } from '../schedule/fault-schedule.ts';
 import { parseSchedule } from '../schedule/parse-schedule.ts';
 import type { Halt } from './halted-run.ts';
 
@@ -46,7 +46,7 @@ function scenarioWith(
 ): Scenario {
 	const atMs = halt.time / 1e6;
 	const names = nemesesFor(systemOf(registry, options), registry.nemeses).map(({ name }) => name);
-	const [{ action }] = parseSchedule(statement, halt.cluster.nodes, names) as [Statement];
+	const [{ action }] = parseSchedule(statement, halt.cluster.nodes, names) as [ScheduleStatement];
 	if (action.kind === 'heal') return healed(scenario, atMs, kindsOf(action.what, registry));
 	const { scenario: _, ...others } = options;
 	const alone = { ...others, nemeses: [], schedule: statement, timeMs: scenario.endMs };

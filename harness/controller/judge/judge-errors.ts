@@ -16,7 +16,7 @@ import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../execute/run-spec.ts';
 import { attemptsIn } from '../recovery/attempts.ts';
 import type { ProbedErrors } from '../recovery/await-errors.ts';
-import { Baseline } from '../recovery/baseline.ts';
+import { ErrorBaseline } from '../recovery/baseline.ts';
 import { changeOf } from '../recovery/calm-periods.ts';
 import { findSuspectErrors, type SuspectErrors } from '../recovery/suspect-errors.ts';
 import type { Results } from './check.ts';
@@ -82,7 +82,7 @@ async function beyondControlRuns(
 		if (some.length === 0) return [];
 		const other = await tryRun(environment, control, { checkers: [] });
 		if (other instanceof Error) return some;
-		const baseline = new Baseline(attemptsIn(other.history, test));
+		const baseline = new ErrorBaseline(attemptsIn(other.history, test));
 		return some.filter((errors) => !baseline.hasBurstOf(errors, significance));
 	};
 	const further = await beyond(suspects, { options: withoutFaults(test.options, false) });

@@ -4,7 +4,7 @@ import { formatSeconds } from '../../model/support/words.ts';
 import { frequentErrors } from '../answers/frequent-errors.ts';
 import { defaultSuccessMin } from '../answers/success-share.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import { type Attempt, groupBy, hasFailed } from '../recovery/attempts.ts';
+import { groupBy, hasFailed, type RecoveryAttempt } from '../recovery/attempts.ts';
 import { waitsMsOf } from '../recovery/await-recovery.ts';
 import type { OpenLoop } from '../recovery/open-loop.ts';
 import type { Results } from './check.ts';
@@ -49,7 +49,11 @@ export async function judgeOverload(
  * The failed attempts after the healing, if they are most of the attempts and last as long as the clients. A node that refuses
  * connections is still starting, and is not overloaded.
  */
-function failedUntilEnd(attempts: readonly Attempt[], healedAt: number, recoveryNanos: number): readonly Attempt[] {
+function failedUntilEnd(
+	attempts: readonly RecoveryAttempt[],
+	healedAt: number,
+	recoveryNanos: number,
+): readonly RecoveryAttempt[] {
 	const healed = attempts.filter(({ from }) => from >= healedAt);
 	const untilLast = healed.slice(0, healed.findLastIndex(hasFailed) + 1);
 	const last = untilLast.at(-1);
@@ -60,7 +64,7 @@ function failedUntilEnd(attempts: readonly Attempt[], healedAt: number, recovery
 }
 
 /** The test's rate, unless the system has never served that much. */
-function openLoopFor(attempts: readonly Attempt[], { test }: RecordedRun): OpenLoop {
+function openLoopFor(attempts: readonly RecoveryAttempt[], { test }: RecordedRun): OpenLoop {
 	const served = attempts.filter((one) => !hasFailed(one));
 	const seconds = groupBy(served, ({ to }) => String(Math.floor(to / 1e9)));
 	const rate = Math.min(test.options.rate, Math.max(1, ...seconds.map(({ length }) => length)));
@@ -68,7 +72,7 @@ function openLoopFor(attempts: readonly Attempt[], { test }: RecordedRun): OpenL
 }
 
 function anomalyOf(
-	failed: readonly Attempt[],
+	failed: readonly RecoveryAttempt[],
 	{ rate, forMs }: OpenLoop,
 	withoutLoadMs: number,
 	{ test, history, faults }: RecordedRun,

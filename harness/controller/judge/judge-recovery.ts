@@ -14,7 +14,7 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { symptomOf } from '../recovery/attempts.ts';
 import type { RecoveryOutcome } from '../recovery/await-recovery.ts';
 import type { OperationOutage } from '../recovery/operation-outages.ts';
-import type { Recorded } from '../recovery/outage.ts';
+import type { HistoryAndFaults } from '../recovery/outage.ts';
 import { restartedBy } from '../recovery/outage.ts';
 import { type Results, unknown } from './check.ts';
 import { judgeProgram } from './judge-programs.ts';
@@ -42,7 +42,7 @@ export const endedEarly: CheckerResult = unknown(
 export function judgeRecovery(
 	recoveryOutcome: RecoveryOutcome | undefined,
 	test: PreparedTest,
-	recorded: Recorded,
+	recorded: HistoryAndFaults,
 	others: Results,
 ): { readonly recovery?: CheckerResult } {
 	// A client that contradicts its requests proves nothing.
@@ -57,7 +57,7 @@ export function judgeRecovery(
 function judgeLate(
 	{ outage, failedUntil, endedAt, restarted }: RecoveryOutcome,
 	test: PreparedTest,
-	{ history, faults }: Recorded,
+	{ history, faults }: HistoryAndFaults,
 	others: Results,
 ): { readonly recovery?: CheckerResult } {
 	const { found, foundFrom, healedAt } = outage;
@@ -86,7 +86,7 @@ function judgeLate(
 	};
 }
 
-function judgeBroken(recoveryOutcome: RecoveryOutcome, test: PreparedTest, recorded: Recorded): CheckerResult {
+function judgeBroken(recoveryOutcome: RecoveryOutcome, test: PreparedTest, recorded: HistoryAndFaults): CheckerResult {
 	const { outage, notStarted, endedAt } = recoveryOutcome;
 	if (notStarted.size > 0)
 		return invalid([...notStarted.keys()].map((node) => failedStart(node, recoveryOutcome, test, recorded)));
@@ -107,10 +107,10 @@ function failedStart(
 	node: NodeId,
 	recoveryOutcome: RecoveryOutcome,
 	test: PreparedTest,
-	{ faults }: Recorded,
+	{ faults }: HistoryAndFaults,
 ): Anomaly {
 	const { outage, notStarted, brokenUntil } = recoveryOutcome;
-	const hitsNode = (event: Recorded['faults'][number]): boolean =>
+	const hitsNode = (event: HistoryAndFaults['faults'][number]): boolean =>
 		event.type === 'inject' && restartedBy(event).includes(node);
 	const sinceServed = outage.suspects.filter(hitsNode);
 	const last = faults.findLast(hitsNode) ?? faults.findLast(({ type }) => type === 'inject');
@@ -124,7 +124,11 @@ function failedStart(
 	return { type, message, summary: `${node} ${attempts}`, operations: [], at: { timeNanos: outage.healedAt, node } };
 }
 
-function noRecovery(recoveryOutcome: RecoveryOutcome, test: PreparedTest, { history, faults }: Recorded): Anomaly {
+function noRecovery(
+	recoveryOutcome: RecoveryOutcome,
+	test: PreparedTest,
+	{ history, faults }: HistoryAndFaults,
+): Anomaly {
 	const { outage, end, brokenUntil, restarted } = recoveryOutcome;
 	const { confirmed, suspects, from } = outage;
 	const failed = invocationsOf(confirmed);
@@ -141,7 +145,7 @@ function noRecovery(recoveryOutcome: RecoveryOutcome, test: PreparedTest, { hist
 }
 
 /** A sentence about the faults before an outage. */
-export function causeOf(faults: Recorded['faults'], { nodes }: PreparedTest): string {
+export function causeOf(faults: HistoryAndFaults['faults'], { nodes }: PreparedTest): string {
 	return faults.length > 0 ? `It began with ${nameFaults(faults, nodes)}.` : 'There was no fault.';
 }
 

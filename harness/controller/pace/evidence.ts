@@ -1,7 +1,7 @@
 import { isRequest, type TestOptions, type Workload } from '../../model/index.ts';
 import { isServed } from '../answers/refusals.ts';
 import type { ClientEvent } from './progress.ts';
-import type { Scale } from './scale.ts';
+import type { PaceScale } from './scale.ts';
 
 /** The evidence needs at least this many bursts without an error. */
 const burstsMin = 2;
@@ -15,9 +15,9 @@ const watchingBursts = 3;
  * operation has succeeded again, without an error in between. Then single operations watch the system, and the first error brings
  * the full rate back for good. The time itself is not cut short: replicas converge in it, background work ends, and programs crash late.
  */
-export class Evidence {
+export class RecoveryEvidence {
 	readonly #options: TestOptions;
-	readonly #scale: Scale;
+	readonly #scale: PaceScale;
 	readonly #workload: Workload;
 	/** The kinds of operations, and the threads of clients, that have had a success in this run. */
 	readonly #worked = new Set<string | number>();
@@ -30,7 +30,7 @@ export class Evidence {
 	#invokedAt = 0;
 	#hasJustSucceeded = false;
 
-	constructor(options: TestOptions, scale: Scale, workload: Workload) {
+	constructor(options: TestOptions, scale: PaceScale, workload: Workload) {
 		this.#options = options;
 		this.#scale = scale;
 		this.#workload = workload;

@@ -11,8 +11,8 @@ import {
 	needsLongDuration,
 	type Random,
 } from '../../model/index.ts';
-import type { Progress } from './progress.ts';
-import type { Scale } from './scale.ts';
+import type { ClientProgress } from './progress.ts';
+import type { PaceScale } from './scale.ts';
 
 /** The share of faults that do not wait for progress: many bugs need a second fault before the system has recovered. */
 const hastyShare = 1 / 4;
@@ -47,8 +47,8 @@ export class FaultTurns implements Generator {
 	/** The nemeses, in the order in which they get their turns. */
 	#turns: readonly Turn[];
 	readonly #period: { readonly from: number; readonly until: number };
-	readonly #scale: Scale;
-	readonly #progress: Progress;
+	readonly #scale: PaceScale;
+	readonly #progress: ClientProgress;
 	readonly #random: Random;
 	/** The end of the pause after the last fault. */
 	#pausedUntil: number;
@@ -64,8 +64,8 @@ export class FaultTurns implements Generator {
 	constructor(
 		nemeses: readonly Nemesis[],
 		period: { readonly from: number; readonly until: number },
-		scale: Scale,
-		progress: Progress,
+		scale: PaceScale,
+		progress: ClientProgress,
 		random: Random,
 	) {
 		this.#turns = random

@@ -1,7 +1,7 @@
 /**
  * `--pace progress`. Operations and restarts cost CPU time, and idle virtual time costs little. So a fault comes when the system has
  * acknowledged something new (`FaultTurns`), clients work in bursts around the faults (`Bursts`), and they slow down when they have
- * seen the recovery (`Evidence`).
+ * seen the recovery (`RecoveryEvidence`).
  */
 import { pending, rewrap, updateInner } from '../../generator/next.ts';
 import {
@@ -18,20 +18,20 @@ import {
 	type Workload,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
-import { Evidence } from './evidence.ts';
+import { RecoveryEvidence } from './evidence.ts';
 import { FaultTurns } from './fault-turns.ts';
-import { type ClientEvent, Progress } from './progress.ts';
-import { giveUpMsOf, type Scale, scaleOf } from './scale.ts';
+import { type ClientEvent, ClientProgress } from './progress.ts';
+import { giveUpMsOf, type PaceScale, scaleOf } from './scale.ts';
 
 /** The pace of one run. It hears all events, and its generators decide by them. Times are in nanoseconds. */
 export class Pace {
-	readonly scale: Scale;
+	readonly scale: PaceScale;
 	readonly giveUpMs: number;
 	readonly #options: TestOptions;
 	readonly #hasClients: boolean;
-	readonly #progress: Progress;
+	readonly #progress: ClientProgress;
 	readonly #bursts: Bursts;
-	readonly #evidence: Evidence;
+	readonly #evidence: RecoveryEvidence;
 	#turns: FaultTurns | undefined;
 	#rateFactor = 1;
 
@@ -41,9 +41,9 @@ export class Pace {
 		this.giveUpMs = giveUpMsOf(options);
 		this.#options = options;
 		this.#hasClients = !workload.hasNoClients;
-		this.#progress = new Progress((process) => homeOf(process, options.concurrency, contacts));
+		this.#progress = new ClientProgress((process) => homeOf(process, options.concurrency, contacts));
 		this.#bursts = new Bursts(this.scale, this.#progress, createRandom(options.seed, 'bursts'));
-		this.#evidence = new Evidence(options, this.scale, workload);
+		this.#evidence = new RecoveryEvidence(options, this.scale, workload);
 	}
 
 	hear(event: ClientEvent): void {
@@ -116,8 +116,8 @@ export class Pace {
  * Times are in nanoseconds.
  */
 class Bursts {
-	readonly #scale: Scale;
-	readonly #progress: Progress;
+	readonly #scale: PaceScale;
+	readonly #progress: ClientProgress;
 	readonly #random: Random;
 	/** The operations that the current burst still has. */
 	#left = 0;
@@ -125,7 +125,7 @@ class Bursts {
 	#paidUntil = 0;
 	#invokedAt = 0;
 
-	constructor(scale: Scale, progress: Progress, random: Random) {
+	constructor(scale: PaceScale, progress: ClientProgress, random: Random) {
 		this.#scale = scale;
 		this.#progress = progress;
 		this.#random = random;

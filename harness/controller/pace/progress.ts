@@ -3,7 +3,7 @@ import { type FaultEvent, type HistoryEvent, isAimed, type NodeId } from '../../
 export type ClientEvent = Omit<HistoryEvent, 'index'>;
 
 /** What the clients have seen since the last fault. Times are in nanoseconds. */
-export class Progress {
+export class ClientProgress {
 	/** When the first operation after the last success began; undefined if there was none. */
 	unansweredSince: number | undefined;
 	/** The number of operations that have ended since the last success. */

@@ -1,7 +1,7 @@
 import type { TestOptions } from '../../model/index.ts';
 
 /** The sizes from which `--pace progress` derives all others. Times are in nanoseconds. */
-export interface Scale {
+export interface PaceScale {
 	/** A time that outlasts the system's own timeouts. Each span of a run has about the same number of faults and operations. */
 	readonly span: number;
 	/** How long a fault waits for progress. */
@@ -25,7 +25,7 @@ const burstsPerSpan = 20;
 const burstMin = 10;
 
 /** @param usual the load of the system's definition. A rate above it adds operations in proportion */
-export function scaleOf(options: TestOptions, usual: Load): Scale {
+export function scaleOf(options: TestOptions, usual: Load): PaceScale {
 	const { rate, concurrency } = options;
 	const span = spanMsOf(options) * 1e6;
 	const beat = span / beatsPerSpan;

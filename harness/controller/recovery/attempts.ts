@@ -15,7 +15,7 @@ import { isServed, isUnreachable } from '../answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 
 /** An operation, as far as the availability of the system is concerned. Times are in nanoseconds. */
-export interface Attempt {
+export interface RecoveryAttempt {
 	/** The index of its invocation. */
 	readonly invoked: number;
 	readonly f: string;
@@ -35,11 +35,14 @@ export interface Attempt {
 }
 
 /** The operations of a history in the order of their invocations. Learning is left out, because it is no single request. */
-export function attemptsIn(history: History, { options, program, nodes, workload }: PreparedTest): readonly Attempt[] {
+export function attemptsIn(
+	history: History,
+	{ options, program, nodes, workload }: PreparedTest,
+): readonly RecoveryAttempt[] {
 	const { times, partners, processes, functionIds, functions } = history.columns;
 	const contacts = contactsOf(program, nodes);
 	const router = routerOf(history);
-	const attempts: Attempt[] = [];
+	const attempts: RecoveryAttempt[] = [];
 	for (let invoked = 0; invoked < history.length; invoked++) {
 		const completed = partners[invoked]!;
 		const f = functions[functionIds[invoked]!]!;
@@ -75,17 +78,17 @@ export function symptomOf(error: string): string {
 }
 
 /** The invocation of an attempt, to send it again. */
-export function invocationOf({ invoked }: Attempt, history: History): Invocation {
+export function invocationOf({ invoked }: RecoveryAttempt, history: History): Invocation {
 	const { f, key, value } = history.event(invoked);
 	return key === undefined ? { f, value } : { f, key, value };
 }
 
 /** Groups attempts, and keeps their order. */
 export function groupBy(
-	attempts: readonly Attempt[],
-	keyOf: (attempt: Attempt) => string,
-): readonly (readonly [Attempt, ...Attempt[]])[] {
-	const groups = new Map<string, [Attempt, ...Attempt[]]>();
+	attempts: readonly RecoveryAttempt[],
+	keyOf: (attempt: RecoveryAttempt) => string,
+): readonly (readonly [RecoveryAttempt, ...RecoveryAttempt[]])[] {
+	const groups = new Map<string, [RecoveryAttempt, ...RecoveryAttempt[]]>();
 	for (const attempt of attempts) {
 		const key = keyOf(attempt);
 		if (groups.get(key)?.push(attempt) === undefined) groups.set(key, [attempt]);
@@ -94,10 +97,10 @@ export function groupBy(
 }
 
 /** The key of the attempts of one kind at one node. */
-export function kindAtNode({ kind, node }: Attempt): string {
+export function kindAtNode({ kind, node }: RecoveryAttempt): string {
 	return `${node} ${kind}`;
 }
 
-export function hasFailed({ error }: Attempt): boolean {
+export function hasFailed({ error }: RecoveryAttempt): boolean {
 	return error !== undefined;
 }

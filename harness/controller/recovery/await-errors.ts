@@ -1,7 +1,7 @@
 import type { Completion } from '../../model/index.ts';
 import { isServed } from '../answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { type Attempt, kindAtNode, noAnswer, symptomOf } from './attempts.ts';
+import { kindAtNode, noAnswer, type RecoveryAttempt, symptomOf } from './attempts.ts';
 import { pauseAfter, waitsMsOf } from './await-recovery.ts';
 import { repeatedMax } from './operation-outages.ts';
 import type { Probing } from './prober.ts';
@@ -45,17 +45,17 @@ class ProbeSeries {
 	hasEnded = false;
 	readonly #errors: SuspectErrors;
 	readonly #test: PreparedTest;
-	readonly #probes: Attempt[];
+	readonly #probes: RecoveryAttempt[];
 	/** Earlier failed attempts. They replace the probes that have had their effect. */
-	readonly #spares: Attempt[];
+	readonly #spares: RecoveryAttempt[];
 	#sent = 0;
 	#seenAt: number;
 	/** The probes that have failed and were never served, those that were served, and those that were served after a failure. */
-	readonly #failed = new Set<Attempt>();
-	readonly #served = new Set<Attempt>();
+	readonly #failed = new Set<RecoveryAttempt>();
+	readonly #served = new Set<RecoveryAttempt>();
 	#isIntermittent = false;
 
-	constructor(errors: SuspectErrors, attempts: readonly Attempt[], test: PreparedTest) {
+	constructor(errors: SuspectErrors, attempts: readonly RecoveryAttempt[], test: PreparedTest) {
 		this.#errors = errors;
 		this.#test = test;
 		const succeeded = attempts.findLast((one) => one.isOk && kindAtNode(one) === kindAtNode(errors.failed[0]))!;
@@ -92,7 +92,7 @@ class ProbeSeries {
 	}
 
 	/** Returns whether the probe has failed as the recorded operations did, or got no answer. */
-	#hear(probe: Attempt, completion: Completion): boolean {
+	#hear(probe: RecoveryAttempt, completion: Completion): boolean {
 		if (completion.type === 'ok' || isServed(probe.f, completion, this.#test.workload)) {
 			this.#isIntermittent ||= this.#served.has(probe) && this.#failed.has(probe);
 			this.#failed.delete(probe);

@@ -8,7 +8,7 @@ import { nodesAfterError } from '../faults/refusal-watch.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { isQuiet } from '../prepare/silence.ts';
 import type { Patience } from '../steps/step.ts';
-import type { Attempt } from './attempts.ts';
+import type { RecoveryAttempt } from './attempts.ts';
 import { Outage } from './outage.ts';
 import type { Prober, Probing } from './prober.ts';
 
@@ -177,7 +177,7 @@ class RecoveryWait {
 
 	#probe(): void {
 		const beganAt = this.#cluster.clock.now();
-		const sendAll = ([probe, ...rest]: readonly Attempt[]): void => {
+		const sendAll = ([probe, ...rest]: readonly RecoveryAttempt[]): void => {
 			if (probe === undefined) {
 				this.#prober.closeIdle();
 				this.#decide(beganAt);

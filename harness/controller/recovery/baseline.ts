@@ -1,24 +1,24 @@
-import { type Attempt, groupBy, hasFailed, kindAtNode, symptomOf } from './attempts.ts';
+import { groupBy, hasFailed, kindAtNode, type RecoveryAttempt, symptomOf } from './attempts.ts';
 
 /** Errors with one symptom among the attempts of one kind. */
 interface Errors {
 	readonly kind: string;
 	readonly symptom: string;
-	readonly failed: readonly Attempt[];
+	readonly failed: readonly RecoveryAttempt[];
 	/** The number of those attempts. */
 	readonly among: number;
 }
 
 /** The errors that a system has in ordinary operation. */
-export class Baseline {
-	readonly #attempts: readonly Attempt[];
+export class ErrorBaseline {
+	readonly #attempts: readonly RecoveryAttempt[];
 
 	/**
 	 * Errors with which a node ends the run are left out: a node that has stopped working is not in ordinary operation.
 	 *
 	 * @param until only the attempts that ended before this time count, in nanoseconds
 	 */
-	constructor(attempts: readonly Attempt[], until: number = Number.POSITIVE_INFINITY) {
+	constructor(attempts: readonly RecoveryAttempt[], until: number = Number.POSITIVE_INFINITY) {
 		const broken = new Set(
 			groupBy(attempts, kindAtNode).flatMap((stream) => {
 				const lastServed = stream.findLastIndex((one) => !hasFailed(one));
@@ -48,7 +48,7 @@ export class Baseline {
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
 	#seriesOf({ kind, symptom }: Errors): readonly (readonly boolean[])[] {
-		const hasSymptom = ({ error, refusal }: Attempt): boolean => {
+		const hasSymptom = ({ error, refusal }: RecoveryAttempt): boolean => {
 			const text = error ?? refusal;
 			return text !== undefined && symptomOf(text) === symptom;
 		};

@@ -5,7 +5,7 @@
 import { usualRecoveryMs } from '../../model/index.ts';
 import { isServed } from '../answers/refusals.ts';
 import { defaultSuccessMin } from '../answers/success-share.ts';
-import type { Attempt } from './attempts.ts';
+import type { RecoveryAttempt } from './attempts.ts';
 import { waitsMsOf } from './await-recovery.ts';
 import type { Probing } from './prober.ts';
 
@@ -32,7 +32,7 @@ export async function staysOverloaded(load: OpenLoop, loaded: Probing): Promise<
 
 async function serves(
 	{ rate, forMs }: OpenLoop,
-	probes: readonly Attempt[],
+	probes: readonly RecoveryAttempt[],
 	{ test, cluster: { clock }, prober }: Probing,
 	when: 'once' | 'at the end',
 ): Promise<boolean> {

@@ -1,5 +1,5 @@
 import type { Workload } from '../../model/index.ts';
-import { type Attempt, groupBy, hasFailed } from './attempts.ts';
+import { groupBy, hasFailed, type RecoveryAttempt } from './attempts.ts';
 
 /** While other kinds of operations work, this many consecutive failures rule out chance. */
 const failuresMin = 10;
@@ -10,7 +10,7 @@ export const repeatedMax = 3;
 
 /** A kind of operation that still failed at every node at the end of a healed run. Times are in nanoseconds. */
 export interface OperationOutage {
-	/** See `Attempt`. */
+	/** See `RecoveryAttempt`. */
 	readonly kind: string;
 	/** Whether it had succeeded before. Otherwise a triggered fault has been injected before it could. */
 	readonly hasWorked: boolean;
@@ -19,7 +19,7 @@ export interface OperationOutage {
 	/** When it began to fail without an active fault. */
 	readonly from: number;
 	/** The attempts that failed since then. */
-	readonly failed: readonly Attempt[];
+	readonly failed: readonly RecoveryAttempt[];
 	/** Whether it failed often enough to count although other kinds work. */
 	readonly isClear: boolean;
 }
@@ -29,7 +29,7 @@ export interface OperationOutage {
  * @param injectedAt when the first triggered fault was injected; `Infinity` if none did
  */
 export function findOperationOutages(
-	attempts: readonly Attempt[],
+	attempts: readonly RecoveryAttempt[],
 	{ mayAlwaysFail = [] }: Pick<Workload, 'mayAlwaysFail'>,
 	healedAt: number,
 	injectedAt: number,
@@ -38,7 +38,11 @@ export function findOperationOutages(
 	return kinds.flatMap((ofKind) => outageOfKind(ofKind, healedAt, injectedAt) ?? []);
 }
 
-function outageOfKind(attempts: readonly Attempt[], healedAt: number, injectedAt: number): OperationOutage | undefined {
+function outageOfKind(
+	attempts: readonly RecoveryAttempt[],
+	healedAt: number,
+	injectedAt: number,
+): OperationOutage | undefined {
 	const hasWorked = attempts.some(({ isOk }) => isOk);
 	const isUntried = Number.isFinite(injectedAt) && attempts.every(({ to }) => to >= injectedAt);
 	if (!(hasWorked || isUntried)) return undefined;
@@ -56,7 +60,10 @@ function outageOfKind(attempts: readonly Attempt[], healedAt: number, injectedAt
  * The attempts to repeat as probes: the last successful one of every kind, because one kind may depend on another, and the last failed
  * ones of each outage.
  */
-export function probesOf(attempts: readonly Attempt[], outages: readonly OperationOutage[]): readonly Attempt[] {
+export function probesOf(
+	attempts: readonly RecoveryAttempt[],
+	outages: readonly OperationOutage[],
+): readonly RecoveryAttempt[] {
 	const succeeded = groupBy(attempts, ({ kind }) => kind).flatMap(
 		(ofKind) => ofKind.findLast(({ isOk }) => isOk) ?? [],
 	);

@@ -10,10 +10,10 @@ import {
 } from '../../model/index.ts';
 import { isServed, isUnreachable } from '../answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { type Attempt, hasFailed } from './attempts.ts';
+import { hasFailed, type RecoveryAttempt } from './attempts.ts';
 import { findOperationOutages, type OperationOutage, probesOf } from './operation-outages.ts';
 
-export type Recorded = Pick<CheckerInput, 'history' | 'faults'>;
+export type HistoryAndFaults = Pick<CheckerInput, 'history' | 'faults'>;
 
 /** The time until which a run has delayed messages on purpose, in nanoseconds. */
 export function delayedUntilOf({ delays }: TestOptions): number {
@@ -34,14 +34,19 @@ export class Outage {
 	isTotal: boolean;
 	readonly #test: PreparedTest;
 	readonly #faults: readonly FaultEvent[];
-	readonly #attempts: readonly Attempt[];
+	readonly #attempts: readonly RecoveryAttempt[];
 	readonly #lastSuccess: number;
 	readonly #silentUntil: number;
 	/** The errors of the last round of probes, by kind. */
 	#errors = new Map<string, string[]>();
 
 	/** @param silentUntil in a quiet run, when the probes begin. Nothing is known about the time without requests */
-	constructor(test: PreparedTest, attempts: readonly Attempt[], faults: readonly FaultEvent[], silentUntil = 0) {
+	constructor(
+		test: PreparedTest,
+		attempts: readonly RecoveryAttempt[],
+		faults: readonly FaultEvent[],
+		silentUntil = 0,
+	) {
 		this.#silentUntil = silentUntil;
 		this.#test = test;
 		this.#faults = faults;
@@ -65,7 +70,7 @@ export class Outage {
 	}
 
 	/** The faults since a failing kind was last served. */
-	get suspects(): Recorded['faults'] {
+	get suspects(): HistoryAndFaults['faults'] {
 		// An injection in the first start has a negative time.
 		const servedAt = Math.min(...this.outages.map((outage) => outage.servedAt || Number.NEGATIVE_INFINITY));
 		return faultsSince(this.#faults, servedAt);
@@ -77,12 +82,12 @@ export class Outage {
 	}
 
 	/** Begins a round of probes, and returns its operations. */
-	beginRound(): readonly Attempt[] {
+	beginRound(): readonly RecoveryAttempt[] {
 		this.#errors = new Map();
 		return probesOf(this.#attempts, this.outages);
 	}
 
-	hear({ f, kind }: Attempt, completion: Completion): void {
+	hear({ f, kind }: RecoveryAttempt, completion: Completion): void {
 		if (completion.type !== 'ok' && !isServed(f, completion, this.#test.workload))
 			this.#errors.set(kind, [...(this.#errors.get(kind) ?? []), completion.error ?? '']);
 		else {

@@ -4,14 +4,14 @@ import { type ClientEnvironment, ClientProcess } from '../clients/client-process
 import { Load } from '../clients/load.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { Patience } from '../steps/step.ts';
-import { type Attempt, invocationOf } from './attempts.ts';
+import { invocationOf, type RecoveryAttempt } from './attempts.ts';
 
 /** What the waits after the end of the history work with. */
 export interface Probing {
 	readonly test: PreparedTest;
 	readonly cluster: Cluster;
 	readonly prober: Prober;
-	readonly attempts: readonly Attempt[];
+	readonly attempts: readonly RecoveryAttempt[];
 	readonly patience: Patience | undefined;
 }
 
@@ -58,7 +58,7 @@ export class Prober {
 	 *
 	 * @param node the node that the client contacts first. By default, new clients rotate through the nodes
 	 */
-	send(probe: Attempt, done: (completion: Completion) => void, node?: NodeId): void {
+	send(probe: RecoveryAttempt, done: (completion: Completion) => void, node?: NodeId): void {
 		const index = this.#idle.findIndex(({ home }) => home === (node ?? home));
 		const { client, home } = index === -1 ? this.#open(node) : this.#idle.splice(index, 1)[0]!;
 		this.#busy.add(client);

@@ -5,8 +5,8 @@
 import { type FaultEvent, statusIn, type Workload } from '../../model/index.ts';
 import { isElection, isServerError } from '../answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { type Attempt, groupBy, hasFailed, kindAtNode, noAnswer, symptomOf } from './attempts.ts';
-import { Baseline } from './baseline.ts';
+import { groupBy, hasFailed, kindAtNode, noAnswer, type RecoveryAttempt, symptomOf } from './attempts.ts';
+import { ErrorBaseline } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, changeOf } from './calm-periods.ts';
 import { delayedUntilOf } from './outage.ts';
 
@@ -38,7 +38,7 @@ export interface SuspectErrors {
 	readonly type: 'returned' | 'late' | 'change' | 'refused' | 'unfinished';
 	readonly kind: string;
 	readonly symptom: string;
-	readonly failed: readonly [Attempt, ...Attempt[]];
+	readonly failed: readonly [RecoveryAttempt, ...RecoveryAttempt[]];
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
 	readonly period: CalmPeriod;
@@ -50,7 +50,7 @@ export interface SuspectErrors {
 
 /** What a run has recorded. */
 export interface Events {
-	readonly attempts: readonly Attempt[];
+	readonly attempts: readonly RecoveryAttempt[];
 	readonly faults: readonly FaultEvent[];
 	/** See `calmPeriodsOf`. */
 	readonly exitTimes: readonly number[];
@@ -76,7 +76,7 @@ export function findSuspectErrors(
 	}
 	if (suspects.length === 0) return [];
 	const firstFaultAt = faults[0]?.orderedAt ?? faults[0]?.time;
-	const beforeFaults = new Baseline(attempts, firstFaultAt);
+	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt);
 	return suspects.filter((errors) => !mayBeChance(errors) && !beforeFaults.hasShareOf(errors, suspicionLevel));
 }
 
@@ -89,13 +89,13 @@ function mayBeChance({ type, failed }: SuspectErrors): boolean {
 class PeriodView {
 	/** Whether the system was seen to recover, or had no error. */
 	readonly isRecovered: boolean;
-	readonly #all: readonly Attempt[];
+	readonly #all: readonly RecoveryAttempt[];
 	readonly #period: CalmPeriod;
 	readonly #causes: readonly FaultEvent[];
-	readonly #inside: readonly Attempt[];
-	readonly #returned = new Set<Attempt>();
+	readonly #inside: readonly RecoveryAttempt[];
+	readonly #returned = new Set<RecoveryAttempt>();
 
-	constructor(all: readonly Attempt[], period: CalmPeriod, causes: readonly FaultEvent[]) {
+	constructor(all: readonly RecoveryAttempt[], period: CalmPeriod, causes: readonly FaultEvent[]) {
 		this.#all = all;
 		this.#period = period;
 		this.#causes = causes;
@@ -126,7 +126,8 @@ class PeriodView {
 	}
 
 	late(expectedNanos: number): readonly SuspectErrors[] {
-		const isLate = (one: Attempt): boolean => one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
+		const isLate = (one: RecoveryAttempt): boolean =>
+			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
 		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside);
 	}
 
@@ -173,8 +174,12 @@ class PeriodView {
 		});
 	}
 
-	#grouped(type: SuspectErrors['type'], failed: readonly Attempt[], all: readonly Attempt[]): readonly SuspectErrors[] {
-		const symptomIn = ({ error, refusal }: Attempt): string => symptomOf(error ?? refusal!);
+	#grouped(
+		type: SuspectErrors['type'],
+		failed: readonly RecoveryAttempt[],
+		all: readonly RecoveryAttempt[],
+	): readonly SuspectErrors[] {
+		const symptomIn = ({ error, refusal }: RecoveryAttempt): string => symptomOf(error ?? refusal!);
 		return groupBy(failed, (one) => `${one.kind} ${symptomIn(one)}`).map((group) => {
 			const first = group[0];
 			const last = group.at(-1)!;
@@ -193,9 +198,12 @@ class PeriodView {
  * The attempts that began and ended within a time. A client that is older may find its connection broken, however late it uses it,
  * so its first attempt is left out if it gets no answer.
  */
-function attemptsInside(all: readonly Attempt[], { from, to }: Pick<CalmPeriod, 'from' | 'to'>): readonly Attempt[] {
+function attemptsInside(
+	all: readonly RecoveryAttempt[],
+	{ from, to }: Pick<CalmPeriod, 'from' | 'to'>,
+): readonly RecoveryAttempt[] {
 	const oldClients = new Set<number>();
-	const inside: Attempt[] = [];
+	const inside: RecoveryAttempt[] = [];
 	for (const attempt of all) {
 		if (attempt.from >= to) break;
 		if (attempt.from < from) oldClients.add(attempt.process);
@@ -211,7 +219,10 @@ function attemptsInside(all: readonly Attempt[], { from, to }: Pick<CalmPeriod, 
  * What shows that errors are over. One success is enough if the node has served nothing since the first error. Otherwise it takes as
  * many as rule out errors at the earlier rate, over twice the longest time between two errors.
  */
-function proofOfEnd(failed: readonly Attempt[], attempts: readonly Attempt[]): NonNullable<SuspectErrors['proof']> {
+function proofOfEnd(
+	failed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+): NonNullable<SuspectErrors['proof']> {
 	if (attempts.slice(attempts.indexOf(failed[0]!)).every(hasFailed)) return { successes: 1, nanos: 0 };
 	const successes = Math.ceil(Math.log(1 - certainty) / Math.log(1 - failed.length / attempts.length));
 	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);

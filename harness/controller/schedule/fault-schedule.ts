@@ -28,16 +28,16 @@ export type EventPattern =
 	  };
 
 /** The targets of an action: nodes, or participants of the event. */
-export type Target = NodeChoice | 'it' | 'sender' | 'receiver';
+export type ScheduleTarget = NodeChoice | 'it' | 'sender' | 'receiver';
 
-export type Action =
+export type ScheduledAction =
 	/** Heals all faults of the schedule, or those of the given kind of action. */
 	| { readonly kind: 'heal'; readonly what: string | undefined }
 	/** Cuts one direction, or both. */
 	| {
 			readonly kind: 'cut';
-			readonly from: Target;
-			readonly to: Target;
+			readonly from: ScheduleTarget;
+			readonly to: ScheduleTarget;
 			readonly both: boolean;
 			readonly forMs: number | undefined;
 	  }
@@ -45,13 +45,13 @@ export type Action =
 	| {
 			readonly kind: 'nemesis';
 			readonly name: string;
-			readonly target: Target | undefined;
+			readonly target: ScheduleTarget | undefined;
 			readonly forMs: number | undefined;
 	  };
 
-export interface Statement {
+export interface ScheduleStatement {
 	readonly timing: Timing;
-	readonly action: Action;
+	readonly action: ScheduledAction;
 	/** The original text. */
 	readonly text: string;
 	/** `line 2, column 5` */
@@ -59,7 +59,7 @@ export interface Statement {
 }
 
 /** A statement whose fault is injected once, when a node reaches a fault point. */
-export interface FaultPointStatement extends Pick<Statement, 'text' | 'position'> {
+export interface FaultPointStatement extends Pick<ScheduleStatement, 'text' | 'position'> {
 	readonly node: NodeId;
 	readonly at: FaultPointTrigger;
 	readonly effect:
@@ -73,4 +73,4 @@ export interface FaultPointStatement extends Pick<Statement, 'text' | 'position'
 }
 
 /** The statements of a fault schedule. */
-export type FaultSchedule = readonly (Statement | FaultPointStatement)[];
+export type FaultSchedule = readonly (ScheduleStatement | FaultPointStatement)[];

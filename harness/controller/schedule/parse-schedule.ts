@@ -16,12 +16,12 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import type {
-	Action,
 	EventPattern,
 	FaultPointStatement,
 	FaultSchedule,
-	Statement,
-	Target,
+	ScheduledAction,
+	ScheduleStatement,
+	ScheduleTarget,
 	Timing,
 } from './fault-schedule.ts';
 import { parseFaultPoint, parsePattern } from './parse-fault-point.ts';
@@ -102,7 +102,7 @@ class Parser {
 		}
 	}
 
-	#statement(): Statement {
+	#statement(): ScheduleStatement {
 		const first = this.#peek();
 		const timing = this.#timing();
 		const action = withDuration(this.#action(timing), timing);
@@ -110,7 +110,7 @@ class Parser {
 		return { timing, action, ...this.#sourceFrom(first) };
 	}
 
-	#sourceFrom(first: Token): Pick<Statement, 'text' | 'position'> {
+	#sourceFrom(first: Token): Pick<ScheduleStatement, 'text' | 'position'> {
 		const last = this.#tokens[this.#next - 1]!;
 		return {
 			text: this.#text.slice(first.start, last.end).replaceAll(/\s+/g, ' '),
@@ -242,7 +242,7 @@ class Parser {
 		throw this.#expected('`a node` or a node like n1 before `becomes`');
 	}
 
-	#action(timing: Timing): Action {
+	#action(timing: Timing): ScheduledAction {
 		const { start } = this.#peek();
 		const name = this.#word('an action: `heal`, `cut`, or the name of a nemesis');
 		this.#assertAction(name, start);
@@ -262,7 +262,7 @@ class Parser {
 		);
 	}
 
-	#cut(timing: Timing): Action {
+	#cut(timing: Timing): ScheduledAction {
 		const from = this.#target(timing);
 		const both = !this.#takes('->');
 		if (both && !this.#takes('from')) throw this.#expected('`from` or `->`');
@@ -280,7 +280,7 @@ class Parser {
 		return this.#takes('for') ? this.#duration() : undefined;
 	}
 
-	#target(timing: Timing): Target {
+	#target(timing: Timing): ScheduleTarget {
 		if ([...this.#nodes, ...roleNamesOf(this.#nodes)].includes(this.#peek().text)) return this.#nodeList();
 		this.#takes('the');
 		const choice = [...nodeChoiceWords, ...participants(timing)].find((word) => this.#takes(word));
@@ -297,7 +297,7 @@ class Parser {
 	}
 
 	/** A repeated fault without an end could not be injected again. */
-	#assertLasting(timing: Timing, action: Action, first: Token): void {
+	#assertLasting(timing: Timing, action: ScheduledAction, first: Token): void {
 		if (timing.kind === 'at' || action.kind === 'heal') return;
 		if (action.kind === 'nemesis' && this.#brief.includes(action.name)) return;
 		const where = positionIn(this.#text, first.start);
@@ -384,7 +384,7 @@ class Parser {
 	}
 }
 
-function withDuration(action: Action, timing: Timing): Action {
+function withDuration(action: ScheduledAction, timing: Timing): ScheduledAction {
 	if (action.kind === 'heal' || timing.kind !== 'when' || timing.event.kind !== 'call') return action;
 	return { ...action, forMs: action.forMs ?? triggeredMs };
 }

@@ -11,7 +11,7 @@ import {
 	type NodeId,
 	UsageError,
 } from '../../model/index.ts';
-import type { Action, FaultSchedule, Statement, Target } from './fault-schedule.ts';
+import type { FaultSchedule, ScheduledAction, ScheduleStatement, ScheduleTarget } from './fault-schedule.ts';
 import { type Order, scheduleOrders } from './orders.ts';
 import { faultsOfTrigger, planTriggeredFault, type TriggeredFault } from './plan-triggered-fault.ts';
 
@@ -22,7 +22,7 @@ export type Participants = { readonly [Word in 'it' | 'sender' | 'receiver']?: s
 
 /** One statement that waits for an event. */
 export interface FaultTrigger {
-	readonly statement: Statement;
+	readonly statement: ScheduleStatement;
 	/** The name of the nemesis to use. */
 	readonly nemesis: string;
 	/**
@@ -76,7 +76,7 @@ interface Part {
 }
 
 function partOf(
-	statement: Statement,
+	statement: ScheduleStatement,
 	schedule: FaultSchedule,
 	registered: readonly Nemesis[],
 	timeMs: number,
@@ -111,7 +111,7 @@ function nameOf({ text, position }: FaultSchedule[number], schedule: FaultSchedu
 	return schedule.filter((other) => other.text === text).length > 1 ? `${text} (${position})` : text;
 }
 
-function ordersOf({ timing, action }: Statement, value: string, timeMs: number): readonly Order[] {
+function ordersOf({ timing, action }: ScheduleStatement, value: string, timeMs: number): readonly Order[] {
 	if (timing.kind === 'when') return [];
 	const order = ((): Omit<Order, 'at'> => {
 		if (action.kind === 'heal') return { f: 'heal', value };
@@ -128,8 +128,8 @@ function ordersOf({ timing, action }: Statement, value: string, timeMs: number):
 }
 
 /** The names of all healed nemeses, one per line. */
-function namesHealedBy(statement: Statement, schedule: FaultSchedule): string {
-	const { what } = statement.action as Extract<Action, { kind: 'heal' }>;
+function namesHealedBy(statement: ScheduleStatement, schedule: FaultSchedule): string {
+	const { what } = statement.action as Extract<ScheduledAction, { kind: 'heal' }>;
 	const breaking = schedule.filter((other) => 'action' in other).filter(({ action }) => action.kind !== 'heal');
 	const words = [...new Set(breaking.map(({ action }) => wordOf(action)))];
 	if (what !== undefined && !words.includes(what)) {
@@ -141,12 +141,12 @@ function namesHealedBy(statement: Statement, schedule: FaultSchedule): string {
 		.join('\n');
 }
 
-function wordOf(action: Action): string {
+function wordOf(action: ScheduledAction): string {
 	return action.kind === 'nemesis' ? action.name : action.kind;
 }
 
 function nemesisOf(
-	statement: Statement,
+	statement: ScheduleStatement,
 	name: string,
 	registered: readonly Nemesis[],
 	participants: () => Participants,
@@ -162,7 +162,7 @@ function nemesisOf(
 			choose: (view) => cut(action, view, participants()),
 		};
 	}
-	const { name: base, target } = action as Extract<Action, { kind: 'nemesis' }>;
+	const { name: base, target } = action as Extract<ScheduledAction, { kind: 'nemesis' }>;
 	const nemesis = findBase(statement, base, registered);
 	if (target === undefined) return { ...nemesis, name, description };
 	const aimedAt = nemesis.aimedAt?.bind(nemesis);
@@ -181,7 +181,7 @@ function nemesisOf(
 	};
 }
 
-function findBase(statement: Statement, name: string, registered: readonly Nemesis[]): Nemesis {
+function findBase(statement: ScheduleStatement, name: string, registered: readonly Nemesis[]): Nemesis {
 	try {
 		return findNemesis(registered, name);
 	} catch (error) {
@@ -190,7 +190,7 @@ function findBase(statement: Statement, name: string, registered: readonly Nemes
 }
 
 function cut(
-	{ from, to, both }: Extract<Action, { kind: 'cut' }>,
+	{ from, to, both }: Extract<ScheduledAction, { kind: 'cut' }>,
 	view: ClusterView,
 	participants: Participants,
 ): Fault | undefined {
@@ -204,25 +204,25 @@ function cut(
 	return links.length === 0 ? undefined : { kind: 'cut', links };
 }
 
-function nodesOf(target: Target, view: ClusterView, participants: Participants): readonly NodeId[] {
+function nodesOf(target: ScheduleTarget, view: ClusterView, participants: Participants): readonly NodeId[] {
 	if (!isParticipant(target)) return chosenNodes(target, view);
 	const node = participants[target];
 	return node === undefined ? [] : [node];
 }
 
-function isParticipant(target: Target): target is keyof Participants {
+function isParticipant(target: ScheduleTarget): target is keyof Participants {
 	return target === 'it' || target === 'sender' || target === 'receiver';
 }
 
-function wordsOf(action: Action): readonly (keyof Participants)[] {
+function wordsOf(action: ScheduledAction): readonly (keyof Participants)[] {
 	if (action.kind === 'cut') return [action.from, action.to].filter(isParticipant);
 	return action.kind === 'nemesis' && action.target !== undefined ? [action.target].filter(isParticipant) : [];
 }
 
-function namedNodes(...targets: readonly (Target | NodeChoice)[]): readonly NodeId[] {
+function namedNodes(...targets: readonly (ScheduleTarget | NodeChoice)[]): readonly NodeId[] {
 	return targets.flatMap((target) => (typeof target === 'string' ? [] : target));
 }
 
-function wrong({ position }: Statement, message: string): UsageError {
+function wrong({ position }: ScheduleStatement, message: string): UsageError {
 	return new UsageError(`Invalid schedule at ${position}: ${message}`);
 }

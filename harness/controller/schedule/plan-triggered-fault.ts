@@ -1,6 +1,6 @@
 import { triggerCalls } from '../../model/fault/fault-point.ts';
 import { type AimedFault, connectionActions, type Nemesis } from '../../model/index.ts';
-import type { FaultPointStatement, Statement } from './fault-schedule.ts';
+import type { FaultPointStatement, ScheduleStatement } from './fault-schedule.ts';
 
 /** A triggered fault, with the name of its nemesis. */
 export interface TriggeredFault {
@@ -58,7 +58,10 @@ const exactCrashes: Readonly<Record<string, Pick<Extract<AimedFault, { kind: 'cr
 };
 
 /** The faults of a trigger that crashes the node which made the call. Undefined for other statements. */
-export function faultsOfTrigger({ timing, action }: Statement, name: string): readonly TriggeredFault[] | undefined {
+export function faultsOfTrigger(
+	{ timing, action }: ScheduleStatement,
+	name: string,
+): readonly TriggeredFault[] | undefined {
 	if (timing.kind !== 'when' || timing.event.kind !== 'call' || action.kind !== 'nemesis') return undefined;
 	const { nodes, verb, pattern, written } = timing.event;
 	const { target, forMs } = action;

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { readRecord } from '../../campaign/journal/read-record.ts';
 import { RedisServer } from '../../campaign/queue/fixtures/redis-server.ts';
-import { type Program, type RunningProgram, setUpProgram } from '../../cli/testing/program.ts';
+import { type CliProgram, type RunningCli, setUpProgram } from '../../cli/testing/program.ts';
 import { ensureBaseImage } from '../../runtimes/docker/base-image.ts';
 import { describeWithEngine, engine } from '../../runtimes/fixtures/docker-engine.ts';
 import { whyNoLinuxSimulation } from '../../runtimes/simulation/linux/index.ts';
@@ -39,7 +39,7 @@ const short = [
 const hasRedis =
 	process.env['FAULTLINE_REQUIRE_SERVERS'] === '1' || spawnSync('redis-server', ['--version']).status === 0;
 
-function setUp(): Program {
+function setUp(): CliProgram {
 	const program = setUpProgram({
 		TENANT: secret.tenant,
 		SHOP_PASSED: secret.passed,
@@ -53,7 +53,7 @@ function setUp(): Program {
 }
 
 /** Expects an exit code and no secret in the output. Returns the output. */
-async function outputOf(running: RunningProgram, exitCode: number): Promise<string> {
+async function outputOf(running: RunningCli, exitCode: number): Promise<string> {
 	const result = await running;
 	const output = `${result.stdout}\n${result.stderr}`;
 	expect(result.exitCode, output).toBe(exitCode);

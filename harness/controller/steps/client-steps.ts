@@ -1,7 +1,7 @@
 import { clients, cycle, nothing, sequence, sleepMs } from '../../generator/index.ts';
 import type { Generator, GeneratorEvent, Invocation } from '../../model/index.ts';
 import { isServed } from '../answers/refusals.ts';
-import type { Script, StepContext } from './step.ts';
+import type { RecordingScript, StepContext } from './step.ts';
 
 /** After this many operations the clients pause, so that background work such as a compaction can finish. */
 const batchSize = 10;
@@ -15,7 +15,7 @@ const servedWhileFailingMax = 64;
 const reads: readonly string[] = ['read', 'get', 'poll', 'peek', 'contains', 'compact'];
 
 /** Runs operations of the workload at the rate of the test, whatever their results. */
-export function* operate({ work, options }: StepContext, count: number): Script {
+export function* operate({ work, options }: StepContext, count: number): RecordingScript {
 	const paced = sequence([work.one(), sleepMs(1000 / options.rate)]);
 	for (let left = count; left > 0; left -= batchSize) {
 		yield { generator: cycle(paced, Math.min(left, batchSize)) };
@@ -27,7 +27,7 @@ export function* operate({ work, options }: StepContext, count: number): Script 
  * Runs operations without pauses until two writes were acknowledged, and ends right after the second. It continues while a kind
  * of operation fails that has worked before. Returns false if operations keep failing.
  */
-export function* write({ work, workload }: StepContext): Script<boolean> {
+export function* write({ work, workload }: StepContext): RecordingScript<boolean> {
 	let writes = 0;
 	let served = 0;
 	let failures = 0;
@@ -59,7 +59,7 @@ export function* write({ work, workload }: StepContext): Script<boolean> {
  *
  * @param isLast whether the run ends with this step
  */
-export function* read(run: StepContext, isLast: boolean): Script<boolean> {
+export function* read(run: StepContext, isLast: boolean): RecordingScript<boolean> {
 	const isOk = (event: GeneratorEvent): boolean => isServed(event.f, event, run.workload);
 	let partialRounds = 0;
 	for (const backoffMs of backoffsMs) {

@@ -8,7 +8,7 @@ import {
 } from '../../model/index.ts';
 
 /** A triggered fault that has been injected. */
-export interface Injection {
+export interface TriggeredInjection {
 	readonly fault: AimedFault;
 	/** Whether the operation that was pending at the injection has succeeded. */
 	readonly isAcknowledged: boolean;
@@ -32,7 +32,7 @@ export class InjectionLog {
 	}
 
 	/** Returns the newest injection. Requires `hasNew`. */
-	take(): Injection {
+	take(): TriggeredInjection {
 		const fault = this.#newest!;
 		this.#newest = undefined;
 		return { fault, isAcknowledged: this.#nextCompletion?.type === 'ok' };

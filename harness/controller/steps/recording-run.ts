@@ -17,7 +17,7 @@ import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
 import { InjectionLog } from './injection-log.ts';
 import { Restarts } from './restarts.ts';
 import { afterInjection, lifecycle, prepare, resume, type StepScript } from './scripts.ts';
-import type { Patience, Script, Step, StepContext } from './step.ts';
+import type { Patience, RecordingScript, RecordingStep, StepContext } from './step.ts';
 import { StepActions } from './step-actions.ts';
 import { Work } from './work.ts';
 
@@ -60,9 +60,9 @@ export class RecordingRun implements Generator {
 	readonly #idleCrashes: readonly Nemesis[];
 	readonly #resumption: Resumption | undefined;
 	#unheard: readonly GeneratorEvent[];
-	#script: Script | undefined;
+	#script: RecordingScript | undefined;
 	#isInterruptible = false;
-	#step: Step = { generator: nothing };
+	#step: RecordingStep = { generator: nothing };
 	#completions: GeneratorEvent[] = [];
 
 	constructor(
@@ -130,7 +130,7 @@ export class RecordingRun implements Generator {
 		return this;
 	}
 
-	*#run(run: StepContext): Script {
+	*#run(run: StepContext): RecordingScript {
 		if (this.#resumption !== undefined) this.isComplete = yield* resume(run);
 		else if (yield* prepare(run, this.#idleCrashes)) {
 			yield* this.#untilInjection(lifecycle(run, run.options.steps ?? 0));
@@ -141,7 +141,7 @@ export class RecordingRun implements Generator {
 		yield { generator: nemesis(once({ f: 'heal-all', value: '' })) };
 	}
 
-	*#untilInjection(script: StepScript): Script {
+	*#untilInjection(script: StepScript): RecordingScript {
 		this.#isInterruptible = true;
 		let completions: readonly GeneratorEvent[] = [];
 		while (!this.injections.hasNew) {

@@ -2,12 +2,12 @@ import { clients, nemesis, nothing, once, sleepMs, timeLimitMs } from '../../gen
 import { type Generator, isConnectionFault, type Nemesis, type NodeId, preparationLimitMs } from '../../model/index.ts';
 import { idleCrashes } from '../faults/idle-crashes.ts';
 import { operate, read, write } from './client-steps.ts';
-import type { Injection, InjectionLog } from './injection-log.ts';
+import type { InjectionLog, TriggeredInjection } from './injection-log.ts';
 import type { RestartKind } from './restarts.ts';
-import type { Script, StepContext } from './step.ts';
+import type { RecordingScript, StepContext } from './step.ts';
 
 /** Each script returns whether it has run to its end. It ends early if the system does not recover. */
-export type StepScript = Script<boolean>;
+export type StepScript = RecordingScript<boolean>;
 
 const fewOperations = 4;
 /** Many servers do their background work once a second. */
@@ -50,7 +50,7 @@ export function* lifecycle(run: StepContext, operations: number): StepScript {
 }
 
 /** What follows the newest injection. */
-export function* afterInjection(run: StepContext, injection: Injection, injections: InjectionLog): StepScript {
+export function* afterInjection(run: StepContext, injection: TriggeredInjection, injections: InjectionLog): StepScript {
 	if (isConnectionFault(injection.fault)) return yield* afterConnectionFault(run, injections);
 	const node = injection.fault.nodes[0]!;
 	if (injection.fault.kind === 'syscall-error') yield* afterError(run, injection, node);
@@ -78,7 +78,7 @@ function* recovery(run: StepContext, crash: RestartKind, node: NodeId): StepScri
  * Runs each action that is possible, right after a write that the program may not have flushed yet. Operations follow, because an
  * action may only start work in the background.
  */
-function* act(run: StepContext): Script {
+function* act(run: StepContext): RecordingScript {
 	for (const { name } of run.actions.nemeses) {
 		yield* write(run);
 		yield { generator: nemesis(once({ f: 'inject', value: name })) };
@@ -97,7 +97,11 @@ function* afterConnectionFault(run: StepContext, injections: InjectionLog): Step
 	return yield* read(run, true);
 }
 
-function* afterError(run: StepContext, { fault: { at }, isAcknowledged }: Injection, node: NodeId): Script {
+function* afterError(
+	run: StepContext,
+	{ fault: { at }, isAcknowledged }: TriggeredInjection,
+	node: NodeId,
+): RecordingScript {
 	const isUp = (): boolean => !run.cluster.unreadyNodes().includes(node);
 	// The program has ignored a failed sync. A later write could dirty the same page again, and hide the loss.
 	if (at.call === 'sync' && isAcknowledged && isUp()) {
@@ -120,7 +124,7 @@ function* lastStart(run: StepContext): StepScript {
 	return (yield* startAndWrite(run)) && (yield* read(run, true));
 }
 
-function* restart({ restarts }: StepContext, kind: RestartKind, node: NodeId): Script {
+function* restart({ restarts }: StepContext, kind: RestartKind, node: NodeId): RecordingScript {
 	yield { generator: restarts.restart(kind, node), isAtomic: true };
 }
 
@@ -129,7 +133,10 @@ const unreadyMsMax = 15_000;
 const pollNanosMin = 1e6;
 
 /** Waits until all nodes are ready. Returns false if a node has not come up within the limit. */
-function* awaitStart({ cluster, startLimit }: StepContext, waitMs: number = startLimit.waitMs): Script<boolean> {
+function* awaitStart(
+	{ cluster, startLimit }: StepContext,
+	waitMs: number = startLimit.waitMs,
+): RecordingScript<boolean> {
 	const failedStarts = (): number[] => {
 		const starting = cluster.startingNodes();
 		return cluster.unreadyNodes().flatMap((node) => starting.get(node) ?? []);

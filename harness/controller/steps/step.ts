@@ -5,14 +5,14 @@ import type { StepActions } from './step-actions.ts';
 import type { Work } from './work.ts';
 
 /** One step of a recording run. It begins when all operations of the previous step have completed. */
-export interface Step {
+export interface RecordingStep {
 	readonly generator: Generator;
 	/** Whether the step runs to its end even if a fault is injected. */
 	readonly isAtomic?: boolean;
 }
 
 /** A sequence of steps, written as a JavaScript generator function. Each `yield` returns the completions of its step. */
-export type Script<Result = void> = globalThis.Generator<Step, Result, readonly GeneratorEvent[]>;
+export type RecordingScript<Result = void> = globalThis.Generator<RecordingStep, Result, readonly GeneratorEvent[]>;
 
 /** What the scripts of a recording run work with. */
 export interface StepContext {

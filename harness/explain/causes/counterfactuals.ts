@@ -9,7 +9,7 @@ import {
 } from '../../model/index.ts';
 import type { DiskChange, LaterCrash } from '../../runtimes/run-change.ts';
 import type { DiskRecords } from '../../runtimes/simulation/os/files/snapshot.ts';
-import type { Crash } from '../files/disk-log.ts';
+import type { DiskCrash } from '../files/disk-log.ts';
 import type { Investigation } from '../subject.ts';
 
 /** What became of the anomaly in a changed run. `unclear` is neither proof nor refutation. */
@@ -35,7 +35,7 @@ export class Counterfactuals {
 	 * The crashes, which hit several nodes at once, leave these disks. Returns `others` if the anomaly is about a missed change, and
 	 * the changed run misses only other changes.
 	 */
-	async withDisks(disks: ReadonlyMap<Crash, DiskRecords>): Promise<Effect | 'others'> {
+	async withDisks(disks: ReadonlyMap<DiskCrash, DiskRecords>): Promise<Effect | 'others'> {
 		const last = [...disks.keys()].reduce((a, b) => (a.index > b.index ? a : b));
 		const changed = await this.#repeat({
 			kind: 'disks',
@@ -45,13 +45,13 @@ export class Counterfactuals {
 		return changed && effect === 'stays' && this.#missesOnlyOthers(changed, last) ? 'others' : effect;
 	}
 
-	async withDisk(crash: Crash, records: DiskRecords): Promise<Effect> {
+	async withDisk(crash: DiskCrash, records: DiskRecords): Promise<Effect> {
 		const effect = await this.withDisks(new Map([[crash, records]]));
 		return effect === 'others' ? 'stays' : effect;
 	}
 
 	/** The crash waits until the node has sent its next answer, and loses no unsynced writes. */
-	async withLaterCrash(crash: Crash): Promise<Effect> {
+	async withLaterCrash(crash: DiskCrash): Promise<Effect> {
 		const changed = await this.#repeat({ kind: 'later-crash', crash: crash.index });
 		const time = changed?.postponedCrashAt;
 		return time === undefined ? 'unclear' : this.#effectIn(changed, crash, time);
@@ -73,7 +73,7 @@ export class Counterfactuals {
 	}
 
 	/** Both histories are equal until the crash, so an earlier change has the same index in them. */
-	#missesOnlyOthers(changed: RunRecord, crash: Crash): boolean {
+	#missesOnlyOthers(changed: RunRecord, crash: DiskCrash): boolean {
 		const { run, anomaly } = this.#investigation;
 		const change = anomaly.missed?.change;
 		if (change === undefined || run.history.operation(change).invokedAt > crash.time) return false;
@@ -86,7 +86,7 @@ export class Counterfactuals {
 	 *
 	 * @param time when the crash was injected in the changed run
 	 */
-	#effectIn(changed: RunRecord | undefined, crash: Crash, time: number): Effect {
+	#effectIn(changed: RunRecord | undefined, crash: DiskCrash, time: number): Effect {
 		if (changed === undefined) return 'unclear';
 		const { run, signature } = this.#investigation;
 		const hasRecovered = isOutage(signature.type) && !worksAfter(run, crash.time) && worksAfter(changed, time);

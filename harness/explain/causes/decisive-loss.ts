@@ -1,14 +1,14 @@
 import { isolate } from '../../model/support/delta-debugging.ts';
 import { journal } from '../../runtimes/simulation/os/files/file-store.ts';
 import type { DiskRecords } from '../../runtimes/simulation/os/files/snapshot.ts';
-import type { Crash, FileChange } from '../files/disk-log.ts';
+import type { DiskCrash, FileChange } from '../files/disk-log.ts';
 import { inodeOf, pathOf } from '../files/disk-state.ts';
 import type { Counterfactuals } from './counterfactuals.ts';
-import { changesBefore, type Evidence, hasValue, isLog, isNamed, writtenBy } from './evidence.ts';
+import { changesBefore, type DiskEvidence, hasValue, isLog, isNamed, writtenBy } from './evidence.ts';
 
 /** What a power failure took: all lost changes of one file's content, or one change of a name. */
 export interface DiskLoss {
-	readonly crash: Crash;
+	readonly crash: DiskCrash;
 	/** The stored file; `journal` for a name. */
 	readonly file: string;
 	/** In order; at least one. */
@@ -16,7 +16,7 @@ export interface DiskLoss {
 }
 
 /** The losses of crashes that were injected at once: the contents, the most suspect first, and then the names in order. */
-export function lossesIn(evidence: Evidence, crashes: readonly Crash[]): readonly DiskLoss[] {
+export function lossesIn(evidence: DiskEvidence, crashes: readonly DiskCrash[]): readonly DiskLoss[] {
 	const all = crashes.flatMap((crash) => lossesOf(evidence, crash));
 	const contents = all.filter(({ file }) => file !== journal).map((loss) => ({ loss, rank: rankOf(evidence, loss) }));
 	return [
@@ -25,7 +25,7 @@ export function lossesIn(evidence: Evidence, crashes: readonly Crash[]): readonl
 	];
 }
 
-function lossesOf(evidence: Evidence, crash: Crash): readonly DiskLoss[] {
+function lossesOf(evidence: DiskEvidence, crash: DiskCrash): readonly DiskLoss[] {
 	if (crash.before === crash.after) return [];
 	const [seen, kept] = [crash.before, crash.after].map((records) => new Set(Object.values(records).flat()));
 	// The first record of a file would restore its name too.
@@ -39,7 +39,7 @@ function lossesOf(evidence: Evidence, crash: Crash): readonly DiskLoss[] {
 }
 
 /** The rank decides only how many repetitions the search needs. */
-function rankOf(evidence: Evidence, { crash, file, changes }: DiskLoss): number {
+function rankOf(evidence: DiskEvidence, { crash, file, changes }: DiskLoss): number {
 	const { promise } = evidence;
 	const path = pathOf(crash.after, inodeOf(file));
 	if (isLog(evidence, crash.node, changes[0]!.call?.path)) return -1;
@@ -80,7 +80,7 @@ export async function decisiveLoss(
 }
 
 /** The disk that a power failure leaves if these changes survive it too. */
-export function diskKeeping({ node, before, after }: Crash, changes: readonly FileChange[]): DiskRecords {
+export function diskKeeping({ node, before, after }: DiskCrash, changes: readonly FileChange[]): DiskRecords {
 	const own = changes.filter((change) => change.node === node);
 	const kept = new Set<unknown>(own.map(({ record }) => record));
 	const disk = { ...after };

@@ -5,7 +5,7 @@ import type { Destruction } from './destructions.ts';
 import {
 	changesBefore,
 	contentOf,
-	type Evidence,
+	type DiskEvidence,
 	hasValue,
 	isFailed,
 	isLog,
@@ -25,7 +25,7 @@ export interface SuspectedDestruction {
 
 /** The facts about one destruction. */
 interface Facts {
-	readonly evidence: Evidence;
+	readonly evidence: DiskEvidence;
 	readonly destruction: Destruction;
 	/** As it is shown. */
 	readonly path: string;
@@ -54,7 +54,7 @@ const mistakes: Record<Destruction['verb'], (facts: Facts) => Mistake | undefine
 };
 
 /** Returns undefined for a destruction that may be correct even if the anomaly depends on it. */
-export function suspectOf(evidence: Evidence, destruction: Destruction): SuspectedDestruction | undefined {
+export function suspectOf(evidence: DiskEvidence, destruction: Destruction): SuspectedDestruction | undefined {
 	const { crash, change, verb } = destruction;
 	const path = shownPath(destruction.path, crash.workingFolder);
 	if (isLog(evidence, crash.node, path)) return undefined;
@@ -124,14 +124,14 @@ function replaced({ destruction: { change, content }, path, size, failure }: Fac
 	return { text: `${from} was renamed to ${path} before its data was written.`, isAboutTiming: true };
 }
 
-function isUnfinished(evidence: Evidence, { crash, change, content }: Destruction): boolean {
+function isUnfinished(evidence: DiskEvidence, { crash, change, content }: Destruction): boolean {
 	const rest = lastRest(evidence, crash);
 	const recent = new Set(changesBefore(evidence, crash).flatMap(({ order, record }) => (order > rest ? [record] : [])));
 	return change.order > rest && fileOf(content.filter((record) => !recent.has(record))).size > 0;
 }
 
 /** Whether the content had the missed value since its acknowledgement or the node's last answer, and no file has it now. */
-function heldOnlyCopy(evidence: Evidence, { crash, content, since }: Destruction): boolean {
+function heldOnlyCopy(evidence: DiskEvidence, { crash, content, since }: Destruction): boolean {
 	const { promise, history } = evidence;
 	if (promise === undefined || since > lastRest(evidence, crash)) return false;
 	if (!hasValue(contentOf(content), promise.operation)) return false;
@@ -143,7 +143,7 @@ function heldOnlyCopy(evidence: Evidence, { crash, content, since }: Destruction
 }
 
 /** The last failed call of the same thread, if it sent no answer in between. */
-function failureBefore({ calls }: Evidence, { change: { node, order, call } }: Destruction): DiskCall | undefined {
+function failureBefore({ calls }: DiskEvidence, { change: { node, order, call } }: Destruction): DiskCall | undefined {
 	const earlier = calls.filter((one) => one.node === node && one.order < order && one.thread === call?.thread);
 	const last = earlier.findLast((one) => one.call === 'answer' || isFailed(one));
 	return last?.call === 'answer' ? undefined : last;

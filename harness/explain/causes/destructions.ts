@@ -3,14 +3,14 @@ import type { ContentChange } from '../../runtimes/simulation/os/files/changes.t
 import { journal } from '../../runtimes/simulation/os/files/file-store.ts';
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
 import type { DiskRecords } from '../../runtimes/simulation/os/files/snapshot.ts';
-import type { Crash, FileChange } from '../files/disk-log.ts';
+import type { DiskCrash, FileChange } from '../files/disk-log.ts';
 import { filesIn, inodeOf, pathOf, withFile } from '../files/disk-state.ts';
 import type { Counterfactuals } from './counterfactuals.ts';
-import { changesBefore, type Evidence } from './evidence.ts';
+import { changesBefore, type DiskEvidence } from './evidence.ts';
 
 /** A change after which a path no longer has its content. */
 export interface Destruction {
-	readonly crash: Crash;
+	readonly crash: DiskCrash;
 	readonly change: FileChange;
 	readonly verb: 'truncated' | 'removed' | 'renamed' | 'replaced';
 	/** Absolute. */
@@ -23,10 +23,10 @@ export interface Destruction {
 
 /** Each name that is looked up replays the journal. */
 const destructionsMax = 24;
-const known = new WeakMap<Crash, readonly Destruction[]>();
+const known = new WeakMap<DiskCrash, readonly Destruction[]>();
 
 /** The last destruction of each path before a crash, the latest first. */
-export function destructionsBefore(evidence: Evidence, crash: Crash): readonly Destruction[] {
+export function destructionsBefore(evidence: DiskEvidence, crash: DiskCrash): readonly Destruction[] {
 	const destructions = known.get(crash) ?? findDestructions(evidence, crash);
 	known.set(crash, destructions);
 	return destructions;
@@ -44,7 +44,7 @@ export async function undoes(
 
 /** Whether the anomaly goes without what the node has done to other files after the destruction. The mistake is then among those changes. */
 export async function needsLaterChanges(
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	{ crash, change }: Destruction,
 	repeat: Counterfactuals,
 ): Promise<boolean> {
@@ -62,7 +62,7 @@ export async function needsLaterChanges(
 	return (await repeat.withDisk(crash, Object.fromEntries(earlier))) === 'gone';
 }
 
-function findDestructions(evidence: Evidence, crash: Crash): readonly Destruction[] {
+function findDestructions(evidence: DiskEvidence, crash: DiskCrash): readonly Destruction[] {
 	const changes = changesBefore(evidence, crash);
 	const found = new Map<string, Destruction>();
 	const seen = new Set<string>();
@@ -82,7 +82,7 @@ function findDestructions(evidence: Evidence, crash: Crash): readonly Destructio
 
 type Destroyed = Pick<Destruction, 'verb' | 'path' | 'content'> & { readonly inode: number };
 
-function byTruncation({ before }: Crash, { file, record, call }: FileChange): readonly Destroyed[] {
+function byTruncation({ before }: DiskCrash, { file, record, call }: FileChange): readonly Destroyed[] {
 	if (!('size' in record) || call?.call === 'allocate') return [];
 	const records = (before[file] ?? []) as readonly ContentChange[];
 	const content = records.slice(0, Math.max(0, records.indexOf(record)));
@@ -90,7 +90,11 @@ function byTruncation({ before }: Crash, { file, record, call }: FileChange): re
 	return path === undefined ? [] : [{ verb: 'truncated', path, content, inode: inodeOf(file) }];
 }
 
-function byName(evidence: Evidence, { node, before }: Crash, { record, order }: FileChange): readonly Destroyed[] {
+function byName(
+	evidence: DiskEvidence,
+	{ node, before }: DiskCrash,
+	{ record, order }: FileChange,
+): readonly Destroyed[] {
 	const names = before[journal] ?? [];
 	if (!('unlink' in record || 'rename' in record) || !names.includes(record)) return [];
 	const then = { [journal]: names.slice(0, names.indexOf(record)) };

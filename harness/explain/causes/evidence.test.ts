@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { History } from '../../model/index.ts';
-import type { Crash, DiskCall } from '../files/disk-log.ts';
+import type { DiskCall, DiskCrash } from '../files/disk-log.ts';
 import { evidenceOf } from './evidence.ts';
 
 const creation = (time: number, process: number) =>
@@ -20,7 +20,7 @@ function promiseWith(crashTime: number) {
 		calls: [answer],
 		changes: [],
 		syncs: [],
-		crashes: [{ time: crashTime } as Crash],
+		crashes: [{ time: crashTime } as DiskCrash],
 		droppedRecordsOf: () => [],
 	};
 	return evidenceOf({ type: 'duplicated-id', message: '', operations: [0, 2] }, history, disks).promise;

@@ -4,12 +4,12 @@ import type { Anomaly, History, NodeId, Operation } from '../../model/index.ts';
 import { bytesOf, type ContentChange } from '../../runtimes/simulation/os/files/changes.ts';
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
 import { pageOf } from '../../runtimes/simulation/os/files/inode.ts';
-import type { Crash, DiskCall, DiskEvent, DiskHistory, FileChange, FileSync } from '../files/disk-log.ts';
+import type { DiskCall, DiskCrash, DiskEvent, DiskHistory, FileChange, FileSync } from '../files/disk-log.ts';
 import { filesIn, shownPath } from '../files/disk-state.ts';
 import { isChange, proofOf } from '../proof.ts';
 
 /** An anomaly, and what happened to the disks in its run. */
-export interface Evidence extends DiskHistory {
+export interface DiskEvidence extends DiskHistory {
 	readonly anomaly: Anomaly;
 	readonly history: History;
 	/** Absent unless the anomaly is about a change that was acknowledged and then missed. */
@@ -25,7 +25,7 @@ export interface Promised {
 	readonly name: string;
 }
 
-export function evidenceOf(anomaly: Anomaly, history: History, disks: DiskHistory): Evidence {
+export function evidenceOf(anomaly: Anomaly, history: History, disks: DiskHistory): DiskEvidence {
 	const operation = missedChange(anomaly, history, disks);
 	return { ...disks, anomaly, history, promise: operation?.type === 'ok' ? promiseOf(operation, disks) : undefined };
 }
@@ -66,7 +66,7 @@ export function hasLongValue(operation: Operation): boolean {
 }
 
 /** Whether a crash came before the answer to the missed change. */
-export function isBeforePromise({ promise }: Evidence, crash: Crash): boolean {
+export function isBeforePromise({ promise }: DiskEvidence, crash: DiskCrash): boolean {
 	return promise !== undefined && crash.order < promise.answer.order;
 }
 
@@ -102,7 +102,7 @@ export function contentOf(records: readonly ContentChange[]): string {
 }
 
 /** The contents of all files at a crash, except logs, as Latin-1. */
-export function storedAt(evidence: Evidence, { node, before, workingFolder }: Crash): string {
+export function storedAt(evidence: DiskEvidence, { node, before, workingFolder }: DiskCrash): string {
 	const files = [...filesIn(before).values()].filter(
 		({ path }) => !isLog(evidence, node, shownPath(path, workingFolder)),
 	);
@@ -114,7 +114,7 @@ export function isWrite({ record }: FileChange): boolean {
 }
 
 /** The syncs that would make a change durable, whatever their result. */
-export function syncsOf({ syncs }: Evidence, { node, file, order, record }: FileChange): readonly FileSync[] {
+export function syncsOf({ syncs }: DiskEvidence, { node, file, order, record }: FileChange): readonly FileSync[] {
 	const covers = ({ range }: FileSync): boolean =>
 		range === undefined ||
 		!('at' in record) ||
@@ -130,31 +130,31 @@ export function hasSucceeded({ end }: FileSync, before: DiskEvent): boolean {
 }
 
 /** Whether a file has the name of a server's log or pid file, and the node never reads it. */
-export function isLog({ calls }: Evidence, node: NodeId, path: string | undefined): boolean {
+export function isLog({ calls }: DiskEvidence, node: NodeId, path: string | undefined): boolean {
 	if (path === undefined || !/(^|[/._-])(logs?|out|err|pid)([/._-]|$)/i.test(path)) return false;
 	return !calls.some((call) => call.node === node && call.path === path && (call.call === 'read' || call.syncs));
 }
 
 /** The lines of the node's log that name a file, as far as the anomaly quotes them. Its first line is Faultline's own. */
-export function linesNaming({ anomaly }: Evidence, path: string): readonly string[] {
+export function linesNaming({ anomaly }: DiskEvidence, path: string): readonly string[] {
 	const name = posix.basename(path);
 	const isName = (word: string): boolean => word.replace(/\.+$/, '') === name;
 	return anomaly.message.split('\n').filter((line, i) => i > 0 && line.split(/[^\w.+-]+/).some(isName));
 }
 
-export function isNamed(evidence: Evidence, path: string): boolean {
+export function isNamed(evidence: DiskEvidence, path: string): boolean {
 	return linesNaming(evidence, path).length > 0;
 }
 
 /** The order of the node's last answer or crash before this crash. What it did after that was unfinished. */
-export function lastRest({ calls, crashes }: Evidence, { node, order }: Crash): number {
+export function lastRest({ calls, crashes }: DiskEvidence, { node, order }: DiskCrash): number {
 	const isEarlier = (event: DiskEvent): boolean => event.node === node && event.order < order;
 	const answer = calls.findLast((call) => call.call === 'answer' && isEarlier(call));
 	return Math.max(answer?.order ?? -1, crashes.findLast(isEarlier)?.order ?? -1);
 }
 
 /** The changes of the crashed node before its crash. */
-export function changesBefore({ changes }: Evidence, crash: Crash): readonly FileChange[] {
+export function changesBefore({ changes }: DiskEvidence, crash: DiskCrash): readonly FileChange[] {
 	return changes.filter(({ node, order }) => node === crash.node && order < crash.order);
 }
 
@@ -164,7 +164,7 @@ export function isFailed({ call, error, bytes, length }: DiskCall): boolean {
 }
 
 /** Whether the node of two events has sent an answer between them. */
-export function hasAnswerBetween({ calls }: Evidence, from: DiskEvent, to: DiskEvent): boolean {
+export function hasAnswerBetween({ calls }: DiskEvidence, from: DiskEvent, to: DiskEvent): boolean {
 	return calls.some(
 		({ call, node, order }) => call === 'answer' && node === from.node && order > from.order && order < to.order,
 	);

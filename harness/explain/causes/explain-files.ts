@@ -2,13 +2,13 @@ import { type FaultEvent, type FileLoss, isOutage } from '../../model/index.ts';
 import { formatSeconds } from '../../model/support/words.ts';
 import { journal } from '../../runtimes/simulation/os/files/file-store.ts';
 import type { Draft } from '../draft.ts';
-import type { Crash, DiskHistory } from '../files/disk-log.ts';
+import type { DiskCrash, DiskHistory } from '../files/disk-log.ts';
 import { changedPaths, lossOf } from '../files/file-losses.ts';
 import { proofOf } from '../proof.ts';
-import type { Investigation, Setup } from '../subject.ts';
+import type { Investigation, StorySetup } from '../subject.ts';
 import { Counterfactuals } from './counterfactuals.ts';
 import { decisiveLoss, lossesIn } from './decisive-loss.ts';
-import { type Evidence, evidenceOf, isBeforePromise } from './evidence.ts';
+import { type DiskEvidence, evidenceOf, isBeforePromise } from './evidence.ts';
 import { explainFailedWrite } from './failed-write.ts';
 import { bytesText, type CauseStep, type FileCause, stepAt } from './finding.ts';
 import { explainInterruption } from './interruption.ts';
@@ -22,7 +22,7 @@ const crashesMax = 3;
 const filesMax = 20;
 
 /** The crashes of one fault, which may hit several nodes. */
-type CrashGroup = readonly [Crash, ...Crash[]];
+type CrashGroup = readonly [DiskCrash, ...DiskCrash[]];
 
 /**
  * Adds to a story what crashes took from files, the calls that belong to the story, and the known mistake that they match.
@@ -57,10 +57,10 @@ export async function explainFiles(
  * names a missed change or a node that no longer works.
  */
 export function isTestable(
-	crash: Pick<Crash, 'time'>,
-	{ anomaly, promise }: Pick<Evidence, 'anomaly' | 'promise'>,
+	crash: Pick<DiskCrash, 'time'>,
+	{ anomaly, promise }: Pick<DiskEvidence, 'anomaly' | 'promise'>,
 	faults: readonly Pick<FaultEvent, 'type' | 'time'>[],
-	{ setup, needsAllFaults }: { readonly setup: Pick<Setup, 'nodes'>; readonly needsAllFaults: boolean },
+	{ setup, needsAllFaults }: { readonly setup: Pick<StorySetup, 'nodes'>; readonly needsAllFaults: boolean },
 ): boolean {
 	const isLinked = needsAllFaults || promise !== undefined || isOutage(anomaly.type);
 	return (
@@ -82,7 +82,7 @@ function filesLost(groups: readonly CrashGroup[]): readonly FileLoss[] {
 
 async function explain(
 	investigation: Investigation,
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	groups: readonly CrashGroup[],
 ): Promise<FileCause | undefined> {
 	const repeat = new Counterfactuals(investigation);
@@ -95,19 +95,19 @@ async function explain(
 
 /** The crashes between a change and its miss, then the one before. Or those since a node that no longer works has last answered. */
 function suspectCrashes(
-	{ crashes, calls, anomaly, history, promise }: Evidence,
+	{ crashes, calls, anomaly, history, promise }: DiskEvidence,
 	faults: readonly FaultEvent[],
 	needed: readonly FaultEvent[],
 ): readonly CrashGroup[] {
 	const { type } = anomaly;
 	const until = isOutage(type) ? Number.POSITIVE_INFINITY : proofOf(anomaly, history).to;
-	const isNeeded = (crash: Crash): boolean => {
+	const isNeeded = (crash: DiskCrash): boolean => {
 		const fault = faultOf(faults, crash);
 		return fault === undefined || needed.some(({ id }) => id === fault.id);
 	};
 	const suspects = crashes.filter((crash) => crash.time <= until && isNeeded(crash));
 	const times = [...new Set(suspects.map(({ time }) => time))];
-	const groups = times.map((time) => suspects.filter((crash) => crash.time === time) as [Crash, ...Crash[]]);
+	const groups = times.map((time) => suspects.filter((crash) => crash.time === time) as [DiskCrash, ...DiskCrash[]]);
 	if (promise !== undefined) {
 		const later = groups.filter(([{ order }]) => order > promise.answer.order);
 		return [...later, ...groups.filter((one) => !later.includes(one)).slice(-1)].slice(0, crashesMax);
@@ -118,7 +118,7 @@ function suspectCrashes(
 	return fatal.length > 0 ? fatal.slice(0, crashesMax) : groups.slice(-crashesMax).reverse();
 }
 
-function faultOf(faults: readonly FaultEvent[], crash: Crash): FaultEvent | undefined {
+function faultOf(faults: readonly FaultEvent[], crash: DiskCrash): FaultEvent | undefined {
 	return faults.find(
 		({ type, time, fault }) =>
 			type === 'inject' && time === crash.time && 'nodes' in fault && fault.nodes.includes(crash.node),
@@ -126,7 +126,7 @@ function faultOf(faults: readonly FaultEvent[], crash: Crash): FaultEvent | unde
 }
 
 async function explainCrashes(
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	group: CrashGroup,
 	repeat: Counterfactuals,
 	faults: readonly FaultEvent[],
@@ -152,7 +152,7 @@ async function explainCrashes(
 
 /** The repetitions spare later power failures. That alone must not end the anomaly. */
 async function staysWithoutLaterLosses(
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	group: CrashGroup,
 	repeat: Counterfactuals,
 ): Promise<boolean> {
@@ -161,7 +161,7 @@ async function staysWithoutLaterLosses(
 	return (await repeat.withDisk(last, last.after)) === 'stays';
 }
 
-function stepOfLoss(file: FileLoss | undefined, { crashes }: Evidence): readonly CauseStep[] {
+function stepOfLoss(file: FileLoss | undefined, { crashes }: DiskEvidence): readonly CauseStep[] {
 	const crash = crashes.find(({ node, time }) => node === file?.node && time === file.time);
 	return file && crash ? [stepAt(crash, describeLoss(file))] : [];
 }

@@ -3,7 +3,7 @@ import type { DiskCall } from '../files/disk-log.ts';
 import { inodeOf } from '../files/disk-state.ts';
 import { proofOf } from '../proof.ts';
 import {
-	type Evidence,
+	type DiskEvidence,
 	hasAnswerBetween,
 	hasValue,
 	isDuring,
@@ -20,7 +20,7 @@ const writesMax = 1_000;
 
 /** A failed write to a file that the program reads later. */
 interface FailedWrite {
-	readonly evidence: Evidence;
+	readonly evidence: DiskEvidence;
 	readonly write: DiskCall;
 	/** The earlier and the later successful changes of the file. */
 	readonly earlier: readonly DiskCall[];
@@ -28,7 +28,7 @@ interface FailedWrite {
 }
 
 /** Explains an anomaly by a write that failed or stored only a part of its bytes, and that the program neither finished nor undid. */
-export function explainFailedWrite(evidence: Evidence): FileCause | undefined {
+export function explainFailedWrite(evidence: DiskEvidence): FileCause | undefined {
 	const { promise, calls, anomaly } = evidence;
 	for (const write of calls.filter((call) => call.call === 'write' && isFailed(call)).slice(0, writesMax)) {
 		const ofFile = calls.filter(({ node, path }) => node === write.node && path === write.path);
@@ -49,7 +49,7 @@ export function explainFailedWrite(evidence: Evidence): FileCause | undefined {
 }
 
 /** The program has given the incomplete file the name of one that it reads later, and that the anomaly is about. */
-function renamedAnyway(evidence: Evidence, write: DiskCall): FileCause | undefined {
+function renamedAnyway(evidence: DiskEvidence, write: DiskCall): FileCause | undefined {
 	const { calls, promise, anomaly, history } = evidence;
 	const later = calls.filter(({ node, order }) => node === write.node && order > write.order);
 	const rename = later.find(
@@ -72,7 +72,7 @@ function renamedAnyway(evidence: Evidence, write: DiskCall): FileCause | undefin
 }
 
 /** Whether the file that a rename replaces had the value of the change, and the new one lacks it. */
-function replacesValue({ changes }: Evidence, { operation }: Promised, rename: DiskCall): boolean {
+function replacesValue({ changes }: DiskEvidence, { operation }: Promised, rename: DiskCall): boolean {
 	const own = changes.filter(({ node, order }) => node === rename.node && order < rename.order);
 	const renames = own.filter(({ call }) => call?.call === 'rename' && call.path === rename.path);
 	const [had, has] = [renames.at(-2), renames.at(-1)].map((change) => {
@@ -101,13 +101,13 @@ function lostChange({ evidence, write, later: [next] }: FailedWrite, promise: Pr
 }
 
 /** Whether the next change follows the part, and belongs to another request: an answer came in between. */
-function isBehind(evidence: Evidence, write: DiskCall, next: DiskCall): boolean {
+function isBehind(evidence: DiskEvidence, write: DiskCall, next: DiskCall): boolean {
 	if (next.call !== 'write' || next.offset !== write.offset! + write.bytes!) return false;
 	return hasAnswerBetween(evidence, write, next);
 }
 
 /** Whether a write has the value of the change, or the next answer of its thread acknowledges the change. */
-function isPartOf({ calls, changes }: Evidence, promise: Promised, write: DiskCall): boolean {
+function isPartOf({ calls, changes }: DiskEvidence, promise: Promised, write: DiskCall): boolean {
 	if (!isDuring(promise, write)) return false;
 	const answer = calls.find(
 		({ call, node, thread, order }) =>

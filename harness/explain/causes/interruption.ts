@@ -1,12 +1,12 @@
 import { isOutage } from '../../model/index.ts';
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
-import type { Crash } from '../files/disk-log.ts';
+import type { DiskCrash } from '../files/disk-log.ts';
 import { filesIn } from '../files/disk-state.ts';
 import { lossOf } from '../files/file-losses.ts';
 import type { Counterfactuals } from './counterfactuals.ts';
 import { suspectOf } from './destroyed-file.ts';
 import { destructionsBefore, needsLaterChanges, undoes } from './destructions.ts';
-import { changesBefore, type Evidence, isDuring, isLog, isNamed, isWrite, lastRest } from './evidence.ts';
+import { changesBefore, type DiskEvidence, isDuring, isLog, isNamed, isWrite, lastRest } from './evidence.ts';
 import { type FileCause, stepOf } from './finding.ts';
 import { leftoverFile } from './leftover-file.ts';
 import { discardsOfOlderData } from './recovery.ts';
@@ -16,8 +16,8 @@ const triesMax = 3;
 
 /** Explains an anomaly that needs no lost write: the files are wrong as the program itself has left them. */
 export async function explainInterruption(
-	evidence: Evidence,
-	crash: Crash,
+	evidence: DiskEvidence,
+	crash: DiskCrash,
 	repeat: Counterfactuals,
 ): Promise<FileCause | undefined> {
 	return (
@@ -28,8 +28,8 @@ export async function explainInterruption(
 }
 
 async function destroyedFile(
-	evidence: Evidence,
-	crash: Crash,
+	evidence: DiskEvidence,
+	crash: DiskCrash,
 	repeat: Counterfactuals,
 ): Promise<FileCause | undefined> {
 	const suspects = destructionsBefore(evidence, crash).flatMap((one) => suspectOf(evidence, one) ?? []);
@@ -46,12 +46,16 @@ async function destroyedFile(
 }
 
 /** A repetition with other files reboots the machine, which also empties `/tmp` and syncs everything. */
-async function staysAfterReboot(crash: Crash, repeat: Counterfactuals): Promise<boolean> {
+async function staysAfterReboot(crash: DiskCrash, repeat: Counterfactuals): Promise<boolean> {
 	return crash.before !== crash.after || (await repeat.withDisk(crash, crash.before)) === 'stays';
 }
 
 /** Only an empty file or a lock is suspect. A program with a wrong parser also starts without its data. */
-async function fileInTheWay(evidence: Evidence, crash: Crash, repeat: Counterfactuals): Promise<FileCause | undefined> {
+async function fileInTheWay(
+	evidence: DiskEvidence,
+	crash: DiskCrash,
+	repeat: Counterfactuals,
+): Promise<FileCause | undefined> {
 	if (!isOutage(evidence.anomaly.type)) return undefined;
 	const rankOf = (path: string): number => Number(isNamed(evidence, path)) * 2 + Number(/lock|\.lck$/i.test(path));
 	const suspects = [...filesIn(crash.before).values()]
@@ -69,8 +73,8 @@ async function fileInTheWay(evidence: Evidence, crash: Crash, repeat: Counterfac
 
 /** The crash does no harm when it comes after the next answer. */
 async function unfinishedChange(
-	evidence: Evidence,
-	crash: Crash,
+	evidence: DiskEvidence,
+	crash: DiskCrash,
 	repeat: Counterfactuals,
 ): Promise<FileCause | undefined> {
 	const { promise, calls } = evidence;

@@ -1,9 +1,9 @@
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
 import type { DiskRecords } from '../../runtimes/simulation/os/files/snapshot.ts';
-import type { Crash } from '../files/disk-log.ts';
+import type { DiskCrash } from '../files/disk-log.ts';
 import { filesIn, shownPath, withoutFile } from '../files/disk-state.ts';
 import type { Counterfactuals } from './counterfactuals.ts';
-import { changesBefore, type Evidence } from './evidence.ts';
+import { changesBefore, type DiskEvidence } from './evidence.ts';
 import { type FileCause, stepOf } from './finding.ts';
 
 /**
@@ -12,8 +12,8 @@ import { type FileCause, stepOf } from './finding.ts';
  * @param path absolute, of a file on `disk`
  */
 export async function leftoverFile(
-	evidence: Evidence,
-	crash: Crash,
+	evidence: DiskEvidence,
+	crash: DiskCrash,
 	disk: DiskRecords,
 	path: string,
 	repeat: Counterfactuals,

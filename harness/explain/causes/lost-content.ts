@@ -7,7 +7,7 @@ import { type DiskLoss, diskKeeping } from './decisive-loss.ts';
 import { destructionsBefore, undoes } from './destructions.ts';
 import {
 	changesBefore,
-	type Evidence,
+	type DiskEvidence,
 	hasAnswerBetween,
 	hasLongValue,
 	hasSucceeded,
@@ -24,7 +24,7 @@ import { discardOf } from './recovery.ts';
 
 /** A file whose lost content the anomaly depends on. */
 interface LostFile extends DiskLoss {
-	readonly evidence: Evidence;
+	readonly evidence: DiskEvidence;
 	readonly repeat: Counterfactuals;
 	/** Its name when it was written last. */
 	readonly path: string;
@@ -49,7 +49,7 @@ const patterns: readonly Pattern[] = [
 
 /** Says why a power failure could take the content of a file. */
 export async function explainLostContent(
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	loss: DiskLoss,
 	repeat: Counterfactuals,
 ): Promise<FileCause | undefined> {
@@ -93,7 +93,7 @@ async function failedSync({ evidence, repeat, crash, changes, path }: LostFile):
 }
 
 /** With several clients, the writes of other requests fall into the same time. The thread tells them apart if the bytes do not. */
-function writeHasValue({ promise, changes }: Evidence, write: FileChange): boolean {
+function writeHasValue({ promise, changes }: DiskEvidence, write: FileChange): boolean {
 	if (promise === undefined) return false;
 	const parts = write.call === undefined ? [write] : changes.filter(({ call }) => call === write.call);
 	return hasValue(writtenBy(parts), promise.operation) || write.call?.thread === promise.answer.thread;

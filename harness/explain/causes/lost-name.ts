@@ -3,12 +3,12 @@ import type { NameChange } from '../../runtimes/simulation/os/files/changes.ts';
 import { inodeOf, pathOf, shownPath } from '../files/disk-state.ts';
 import { lossOf } from '../files/file-losses.ts';
 import type { DiskLoss } from './decisive-loss.ts';
-import { type Evidence, isDuring, isWrite, syncsOf } from './evidence.ts';
+import { type DiskEvidence, isDuring, isWrite, syncsOf } from './evidence.ts';
 import { acknowledges, type FileCause, stepOf, stepOfChange } from './finding.ts';
 
 /** Says why a power failure could undo a creation, a rename or a removal. @param losses all losses of the crash */
 export function explainLostName(
-	evidence: Evidence,
+	evidence: DiskEvidence,
 	{ crash, changes }: DiskLoss,
 	losses: readonly DiskLoss[],
 ): FileCause {

@@ -1,5 +1,5 @@
 import type { StoryStep } from '../../model/index.ts';
-import { type Evidence, isFailed } from './evidence.ts';
+import { type DiskEvidence, isFailed } from './evidence.ts';
 import type { CauseStep } from './finding.ts';
 
 /**
@@ -9,7 +9,7 @@ import type { CauseStep } from './finding.ts';
 export function mergeSteps(
 	story: readonly StoryStep[],
 	steps: readonly CauseStep[],
-	evidence: Evidence,
+	evidence: DiskEvidence,
 ): readonly StoryStep[] {
 	const merged = story.map((step) => ({ step, order: orderOf(step, evidence) }));
 	for (const { order, ...step } of steps) {
@@ -23,7 +23,7 @@ export function mergeSteps(
 }
 
 /** The order of the answer, the failed call or the crash that a step tells; -1 for other steps, which come first. */
-function orderOf({ time, kind, subject, text }: StoryStep, { calls, crashes }: Evidence): number {
+function orderOf({ time, kind, subject, text }: StoryStep, { calls, crashes }: DiskEvidence): number {
 	const then = calls.filter((call) => call.time === time);
 	if (kind !== 'fault')
 		return then.findLast(({ client }) => client === `c${subject}`)?.order ?? (kind === 'anomaly' ? Infinity : -1);

@@ -1,10 +1,10 @@
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
-import type { Crash, DiskCall } from '../files/disk-log.ts';
+import type { DiskCall, DiskCrash } from '../files/disk-log.ts';
 import { filesIn, shownPath } from '../files/disk-state.ts';
-import { changesBefore, contentOf, type Evidence, hasValue, isLog, lastRest } from './evidence.ts';
+import { changesBefore, contentOf, type DiskEvidence, hasValue, isLog, lastRest } from './evidence.ts';
 
 /** The first call of the next start that leaves at most this many bytes at a path. */
-export function discardOf(evidence: Evidence, crash: Crash, path: string, size: number): DiskCall | undefined {
+export function discardOf(evidence: DiskEvidence, crash: DiskCrash, path: string, size: number): DiskCall | undefined {
 	return callsOfRecovery(evidence, crash).find((call) => (sizeLeftBy(call, path) ?? Infinity) <= size);
 }
 
@@ -12,7 +12,7 @@ export function discardOf(evidence: Evidence, crash: Crash, path: string, size: 
  * The calls with which the next start destroys data that is older than the interrupted work. If the missed value is visible
  * in that data, only its files count.
  */
-export function discardsOfOlderData(evidence: Evidence, crash: Crash): readonly DiskCall[] {
+export function discardsOfOlderData(evidence: DiskEvidence, crash: DiskCrash): readonly DiskCall[] {
 	const rest = lastRest(evidence, crash);
 	const recent = new Set(changesBefore(evidence, crash).flatMap(({ order, record }) => (order > rest ? [record] : [])));
 	const files = [...filesIn(crash.after).values()]
@@ -29,7 +29,7 @@ export function discardsOfOlderData(evidence: Evidence, crash: Crash): readonly 
 }
 
 /** The successful calls of a node after a crash, until its first answer. */
-function callsOfRecovery({ calls }: Evidence, { node, order }: Crash): readonly DiskCall[] {
+function callsOfRecovery({ calls }: DiskEvidence, { node, order }: DiskCrash): readonly DiskCall[] {
 	const later = calls.filter((call) => call.node === node && call.order > order && call.error === undefined);
 	const answer = later.findIndex(({ call }) => call === 'answer');
 	return answer < 0 ? later : later.slice(0, answer);

@@ -1,9 +1,9 @@
 import { isSameJson, type Operation } from '../../model/index.ts';
 import { journal } from '../../runtimes/simulation/os/files/file-store.ts';
-import type { Crash, DiskCall, DiskEvent, FileChange } from '../files/disk-log.ts';
+import type { DiskCall, DiskCrash, DiskEvent, FileChange } from '../files/disk-log.ts';
 import {
 	changesBefore,
-	type Evidence,
+	type DiskEvidence,
 	hasLongValue,
 	hasValue,
 	isBeforePromise,
@@ -26,7 +26,7 @@ const examplesMin = 2;
  *
  * @param wasStopped whether the node got SIGTERM first
  */
-export function explainUnwritten(evidence: Evidence, crash: Crash, wasStopped: boolean): FileCause | undefined {
+export function explainUnwritten(evidence: DiskEvidence, crash: DiskCrash, wasStopped: boolean): FileCause | undefined {
 	const { promise, calls } = evidence;
 	if (promise?.answer.node !== crash.node || isBeforePromise(evidence, crash)) return undefined;
 	if (!isUnwritten(evidence, promise, crash)) return undefined;
@@ -57,7 +57,7 @@ export function explainUnwritten(evidence: Evidence, crash: Crash, wasStopped: b
 }
 
 /** It shows which code writes the data instead of the request's handler, for example a timer. */
-function lastWrite(evidence: Evidence, { operation }: Promised, crash: Crash): DiskCall | undefined {
+function lastWrite(evidence: DiskEvidence, { operation }: Promised, crash: DiskCrash): DiskCall | undefined {
 	return changesBefore(evidence, crash).findLast(
 		(change) =>
 			isWrite(change) && change.time >= 0 && change.time < operation.invokedAt && mayHoldData(evidence, change),
@@ -65,7 +65,7 @@ function lastWrite(evidence: Evidence, { operation }: Promised, crash: Crash): D
 }
 
 /** Whether the node had answered all requests when it made a call. An answer takes time to reach its client. */
-function isInBackground({ history, calls }: Evidence, call: DiskCall): boolean {
+function isInBackground({ history, calls }: DiskEvidence, call: DiskCall): boolean {
 	const answers = calls.filter(({ client, order }) => client !== undefined && order < call.order);
 	return [...history.operations()].every(
 		({ process, invokedAt, completedAt }) =>
@@ -75,7 +75,7 @@ function isInBackground({ history, calls }: Evidence, call: DiskCall): boolean {
 	);
 }
 
-function isUnwritten(evidence: Evidence, { operation }: Promised, crash: Crash): boolean {
+function isUnwritten(evidence: DiskEvidence, { operation }: Promised, crash: DiskCrash): boolean {
 	const isSince = ({ node, time, order }: DiskEvent): boolean =>
 		node === crash.node && time >= operation.invokedAt && order < crash.order;
 	// Another node may have got the change.
@@ -105,7 +105,7 @@ function isUnwritten(evidence: Evidence, { operation }: Promised, crash: Crash):
 }
 
 /** SQLite's `-shm` file is an index of its WAL, without content of the database (sqlite.org/walformat.html, section 1.3). */
-function mayHoldData(evidence: Evidence, { node, file, call }: FileChange): boolean {
+function mayHoldData(evidence: DiskEvidence, { node, file, call }: FileChange): boolean {
 	const database = /^(.+)-shm#\d+$/.exec(file)?.[1];
 	const isWalIndex = database !== undefined && evidence.calls.some(({ path }) => path?.endsWith(`${database}-wal`));
 	return !isWalIndex && !isLog(evidence, node, call?.path);

@@ -35,7 +35,7 @@ export interface FileSync extends DiskEvent {
 	readonly call?: DiskCall | undefined;
 }
 
-export interface Crash extends ObservedCrash, DiskEvent {
+export interface DiskCrash extends ObservedCrash, DiskEvent {
 	/** Its position among the crashes of all nodes. */
 	readonly index: number;
 	/** Whether SIGTERM has ended a program that had no handler for it. */
@@ -47,7 +47,7 @@ export interface DiskHistory {
 	readonly calls: readonly DiskCall[];
 	readonly changes: readonly FileChange[];
 	readonly syncs: readonly FileSync[];
-	readonly crashes: readonly Crash[];
+	readonly crashes: readonly DiskCrash[];
 	/** The last content of a stored file that the disk has dropped. */
 	droppedRecordsOf(node: NodeId, file: string): readonly JsonValue[] | undefined;
 }
@@ -60,7 +60,7 @@ export class DiskLog implements DiskObserver {
 	readonly #visits: Pick<DiskEvent, 'time' | 'order'>[] = [];
 	readonly #changes: Pending<FileChange>[] = [];
 	readonly #syncs: Pending<FileSync>[] = [];
-	readonly #crashes: Crash[] = [];
+	readonly #crashes: DiskCrash[] = [];
 	readonly #dropped = new Map<string, readonly JsonValue[]>();
 	readonly #terminated = new Set<NodeId>();
 	#order = 0;

@@ -2,7 +2,7 @@ import type { Anomaly } from '../../model/index.ts';
 import type { Repetitions } from '../subject.ts';
 import { stateAgeOf } from './describe-state.ts';
 import type { NodeRow } from './node-states.ts';
-import type { Replies, Reply } from './replies.ts';
+import type { Replies, TracedReply } from './replies.ts';
 
 /**
  * Polls the state of the nodes involved in an anomaly at the moment of their replies, because servers are otherwise
@@ -22,7 +22,7 @@ export async function askNodes(
 	return rows.sort((a, b) => a.time - b.time);
 }
 
-async function rowsOf({ node, sentAt: time }: Reply, ask: Repetitions['ask']): Promise<readonly NodeRow[]> {
+async function rowsOf({ node, sentAt: time }: TracedReply, ask: Repetitions['ask']): Promise<readonly NodeRow[]> {
 	const detail = await ask(node, time);
 	if (detail === undefined) return [];
 	return [

@@ -2,7 +2,7 @@ import { ChangePattern, type JsonValue, type NodeId, type Operation } from '../.
 import { isClient } from '../../model/node/message.ts';
 
 /** The fields of a trace row that are used here. */
-export interface TraceRow {
+export interface TrackedTraceRow {
 	readonly time: number;
 	readonly kind: string;
 	readonly node?: NodeId;
@@ -75,7 +75,7 @@ export class ChangeTracker {
 	}
 
 	/** Reads the rows in order, starting at the invocation of the change. */
-	read(row: TraceRow): void {
+	read(row: TrackedTraceRow): void {
 		const { kind, src = '', dest = '', body, node = '', file = '', detail } = row;
 		if (kind === 'send') this.#send(src, dest, body ?? null);
 		else if (kind === 'deliver') this.#deliver(row, src, dest, body ?? null);
@@ -90,7 +90,7 @@ export class ChangeTracker {
 		else if (!this.#isPassedOn && !isClient(src) && !isClient(dest)) this.#isPassedOn = this.#has(body);
 	}
 
-	#deliver({ time }: TraceRow, src: string, dest: string, body: JsonValue): void {
+	#deliver({ time }: TrackedTraceRow, src: string, dest: string, body: JsonValue): void {
 		if (dest === this.#client) {
 			// Outside the simulation the trace contains only the arrival of a reply.
 			if (time <= this.#change.completedAt)
@@ -98,7 +98,7 @@ export class ChangeTracker {
 		} else if (!isClient(dest) && !this.#holders.has(dest) && this.#has(body)) this.#holders.add(dest);
 	}
 
-	#write({ time, kind }: TraceRow, node: NodeId, file: string, detail: JsonValue | undefined): void {
+	#write({ time, kind }: TrackedTraceRow, node: NodeId, file: string, detail: JsonValue | undefined): void {
 		const stored = this.#stored.get(node);
 		if (this.#has(detail, file)) {
 			this.#holders.add(node);
@@ -113,13 +113,13 @@ export class ChangeTracker {
 	}
 
 	/** A crash loses the last writes to a file. */
-	#lose({ time }: TraceRow, node: NodeId, file: string, count: number): void {
+	#lose({ time }: TrackedTraceRow, node: NodeId, file: string, count: number): void {
 		const stored = this.#stored.get(node);
 		if (stored?.file === file && count >= stored.writes) this.#forget(time, node, 'crash');
 	}
 
 	/** If the change is recognizable in what nodes store, a node that has not stored it loses it in a crash. */
-	#kill({ time }: TraceRow, node: NodeId): void {
+	#kill({ time }: TrackedTraceRow, node: NodeId): void {
 		if (!this.#holders.has(node) || this.#stored.has(node)) return;
 		if (this.#stored.size > 0) this.#forget(time, node, 'crash');
 		else this.#doubtful.add(node);

@@ -1,7 +1,7 @@
 import type { AnsweringNode, Inspection, NodeId, System } from '../../model/index.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import { isLeader, type StateChange } from './node-states.ts';
-import type { Reply } from './replies.ts';
+import type { TracedReply } from './replies.ts';
 
 /**
  * Describes a change of a node's state, in the terms of its system if it defines them; undefined if the change is not
@@ -32,7 +32,7 @@ function ofTerm({ term }: Inspection): string {
  * Describes the node that gave an impossible reply: `n5 has been leader of term 40 for 17 ms when it answers, and has
  * applied 3 of its 5 log entries`. Undefined for a node without a role.
  */
-export function describeAnswerer(reply: Reply): string | undefined {
+export function describeAnswerer(reply: TracedReply): string | undefined {
 	const { node, known, sentAt } = reply;
 	const { state, since, askedAt } = known;
 	if (typeof state['role'] !== 'string') return undefined;
@@ -48,7 +48,7 @@ export function describeAnswerer(reply: Reply): string | undefined {
  * Describes a node that answered although another one led: `n1 answered as leader of term 40, 20 ms after n5 had become leader of
  * term 41.` Undefined if there was no other leader.
  */
-export function describeRival(reply: Reply): string | undefined {
+export function describeRival(reply: TracedReply): string | undefined {
 	const { node, known, rival } = reply;
 	if (rival === undefined || typeof known.state['role'] !== 'string') return undefined;
 	const office = officeOf(known.state);
@@ -63,7 +63,7 @@ export function describeRival(reply: Reply): string | undefined {
 }
 
 /** The node, with its role and its term, ballot or epoch if these are known for the moment of its reply. */
-export function answeringNode(reply: Reply): AnsweringNode {
+export function answeringNode(reply: TracedReply): AnsweringNode {
 	const { node } = reply;
 	const state = stateAgeOf(reply) === 0 ? reply.known.state : {};
 	const { role } = state;
@@ -76,7 +76,7 @@ export function answeringNode(reply: Reply): AnsweringNode {
 }
 
 /** How old the state of the node was when it answered, in milliseconds; 0 if it was exact. */
-export function stateAgeOf({ known: { askedAt }, sentAt }: Pick<Reply, 'known' | 'sentAt'>): number {
+export function stateAgeOf({ known: { askedAt }, sentAt }: Pick<TracedReply, 'known' | 'sentAt'>): number {
 	return askedAt === undefined ? 0 : Math.max(0, sentAt - askedAt) / 1e6;
 }
 

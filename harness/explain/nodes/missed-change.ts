@@ -3,22 +3,22 @@ import type { Missed, NodeId, Operation, StoryStep } from '../../model/index.ts'
 import { listOf } from '../../model/support/words.ts';
 import { formatValue } from '../describe-operation.ts';
 import { endOf } from '../proof.ts';
-import type { Subject } from '../subject.ts';
-import { ChangeTracker, type Loss, type TraceRow } from './change-tracker.ts';
+import type { StorySubject } from '../subject.ts';
+import { ChangeTracker, type Loss, type TrackedTraceRow } from './change-tracker.ts';
 import { appliedOf } from './describe-state.ts';
 import type { Leadership } from './leadership.ts';
 import type { NodeStates } from './node-states.ts';
-import { UnsyncedWrites } from './unsynced-writes.ts';
+import { UnsyncedWriteDetector } from './unsynced-writes.ts';
 
 /** Follows a change from its invocation until an operation missed it, and says where it was lost. */
 export class MissedChange {
-	readonly #subject: Subject;
+	readonly #subject: StorySubject;
 	readonly #change: Operation;
 	readonly #by: Operation;
 	/** The value that was written or added: `1573`. */
 	readonly #value: string;
 	readonly #tracker: ChangeTracker;
-	readonly #unsynced: UnsyncedWrites;
+	readonly #unsynced: UnsyncedWriteDetector;
 	readonly #leadership: Leadership;
 	/** The node that missed the change; undefined if no message shows it. */
 	readonly #reader: NodeId | undefined;
@@ -31,13 +31,13 @@ export class MissedChange {
 	#hadIt = false;
 
 	/** @param leadership reads the same trace */
-	constructor(subject: Subject, { change, by, node }: Missed, leadership: Leadership) {
+	constructor(subject: StorySubject, { change, by, node }: Missed, leadership: Leadership) {
 		this.#subject = subject;
 		this.#change = subject.run.history.operation(change);
 		this.#by = subject.run.history.operation(by);
 		this.#value = formatValue(changedValue(this.#change));
 		this.#tracker = new ChangeTracker(this.#change);
-		this.#unsynced = new UnsyncedWrites(this.#change);
+		this.#unsynced = new UnsyncedWriteDetector(this.#change);
 		this.#leadership = leadership;
 		this.#reader = node ?? subject.anomaly.answeredBy?.[by]?.node;
 	}
@@ -48,7 +48,7 @@ export class MissedChange {
 	}
 
 	/** @param states the states of all nodes before this row */
-	read(row: TraceRow, states: NodeStates): void {
+	read(row: TrackedTraceRow, states: NodeStates): void {
 		this.#tracker.read(row);
 		if (!this.#subject.setup.isLinuxProgram) this.#unsynced.read(row);
 		const { time, kind, src = '', dest } = row;

@@ -1,6 +1,6 @@
 import type { Operation, StoryStep } from '../../model/index.ts';
 import type { Proof } from '../proof.ts';
-import { hasRoles, type Subject } from '../subject.ts';
+import { hasRoles, type StorySubject } from '../subject.ts';
 import { describeAnswerer, describeRival } from './describe-state.ts';
 import { Leadership } from './leadership.ts';
 import { Losses } from './losses.ts';
@@ -27,7 +27,7 @@ export interface NodeEvents {
  * @param operations those of the story
  */
 export function readNodeEvents(
-	subject: Subject,
+	subject: StorySubject,
 	proof: Proof,
 	operations: readonly Operation[],
 	trace: Iterable<string>,

@@ -9,7 +9,7 @@ export interface MessageRow extends NodeRow {
 }
 
 /** The reply that ended an operation, and the state of its sender. */
-export interface Reply {
+export interface TracedReply {
 	readonly node: NodeId;
 	/** Outside the simulation this is the arrival time, because the trace has nothing else. */
 	readonly sentAt: number;
@@ -20,8 +20,8 @@ export interface Reply {
 /** Finds the reply that ended each operation: the last message that its client received before. */
 export class Replies {
 	readonly #byClient = new Map<string, Operation[]>();
-	readonly #underWay = new Map<string, Reply>();
-	readonly #found = new Map<number, Reply>();
+	readonly #underWay = new Map<string, TracedReply>();
+	readonly #found = new Map<number, TracedReply>();
 
 	constructor(operations: Iterable<Operation>) {
 		for (const operation of operations) {
@@ -38,7 +38,7 @@ export class Replies {
 		return [...this.#byClient.keys()];
 	}
 
-	to({ invoked }: Pick<Operation, 'invoked'>): Reply | undefined {
+	to({ invoked }: Pick<Operation, 'invoked'>): TracedReply | undefined {
 		return this.#found.get(invoked);
 	}
 
@@ -56,7 +56,7 @@ export class Replies {
 	}
 }
 
-function replyOf({ time, src = '' }: MessageRow, states: NodeStates): Reply {
+function replyOf({ time, src = '' }: MessageRow, states: NodeStates): TracedReply {
 	return { node: src, sentAt: time, known: states.of(src), rival: states.rivalOf(src, time) };
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { History } from '../../model/index.ts';
-import type { TraceRow } from './change-tracker.ts';
-import { UnsyncedWrites } from './unsynced-writes.ts';
+import type { TrackedTraceRow } from './change-tracker.ts';
+import { UnsyncedWriteDetector } from './unsynced-writes.ts';
 
 const ms = 1e6;
 const change = History.of([
@@ -9,26 +9,31 @@ const change = History.of([
 	{ time: 20 * ms, process: 0, type: 'ok', f: 'write', key: 'x', value: 996 },
 ]).operation(0);
 
-const write = (time: number, node = 'n1'): TraceRow => ({ time: time * ms, kind: 'append', node, file: 'log.aof#3' });
-const lost = (time: number, detail: number, node = 'n1'): TraceRow => {
+const write = (time: number, node = 'n1'): TrackedTraceRow => ({
+	time: time * ms,
+	kind: 'append',
+	node,
+	file: 'log.aof#3',
+});
+const lost = (time: number, detail: number, node = 'n1'): TrackedTraceRow => {
 	return { time: time * ms, kind: 'lost', node, file: 'log.aof#3', detail };
 };
-const killed = (time: number, node = 'n1'): TraceRow => ({ time: time * ms, kind: 'kill', node });
-const inFile = (time: number, text: string, file = 'log.aof#3'): TraceRow => {
+const killed = (time: number, node = 'n1'): TrackedTraceRow => ({ time: time * ms, kind: 'kill', node });
+const inFile = (time: number, text: string, file = 'log.aof#3'): TrackedTraceRow => {
 	return { ...write(time), file, detail: { at: 0, base64: Buffer.from(text).toString('base64') } };
 };
-const reply: readonly TraceRow[] = [
+const reply: readonly TrackedTraceRow[] = [
 	{ time: 18 * ms, kind: 'send', src: 'n1', dest: 'c0' },
 	{ time: 20 * ms, kind: 'deliver', src: 'n1', dest: 'c0' },
 ];
 
-function read(...rows: readonly TraceRow[]): UnsyncedWrites {
-	const writes = new UnsyncedWrites(change);
+function read(...rows: readonly TrackedTraceRow[]): UnsyncedWriteDetector {
+	const writes = new UnsyncedWriteDetector(change);
 	for (const row of rows) writes.read(row);
 	return writes;
 }
 
-function told(...rows: readonly TraceRow[]): string | undefined {
+function told(...rows: readonly TrackedTraceRow[]): string | undefined {
 	return read(...rows).describe();
 }
 
@@ -39,7 +44,7 @@ it('says that a node acknowledged a change before it had synced a file', () => {
 });
 
 it('blames the disk if it had reported a sync that did not happen', () => {
-	const sync = (time: number, kind: string, file = 'log.aof#3,names'): TraceRow => {
+	const sync = (time: number, kind: string, file = 'log.aof#3,names'): TrackedTraceRow => {
 		return { time: time * ms, kind, node: 'n1', file, detail: 7 };
 	};
 	const text =
@@ -59,7 +64,7 @@ it('names a failed sync that the node ignored, unless it wrote and synced the va
 	expect(read(...failed, ...reply).steps()).toMatchObject([
 		{ time: 14 * ms, text: 'a sync of log.aof on n1 returns EIO' },
 	]);
-	const sync = (time: number, kind: string): TraceRow => ({ ...lost(time, 7), kind });
+	const sync = (time: number, kind: string): TrackedTraceRow => ({ ...lost(time, 7), kind });
 	expect(told(...failed, inFile(15, '996'), sync(16, 'sync'), sync(17, 'synced'), ...reply)).toBeUndefined();
 });
 
@@ -95,7 +100,7 @@ it('tells the write that had the value, and its loss', () => {
 });
 
 describe('of a change that was on the disk', () => {
-	const sync = (time: number, kind: string): TraceRow => {
+	const sync = (time: number, kind: string): TrackedTraceRow => {
 		return { time: time * ms, kind, node: 'n1', file: 'store.db#4', detail: 7 };
 	};
 	const synced = [inFile(12, 'add 996', 'store.db#4'), sync(13, 'sync'), sync(15, 'synced')];

@@ -2,7 +2,7 @@ import { changedValue } from '../../model/client/change-pattern.ts';
 import type { JsonValue, NodeId, Operation, StoryStep } from '../../model/index.ts';
 import { countOf, formatDuration } from '../../model/support/words.ts';
 import { formatValue } from '../describe-operation.ts';
-import type { TraceRow } from './change-tracker.ts';
+import type { TrackedTraceRow } from './change-tracker.ts';
 
 interface Write {
 	readonly time: number;
@@ -37,7 +37,7 @@ interface FailedSync {
  * the rows that this needs: writes (`append`, `replace`), `kill`, and writes lost in a power failure (`lost`), each
  * with node and file. For Linux programs in the simulation, `../causes/` does this instead.
  */
-export class UnsyncedWrites {
+export class UnsyncedWriteDetector {
 	readonly #change: Operation;
 	readonly #until: number;
 	readonly #client: string;
@@ -59,7 +59,7 @@ export class UnsyncedWrites {
 		this.#value = formatValue(changedValue(change));
 	}
 
-	read({ time, kind, node = '', src = '', dest, file = '', body, detail }: TraceRow): void {
+	read({ time, kind, node = '', src = '', dest, file = '', body, detail }: TrackedTraceRow): void {
 		if (time < this.#change.invokedAt || time > this.#until) return;
 		const key = `${node} ${file}`;
 		if (kind === 'append' || kind === 'replace') {

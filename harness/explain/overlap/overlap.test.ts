@@ -7,10 +7,10 @@ import {
 	httpResponse,
 	message,
 	postgresqlStartup,
-	type Row,
+	type TrafficRow,
+	type TrafficWrite,
 	traceOf,
 	values,
-	type Write,
 } from '../../wire/fixtures/traffic.ts';
 import { overlapOf } from './overlap.ts';
 
@@ -22,11 +22,11 @@ interface Options {
 	/** The positions of the requests that prove the anomaly. */
 	readonly proof?: readonly number[];
 	readonly faults?: readonly FaultEvent[];
-	readonly calls?: (clients: readonly Row[][]) => readonly TracedCall[];
+	readonly calls?: (clients: readonly TrafficRow[][]) => readonly TracedCall[];
 }
 
 /** Returns the titles and steps of both sides. */
-function sidesOf(requests: readonly Request[], backend: readonly Row[][], options: Options = {}) {
+function sidesOf(requests: readonly Request[], backend: readonly TrafficRow[][], options: Options = {}) {
 	const { type = 'lost-update', proof = [0, requests.length - 1], faults = [], calls = () => [] } = options;
 	const events = requests
 		.flatMap(([line, fromMs, toMs, value = null], process) => {
@@ -57,8 +57,8 @@ function sidesOf(requests: readonly Request[], backend: readonly Row[][], option
 }
 
 /** Statements without a transaction. Each is answered 1 ms after it was sent, so a reaction follows after 1.1 ms. */
-function statements(...sent: readonly (readonly [sql: string, atMs: number])[]): Row[] {
-	const writes = sent.flatMap(([sql, atMs]): Write[] => {
+function statements(...sent: readonly (readonly [sql: string, atMs: number])[]): TrafficRow[] {
+	const writes = sent.flatMap(([sql, atMs]): TrafficWrite[] => {
 		const result = sql.startsWith('SELECT')
 			? columns(['n', 23]) + message('D', values('4')) + message('C', 'SELECT 1\0')
 			: message('C', 'UPDATE 1\0');
@@ -115,7 +115,7 @@ describe('a race', () => {
 	});
 
 	it('has the calls on files of the thread that answered', () => {
-		const calls = (clients: readonly Row[][]): TracedCall[] =>
+		const calls = (clients: readonly TrafficRow[][]): TracedCall[] =>
 			clients.slice(0, 2).flatMap((rows, thread) => {
 				const { time, body } = rows.find((row) => row.src === 'api' && row.body.kind === 'data')!;
 				const sent = { from: String(body['from']), to: String(body['to']), seq: body.seq };

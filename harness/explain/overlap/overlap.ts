@@ -9,10 +9,10 @@ import type {
 	TracedStall,
 } from '../../model/index.ts';
 import { wireOf } from '../../wire/wire-reader.ts';
-import { concurrentChanges, type Pair, staleWrite } from './races.ts';
+import { concurrentChanges, staleWrite, type TaskPair } from './races.ts';
 import { sideOf } from './sides.ts';
 import { Suspects } from './suspects.ts';
-import { type Task, tasksOf } from './tasks.ts';
+import { type NodeTask, tasksOf } from './tasks.ts';
 import { Threads } from './threads.ts';
 
 /** A run with its trace, and with the calls of its programs. */
@@ -58,7 +58,7 @@ export function overlapOf(
 	const pair = raceOf(tasks, suspects, isOnlyTiming);
 	if (pair === undefined) return {};
 	const needed = stalls.filter(({ time, frames }) => time === neededStall?.time && frames === neededStall.frames);
-	const sideFor = (task: Task) => sideOf(task, pair.decisive, { threads, calls, stalls: needed });
+	const sideFor = (task: NodeTask) => sideOf(task, pair.decisive, { threads, calls, stalls: needed });
 	const overlapping = { summary: pair.summary, sides: [sideFor(pair.tasks[0]), sideFor(pair.tasks[1])] } as const;
 	return { overlapping, gaps: gapsOf(overlapping, undecoded) };
 }
@@ -78,7 +78,7 @@ export function undecodedGaps(servers: readonly string[]): readonly string[] {
 }
 
 /** If a fault can explain the anomaly, an overlap needs statements that show the race, and an operation of the proof. */
-function raceOf(tasks: readonly Task[], suspects: Suspects, isOnlyTiming: boolean): Pair | undefined {
+function raceOf(tasks: readonly NodeTask[], suspects: Suspects, isOnlyTiming: boolean): TaskPair | undefined {
 	const pair = staleWrite(tasks, suspects);
 	if (isOnlyTiming) return pair ?? concurrentChanges(tasks, suspects);
 	return suspects.isInProof(suspects.operationOf(pair?.tasks[0].request)) ? pair : undefined;

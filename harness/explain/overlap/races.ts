@@ -4,23 +4,23 @@ import { countOf } from '../../model/support/words.ts';
 import type { Exchange } from '../../wire/conversation.ts';
 import { type Access, accessesOf, touches } from './accesses.ts';
 import type { Suspects } from './suspects.ts';
-import { serviceOf, type Task } from './tasks.ts';
+import { type NodeTask, serviceOf } from './tasks.ts';
 
 /** Two tasks to show side by side. */
-export interface Pair {
+export interface TaskPair {
 	readonly summary: string;
-	readonly tasks: readonly [Task, Task];
+	readonly tasks: readonly [NodeTask, NodeTask];
 	readonly decisive: readonly Exchange[];
 }
 
 interface Candidate {
-	readonly task: Task;
+	readonly task: NodeTask;
 	readonly operation: Operation | undefined;
 	readonly accesses: readonly Access[];
 }
 
 /** Finds a task that read an object and then changed it, while another task changed it in between. */
-export function staleWrite(tasks: readonly Task[], suspects: Suspects): Pair | undefined {
+export function staleWrite(tasks: readonly NodeTask[], suspects: Suspects): TaskPair | undefined {
 	const candidates = tasks.flatMap((task) => candidateOf(task, suspects));
 	const found = candidates.flatMap((late) =>
 		late.accesses.flatMap((read) => {
@@ -63,7 +63,7 @@ function missedWrite(others: readonly Access[], read: Access, write: Access): Ac
 }
 
 /** A task without a known operation counts if the anomaly is not about one object, or if it names the object. */
-function candidateOf(task: Task, suspects: Suspects): readonly Candidate[] {
+function candidateOf(task: NodeTask, suspects: Suspects): readonly Candidate[] {
 	const { request, outgoing } = task;
 	const isDirect = request !== undefined && isClient(request.from) && request.protocol !== 'http';
 	const accesses = (isDirect ? [request] : outgoing).flatMap(accessesOf).filter(({ time }) => time <= suspects.time);
@@ -77,7 +77,7 @@ function candidateOf(task: Task, suspects: Suspects): readonly Candidate[] {
 }
 
 /** Finds two requests that changed the object of the anomaly at the same time. At least one is a part of the proof. */
-export function concurrentChanges(tasks: readonly Task[], suspects: Suspects): Pair | undefined {
+export function concurrentChanges(tasks: readonly NodeTask[], suspects: Suspects): TaskPair | undefined {
 	const changes = tasks.flatMap((task) => {
 		const operation = suspects.operationOf(task.request);
 		if (task.request === undefined || operation === undefined || !suspects.changes.includes(operation)) return [];

@@ -2,7 +2,7 @@ import type { OverlapSide, OverlapStep, TracedCall, TracedStall } from '../../mo
 import { describeStack } from '../../model/run/stack.ts';
 import { formatDuration, listOf } from '../../model/support/words.ts';
 import type { Conversation, Exchange } from '../../wire/conversation.ts';
-import { serviceOf, type Task } from './tasks.ts';
+import { type NodeTask, serviceOf } from './tasks.ts';
 import type { Threads } from './threads.ts';
 
 /** What the threads of a run did. */
@@ -26,7 +26,7 @@ const verbs: Partial<Record<TracedCall['call'], string>> = {
 };
 
 /** The steps of a task: its request, its own requests, its calls on files, its stalls, and its answer. */
-export function sideOf(task: Task, decisive: readonly Exchange[], record: ThreadRecord): OverlapSide {
+export function sideOf(task: NodeTask, decisive: readonly Exchange[], record: ThreadRecord): OverlapSide {
 	const { node, request, outgoing } = task;
 	const stepsOf = (conversation: Conversation) => exchangeSteps(conversation, decisive, record.threads);
 	const own = nearDecisive(outgoing.flatMap(stepsOf));

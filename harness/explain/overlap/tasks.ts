@@ -2,7 +2,7 @@ import { isClient } from '../../model/node/message.ts';
 import type { Conversation } from '../../wire/conversation.ts';
 
 /** What a node did in one go: for a request, or for a reason that the trace does not show. */
-export interface Task {
+export interface NodeTask {
 	readonly node: string;
 	/** Absent unless there is evidence that the task served this request. */
 	readonly request?: Conversation;
@@ -29,7 +29,7 @@ interface NodeEvent {
 export function tasksOf(
 	conversations: readonly Conversation[],
 	servedBy: (outgoing: Conversation) => Conversation | undefined = () => undefined,
-): readonly Task[] {
+): readonly NodeTask[] {
 	const nodes = new Set(conversations.flatMap(({ from, to }) => (isClient(from) ? [to] : [from, to])));
 	return [...nodes].flatMap((node) => {
 		const own = conversations.filter(({ from, to }) => from === node || to === node);
@@ -98,7 +98,7 @@ function* reactionsIn(events: readonly NodeEvent[]): Iterable<readonly [cause: C
 }
 
 /** A group that contradicts itself falls apart: it has several requests, or a part outside of its request. */
-function asTasks(node: string, group: readonly Conversation[]): readonly Task[] {
+function asTasks(node: string, group: readonly Conversation[]): readonly NodeTask[] {
 	const outgoing = group.filter(({ from }) => from === node).sort((a, b) => startOf(a) - startOf(b));
 	const [request, ...others] = group.filter(({ from }) => from !== node);
 	if (request === undefined) return [{ node, outgoing }];

@@ -1,5 +1,5 @@
 import type { TracedCall, TracedStall } from '../../model/index.ts';
-import type { Conversation, Message } from '../../wire/conversation.ts';
+import type { Conversation, WireMessage } from '../../wire/conversation.ts';
 import { serviceOf } from './tasks.ts';
 
 /** A call or a stall of a thread. */
@@ -32,7 +32,7 @@ export class Threads {
 	}
 
 	/** The call that sent a request of a conversation. */
-	callOf({ clientAddress, serverAddress }: Conversation, request: Message): TracedCall | undefined {
+	callOf({ clientAddress, serverAddress }: Conversation, request: WireMessage): TracedCall | undefined {
 		return this.#send(clientAddress, serverAddress, request);
 	}
 
@@ -80,7 +80,7 @@ export class Threads {
 		return !this.#goNodes.has(request.to) && new Set(served.map(({ thread }) => thread)).size > 1;
 	}
 
-	#send(from: string, to: string, { seq }: Message): TracedCall | undefined {
+	#send(from: string, to: string, { seq }: WireMessage): TracedCall | undefined {
 		return this.#sends
 			.get(`${from} ${to}`)
 			?.find(({ sent, bytes = 1 }) => sent && sent.seq <= seq && seq < sent.seq + bytes);

@@ -1,7 +1,7 @@
 import { type Fault, familyOf, isAimed, type NodeId } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { type FaultPeriod, type Proof, periodsOf } from '../proof.ts';
-import type { Subject } from '../subject.ts';
+import type { StorySubject } from '../subject.ts';
 
 /** The faults of a story. */
 export interface ChosenFaults {
@@ -30,7 +30,7 @@ const mild: ReadonlySet<string> = new Set([
 ]);
 
 /** Only shrinking can tell which faults a failure needs. Without it, a story has the most suspicious ones, and says so. */
-export function chooseFaults(subject: Subject, proof: Proof): ChosenFaults {
+export function chooseFaults(subject: StorySubject, proof: Proof): ChosenFaults {
 	const { run, setup, needsAllFaults } = subject;
 	const all = periodsOf(run.faults).filter(({ from }) => from <= proof.to);
 	if (needsAllFaults || all.length === 0) return { all, shown: all, gaps: [] };
@@ -46,7 +46,7 @@ export function chooseFaults(subject: Subject, proof: Proof): ChosenFaults {
 /** The faults that hit the nodes of the proof while it lasted, the most harmful first. */
 function suspectsOf(
 	all: readonly FaultPeriod[],
-	{ anomaly, setup }: Subject,
+	{ anomaly, setup }: StorySubject,
 	{ from, wrong }: Proof,
 ): readonly FaultPeriod[] {
 	if (wrong === undefined) return suspectsOfNode(all, anomaly.at?.node);

@@ -1,7 +1,7 @@
 import { type Anomaly, type History, isSameJson, learn, type Operation } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { endOf, type FaultPeriod, heldUpBy, isChange, type Proof } from '../proof.ts';
-import type { Subject } from '../subject.ts';
+import type { StorySubject } from '../subject.ts';
 
 /** The operations of a story. */
 export interface ChosenOperations {
@@ -20,7 +20,7 @@ const othersMax = 8;
 
 /** @param faults those of the story */
 export function chooseOperations(
-	{ run: { history }, anomaly, setup }: Subject,
+	{ run: { history }, anomaly, setup }: StorySubject,
 	proof: Proof,
 	faults: readonly FaultPeriod[],
 ): ChosenOperations {

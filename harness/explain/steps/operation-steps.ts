@@ -12,7 +12,7 @@ import { describeOperation, describePending, describeRequest, formatValue, isAdd
 import { answeringNode } from '../nodes/describe-state.ts';
 import type { NodeEvents } from '../nodes/node-events.ts';
 import { endOf, isChange, isRead, type Proof } from '../proof.ts';
-import { hasRoles, type Subject } from '../subject.ts';
+import { hasRoles, type StorySubject } from '../subject.ts';
 
 /** A longer argument or result says nothing at a glance. In characters. */
 const argumentMax = 20;
@@ -20,12 +20,12 @@ const resultMax = 100;
 
 /** Describes the operations of a story as steps. */
 export class OperationSteps {
-	readonly #subject: Subject;
+	readonly #subject: StorySubject;
 	readonly #proof: Proof;
 	readonly #nodes: NodeEvents;
 	readonly #answers: readonly TracedCall[];
 
-	constructor(subject: Subject, proof: Proof, nodes: NodeEvents, calls: readonly TracedCall[]) {
+	constructor(subject: StorySubject, proof: Proof, nodes: NodeEvents, calls: readonly TracedCall[]) {
 		this.#subject = subject;
 		this.#proof = proof;
 		this.#nodes = nodes;

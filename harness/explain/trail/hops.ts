@@ -2,7 +2,7 @@
 import type { Operation } from '../../model/index.ts';
 import { isClient } from '../../model/node/message.ts';
 import type { Conversation, Exchange } from '../../wire/conversation.ts';
-import { looksLikeId, shapeOf, type Value, valuesIn, valuesOfRequest } from './values.ts';
+import { looksLikeId, shapeOf, type TrailValue, valuesIn, valuesOfRequest } from './values.ts';
 
 /** A request, a statement or a command, with its response. */
 export interface Hop {
@@ -21,7 +21,7 @@ interface Row {
 	readonly hop: Hop;
 	/** The text of a row of a response. */
 	readonly item?: string;
-	readonly values: readonly Value[];
+	readonly values: readonly TrailValue[];
 	readonly sender: string;
 	readonly receiver: string;
 	readonly time: number;

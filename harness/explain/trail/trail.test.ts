@@ -7,8 +7,8 @@ import {
 	httpResponse,
 	message,
 	postgresqlStartup,
-	type Row,
 	redisCommand,
+	type TrafficRow,
 	traceOf,
 	values,
 } from '../../wire/fixtures/traffic.ts';
@@ -25,7 +25,7 @@ interface Options {
 
 /** Each job is submitted to `api` in the first milliseconds. The effects are read at 900 ms. */
 function storyOf(
-	traffic: readonly Row[][],
+	traffic: readonly TrafficRow[][],
 	{ type = 'lost-effect', jobs = [7], crashes = [], isAnonymous }: Options = {},
 ) {
 	const effects = Object.fromEntries(jobs.slice(1).map((job) => [job, ['charge']]));
@@ -63,7 +63,7 @@ function storyOf(
 	return { steps: steps?.map(({ text }) => text), cause: likelyCause?.text };
 }
 
-function http(from: string, to: string, line: string, atMs: number, status?: number, headers = ''): Row[] {
+function http(from: string, to: string, line: string, atMs: number, status?: number, headers = ''): TrafficRow[] {
 	const request = ['client', httpRequest(line, '', headers), atMs] as const;
 	return connection(from, to, status === undefined ? [request] : [request, ['server', httpResponse(status)]]);
 }
@@ -71,7 +71,7 @@ function http(from: string, to: string, line: string, atMs: number, status?: num
 const charge = (job: number, atMs: number, status?: number, key?: string) =>
 	http('worker', 'payments', `POST /charges/${job}`, atMs, status, key && `Idempotency-Key: ${key}\r\n`);
 
-function redis(from: string, command: string, atMs: number, reply: number | readonly string[]): Row[] {
+function redis(from: string, command: string, atMs: number, reply: number | readonly string[]): TrafficRow[] {
 	const answer =
 		typeof reply === 'number' ? `:${reply}\r\n` : reply.length === 0 ? '*0\r\n' : redisCommand(reply.join(' '));
 	return connection(from, 'redis', [
@@ -80,7 +80,7 @@ function redis(from: string, command: string, atMs: number, reply: number | read
 	]);
 }
 
-function sql(from: string, statement: string, atMs: number, rows?: readonly Record<string, number>[]): Row[] {
+function sql(from: string, statement: string, atMs: number, rows?: readonly Record<string, number>[]): TrafficRow[] {
 	const described = columns(...Object.keys(rows?.[0] ?? {}).map((name) => [name, 23] as const));
 	const data = rows?.map((row) => message('D', values(...Object.values(row).map(String)))).join('');
 	const result = rows ? described + data + message('C', `SELECT ${rows.length}\0`) : message('C', 'UPDATE 1\0');

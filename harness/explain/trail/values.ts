@@ -3,7 +3,7 @@ import type { Protocol } from '../../wire/conversation.ts';
 import { insertedRows } from '../overlap/accesses.ts';
 
 /** A number or a random id in a message. */
-export interface Value {
+export interface TrailValue {
 	/** Its column, field or position. It is the same in all messages of one shape: `item`. */
 	readonly label: string;
 	readonly text: string;
@@ -36,7 +36,7 @@ export function shapeOf(text: string): string {
 }
 
 /** The values of a request, by row. Only an `INSERT` has several rows. */
-export function valuesOfRequest(protocol: Protocol, text: string): readonly (readonly Value[])[] {
+export function valuesOfRequest(protocol: Protocol, text: string): readonly (readonly TrailValue[])[] {
 	if (protocol === 'redis' && withQuantities.test(text)) return [valuesIn(text.replace(/ -?\d+(?= |$)/g, ''), true)];
 	// The hash of a script and the number of its keys come first.
 	if (protocol === 'redis') return [valuesIn(text.replace(/^EVAL\w* (<.*?>|\S+) \d+/, ''), true)];
@@ -45,8 +45,8 @@ export function valuesOfRequest(protocol: Protocol, text: string): readonly (rea
 }
 
 /** @param hasLists whether values with only a comma between them are a list. Otherwise they are a tuple */
-export function valuesIn(text: string, hasLists = false): readonly Value[] {
-	const values: Value[] = [];
+export function valuesIn(text: string, hasLists = false): readonly TrailValue[] {
+	const values: TrailValue[] = [];
 	let label = '';
 	let end = 0;
 	for (const { 0: found, index, groups } of text.matchAll(token)) {
@@ -61,6 +61,6 @@ export function valuesIn(text: string, hasLists = false): readonly Value[] {
 }
 
 /** Whether a value looks like the id of a row or a message: by its length, by its name, or as a part of a Redis key. */
-export function looksLikeId({ label, text }: Value, shape: string): boolean {
+export function looksLikeId({ label, text }: TrailValue, shape: string): boolean {
 	return text.length > 6 || /(?:^|_)(?:id|ID|pk|seq)$|[a-z]Id$/.test(label) || shape.includes(`${label}:?`);
 }

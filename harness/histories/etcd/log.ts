@@ -3,7 +3,7 @@ import type { JsonValue } from '../../model/index.ts';
 import type { ForeignOperation } from '../foreign-events.ts';
 import type { OperationRecord } from '../operation-record.ts';
 import type { TextLocation } from '../text/malformed-text.ts';
-import { type Fields, isFields } from './raw-values.ts';
+import { type EtcdFields, isFields } from './raw-values.ts';
 import { RegisterRequests } from './registers.ts';
 import { storeOperations } from './store.ts';
 import { Watches } from './watches.ts';
@@ -39,7 +39,7 @@ export class EtcdLog {
 		return this.#isComplete ? storeOperations(record) : this.#registers.operationsOf(record);
 	}
 
-	addWatch(location: TextLocation, watch: Fields): void {
+	addWatch(location: TextLocation, watch: EtcdFields): void {
 		this.#isUsed = true;
 		if (this.#isComplete) this.#watches.add(location, watch);
 	}

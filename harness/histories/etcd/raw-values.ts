@@ -1,17 +1,17 @@
 import type { JsonValue } from '../../model/index.ts';
 
 /** A JSON object of etcd's robustness tests. */
-export type Fields = { readonly [name: string]: JsonValue };
+export type EtcdFields = { readonly [name: string]: JsonValue };
 
 /** Values of at least this many bytes are recorded as a hash, except in transaction requests. */
 const hashedBytesMin = 20;
 
-export function isFields(value: JsonValue | undefined): value is Fields {
+export function isFields(value: JsonValue | undefined): value is EtcdFields {
 	return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The objects of a list, which Go writes as null if it is empty. */
-export function listOf(value: JsonValue | undefined): readonly Fields[] {
+export function listOf(value: JsonValue | undefined): readonly EtcdFields[] {
 	return Array.isArray(value) ? value.filter(isFields) : [];
 }
 

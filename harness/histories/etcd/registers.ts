@@ -2,7 +2,7 @@ import type { JsonValue } from '../../model/index.ts';
 import type { ForeignOperation } from '../foreign-events.ts';
 import type { OperationRecord } from '../operation-record.ts';
 import { MalformedText } from '../text/malformed-text.ts';
-import { type Fields, isFields, listOf, textOf, valueIn } from './raw-values.ts';
+import { type EtcdFields, isFields, listOf, textOf, valueIn } from './raw-values.ts';
 
 type Change = Pick<ForeignOperation, 'f' | 'key' | 'input' | 'output' | 'type'>;
 
@@ -21,7 +21,7 @@ export class RegisterRequests {
 
 	/** Returns the effects of a request on single keys. */
 	operationsOf(record: OperationRecord): readonly ForeignOperation[] {
-		const input = record.input as Fields;
+		const input = record.input as EtcdFields;
 		const output = isFields(record.output) ? record.output : {};
 		const error = textOf(output['Error']) || textOf(output['ClientError']);
 		const isKnown = error === '' && output['Persisted'] !== true && output['PartialResponse'] !== true;
@@ -50,13 +50,13 @@ export class RegisterRequests {
 		);
 	}
 
-	#changesOf(record: OperationRecord, input: Fields, output: Fields, isKnown: boolean): readonly Change[] {
+	#changesOf(record: OperationRecord, input: EtcdFields, output: EtcdFields, isKnown: boolean): readonly Change[] {
 		const type = input['Type'] as string;
-		if (type === 'range') return isKnown ? readsOf(input['Range'] as Fields, output['Range']) : [];
+		if (type === 'range') return isKnown ? readsOf(input['Range'] as EtcdFields, output['Range']) : [];
 		if (type === 'txn')
-			return this.#transaction(input['Txn'] as Fields, isKnown ? (output['Txn'] as Fields | null) : null);
+			return this.#transaction(input['Txn'] as EtcdFields, isKnown ? (output['Txn'] as EtcdFields | null) : null);
 		if (type === 'leaseRevoke') {
-			this.#revocations.push({ record, lease: String((input['LeaseRevoke'] as Fields)['LeaseID']) });
+			this.#revocations.push({ record, lease: String((input['LeaseRevoke'] as EtcdFields)['LeaseID']) });
 			return [];
 		}
 		if (withoutKeys.includes(type)) return [];
@@ -68,7 +68,7 @@ export class RegisterRequests {
 	}
 
 	/** Without a reply the executed branch is unknown. */
-	#transaction(request: Fields, answer: Fields | null): readonly Change[] {
+	#transaction(request: EtcdFields, answer: EtcdFields | null): readonly Change[] {
 		const branch = (name: string) => listOf(request[name]);
 		const success = branch('OperationsOnSuccess');
 		const failure = branch('OperationsOnFailure');
@@ -76,15 +76,15 @@ export class RegisterRequests {
 		const results = (answer?.['Results'] ?? []) as readonly JsonValue[];
 		return taken.flatMap((operation, i) => {
 			if (operation['Type'] === 'range-operation') {
-				return answer === null ? [] : readsOf(operation['Range'] as Fields, results[i] ?? null);
+				return answer === null ? [] : readsOf(operation['Range'] as EtcdFields, results[i] ?? null);
 			}
 			return this.#write(operation, answer === null ? 'info' : 'ok');
 		});
 	}
 
-	#write(operation: Fields, type: 'ok' | 'info'): readonly Change[] {
+	#write(operation: EtcdFields, type: 'ok' | 'info'): readonly Change[] {
 		const isPut = operation['Type'] === 'put-operation';
-		const { Key, Value, LeaseID } = operation[isPut ? 'Put' : 'Delete'] as Fields & { readonly Key: string };
+		const { Key, Value, LeaseID } = operation[isPut ? 'Put' : 'Delete'] as EtcdFields & { readonly Key: string };
 		if (isPut && LeaseID !== undefined && LeaseID !== 0) {
 			const keys = this.#leased.get(String(LeaseID)) ?? new Set();
 			this.#leased.set(String(LeaseID), keys.add(Key));
@@ -95,9 +95,9 @@ export class RegisterRequests {
 }
 
 /** Returns the reads of a range. A read of an older revision is ignored, because it does not show the current value. */
-function readsOf(range: Fields, answer: JsonValue | undefined): readonly Change[] {
+function readsOf(range: EtcdFields, answer: JsonValue | undefined): readonly Change[] {
 	if (!isFields(answer ?? null) || (range['Revision'] ?? 0) !== 0) return [];
-	const found = listOf((answer as Fields)['KVs']);
+	const found = listOf((answer as EtcdFields)['KVs']);
 	const read = (key: JsonValue, output: JsonValue): Change => ({ f: 'read', key, input: null, output, type: 'ok' });
 	if (found.length === 0 && textOf(range['End']) === '') return [read(range['Start'] as string, null)];
 	return found.map((entry) => read(entry['Key'] as string, valueIn(entry['Value'])));

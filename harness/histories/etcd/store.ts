@@ -2,7 +2,7 @@ import type { JsonValue } from '../../model/index.ts';
 import type { ForeignOperation } from '../foreign-events.ts';
 import type { OperationRecord } from '../operation-record.ts';
 import { MalformedText, type TextLocation } from '../text/malformed-text.ts';
-import { type Fields, isFields, listOf, numberOf, textOf, valueIn } from './raw-values.ts';
+import { type EtcdFields, isFields, listOf, numberOf, textOf, valueIn } from './raw-values.ts';
 
 type Answered = Pick<ForeignOperation, 'f' | 'input' | 'output'>;
 
@@ -15,7 +15,7 @@ const always = Number.NEGATIVE_INFINITY;
  */
 export function storeOperations(record: OperationRecord): readonly ForeignOperation[] {
 	const { location, process, calledAt, returnedAt } = record;
-	const input = record.input as Fields;
+	const input = record.input as EtcdFields;
 	const output = isFields(record.output) ? record.output : {};
 	const error = textOf(output['Error']) || textOf(output['ClientError']);
 	const common = { location, process, calledAt };
@@ -35,11 +35,11 @@ export function storeOperations(record: OperationRecord): readonly ForeignOperat
 }
 
 /** A request that may have changed the store without an answer. Undefined for one that only reads. */
-function changeOf(location: TextLocation, input: Fields): Pick<ForeignOperation, 'f' | 'input'> | undefined {
+function changeOf(location: TextLocation, input: EtcdFields): Pick<ForeignOperation, 'f' | 'input'> | undefined {
 	const type = input['Type'];
 	if (type === 'leaseRevoke') return { f: 'lease-revoke', input: leaseOf(input) };
 	if (type !== 'txn') return typeof type === 'string' && known.includes(type) ? undefined : refuse(location, type);
-	const transaction = transactionOf(input['Txn'] as Fields);
+	const transaction = transactionOf(input['Txn'] as EtcdFields);
 	const isWriting = [...transaction.do, ...(transaction.else ?? [])].some((step) => !('range' in step));
 	return isWriting ? { f: 'txn', input: transaction } : undefined;
 }
@@ -50,22 +50,26 @@ function refuse(location: TextLocation, type: JsonValue | undefined): never {
 	throw new MalformedText(location, `a request ${known.join(', ')}`, JSON.stringify(type) ?? 'none');
 }
 
-function answersOf(location: TextLocation, input: Fields, output: Fields): readonly (Answered & { isPast?: true })[] {
+function answersOf(
+	location: TextLocation,
+	input: EtcdFields,
+	output: EtcdFields,
+): readonly (Answered & { isPast?: true })[] {
 	const revision = revisionOf(output);
 	const stated: readonly Answered[] =
 		revision.revision === undefined ? [] : [{ f: 'revision', input: null, output: revision as JsonValue }];
 	switch (input['Type']) {
 		case 'range': {
-			const range = input['Range'] as Fields;
+			const range = input['Range'] as EtcdFields;
 			const past = numberOf(range['Revision']);
 			const found = entriesOf(output['Range']);
 			if (past === undefined) return [{ f: 'range', input: rangeOf(range), output: { ...found, ...revision } }];
 			return [...stated, { f: 'range', input: rangeOf(range), output: { ...found, revision: past }, isPast: true }];
 		}
 		case 'txn': {
-			const answer = (output['Txn'] ?? {}) as Fields;
+			const answer = (output['Txn'] ?? {}) as EtcdFields;
 			const succeeded = answer['Failure'] !== true;
-			const transaction = transactionOf(input['Txn'] as Fields);
+			const transaction = transactionOf(input['Txn'] as EtcdFields);
 			const steps = succeeded ? transaction.do : (transaction.else ?? []);
 			const answers = listOf(answer['Results']);
 			const results = steps.map((step, i) => resultOf(step, answers[i]));
@@ -84,21 +88,21 @@ function answersOf(location: TextLocation, input: Fields, output: Fields): reado
 }
 
 /** Some requests return -1, because their answer is not linearizable. */
-function revisionOf(output: Fields): { readonly revision?: number } {
+function revisionOf(output: EtcdFields): { readonly revision?: number } {
 	const revision = numberOf(output['Revision']);
 	return revision === undefined || revision < 0 ? {} : { revision };
 }
 
-function leaseOf(input: Fields): JsonValue {
-	return String((input['LeaseRevoke'] as Fields)['LeaseID']);
+function leaseOf(input: EtcdFields): JsonValue {
+	return String((input['LeaseRevoke'] as EtcdFields)['LeaseID']);
 }
 
 type Step = { readonly [field: string]: JsonValue };
 
-function transactionOf(request: Fields) {
+function transactionOf(request: EtcdFields) {
 	const [conditions, success, failure] = ['Conditions', 'OperationsOnSuccess', 'OperationsOnFailure'].map((name) =>
 		listOf(request[name]),
-	) as [readonly Fields[], readonly Fields[], readonly Fields[]];
+	) as [readonly EtcdFields[], readonly EtcdFields[], readonly EtcdFields[]];
 	return {
 		...(conditions.length > 0 && { if: conditions.map(conditionOf) }),
 		do: success.map(stepOf),
@@ -106,27 +110,27 @@ function transactionOf(request: Fields) {
 	};
 }
 
-function conditionOf(condition: Fields): Step {
+function conditionOf(condition: EtcdFields): Step {
 	const key = textOf(condition['Key']);
 	const version = numberOf(condition['ExpectedVersion']);
 	return version === undefined ? { key, mod: numberOf(condition['ExpectedRevision']) ?? 0 } : { key, version };
 }
 
-function stepOf(operation: Fields): Step {
-	const { Key, Value, LeaseID } = (operation['Put'] ?? {}) as Fields;
+function stepOf(operation: EtcdFields): Step {
+	const { Key, Value, LeaseID } = (operation['Put'] ?? {}) as EtcdFields;
 	switch (operation['Type']) {
 		case 'put-operation': {
 			const lease = LeaseID === undefined || LeaseID === 0 ? {} : { lease: String(LeaseID) };
 			return { put: textOf(Key), value: valueIn(Value), ...lease };
 		}
 		case 'delete-operation':
-			return { delete: textOf((operation['Delete'] as Fields)['Key']) };
+			return { delete: textOf((operation['Delete'] as EtcdFields)['Key']) };
 		default:
-			return rangeOf(operation['Range'] as Fields);
+			return rangeOf(operation['Range'] as EtcdFields);
 	}
 }
 
-function rangeOf({ Start, End, Limit, KeysOnly }: Fields): Step {
+function rangeOf({ Start, End, Limit, KeysOnly }: EtcdFields): Step {
 	const limit = numberOf(Limit);
 	return {
 		range: textOf(Start),
@@ -146,7 +150,7 @@ function entriesOf(result: JsonValue | undefined): Step {
 	return { entries: listOf(result['KVs']).map(entryOf), count: numberOf(result['Count']) ?? 0 };
 }
 
-function entryOf(entry: Fields): Step {
+function entryOf(entry: EtcdFields): Step {
 	const mod = numberOf(entry['ModRevision']);
 	const version = numberOf(entry['Version']);
 	return {

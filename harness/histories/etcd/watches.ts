@@ -2,12 +2,12 @@ import type { JsonValue } from '../../model/index.ts';
 import type { ForeignOperation } from '../foreign-events.ts';
 import { timeOf } from '../jepsen-entry.ts';
 import type { TextLocation } from '../text/malformed-text.ts';
-import { type Fields, isFields, listOf, numberOf, textOf, valueIn } from './raw-values.ts';
+import { type EtcdFields, isFields, listOf, numberOf, textOf, valueIn } from './raw-values.ts';
 
 type Event = { readonly [field: string]: JsonValue };
 
 /** Whether a record is a watch of `watch.json`, and not an operation. */
-export function isWatch(record: JsonValue): record is Fields {
+export function isWatch(record: JsonValue): record is EtcdFields {
 	return isFields(record) && isFields(record['Request']) && !('Call' in record);
 }
 
@@ -24,7 +24,7 @@ export class Watches {
 		return [...this.#watches, ...this.#events.values()];
 	}
 
-	add(location: TextLocation, record: Fields): void {
+	add(location: TextLocation, record: EtcdFields): void {
 		const responses = listOf(record['Responses']);
 		const times = responses.map(({ Time }) => timeOf(Time ?? null) ?? 0);
 		const answers = responses.map((response, i) => this.#answerOf(location, response, times[i]!));
@@ -32,7 +32,7 @@ export class Watches {
 			location,
 			process: null,
 			f: 'watch',
-			input: requestOf(record['Request'] as Fields),
+			input: requestOf(record['Request'] as EtcdFields),
 			output: answers,
 			type: 'ok',
 			calledAt: times[0] ?? 0,
@@ -40,7 +40,7 @@ export class Watches {
 		});
 	}
 
-	#answerOf(location: TextLocation, response: Fields, returnedAt: number): Event {
+	#answerOf(location: TextLocation, response: EtcdFields, returnedAt: number): Event {
 		const events = listOf(response['Events']).map(eventOf);
 		for (const revision of new Set(events.map((event) => event['revision'] as number))) {
 			const changes = events.filter((event) => event['revision'] === revision);
@@ -59,7 +59,7 @@ export class Watches {
 	}
 }
 
-function requestOf({ Key, Revision, WithPrefix }: Fields): JsonValue {
+function requestOf({ Key, Revision, WithPrefix }: EtcdFields): JsonValue {
 	const revision = numberOf(Revision);
 	return {
 		key: textOf(Key),
@@ -68,7 +68,7 @@ function requestOf({ Key, Revision, WithPrefix }: Fields): JsonValue {
 	};
 }
 
-function eventOf({ Type, Key, Value, Revision, IsCreate }: Fields): Event {
+function eventOf({ Type, Key, Value, Revision, IsCreate }: EtcdFields): Event {
 	const revision = numberOf(Revision) ?? 0;
 	if (Type === 'delete-operation') return { delete: textOf(Key), revision };
 	return { put: textOf(Key), value: valueIn(Value), create: IsCreate === true, revision };

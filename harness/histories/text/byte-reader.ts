@@ -19,7 +19,7 @@ export interface ByteReaderOptions {
  * A sliding buffer over a stream of UTF-8 text, with a position. It drops consumed text, so a file of gigabytes needs only the
  * memory of its longest token. Readers of formats extend it.
  */
-export abstract class ByteReader {
+export abstract class TextByteReader {
 	/** The window. Read it between `position` and `end`. Both may change when `fill` is called. */
 	protected bytes: Buffer;
 	protected position = 0;

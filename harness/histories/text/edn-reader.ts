@@ -3,7 +3,7 @@ import { END } from './byte-reader.ts';
 import { exactDigits, isDigit } from './digits.ts';
 import { atomOf, characterOf, specialNumbers, unescaped } from './edn-atoms.ts';
 import { EdnSkipper, isDelimiter } from './edn-skipper.ts';
-import { addField, type Fields } from './fields.ts';
+import { addField, type ParsedFields } from './fields.ts';
 import { MalformedText, type TextLocation } from './malformed-text.ts';
 import { cachedBytesMax, hashWith, internalized, TextCache, TokenCache } from './token-cache.ts';
 
@@ -110,7 +110,7 @@ export class EdnReader extends EdnSkipper {
 	}
 
 	#readMap(): JsonValue {
-		const fields: Fields = {};
+		const fields: ParsedFields = {};
 		this.readFields((name, value) => {
 			if (addField(fields, name, value)) return;
 			throw new MalformedText(this.valueLocation, 'a map with different keys', `${name} twice`);

@@ -1,4 +1,4 @@
-import { ByteReader, END } from './byte-reader.ts';
+import { END, TextByteReader } from './byte-reader.ts';
 import { MalformedText } from './malformed-text.ts';
 
 const TAB = 0x09;
@@ -33,7 +33,7 @@ const closingOf: ReadonlyMap<number, number> = new Map([
 const isClosing: ReadonlySet<number> = new Set(closingOf.values());
 
 /** Skips over values of EDN text without interpreting them. */
-export abstract class EdnSkipper extends ByteReader {
+export abstract class EdnSkipper extends TextByteReader {
 	/** Returns the next byte without consuming it, or `END`. Skips white space, comments and discarded values. */
 	peek(): number {
 		for (;;) {

@@ -1,8 +1,8 @@
 import type { JsonValue } from '../../model/index.ts';
-import { ByteReader } from './byte-reader.ts';
+import { TextByteReader } from './byte-reader.ts';
 import type { ByteSource } from './byte-source.ts';
 import { exactDigits, isDigit } from './digits.ts';
-import { addField, type Fields } from './fields.ts';
+import { addField, type ParsedFields } from './fields.ts';
 import { MalformedText, type TextLocation } from './malformed-text.ts';
 import { hashWith, TextCache } from './token-cache.ts';
 
@@ -33,7 +33,7 @@ const wholeNumber = /^-?\d+$/;
  * An integer that a double cannot represent exactly is returned as a string of its digits, so that equal numbers
  * stay equal and different ones different.
  */
-export class JsonReader extends ByteReader {
+export class JsonReader extends TextByteReader {
 	readonly #isOneLine: boolean;
 	#valueLine = 1;
 	#valueColumn = 1;
@@ -106,7 +106,7 @@ export class JsonReader extends ByteReader {
 	}
 
 	#readObject(): JsonValue {
-		const fields: Fields = {};
+		const fields: ParsedFields = {};
 		this.readFields((name, value) => {
 			if (!addField(fields, name, value)) throw this.malformed(`an object with \`${name}\` only once`);
 		});

@@ -1,9 +1,9 @@
-import { ByteReader, END } from './byte-reader.ts';
+import { END, TextByteReader } from './byte-reader.ts';
 
 const NEWLINE = 0x0a;
 
 /** Reads a text line by line. */
-export class LineReader extends ByteReader {
+export class LineReader extends TextByteReader {
 	/**
 	 * Returns the next line without its end; undefined after the last one. Throws a `MalformedText` for invalid
 	 * UTF-8, and for an unfinished line, because the missing part is unknown.

@@ -9,7 +9,7 @@ import type { Program, ServerProgram } from './program.ts';
 export type Replication = 'synchronous' | 'asynchronous';
 
 /** The two servers during a failover. */
-export interface Pair {
+export interface FailoverPair {
 	readonly old: Address;
 	readonly next: Address;
 	readonly signal: AbortSignal;
@@ -23,11 +23,11 @@ export interface StandbySupport {
 	/** The program of both nodes. The first is the initial primary. */
 	readonly program: ServerProgram;
 	/** Makes the old primary refuse writes. */
-	fence(pair: Pair): Promise<void>;
+	fence(pair: FailoverPair): Promise<void>;
 	/** Makes the standby a primary. Rejects if it must catch up first, and has not. */
-	promote(pair: Pair, mustCatchUp: boolean): Promise<void>;
+	promote(pair: FailoverPair, mustCatchUp: boolean): Promise<void>;
 	/** Makes the old primary a standby, unless `fence` has. */
-	follow?(pair: Pair): Promise<void>;
+	follow?(pair: FailoverPair): Promise<void>;
 }
 
 interface StandbyServer {
@@ -79,7 +79,7 @@ async function failOver(role: string, steps: StandbySupport, kind: Replication, 
 	withoutStandby.set(primaries, busy.add(role));
 	const next = nodes.find((node) => node !== primaries.get(role))!;
 	const servers = { old: address(role), next: address(next) };
-	const repeat = async (step: (pair: Pair) => Promise<void> | undefined): Promise<void> => {
+	const repeat = async (step: (pair: FailoverPair) => Promise<void> | undefined): Promise<void> => {
 		while (!(await succeeds((signal) => step({ ...servers, signal }), context))) await sleep(retryMs);
 	};
 	if (kind === 'synchronous') await repeat(steps.fence);

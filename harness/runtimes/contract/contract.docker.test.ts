@@ -12,7 +12,7 @@ import { endedEngineUsers } from '../shared/docker-engine/engine-users.ts';
 import { contractOfDiskFaults } from './disk-faults.ts';
 import { deploymentOf, describeRuntimeContract, newRunId } from './node-programs.ts';
 import type { ContractOptions } from './options.ts';
-import { Session } from './session.ts';
+import { ContractSession } from './session.ts';
 import type { ContractSuite } from './suite.ts';
 
 const contractOptions: ContractOptions = {
@@ -36,10 +36,10 @@ function describeDisks(): void {
 	describe('docker nodes with separate disks', () => {
 		const runId = newRunId();
 		const kinds = ['disk-full', 'disk-slow', 'disk-write-error', 'disk-read-error'] as const;
-		let session: Session;
+		let session: ContractSession;
 
 		beforeAll(async () => {
-			session = new Session(await dockerRuntime.deploy({ ...deploymentOf(runId), faults: kinds }));
+			session = new ContractSession(await dockerRuntime.deploy({ ...deploymentOf(runId), faults: kinds }));
 		});
 
 		afterAll(async () => {
@@ -116,7 +116,7 @@ function describeEngine(): void {
 				expect(await sweepDocker()).toContain(runId);
 				expect(await leftovers(engine, runId)).toEqual([]);
 				await expectLoopDevicesDetached(runId);
-				const { value } = await new Session(live).request('n1', { type: 'echo', value: 1 });
+				const { value } = await new ContractSession(live).request('n1', { type: 'echo', value: 1 });
 				expect(value).toBe(1);
 			} finally {
 				await live.shutdown();
@@ -172,7 +172,7 @@ function describeEngine(): void {
 			const runId = newRunId();
 			const cluster = await createDockerRuntime({ image }).deploy(deploymentOf(runId));
 			try {
-				expect((await new Session(cluster).request('n1', { type: 'echo', value: 2 }))['value']).toBe(2);
+				expect((await new ContractSession(cluster).request('n1', { type: 'echo', value: 2 }))['value']).toBe(2);
 				expect((await engine.getContainer(`faultline-${runId}-n1`).inspect()).Config.Image).toBe(image);
 				expect((await engine.getContainer(`faultline-${runId}-n1-sidecar`).inspect()).Config.Image).not.toBe(image);
 			} finally {

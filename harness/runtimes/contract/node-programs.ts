@@ -9,7 +9,7 @@ import { contractOfDiskFaults } from './disk-faults.ts';
 import { contractOfNetworkFaults } from './network-faults.ts';
 import type { ContractOptions } from './options.ts';
 import { contractOfProcessFaults } from './process-faults.ts';
-import { Session } from './session.ts';
+import { ContractSession } from './session.ts';
 import { type ContractSuite, nodes, settleMs } from './suite.ts';
 import { contractOfTraitorFaults } from './traitor-faults.ts';
 
@@ -34,10 +34,10 @@ export function describeRuntimeContract(name: string, options: ContractOptions):
 	describe(`${name} runtime`, () => {
 		describe('a running cluster', () => {
 			const runId = newRunId();
-			let session: Session;
+			let session: ContractSession;
 
 			beforeAll(async () => {
-				session = new Session(await runtime.deploy(deploymentOf(runId)));
+				session = new ContractSession(await runtime.deploy(deploymentOf(runId)));
 			});
 
 			afterAll(async () => {
@@ -125,7 +125,7 @@ export function describeRuntimeContract(name: string, options: ContractOptions):
 			const runId = newRunId();
 			const cluster = await runtime.deploy(deploymentOf(runId));
 			try {
-				await expect(new Session(cluster).request('n2', { type: 'fail' })).rejects.toMatchObject({
+				await expect(new ContractSession(cluster).request('n2', { type: 'fail' })).rejects.toMatchObject({
 					name: 'RuntimeError',
 					reason: options.throwingProgram,
 					node: 'n2',
@@ -143,7 +143,7 @@ export function describeRuntimeContract(name: string, options: ContractOptions):
 				const cluster = await runtime.deploy(deploymentOf(runId, 'never-ready'));
 				try {
 					expect(runtime.traits.deterministic).toBe(true);
-					await new Session(cluster).sleep(1_000);
+					await new ContractSession(cluster).sleep(1_000);
 				} finally {
 					await cluster.shutdown();
 				}

@@ -12,7 +12,7 @@ type Reply = MessageBody & { readonly [field: string]: unknown };
  * A cluster of echo nodes for tests, the same in virtual and in real time. Each step drives the cluster until it is
  * done. Virtual time does not pass between two steps.
  */
-export class Session {
+export class ContractSession {
 	readonly cluster: Cluster;
 	readonly #connection: Connection;
 	readonly #waiting = new Map<number, (reply: Reply) => void>();

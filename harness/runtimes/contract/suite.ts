@@ -1,6 +1,6 @@
 import type { ClusterFault, ClusterFaultKind, NodeId } from '../../model/index.ts';
 import type { ContractOptions } from './options.ts';
-import type { Session } from './session.ts';
+import type { ContractSession } from './session.ts';
 
 export const nodes: readonly NodeId[] = ['n1', 'n2', 'n3'];
 /** Enough time for messages in transit to arrive. */
@@ -10,7 +10,7 @@ export const settleMs = 300;
 export interface ContractSuite {
 	readonly options: ContractOptions;
 	/** Available during the tests. */
-	session(): Session;
+	session(): ContractSession;
 	supports(kind: ClusterFaultKind): boolean;
 	/** Injects a fault during a function call. */
 	withFault(fault: ClusterFault, during: () => Promise<void>): Promise<void>;

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ClusterFault } from '../../model/index.ts';
 import { deploymentOf, newRunId } from '../contract/node-programs.ts';
-import { Session } from '../contract/session.ts';
+import { ContractSession } from '../contract/session.ts';
 import { describeWithEngine, engine } from '../fixtures/docker-engine.ts';
 import { copyProgram, evaluateIn, startIn } from '../fixtures/in-container.ts';
 import { expectLoopDevicesDetached } from '../fixtures/loop-devices.ts';
@@ -16,11 +16,11 @@ import { leftovers } from './removal.ts';
 describeWithEngine('in a container, to any program', () => {
 	const runId = newRunId();
 	const container = (node: string): string => nameOf(runId, node);
-	let session: Session;
+	let session: ContractSession;
 
 	beforeAll(async () => {
 		const faults = ['delay', 'disk-full', 'disk-slow', 'disk-write-error'] as const;
-		session = new Session(await dockerRuntime.deploy({ ...deploymentOf(runId), faults }));
+		session = new ContractSession(await dockerRuntime.deploy({ ...deploymentOf(runId), faults }));
 	});
 
 	afterAll(async () => {

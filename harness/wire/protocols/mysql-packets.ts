@@ -15,7 +15,7 @@ export interface ValueType {
 	readonly isUnsigned: boolean;
 }
 
-export interface Column extends ValueType {
+export interface MysqlColumn extends ValueType {
 	readonly name: string;
 }
 
@@ -50,7 +50,7 @@ export function stringIn(cursor: Cursor): SqlValue {
 }
 
 /** Reads a column definition. Its last 12 bytes have a fixed layout. */
-export function columnIn(cursor: Cursor): Column {
+export function columnIn(cursor: Cursor): MysqlColumn {
 	const name = cursor.list(6, () => stringIn(cursor))[4];
 	const fixed = cursor.rest().subarray(-12);
 	return {

@@ -2,14 +2,14 @@ import { countOf } from '../../model/support/words.ts';
 import { Cursor, type DecodedResponse, joined, type Result, undecodable } from './decoder.ts';
 import {
 	binaryValueIn,
-	type Column,
 	columnIn,
 	hasBit,
 	integerIn,
+	type MysqlColumn,
 	type MysqlPacket,
 	stringIn,
 } from './mysql-packets.ts';
-import type { SqlValue, Statement } from './sql.ts';
+import type { SqlStatement, SqlValue } from './sql.ts';
 
 const markers = { ok: 0, eof: 0xfe, error: 0xff } as const;
 const statusFlags = { inTransaction: 0x1, moreResults: 0x8, cursorExists: 0x40 } as const;
@@ -28,7 +28,7 @@ export interface Capabilities {
 export interface PreparedShape {
 	readonly id: number;
 	readonly parameterCount: number;
-	columns: readonly Column[];
+	columns: readonly MysqlColumn[];
 }
 
 /** The stream has ended in the middle of a response. */
@@ -55,7 +55,7 @@ export class MysqlResponses {
 	}
 
 	/** @param prepared set if the rows are in the binary protocol */
-	results(statement: Statement, prepared?: PreparedShape): DecodedResponse | undefined {
+	results(statement: SqlStatement, prepared?: PreparedShape): DecodedResponse | undefined {
 		return this.#attempt(() => {
 			const first = this.#first();
 			const results = [this.#result(first, statement, prepared)];
@@ -67,7 +67,7 @@ export class MysqlResponses {
 	}
 
 	/** The response to `COM_STMT_PREPARE`. */
-	preparation(statement: Statement): PreparedShape | DecodedResponse | undefined {
+	preparation(statement: SqlStatement): PreparedShape | DecodedResponse | undefined {
 		return this.#attempt(() => {
 			const { body, start, end } = this.#first();
 			if (body[0] === markers.error) return { text: this.#error(body, statement), start, end, isError: true };
@@ -79,7 +79,7 @@ export class MysqlResponses {
 		});
 	}
 
-	#result({ body }: MysqlPacket, statement: Statement, prepared: PreparedShape | undefined): Result {
+	#result({ body }: MysqlPacket, statement: SqlStatement, prepared: PreparedShape | undefined): Result {
 		if (body[0] === markers.error) return { text: this.#error(body, statement) };
 		if (body[0] === markers.ok) {
 			const count = this.#ok(body);
@@ -94,7 +94,7 @@ export class MysqlResponses {
 		return this.#rows(statement, prepared?.columns ?? columns, prepared !== undefined);
 	}
 
-	#rows(statement: Statement, columns: readonly Column[], isBinary: boolean): Result {
+	#rows(statement: SqlStatement, columns: readonly MysqlColumn[], isBinary: boolean): Result {
 		const names = columns.map(({ name }) => name);
 		const rows: SqlValue[][] = [];
 		for (;;) {
@@ -108,8 +108,8 @@ export class MysqlResponses {
 		}
 	}
 
-	#columns(count: number): readonly Column[] {
-		const columns: Column[] = [];
+	#columns(count: number): readonly MysqlColumn[] {
+		const columns: MysqlColumn[] = [];
 		while (columns.length < count) columns.push(columnIn(new Cursor(this.#next().body)));
 		if (!this.#capabilities.deprecatesEof) this.#eof(this.#next().body);
 		return columns;
@@ -131,7 +131,7 @@ export class MysqlResponses {
 		if ((this.#status & statusFlags.cursorExists) !== 0) undecodable();
 	}
 
-	#error(body: Buffer, statement: Statement): string {
+	#error(body: Buffer, statement: SqlStatement): string {
 		const code = body.readUInt16LE(1);
 		// MariaDB reports progress in this form.
 		if (code === 0xffff) undecodable();
@@ -160,7 +160,7 @@ export class MysqlResponses {
 	}
 }
 
-function rowIn(cursor: Cursor, columns: readonly Column[], isBinary: boolean): SqlValue[] {
+function rowIn(cursor: Cursor, columns: readonly MysqlColumn[], isBinary: boolean): SqlValue[] {
 	if (!isBinary) return columns.map(() => stringIn(cursor));
 	// The bitmap follows a zero byte, and its first two bits are unused.
 	const nulls = cursor.take(1 + ((columns.length + 9) >> 3)).subarray(1);

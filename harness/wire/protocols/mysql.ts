@@ -9,7 +9,7 @@ import {
 	type ValueType,
 } from './mysql-packets.ts';
 import { type Capabilities, MysqlResponses, type PreparedShape } from './mysql-responses.ts';
-import { type SqlValue, Statement } from './sql.ts';
+import { SqlStatement, type SqlValue } from './sql.ts';
 
 const protocolVersion = 10;
 const flags = {
@@ -90,7 +90,7 @@ class Session {
 		if (command === commands.query) return [this.#query(cursor, packet)];
 		if (command === commands.prepare) return this.#prepare(cursor.rest().toString(), packet);
 		if (command === commands.execute) return [this.#execute(cursor, packet)];
-		if (withoutStatement.includes(command)) this.#responses.results(new Statement('mysql', ''));
+		if (withoutStatement.includes(command)) this.#responses.results(new SqlStatement('mysql', ''));
 		else if (!withoutResponse.includes(command)) undecodable();
 		return [];
 	}
@@ -101,13 +101,13 @@ class Session {
 			integerIn(cursor); // The number of parameter sets.
 			this.#parameters(cursor, count ?? 0, { types: [] });
 		}
-		const statement = new Statement('mysql', cursor.rest().toString());
+		const statement = new SqlStatement('mysql', cursor.rest().toString());
 		return this.#exchange(statement, packet, this.#responses.results(statement));
 	}
 
 	/** Only a preparation that fails is shown. */
 	#prepare(sql: string, packet: MysqlPacket): readonly DecodedExchange[] {
-		const statement = new Statement('mysql', sql);
+		const statement = new SqlStatement('mysql', sql);
 		const response = this.#responses.preparation(statement);
 		this.#prepared.delete(lastStatementId);
 		if (response === undefined) return [];
@@ -122,7 +122,7 @@ class Session {
 		const announcesCount = (cursor.take(5)[0]! & 0x08) !== 0;
 		const hasCount = this.#hasAttributes && (prepared.parameterCount > 0 || announcesCount);
 		const count = hasCount ? (integerIn(cursor) ?? 0) : prepared.parameterCount;
-		const statement = new Statement('mysql', prepared.sql, this.#parameters(cursor, count, prepared));
+		const statement = new SqlStatement('mysql', prepared.sql, this.#parameters(cursor, count, prepared));
 		return this.#exchange(statement, packet, this.#responses.results(statement, prepared));
 	}
 
@@ -138,7 +138,7 @@ class Session {
 		return known.types.map((type, i) => (hasBit(nulls, i) ? null : binaryValueIn(cursor, type)));
 	}
 
-	#exchange({ text, route }: Statement, { start, end }: MysqlPacket, response?: DecodedResponse): DecodedExchange {
+	#exchange({ text, route }: SqlStatement, { start, end }: MysqlPacket, response?: DecodedResponse): DecodedExchange {
 		return { request: { text, start, end }, route, response, continues: this.#responses.isInTransaction };
 	}
 }

@@ -9,7 +9,7 @@ export interface PostgresqlMessage {
 	readonly end: number;
 }
 
-export interface Column {
+export interface PostgresqlColumn {
 	readonly name: string;
 	/** The OID of its type. */
 	readonly type: number;
@@ -51,7 +51,7 @@ export function fieldsIn(cursor: Cursor): (Buffer | null)[] {
 }
 
 /** Reads a RowDescription. */
-export function columnsIn(cursor: Cursor): Column[] {
+export function columnsIn(cursor: Cursor): PostgresqlColumn[] {
 	return listIn(cursor, () => ({ name: cursor.string(), type: cursor.take(18).readUInt32BE(6) }));
 }
 

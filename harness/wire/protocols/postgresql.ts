@@ -1,17 +1,17 @@
 import { countOf } from '../../model/support/words.ts';
 import { Cursor, type DecodedExchange, type DecodedResponse, type Decoder, joined, undecodable } from './decoder.ts';
 import {
-	type Column,
 	columnsIn,
 	errorIn,
 	fieldsIn,
 	formatsIn,
 	messagesOf,
+	type PostgresqlColumn,
 	type PostgresqlMessage,
 	typesIn,
 	valueOfField,
 } from './postgresql-messages.ts';
-import { type SqlValue, Statement } from './sql.ts';
+import { SqlStatement, type SqlValue } from './sql.ts';
 
 /** The codes of the messages that ask for TLS or GSSAPI, and of a request to cancel a query. */
 const encryptionCodes = [80_877_103, 80_877_104];
@@ -44,12 +44,12 @@ export const postgresql: Decoder = {
 interface Prepared {
 	readonly sql: string;
 	types: readonly number[];
-	columns: readonly Column[];
+	columns: readonly PostgresqlColumn[];
 }
 
 interface Portal {
 	readonly prepared: Prepared;
-	readonly statement: Statement;
+	readonly statement: SqlStatement;
 	readonly isBinary: (column: number) => boolean;
 }
 
@@ -62,7 +62,7 @@ class Session {
 	/** After an error, the server ignores messages until the next Sync. */
 	#error: PostgresqlMessage | undefined;
 	/** The statement of the last Parse or Bind. An error may precede its execution. */
-	#pending: { readonly statement: Statement; readonly message: PostgresqlMessage } | undefined;
+	#pending: { readonly statement: SqlStatement; readonly message: PostgresqlMessage } | undefined;
 
 	constructor(replies: Iterator<PostgresqlMessage, undefined>) {
 		this.#replies = replies;
@@ -91,7 +91,7 @@ class Session {
 
 	/** A query may have several statements. Its response shows all their results. */
 	#query(sql: string, message: PostgresqlMessage): readonly DecodedExchange[] {
-		const statement = new Statement('postgresql', sql);
+		const statement = new SqlStatement('postgresql', sql);
 		const portal = { statement, prepared: { sql, types: [], columns: [] }, isBinary: () => false };
 		const results: DecodedResponse[] = [];
 		let result = this.#result(portal, 'TDCIGHdcZ');
@@ -109,7 +109,7 @@ class Session {
 		const name = cursor.string();
 		const sql = cursor.string();
 		this.#prepared.set(name, { sql, types: typesIn(cursor), columns: [] });
-		if (this.#error === undefined) this.#pending = { statement: new Statement('postgresql', sql), message };
+		if (this.#error === undefined) this.#pending = { statement: new SqlStatement('postgresql', sql), message };
 		this.#reply('1');
 	}
 
@@ -119,7 +119,7 @@ class Session {
 		const prepared = this.#prepared.get(cursor.string()) ?? undecodable();
 		const isBinary = formatsIn(cursor);
 		const values = fieldsIn(cursor).map((field, i) => valueOfField(field, isBinary(i), prepared.types[i]));
-		const statement = new Statement('postgresql', prepared.sql, values);
+		const statement = new SqlStatement('postgresql', prepared.sql, values);
 		this.#portals.set(name, { prepared, statement, isBinary: formatsIn(cursor) });
 		if (this.#error === undefined) this.#pending = { statement, message };
 		this.#reply('2');
@@ -152,7 +152,7 @@ class Session {
 		if (this.#error !== undefined) {
 			// The commit of an implicit transaction has failed.
 			const last = this.#batch.pop();
-			const response = errorResponse(new Statement('postgresql', last?.request.text ?? ''), this.#error);
+			const response = errorResponse(new SqlStatement('postgresql', last?.request.text ?? ''), this.#error);
 			if (last !== undefined) this.#batch.push({ ...last, response });
 			this.#error = undefined;
 			ready = this.#reply('Z');
@@ -161,7 +161,7 @@ class Session {
 		return this.flush(ready?.body.toString() !== 'I');
 	}
 
-	#add(statement: Statement, { start, end }: PostgresqlMessage, response: DecodedResponse | undefined): void {
+	#add(statement: SqlStatement, { start, end }: PostgresqlMessage, response: DecodedResponse | undefined): void {
 		this.#batch.push({ request: { text: statement.text, start, end }, route: statement.route, response });
 		this.#pending = undefined;
 	}
@@ -203,7 +203,7 @@ class Session {
 	}
 }
 
-function errorResponse(statement: Statement, { body, start, end }: PostgresqlMessage): DecodedResponse {
+function errorResponse(statement: SqlStatement, { body, start, end }: PostgresqlMessage): DecodedResponse {
 	const { code, message } = errorIn(new Cursor(body));
 	return { text: statement.describeError(code, message), start, end, isError: true };
 }

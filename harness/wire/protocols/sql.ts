@@ -23,7 +23,7 @@ const tokens: Readonly<Record<Dialect, RegExp>> = {
 const statementMax = 20_000;
 
 /** The text of a statement, with its results and errors. If it names a password or a token, all its strings are hidden. */
-export class Statement {
+export class SqlStatement {
 	readonly text: string;
 	/** The verb and the table: `UPDATE items`. */
 	readonly route: string;

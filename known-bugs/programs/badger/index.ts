@@ -1,7 +1,7 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const badger: Program = {
+export const badger: ReleasedProgram = {
 	name: 'badger',
 	campaign: storeCampaign('env badger-store'),
 	definition: ['main.go'],

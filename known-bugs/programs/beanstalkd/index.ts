@@ -1,7 +1,7 @@
 import { installFromDebian } from '../../packages.ts';
-import { lostChange, type Program, pathOf } from '../../program.ts';
+import { lostChange, pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const beanstalkd: Program = {
+export const beanstalkd: ReleasedProgram = {
 	name: 'beanstalkd',
 	campaign: [pathOf('beanstalkd/beanstalkd.faultline.ts')],
 	definition: ['beanstalkd.faultline.ts'],

@@ -1,7 +1,7 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const buntdb: Program = {
+export const buntdb: ReleasedProgram = {
 	name: 'buntdb',
 	campaign: storeCampaign('env buntdb-store'),
 	definition: ['main.go'],

@@ -1,7 +1,7 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const canopydb: Program = {
+export const canopydb: ReleasedProgram = {
 	name: 'canopydb',
 	campaign: storeCampaign('env canopydb-store'),
 	definition: ['main.rs'],

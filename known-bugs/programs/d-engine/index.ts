@@ -1,9 +1,9 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const libraries = ['axum@0.8', 'tokio', 'tracing-subscriber', '--features=tokio/full'];
 
-export const dEngine: Program = {
+export const dEngine: ReleasedProgram = {
 	name: 'd-engine',
 	campaign: [pathOf('d-engine/d-engine.faultline.ts')],
 	definition: ['d-engine.faultline.ts', 'main.rs'],

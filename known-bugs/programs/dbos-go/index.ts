@@ -1,10 +1,10 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const library = 'github.com/dbos-inc/dbos-transact-golang';
 
 /** PostgreSQL is that of the host. */
-export const dbosGo: Program = {
+export const dbosGo: ReleasedProgram = {
 	name: 'dbos-go',
 	campaign: [pathOf('dbos-go/dbos-go.faultline.ts')],
 	definition: ['dbos-go.faultline.ts', 'main.go', '../rows.ts'],

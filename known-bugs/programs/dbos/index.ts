@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const dbos: Program = {
+export const dbos: ReleasedProgram = {
 	name: 'dbos',
 	campaign: [pathOf('dbos/dbos.faultline.ts')],
 	definition: ['dbos.faultline.ts', 'server.py', '../endpoints.py', '../endpoints.ts'],

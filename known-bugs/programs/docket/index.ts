@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const docket: Program = {
+export const docket: ReleasedProgram = {
 	name: 'docket',
 	campaign: [pathOf('docket/docket.faultline.ts')],
 	definition: ['docket.faultline.ts', 'app.py', '../endpoints.py'],

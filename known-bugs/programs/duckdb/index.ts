@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const duckdb: Program = {
+export const duckdb: ReleasedProgram = {
 	name: 'duckdb',
 	campaign: storeCampaign(`python ${pathOf('duckdb/store.py')}`),
 	definition: ['store.py', 'serve.py'],

@@ -1,12 +1,12 @@
 import { buildWithGo } from '../../packages.ts';
-import { afterFailedSync, lostChange, type Program, pathOf } from '../../program.ts';
+import { afterFailedSync, lostChange, pathOf, type ReleasedProgram } from '../../program.ts';
 
 const diverged = /^(diverged-replicas|unequal-states): /m;
 const ofOneNode = /^replay: .* --nodes 1 /m;
 const rightAfterAnswer = /^replay: .*reaches "serving (answer \w+|(write|sync) \S+\.wal)"[^:]*: (kill|power-failure)/m;
 const withoutDefragmentation = /^(?!.*defragmenting)/s;
 
-export const etcd: Program = {
+export const etcd: ReleasedProgram = {
 	name: 'etcd',
 	campaign: ['etcd'],
 	definition: [],

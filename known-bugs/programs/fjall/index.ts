@@ -1,7 +1,7 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const fjall: Program = {
+export const fjall: ReleasedProgram = {
 	name: 'fjall',
 	campaign: storeCampaign('env fjall-store'),
 	definition: ['main.rs'],

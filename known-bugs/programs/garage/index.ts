@@ -1,7 +1,7 @@
 import { installFromConda } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const garage: Program = {
+export const garage: ReleasedProgram = {
 	name: 'garage',
 	campaign: [pathOf('garage/garage.faultline.ts')],
 	definition: ['garage.faultline.ts'],

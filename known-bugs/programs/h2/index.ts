@@ -1,7 +1,7 @@
 import { installFromMaven, runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const h2: Program = {
+export const h2: ReleasedProgram = {
 	name: 'h2',
 	campaign: storeCampaign('env h2-store'),
 	definition: ['Store.java'],

@@ -1,7 +1,7 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const hiqlite: Program = {
+export const hiqlite: ReleasedProgram = {
 	name: 'hiqlite',
 	campaign: [pathOf('hiqlite/hiqlite.faultline.ts')],
 	definition: ['hiqlite.faultline.ts', 'main.rs'],

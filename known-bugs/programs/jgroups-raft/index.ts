@@ -1,7 +1,7 @@
 import { installFromMaven, runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const jgroupsRaft: Program = {
+export const jgroupsRaft: ReleasedProgram = {
 	name: 'jgroups-raft',
 	campaign: [pathOf('jgroups-raft/jgroups-raft.faultline.ts')],
 	definition: ['jgroups-raft.faultline.ts', 'Store.java'],

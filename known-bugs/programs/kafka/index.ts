@@ -1,7 +1,7 @@
 import { installFromMaven, installFromPypi, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const kafka: Program = {
+export const kafka: ReleasedProgram = {
 	name: 'kafka',
 	campaign: [pathOf('kafka/kafka.faultline.ts')],
 	definition: ['kafka.faultline.ts', 'app.py', '../endpoints.py', '../endpoints.ts'],

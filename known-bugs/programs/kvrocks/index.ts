@@ -1,7 +1,7 @@
 import { installFromConda } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const kvrocks: Program = {
+export const kvrocks: ReleasedProgram = {
 	name: 'kvrocks',
 	campaign: [pathOf('kvrocks/kvrocks.faultline.ts')],
 	definition: ['kvrocks.faultline.ts'],

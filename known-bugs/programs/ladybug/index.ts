@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const ladybug: Program = {
+export const ladybug: ReleasedProgram = {
 	name: 'ladybug',
 	campaign: storeCampaign(`python ${pathOf('ladybug/store.py')}`),
 	definition: ['store.py', 'serve.py'],

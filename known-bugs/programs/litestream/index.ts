@@ -1,10 +1,10 @@
 import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromConda, installFromGo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** MinIO stands for S3. */
-export const litestream: Program = {
+export const litestream: ReleasedProgram = {
 	name: 'litestream',
 	campaign: [pathOf('litestream/litestream.faultline.ts')],
 	definition: ['litestream.faultline.ts', 'app.py', '../endpoints.py'],

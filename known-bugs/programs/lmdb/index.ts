@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const lmdb: Program = {
+export const lmdb: ReleasedProgram = {
 	name: 'lmdb',
 	campaign: storeCampaign(`python ${pathOf('lmdb/store.py')}`),
 	definition: ['store.py', 'serve.py'],

@@ -1,10 +1,10 @@
 import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromDebian } from '../../packages.ts';
-import type { Program } from '../../program.ts';
+import type { ReleasedProgram } from '../../program.ts';
 
 /** The tool that creates the first files is that of the host. */
-export const mariadb: Program = {
+export const mariadb: ReleasedProgram = {
 	name: 'mariadb',
 	campaign: ['mariadb'],
 	definition: [],

@@ -1,10 +1,10 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** The program embeds Medusa's order module, as Medusa's manual describes for applications of one's own. */
-export const medusa: Program = {
+export const medusa: ReleasedProgram = {
 	name: 'medusa',
 	campaign: [pathOf('medusa/medusa.faultline.ts')],
 	definition: ['medusa.faultline.ts', 'app.cjs', '../endpoints.ts'],

@@ -1,11 +1,11 @@
 import { installFromConda } from '../../packages.ts';
-import { lostChange, type Program, pathOf } from '../../program.ts';
+import { lostChange, pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** This version also loses writes in a kill. The search at fault points reports a power failure only if a kill at the same call loses nothing. */
 const needsPowerFailure = /^replay: .*reaches "serving [^"]*"[^:]*: power-failure/m;
 const fileOfTaskIsGone = /^log: .*Failure to delete the content files.*No such file/m;
 
-export const meilisearch: Program = {
+export const meilisearch: ReleasedProgram = {
 	name: 'meilisearch',
 	campaign: [pathOf('meilisearch/meilisearch.faultline.ts')],
 	definition: ['meilisearch.faultline.ts'],

@@ -1,7 +1,7 @@
 import { installFromConda } from '../../packages.ts';
-import { outage, type Program } from '../../program.ts';
+import { outage, type ReleasedProgram } from '../../program.ts';
 
-export const mongodb: Program = {
+export const mongodb: ReleasedProgram = {
 	name: 'mongodb',
 	campaign: ['mongodb', '--runtime', 'sim'],
 	definition: [],

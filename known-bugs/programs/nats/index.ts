@@ -1,7 +1,7 @@
 import { installFromGo } from '../../packages.ts';
-import { afterFailedSync, type Program } from '../../program.ts';
+import { afterFailedSync, type ReleasedProgram } from '../../program.ts';
 
-export const nats: Program = {
+export const nats: ReleasedProgram = {
 	name: 'nats',
 	campaign: ['nats'],
 	definition: [],

@@ -1,9 +1,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const nedb: Program = {
+export const nedb: ReleasedProgram = {
 	name: 'nedb',
 	// It does not sync a change, so it only promises to survive a kill.
 	campaign: [...storeCampaign('env nedb-store'), '--nemesis', 'crash-one', '--fault-points', 'on'],

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { runIn } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const nsq: Program = {
+export const nsq: ReleasedProgram = {
 	name: 'nsq',
 	campaign: [pathOf('nsq/nsq.faultline.ts')],
 	definition: ['nsq.faultline.ts'],

@@ -1,9 +1,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const openworkflow: Program = {
+export const openworkflow: ReleasedProgram = {
 	name: 'openworkflow',
 	campaign: [pathOf('openworkflow/openworkflow.faultline.ts')],
 	definition: ['openworkflow.faultline.ts', 'app.mjs', '../rows.ts'],

@@ -1,8 +1,8 @@
 import { runIn } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** PostgreSQL 15 and etcd are those of the host. */
-export const patroni: Program = {
+export const patroni: ReleasedProgram = {
 	name: 'patroni',
 	campaign: [pathOf('patroni/patroni.faultline.ts')],
 	definition: ['patroni.faultline.ts'],

@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const persistQueue: Program = {
+export const persistQueue: ReleasedProgram = {
 	name: 'persist-queue',
 	campaign: [pathOf('persist-queue/persist-queue.faultline.ts')],
 	definition: ['persist-queue.faultline.ts', 'server.py', '../endpoints.py', '../endpoints.ts'],

@@ -1,7 +1,7 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const persy: Program = {
+export const persy: ReleasedProgram = {
 	name: 'persy',
 	campaign: storeCampaign('env persy-store'),
 	definition: ['main.rs'],

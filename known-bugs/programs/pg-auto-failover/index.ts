@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromDebian, runIn } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const sources = ['bookworm', 'trixie'].map(
 	(release) =>
@@ -9,7 +9,7 @@ const sources = ['bookworm', 'trixie'].map(
 );
 
 /** Debian's newer binaries need a newer C library, so its source package is built into a copy of PostgreSQL 15. */
-export const pgAutoFailover: Program = {
+export const pgAutoFailover: ReleasedProgram = {
 	name: 'pg-auto-failover',
 	campaign: [pathOf('pg-auto-failover/pg-auto-failover.faultline.ts')],
 	definition: ['pg-auto-failover.faultline.ts'],

@@ -1,9 +1,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromConda, runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const pgBoss: Program = {
+export const pgBoss: ReleasedProgram = {
 	name: 'pg-boss',
 	campaign: [pathOf('pg-boss/pg-boss.faultline.ts')],
 	definition: ['pg-boss.faultline.ts', 'app.mjs', '../rows.ts'],

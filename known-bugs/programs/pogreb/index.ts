@@ -1,7 +1,7 @@
 import { buildWithGo } from '../../packages.ts';
-import { lostChange, type Program, pathOf, storeCampaign } from '../../program.ts';
+import { lostChange, pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const pogreb: Program = {
+export const pogreb: ReleasedProgram = {
 	name: 'pogreb',
 	campaign: storeCampaign('env pogreb'),
 	definition: ['main.go'],

@@ -1,10 +1,10 @@
 import { installFromConda } from '../../packages.ts';
-import type { Program } from '../../program.ts';
+import type { ReleasedProgram } from '../../program.ts';
 
 const notSerializable = /^(G2-item(-realtime)?|write-skew): /m;
 const damagedData = /^(lost-write|stale-value|corrupt-value|unreadable-key): /m;
 
-export const postgresql: Program = {
+export const postgresql: ReleasedProgram = {
 	name: 'postgresql',
 	campaign: ['postgresql'],
 	definition: [],

@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const procrastinate: Program = {
+export const procrastinate: ReleasedProgram = {
 	name: 'procrastinate',
 	campaign: [pathOf('procrastinate/procrastinate.faultline.ts')],
 	definition: ['procrastinate.faultline.ts', 'app.py', '../endpoints.py', '../rows.ts'],

@@ -1,8 +1,8 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** The program embeds the server's database, because a build of the whole server takes a quarter of an hour. */
-export const prometheus: Program = {
+export const prometheus: ReleasedProgram = {
 	name: 'prometheus',
 	campaign: [pathOf('prometheus/prometheus.faultline.ts')],
 	definition: ['main.go', 'prometheus.faultline.ts'],

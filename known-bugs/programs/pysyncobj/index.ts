@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const pysyncobj: Program = {
+export const pysyncobj: ReleasedProgram = {
 	name: 'pysyncobj',
 	campaign: [pathOf('pysyncobj/pysyncobj.faultline.ts')],
 	definition: ['pysyncobj.faultline.ts', 'server.py', '../endpoints.py', '../endpoints.ts'],

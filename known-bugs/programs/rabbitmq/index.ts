@@ -1,7 +1,7 @@
 import { installFromConda } from '../../packages.ts';
-import { outage, type Program } from '../../program.ts';
+import { outage, type ReleasedProgram } from '../../program.ts';
 
-export const rabbitmq: Program = {
+export const rabbitmq: ReleasedProgram = {
 	name: 'rabbitmq',
 	campaign: ['rabbitmq', '--runtime', 'sim'],
 	definition: [],

@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const radicale: Program = {
+export const radicale: ReleasedProgram = {
 	name: 'radicale',
 	campaign: [pathOf('radicale/radicale.faultline.ts')],
 	definition: ['radicale.faultline.ts'],

@@ -1,10 +1,10 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const logStore = 'github.com/hashicorp/raft-boltdb/v2@v2.3.1';
 const withoutDiskErrors = /^(?!.*\nfault: [^\n]*"(syscall-error|disk-))/s;
 
-export const raft: Program = {
+export const raft: ReleasedProgram = {
 	name: 'raft',
 	campaign: [pathOf('raft/raft.faultline.ts')],
 	definition: ['main.go', 'raft.faultline.ts'],

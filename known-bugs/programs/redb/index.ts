@@ -1,7 +1,7 @@
 import { buildWithCargo } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const redb: Program = {
+export const redb: ReleasedProgram = {
 	name: 'redb',
 	campaign: storeCampaign('env redb-store'),
 	definition: ['main.rs'],

@@ -1,9 +1,9 @@
 import { installFromConda, installFromDebian } from '../../packages.ts';
-import type { Program } from '../../program.ts';
+import type { ReleasedProgram } from '../../program.ts';
 
 const debianVersion = '7.0.15';
 
-export const redis: Program = {
+export const redis: ReleasedProgram = {
 	name: 'redis',
 	campaign: ['redis'],
 	definition: [],

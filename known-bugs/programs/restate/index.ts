@@ -1,9 +1,9 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromConda, runIn, writeScript } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const restate: Program = {
+export const restate: ReleasedProgram = {
 	name: 'restate',
 	campaign: [pathOf('restate/restate.faultline.ts')],
 	definition: ['restate.faultline.ts', 'app.mjs', 'tools.mjs'],

@@ -1,12 +1,12 @@
 import { buildWithGo } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const modules = ['github.com/riverqueue/river', 'github.com/riverqueue/river/riverdriver/riverpgxv5'];
 
 const stuck = /^(lost-effect|half-done|not-settled|final-check-failed|failed-start|no-recovery|no-progress): /m;
 
 /** PostgreSQL is that of the host. */
-export const river: Program = {
+export const river: ReleasedProgram = {
 	name: 'river',
 	campaign: [pathOf('river/river.faultline.ts')],
 	definition: ['river.faultline.ts', 'main.go', '../rows.ts'],

@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const rocksdict: Program = {
+export const rocksdict: ReleasedProgram = {
 	name: 'rocksdict',
 	campaign: storeCampaign(`python ${pathOf('rocksdict/store.py')}`),
 	definition: ['store.py', 'serve.py'],

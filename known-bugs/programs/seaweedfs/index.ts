@@ -1,8 +1,8 @@
 import { installFromConda } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 /** socat and Redis are those of the host. */
-export const seaweedfs: Program = {
+export const seaweedfs: ReleasedProgram = {
 	name: 'seaweedfs',
 	campaign: [pathOf('seaweedfs/seaweedfs.faultline.ts')],
 	definition: ['seaweedfs.faultline.ts'],

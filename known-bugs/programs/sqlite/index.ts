@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { installFromConda, runIn } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
 const withoutDiskErrors = /^(?!.*\nfault: [^\n]*"syscall-error)/s;
 
-export const sqlite: Program = {
+export const sqlite: ReleasedProgram = {
 	name: 'sqlite',
 	campaign: [pathOf('sqlite/sqlite.faultline.ts')],
 	definition: ['server.c', 'sqlite.faultline.ts'],

@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { type Program, pathOf, storeCampaign } from '../../program.ts';
+import { pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const turso: Program = {
+export const turso: ReleasedProgram = {
 	name: 'turso',
 	campaign: storeCampaign(`python ${pathOf('turso/store.py')}`),
 	definition: ['store.py', 'serve.py'],

@@ -1,7 +1,7 @@
 import { installFromConda } from '../../packages.ts';
-import { type Program, pathOf } from '../../program.ts';
+import { pathOf, type ReleasedProgram } from '../../program.ts';
 
-export const valkey: Program = {
+export const valkey: ReleasedProgram = {
 	name: 'valkey',
 	campaign: [pathOf('valkey/valkey.faultline.ts')],
 	definition: ['valkey.faultline.ts'],

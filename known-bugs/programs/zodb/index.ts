@@ -1,7 +1,7 @@
 import { installFromPypi } from '../../packages.ts';
-import { lostChange, type Program, pathOf, storeCampaign } from '../../program.ts';
+import { lostChange, pathOf, type ReleasedProgram, storeCampaign } from '../../program.ts';
 
-export const zodb: Program = {
+export const zodb: ReleasedProgram = {
 	name: 'zodb',
 	campaign: storeCampaign(`python ${pathOf('zodb/store.py')}`),
 	definition: ['store.py', 'serve.py'],

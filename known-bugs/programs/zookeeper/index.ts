@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { installFromMaven } from '../../packages.ts';
-import { outage, type Program } from '../../program.ts';
+import { outage, type ReleasedProgram } from '../../program.ts';
 
 /** The server needs these, but its artifact marks them as provided. */
 const libraries = ['io.dropwizard.metrics:metrics-core:4.1.12.1', 'org.xerial.snappy:snappy-java:1.1.10.5'];
@@ -12,7 +12,7 @@ const versionsWithLogger = ['3.9.1', '3.9.2'];
 const lostData = /^(diverged-replicas|nonlinearizable|lost[\w-]*): /m;
 const deadLogWriter = /NullPointerException[^\n]*\n(log: .*\n){0,8}?log: .*SyncRequestProcessor/;
 
-export const zookeeper: Program = {
+export const zookeeper: ReleasedProgram = {
 	name: 'zookeeper',
 	campaign: ['zookeeper', '--runtime', 'sim'],
 	definition: [],

@@ -9,7 +9,7 @@ import { decodedPackets } from './decoded-packets.ts';
 import { MessageReader, type Selection } from './messages.ts';
 import { NodeReader } from './nodes.ts';
 import { ClockReader } from './settings-of-trace.ts';
-import type { ChangeData, CollectedTrace, Part } from './trace-data.ts';
+import type { ChangeData, CollectedTrace, MessagePart } from './trace-data.ts';
 import { parseRow } from './trace-row.ts';
 
 /** The maximum number of messages in the page. The user can open the trace file in the page to see all. */
@@ -86,7 +86,7 @@ function selectionOf(run: RunRecord): Selection & Required<Pick<Selection, 'mome
 	return { part: around(fault, fault + afterFault), moments: [fault] };
 }
 
-function around(begin: number, end: number): Part {
+function around(begin: number, end: number): MessagePart {
 	return [Math.max(0, begin - margin.before), end + margin.after];
 }
 

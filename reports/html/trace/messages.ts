@@ -6,8 +6,8 @@ import { escapeControl } from '../../text/format-value.ts';
 import { messageLabel } from './message-label.ts';
 import { describePacket, isPacket, type PacketWords } from './packet-label.ts';
 import { isIn, selectParts } from './select-parts.ts';
-import type { ChangeData, MessageData, NodeEventData, Part, TraceData } from './trace-data.ts';
-import { byName, type NodeState, partOf, type TraceRow, withNews } from './trace-row.ts';
+import type { ChangeData, MessageData, MessagePart, NodeEventData, TraceData } from './trace-data.ts';
+import { byName, partOf, type ReportedNodeState, type TraceRow, withNews } from './trace-row.ts';
 
 /** The maximum length of a message's body, in characters. */
 const bodyLengthMax = 240;
@@ -16,7 +16,7 @@ const statusChanges: readonly string[] = ['start', 'kill', 'pause', 'resume', 'e
 /** The messages to keep. */
 export interface Selection {
 	/** The part of the run. Default: all of it. */
-	readonly part?: Part;
+	readonly part?: MessagePart;
 	/** If there are more messages, keeps those nearest to `moments`. */
 	readonly max?: number;
 	/** Default: the end of the part. */
@@ -52,7 +52,7 @@ export class MessageReader {
 	readonly #events: NodeEventData[] = [];
 	/** Servers whose state is polled. */
 	readonly #asked = new Set<string>();
-	readonly #states = new Map<string, NodeState>();
+	readonly #states = new Map<string, ReportedNodeState>();
 	/** Requests of clients without a reply yet, by client and `msg_id`. */
 	readonly #unanswered = new Map<string, Open>();
 	/** Whether the trace has the times when nodes send replies. Outside the simulation it has only the arrivals. */
@@ -227,7 +227,7 @@ function describeMessage(body: TraceRow['body']): Pick<MessageData, 'type' | 'la
 	};
 }
 
-function wordsOf(state: NodeState): string {
+function wordsOf(state: ReportedNodeState): string {
 	const { role, reign } = partOf(state);
 	return escapeControl(`${role}${reign === null ? '' : ` ${reign}`}`.trim());
 }

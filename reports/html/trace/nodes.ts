@@ -2,7 +2,7 @@ import type { JsonValue } from '../../../harness/model/index.ts';
 import { truncate } from '../../../harness/model/secrets/mask-text.ts';
 import { escapeControl } from '../../text/format-value.ts';
 import type { NodeData, NodeSpan } from './trace-data.ts';
-import { byName, type NodeState, partOf, type TraceRow, withNews } from './trace-row.ts';
+import { byName, partOf, type ReportedNodeState, type TraceRow, withNews } from './trace-row.ts';
 
 /** The fields with which systems report their progress. The first one that exists is shown. */
 const progressFields = ['commitIndex', 'executed', 'decided', 'applied', 'learned', 'jobs', 'delivered'] as const;
@@ -35,7 +35,7 @@ class TrackedNode {
 	#field: string | undefined;
 	#isAsked = false;
 	#status: NodeSpan['status'] = 'up';
-	#state: NodeState = {};
+	#state: ReportedNodeState = {};
 
 	read({ time, kind, detail }: TraceRow): void {
 		switch (kind) {
@@ -104,7 +104,7 @@ class TrackedNode {
 	}
 }
 
-function describe(state: NodeState): string {
+function describe(state: ReportedNodeState): string {
 	const words = Object.entries(state).map(([field, value]) => `${field} ${JSON.stringify(value)}`);
 	return escapeControl(truncate(words.join(', '), 300));
 }

@@ -1,12 +1,12 @@
-import type { Part } from './trace-data.ts';
+import type { MessagePart } from './trace-data.ts';
 
 /** Selects the parts of a run around the given moments that contain at most `max` of these times. */
 export function selectParts(
 	times: readonly number[],
 	moments: readonly number[],
-	[from, to]: Part,
+	[from, to]: MessagePart,
 	max: number,
-): Part[] {
+): MessagePart[] {
 	if (times.length <= max) return [[from, to]];
 	const distances = times.map((time) => Math.min(...moments.map((moment) => Math.abs(time - moment))));
 	const radius = distances.toSorted((a, b) => a - b)[max]!;
@@ -22,6 +22,6 @@ export function selectParts(
 	return parts;
 }
 
-export function isIn(parts: readonly Part[], time: number): boolean {
+export function isIn(parts: readonly MessagePart[], time: number): boolean {
 	return parts.some(([from, to]) => time >= from && time <= to);
 }

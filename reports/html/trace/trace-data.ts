@@ -14,7 +14,7 @@ export interface TraceData {
 	/** Events of nodes, in order. */
 	readonly events: readonly NodeEventData[];
 	/** The parts of the run that are included, in order. Messages and events between them are missing. */
-	readonly parts: readonly Part[];
+	readonly parts: readonly MessagePart[];
 	/** The number of messages in the whole run. */
 	readonly messagesInAll: number;
 	/** The types of pure transport packets. They are hidden initially. */
@@ -23,7 +23,7 @@ export interface TraceData {
 	readonly change: ChangeData | null;
 }
 
-export type Part = readonly [from: number, to: number];
+export type MessagePart = readonly [from: number, to: number];
 
 /** An operation whose change a later operation missed. */
 export type ChangeData = Pick<Operation, 'process' | 'f' | 'key' | 'input'>;

@@ -28,16 +28,16 @@ export function byName(a: string, b: string): number {
 }
 
 /** The reported state of a node. */
-export type NodeState = { readonly [field: string]: JsonValue };
+export type ReportedNodeState = { readonly [field: string]: JsonValue };
 
 /** Merges a change into a state. A trace contains only changes; a starting node reports its whole state. */
-export function withNews(state: NodeState, detail: JsonValue | undefined): NodeState {
+export function withNews(state: ReportedNodeState, detail: JsonValue | undefined): ReportedNodeState {
 	if (typeof detail !== 'object' || detail === null || Array.isArray(detail)) return state;
-	return { ...state, ...(detail as NodeState) };
+	return { ...state, ...(detail as ReportedNodeState) };
 }
 
 /** The known part of a state: role and term. */
-export function partOf({ role, term, ballot, epoch }: NodeState): {
+export function partOf({ role, term, ballot, epoch }: ReportedNodeState): {
 	readonly role: string;
 	readonly reign: number | null;
 } {

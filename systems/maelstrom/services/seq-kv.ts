@@ -1,7 +1,7 @@
 import type { CreateNode, NodeContext } from '../../../harness/model/index.ts';
-import { defineService, type Handler } from './define-service.ts';
+import { defineService, type ServiceHandler } from './define-service.ts';
 import { casError, read, textOf } from './kv.ts';
-import { Versions } from './versions.ts';
+import { StoreVersions } from './versions.ts';
 
 /** A write is visible to every client after at most this time. */
 const staleMaxMs = 2_000;
@@ -11,7 +11,7 @@ const staleMaxMs = 2_000;
  * but never an older one than before.
  */
 export const createSeqKv: CreateNode = defineService((node) => {
-	const versions = new Versions();
+	const versions = new StoreVersions();
 	const horizon = new Horizon(node);
 	/** The last state that each client saw. */
 	const seen = new Map<string, number>();
@@ -20,7 +20,7 @@ export const createSeqKv: CreateNode = defineService((node) => {
 		seen.set(client, version);
 		return version;
 	};
-	const write: Handler = ({ key, value = null }, client) => {
+	const write: ServiceHandler = ({ key, value = null }, client) => {
 		versions.write(textOf(key), value, horizon.oldest());
 		horizon.written(versions.newest);
 		seen.set(client, versions.newest);

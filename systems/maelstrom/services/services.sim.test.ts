@@ -4,7 +4,7 @@ import { createSimulation } from '../../../harness/runtimes/index.ts';
 import { run } from '../../../library/run.ts';
 import { maelstromSystem } from '../testing/maelstrom-system.ts';
 import { linKv } from '../workloads/lin-kv.ts';
-import type { Fields } from './define-service.ts';
+import type { ServiceBody } from './define-service.ts';
 import { createLinKv } from './lin-kv.ts';
 import { createLinTso } from './lin-tso.ts';
 import { createLwwKv } from './lww-kv.ts';
@@ -22,15 +22,19 @@ const linearizable = { checker: 'linearizability', options: { model: 'kv' } };
 const sequential = { checker: 'consistency', options: { level: 'sequential' } };
 
 /** Sends requests one after another, each when the reply to the one before has come and this time has passed. */
-async function ask(service: CreateNode, requests: readonly Fields[], pauseMs = 0): Promise<readonly Fields[]> {
+async function ask(
+	service: CreateNode,
+	requests: readonly ServiceBody[],
+	pauseMs = 0,
+): Promise<readonly ServiceBody[]> {
 	const program = { kind: 'node', createNode: service, system: 'service' } as const;
 	const cluster = await createSimulation().deploy({ runId: 'services', seed: '1', nodes: ['n1'], program });
-	const replies: Fields[] = [];
+	const replies: ServiceBody[] = [];
 	await cluster.drive((finish) => {
 		const send = (): void => connection.send('n1', { ...requests[replies.length], msg_id: 1 } as MessageBody);
 		const connection = cluster.connect('c1', ({ body }) => {
-			const { in_reply_to: _, ...reply } = body as Fields;
-			replies.push(reply as Fields);
+			const { in_reply_to: _, ...reply } = body as ServiceBody;
+			replies.push(reply as ServiceBody);
 			if (replies.length === requests.length) finish();
 			else cluster.clock.setTimer(pauseMs * 1e6, send);
 		});
@@ -39,15 +43,15 @@ async function ask(service: CreateNode, requests: readonly Fields[], pauseMs = 0
 	return replies;
 }
 
-const write = (key: JsonValue, value: JsonValue): Fields => ({ type: 'write', key, value });
-const cas = (key: JsonValue, from: JsonValue, to: JsonValue, more = {}): Fields => ({
+const write = (key: JsonValue, value: JsonValue): ServiceBody => ({ type: 'write', key, value });
+const cas = (key: JsonValue, from: JsonValue, to: JsonValue, more = {}): ServiceBody => ({
 	type: 'cas',
 	key,
 	from,
 	to,
 	...more,
 });
-const read = (key: JsonValue): Fields => ({ type: 'read', key });
+const read = (key: JsonValue): ServiceBody => ({ type: 'read', key });
 
 describe.each([
 	['lin-kv', createLinKv],

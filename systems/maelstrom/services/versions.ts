@@ -6,7 +6,7 @@ interface Version {
 }
 
 /** The latest states of a key-value store. Writes are numbered from 1. */
-export class Versions {
+export class StoreVersions {
 	readonly #keys = new Map<string, Version[]>();
 	#newest = 0;
 

@@ -1,7 +1,7 @@
 import type { CreateNode, JsonValue, Message, NodeContext } from '../../../harness/model/index.ts';
 
 /** A message body. The type is loose, to keep small programs short. */
-export interface Fields {
+export interface NodeBody {
 	readonly type: string;
 	readonly msg_id?: number;
 	readonly in_reply_to?: number;
@@ -9,11 +9,11 @@ export interface Fields {
 }
 
 /** The handlers by message type. A handler returns the reply, or replies later. */
-export type Handlers = Readonly<Record<string, (body: Fields, message: Message) => Fields | undefined>>;
+export type MessageHandlers = Readonly<Record<string, (body: NodeBody, message: Message) => NodeBody | undefined>>;
 
 export interface Node extends NodeContext {
 	/** Sends a request, and calls back with the reply. Never calls back if the reply is lost. */
-	ask(dest: string, body: Fields, then: (reply: Fields) => void): void;
+	ask(dest: string, body: NodeBody, then: (reply: NodeBody) => void): void;
 }
 
 /** A correct program for a workload, and one with a bug that the workload must find. */
@@ -23,9 +23,9 @@ export interface ProgramPair {
 }
 
 /** A short node program, like those that people write for Maelstrom. */
-export function defineNode(handlersOf: (node: Node) => Handlers): CreateNode {
+export function defineNode(handlersOf: (node: Node) => MessageHandlers): CreateNode {
 	return (context) => {
-		const waiting = new Map<number, (reply: Fields) => void>();
+		const waiting = new Map<number, (reply: NodeBody) => void>();
 		let requests = 0;
 		const handlers = handlersOf({
 			...context,
@@ -40,7 +40,7 @@ export function defineNode(handlersOf: (node: Node) => Handlers): CreateNode {
 				handlers['start']?.(body, { src: context.id, dest: context.id, body });
 			},
 			receive(message) {
-				const body = message.body as Fields;
+				const body = message.body as NodeBody;
 				const then = waiting.get(body.in_reply_to ?? 0);
 				waiting.delete(body.in_reply_to ?? 0);
 				if (then !== undefined) then(body);

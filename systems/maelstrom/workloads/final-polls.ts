@@ -1,7 +1,7 @@
 import { any, onProcesses, sequence, sleepMs, timeLimitMs } from '../../../harness/generator/index.ts';
 import { type Generator, nodeNames, type WorkloadOptions } from '../../../harness/model/index.ts';
 import { settleMs } from './final-reads.ts';
-import { after, lastOffsets, logKeys, type Offsets, startOf } from './kafka-operations.ts';
+import { after, type ClientOffsets, lastOffsets, logKeys, startOf } from './kafka-operations.ts';
 
 /** Polling stops after this time, even if a node has more records. */
 const pollingMs = 10_000;
@@ -17,7 +17,7 @@ export function pollEveryNode({ nodeCount, firstNode, concurrency }: WorkloadOpt
 }
 
 /** Polls until the answer is empty. */
-function pollToEnd(node: string, offsets: Offsets, failures: number, isOpen = false): Generator {
+function pollToEnd(node: string, offsets: ClientOffsets, failures: number, isOpen = false): Generator {
 	const self: Generator = {
 		next({ freeProcesses, time }) {
 			const [process] = freeProcesses;

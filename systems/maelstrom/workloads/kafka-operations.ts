@@ -7,7 +7,7 @@ import type {
 } from '../../../harness/model/index.ts';
 
 /** Offsets by key. */
-export type Offsets = { readonly [key: string]: number };
+export type ClientOffsets = { readonly [key: string]: number };
 
 /** Maelstrom's keys are decimal strings. */
 export const logKeys: readonly string[] = Array.from({ length: 8 }, (_, i) => String(i));
@@ -16,9 +16,9 @@ const keysOfConsumer = 4;
 /** The state of a client that reads: it polls the same logs until it selects new ones. */
 interface Consumer {
 	/** The next offset to poll. */
-	readonly next: Offsets;
+	readonly next: ClientOffsets;
 	/** The last offsets that it polled and did not commit. */
-	readonly polled: Offsets;
+	readonly polled: ClientOffsets;
 }
 
 interface State {
@@ -63,7 +63,9 @@ function nextInvocation({ count, consumers }: State, thread: number, { random }:
 function follow(consumer: Consumer | undefined, { f, type, value }: GeneratorEvent): Consumer | undefined {
 	if (f === 'list_committed_offsets') {
 		if (type === 'invoke') return { next: startOf(value as readonly string[]), polled: {} };
-		return consumer && type === 'ok' ? { ...consumer, next: { ...consumer.next, ...(value as Offsets) } } : consumer;
+		return consumer && type === 'ok'
+			? { ...consumer, next: { ...consumer.next, ...(value as ClientOffsets) } }
+			: consumer;
 	}
 	if (consumer === undefined || type !== 'ok') return consumer;
 	if (f === 'commit_offsets') return { ...consumer, polled: {} };
@@ -72,16 +74,16 @@ function follow(consumer: Consumer | undefined, { f, type, value }: GeneratorEve
 	return { next: { ...consumer.next, ...after(last) }, polled: { ...consumer.polled, ...last } };
 }
 
-export function startOf(keys: readonly string[]): Offsets {
+export function startOf(keys: readonly string[]): ClientOffsets {
 	return Object.fromEntries(keys.map((key) => [key, 0]));
 }
 
 /** The last offset of each log in the answer to a poll. */
-export function lastOffsets(records: JsonValue): Offsets {
+export function lastOffsets(records: JsonValue): ClientOffsets {
 	const logs = Object.entries(records as { readonly [key: string]: readonly (readonly [number, JsonValue])[] });
 	return Object.fromEntries(logs.map(([key, pairs]) => [key, pairs.at(-1)?.[0] ?? 0]));
 }
 
-export function after(offsets: Offsets): Offsets {
+export function after(offsets: ClientOffsets): ClientOffsets {
 	return Object.fromEntries(Object.entries(offsets).map(([key, offset]) => [key, offset + 1]));
 }

@@ -1,6 +1,6 @@
 import { type JsonValue, truncate, type Workload } from '../../../harness/model/index.ts';
 import { maelstromClient, type Rpc } from '../client.ts';
-import { type Reply, ReplyError } from '../reply.ts';
+import { type MaelstromReply, ReplyError } from '../reply.ts';
 import { pollEveryNode } from './final-polls.ts';
 import { shortRecovery } from './final-reads.ts';
 import { logOperations } from './kafka-operations.ts';
@@ -45,7 +45,7 @@ export const kafka: Workload = {
 type FinalPoll = { readonly node: string; readonly offsets: { readonly [key: string]: number } };
 
 /** By key, `[offset, message]` pairs. Keys without messages are omitted. */
-function recordsOf(reply: Reply): JsonValue {
+function recordsOf(reply: MaelstromReply): JsonValue {
 	const records = Object.entries(reply.object('msgs')).filter(([, pairs]) => pairs !== null);
 	for (const [key, pairs] of records) {
 		if (Array.isArray(pairs) && pairs.every(isPair)) continue;

@@ -9,7 +9,7 @@ import {
 } from '../../../harness/model/index.ts';
 import { isolationLevel } from '../../workloads/isolation/isolation-level.ts';
 import { maelstromClient } from '../client.ts';
-import { type Reply, ReplyError } from '../reply.ts';
+import { type MaelstromReply, ReplyError } from '../reply.ts';
 
 /** The number of keys in use at a time. */
 const activeKeys = 4;
@@ -82,7 +82,7 @@ function readKeys(index: number): Invocation {
 }
 
 /** The same steps, with the results of the reads filled in. */
-function completedTransaction(reply: Reply, { value }: Invocation): JsonValue {
+function completedTransaction(reply: MaelstromReply, { value }: Invocation): JsonValue {
 	const completed = reply.list('txn');
 	const asked = value as readonly JsonValue[];
 	const isSame =

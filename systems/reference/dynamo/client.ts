@@ -6,7 +6,7 @@ import {
 	type NodeId,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import { MessageClient, type Request } from '../../message-client.ts';
+import { MessageClient, type RequestBody } from '../../message-client.ts';
 import type { Fetched, GetOk } from './messages.ts';
 import { ownersOf } from './ring.ts';
 
@@ -53,7 +53,7 @@ export class CartClient extends MessageClient {
 	}
 
 	/** Asks the home node first, and others if it does not answer. A given `node` is the only one. */
-	#ask(request: Request, then: (answer: MessageBody) => void, node?: NodeId): void {
+	#ask(request: RequestBody, then: (answer: MessageBody) => void, node?: NodeId): void {
 		const { home, random, nodes } = this.context;
 		const to = (attempt: number) => [node ?? (attempt === 0 ? home : random.pick(nodes))];
 		this.ask(request, { to, resendMs: attemptMs, accepts: (reply) => !isError(reply) }, then);

@@ -6,7 +6,7 @@ import {
 	type MessageBody,
 	type NodeId,
 } from '../../../harness/model/index.ts';
-import { MessageClient, type Request } from '../../message-client.ts';
+import { MessageClient, type RequestBody } from '../../message-client.ts';
 import type { BeginOk, ExecuteOk, Step, TransactionBranch, TransactionId } from './messages.ts';
 import { coordinatorOf, participantOf } from './placement.ts';
 import { type LogOperation, Refusal, type Script, scriptOf } from './scripts.ts';
@@ -113,7 +113,7 @@ export class TransactionClient extends MessageClient {
 		});
 	}
 
-	#ask(node: NodeId, request: Request, then: (reply: MessageBody) => void): void {
+	#ask(node: NodeId, request: RequestBody, then: (reply: MessageBody) => void): void {
 		this.ask(request, { to: () => [node], resendMs }, then);
 	}
 

@@ -1,9 +1,9 @@
 import { asyncClient, type CreateClient } from '../../../harness/model/index.ts';
 import { completionOf } from './errors.ts';
-import { perform, type Reads } from './register.ts';
+import { type EtcdReads, perform } from './register.ts';
 
 /** Each process talks to its own node. */
-export function etcdClient(reads: Reads): CreateClient {
+export function etcdClient(reads: EtcdReads): CreateClient {
 	return asyncClient((context) => ({
 		async invoke(invocation) {
 			try {

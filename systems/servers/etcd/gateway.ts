@@ -1,7 +1,7 @@
 import type { HttpOptions, NodeId, SendRequest } from '../../../harness/model/index.ts';
 
 /** The response fields that are used here. etcd omits fields with default values, and sends 64-bit numbers as strings. */
-export interface Answer {
+export interface GatewayResponse {
 	readonly header?: { readonly member_id?: string; readonly revision?: string };
 	readonly kvs?: readonly {
 		readonly key: string;
@@ -9,7 +9,7 @@ export interface Answer {
 		readonly mod_revision?: string;
 		readonly version?: string;
 	}[];
-	readonly responses?: readonly { readonly response_range?: Answer }[];
+	readonly responses?: readonly { readonly response_range?: GatewayResponse }[];
 	readonly alarms?: readonly { readonly alarm: string }[];
 	readonly succeeded?: boolean;
 	readonly leader?: string;
@@ -59,9 +59,9 @@ export async function post(
 	method: string,
 	body: object,
 	options?: HttpOptions,
-): Promise<Answer> {
+): Promise<GatewayResponse> {
 	const { status, json } = await http(node, 'POST', `/v3/${method}`, JSON.stringify(body), options);
-	const answer = json() as Answer & { readonly code?: number; readonly message?: string };
+	const answer = json() as GatewayResponse & { readonly code?: number; readonly message?: string };
 	if (status === 200) return answer;
 	throw new EtcdError(answer.code ?? 0, answer.message ?? `status ${status}`);
 }

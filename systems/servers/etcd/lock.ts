@@ -8,7 +8,7 @@ import {
 } from '../../../harness/model/index.ts';
 import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
 import { completionOf } from './errors.ts';
-import { type Answer, post } from './gateway.ts';
+import { type GatewayResponse, post } from './gateway.ts';
 
 /**
  * The precondition for writing the protected list. `fenced`: the holder's key, which is deleted with its lease, still exists.
@@ -21,7 +21,7 @@ const listKey = btoa('list');
 /** The minimum TTL that etcd grants with its default timeouts. */
 const leaseSeconds = 2;
 
-type Ask = (method: string, body: object) => Promise<Answer>;
+type Ask = (method: string, body: object) => Promise<GatewayResponse>;
 
 /** Adds to a list under a lock, as etcd's own `lock` does it: a key that is bound to a lease. */
 export function etcdLockClient(holder: LockHolder): CreateClient {

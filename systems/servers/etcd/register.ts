@@ -10,12 +10,12 @@ import {
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
-import { type Answer, hasBeenCompacted, post } from './gateway.ts';
+import { type GatewayResponse, hasBeenCompacted, post } from './gateway.ts';
 
 /** `linearizable` reads go through the cluster; `serializable` reads are served from the node's local state. */
-export type Reads = 'linearizable' | 'serializable';
+export type EtcdReads = 'linearizable' | 'serializable';
 
-type Ask = (method: string, body: object) => Promise<Answer>;
+type Ask = (method: string, body: object) => Promise<GatewayResponse>;
 type Put = { readonly key: string; readonly value: string };
 type Range = { readonly key: string; readonly serializable: boolean };
 
@@ -24,14 +24,14 @@ const longLeaseSeconds = 1e9;
 const shortLeaseSeconds = 2;
 const copies = { key: btoa('copies/'), range_end: btoa('copies0') };
 
-const waysToRead: readonly ((ask: Ask, range: Range) => Promise<Answer | undefined>)[] = [
+const waysToRead: readonly ((ask: Ask, range: Range) => Promise<GatewayResponse | undefined>)[] = [
 	(ask, range) => ask('kv/range', range),
 	(ask, range) => ask('kv/range', { ...range, range_end: btoa('\0'), sort_order: 'ASCEND', limit: 3 }),
 	async (ask, range) => (await ask('kv/txn', { success: [{ requestRange: range }] })).responses?.[0]?.response_range,
 	readAtRevision,
 ];
 
-const waysToWrite: readonly ((ask: Ask, put: Put, random: Random) => Promise<Answer>)[] = [
+const waysToWrite: readonly ((ask: Ask, put: Put, random: Random) => Promise<GatewayResponse>)[] = [
 	(ask, put) => ask('kv/put', put),
 	(ask, put) => ask('kv/put', { ...put, prev_kv: true }),
 	(ask, put) => ask('kv/txn', { success: [{ requestPut: copyOf(put) }, { requestPut: put }] }),
@@ -43,12 +43,16 @@ const waysToWrite: readonly ((ask: Ask, put: Put, random: Random) => Promise<Ans
 /** The version of a result is the revision of the change. Rejects with the error of etcd or of the connection. */
 export async function perform(
 	{ home, http, random }: ClientContext,
-	reads: Reads,
+	reads: EtcdReads,
 	{ f, key, value }: Invocation,
 ): Promise<Completion> {
 	const name = btoa(String(key));
 	const ask: Ask = (method, body) => post(http, home, method, body);
-	const written = ({ header }: Answer): Completion => ({ type: 'ok', value, version: Number(header?.revision) });
+	const written = ({ header }: GatewayResponse): Completion => ({
+		type: 'ok',
+		value,
+		version: Number(header?.revision),
+	});
 	switch (f) {
 		case 'read': {
 			const answer = await random.pick(waysToRead)(ask, { key: name, serializable: reads === 'serializable' });
@@ -72,7 +76,7 @@ export async function perform(
 }
 
 /** Asks for the current revision, and then reads from the history of the key. */
-async function readAtRevision(ask: Ask, range: Range): Promise<Answer> {
+async function readAtRevision(ask: Ask, range: Range): Promise<GatewayResponse> {
 	const { header } = await ask('kv/range', { ...range, count_only: true });
 	return ask('kv/range', { ...range, revision: header?.revision }).catch((error: Error) => {
 		if (!hasBeenCompacted(error)) throw error;
@@ -85,7 +89,7 @@ function copyOf({ value }: Put): Put {
 }
 
 /** No key has a negative version, so only the nested transaction runs. */
-function writeInElseBranch(ask: Ask, put: Put): Promise<Answer> {
+function writeInElseBranch(ask: Ask, put: Put): Promise<GatewayResponse> {
 	return ask('kv/txn', {
 		compare: [{ key: put.key, target: 'VERSION', result: 'LESS', version: 0 }],
 		success: [{ requestPut: { ...put, value: btoa(String(neverWritten)) } }],
@@ -94,7 +98,7 @@ function writeInElseBranch(ask: Ask, put: Put): Promise<Answer> {
 }
 
 /** Attaches the key to a long lease, or a copy of it to a short lease that is revoked or expires. */
-async function writeWithLease(ask: Ask, put: Put, random: Random): Promise<Answer> {
+async function writeWithLease(ask: Ask, put: Put, random: Random): Promise<GatewayResponse> {
 	const isShort = random.chance(2 / 3);
 	const { ID: lease } = await ask('lease/grant', { TTL: isShort ? shortLeaseSeconds : longLeaseSeconds });
 	if (!isShort) return ask('kv/put', { ...put, lease });

@@ -1,5 +1,5 @@
 import type { RestoreContext } from '../../../harness/model/index.ts';
-import type { Answer } from './gateway.ts';
+import type { GatewayResponse } from './gateway.ts';
 
 /**
  * Restores a cluster of one member (https://etcd.io/docs/v3.5/op-guide/recovery/), and reads all its keys. The member listens
@@ -25,7 +25,7 @@ export function canRestore({ runOnHost }: Host, version: string): boolean {
 
 /** Restores a snapshot on the host, and returns the value of each key. Throws if etcd refuses it. */
 export function restoreSnapshot({ runOnHost }: Host, snapshot: Buffer): ReadonlyMap<string, string> {
-	const { kvs = [] } = JSON.parse(runOnHost(script, { 'snapshot.db': snapshot })) as Answer;
+	const { kvs = [] } = JSON.parse(runOnHost(script, { 'snapshot.db': snapshot })) as GatewayResponse;
 	const textOf = (base64: string): string => Buffer.from(base64, 'base64').toString();
 	return new Map(kvs.map(({ key, value = '' }) => [textOf(key), textOf(value)]));
 }

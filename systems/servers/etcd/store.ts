@@ -7,7 +7,7 @@ import {
 } from '../../../harness/model/index.ts';
 import { compact } from './actions.ts';
 import { completionOf } from './errors.ts';
-import { type Answer, post } from './gateway.ts';
+import { type GatewayResponse, post } from './gateway.ts';
 
 /** The client of the workload `store`. */
 export const etcdStoreClient: CreateClient = asyncClient((context) => ({
@@ -21,7 +21,7 @@ export const etcdStoreClient: CreateClient = asyncClient((context) => ({
 	},
 }));
 
-type Ask = (method: string, body: object) => Promise<Answer>;
+type Ask = (method: string, body: object) => Promise<GatewayResponse>;
 
 async function perform({ home, http }: ClientContext, { f, key, value }: Invocation): Promise<string | null> {
 	const name = btoa(String(key));

@@ -7,14 +7,14 @@ import {
 	type Random,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import type { Step } from '../../workloads/isolation/checked.ts';
+import type { IsolationStep } from '../../workloads/isolation/checked.ts';
 import { accounts } from '../../workloads/isolation/index.ts';
 import { connectedClient } from '../shared/connected-client.ts';
 import { NotCommitted } from '../shared/not-committed.ts';
 import { SqlMix } from '../shared/sql-mix.ts';
 import { connect, disconnect } from './connection.ts';
 import { completionOf } from './errors.ts';
-import { Items } from './items.ts';
+import { MariadbItems } from './items.ts';
 import { dialect, sessionOf } from './statements.ts';
 
 const server = { connect, disconnect, completionOf };
@@ -36,7 +36,7 @@ export const bankClient: CreateClient = connectedClient({ ...server, perform: pe
 
 /** @param random draws the statements */
 async function perform(connection: Connection, { f, key, value }: Invocation, random?: Random): Promise<Completion> {
-	const items = new Items(connection);
+	const items = new MariadbItems(connection);
 	const mix = new SqlMix(sessionOf(connection), dialect, random);
 	switch (f) {
 		case 'txn':
@@ -61,7 +61,7 @@ async function perform(connection: Connection, { f, key, value }: Invocation, ra
 }
 
 async function performBankOperation(connection: Connection, { f, value }: Invocation): Promise<Completion> {
-	const items = new Items(connection);
+	const items = new MariadbItems(connection);
 	switch (f) {
 		case 'transfer':
 			return transaction(connection, () => transfer(items, value as Transfer));
@@ -90,8 +90,8 @@ export async function transaction(connection: Connection, work: () => Promise<Co
  * Creates the items of a transaction that writes registers, with the value null. Under serializable, a read of a
  * missing item takes a gap lock, and transactions on new items deadlock for as long as others follow.
  */
-async function createMissing(items: Items, steps: JsonValue): Promise<void> {
-	const all = steps as readonly Step[];
+async function createMissing(items: MariadbItems, steps: JsonValue): Promise<void> {
+	const all = steps as readonly IsolationStep[];
 	if (!all.some(([f]) => f === 'w')) return;
 	try {
 		await items.createMissing(all.map(([, key]) => key));
@@ -102,8 +102,8 @@ async function createMissing(items: Items, steps: JsonValue): Promise<void> {
 
 /** Executes the steps and returns them with the read results filled in. */
 async function executeSteps(mix: SqlMix, steps: JsonValue): Promise<JsonValue> {
-	const done: Step[] = [];
-	for (const step of steps as readonly Step[]) done.push(await mix.step(step));
+	const done: IsolationStep[] = [];
+	for (const step of steps as readonly IsolationStep[]) done.push(await mix.step(step));
 	return done;
 }
 
@@ -114,7 +114,7 @@ type Transfer = {
 };
 
 /** Reads both balances and writes the values that the client has computed, as applications with an ORM do. */
-async function transfer(items: Items, { from, to, amount }: Transfer): Promise<Completion> {
+async function transfer(items: MariadbItems, { from, to, amount }: Transfer): Promise<Completion> {
 	const source = Number(await items.read(from));
 	const target = Number(await items.read(to));
 	if (source < amount) return { type: 'fail', error: 'too little money' };

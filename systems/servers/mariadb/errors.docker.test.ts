@@ -6,7 +6,7 @@ import { ServerSession } from '../../../harness/runtimes/fixtures/server-session
 import { mariadbClient } from './client.ts';
 import { connect, disconnect } from './connection.ts';
 import { completionOf } from './errors.ts';
-import { Items } from './items.ts';
+import { MariadbItems } from './items.ts';
 import { mariadbServer } from './program.ts';
 
 const server = mariadbServer({ isolation: 'SERIALIZABLE', flushLog: 'at-commit', syncWait: true });
@@ -17,12 +17,12 @@ const waitLong = 'SET GLOBAL innodb_lock_wait_timeout = 30';
 describeWithEngine('errors of MariaDB', () => {
 	let session: ServerSession;
 	let admin: Connection;
-	let items: Items;
+	let items: MariadbItems;
 
 	beforeAll(async () => {
 		session = await ServerSession.start(server);
 		admin = await connect(session.address);
-		items = new Items(admin);
+		items = new MariadbItems(admin);
 	});
 
 	afterAll(async () => {
@@ -99,23 +99,23 @@ describeWithEngine('errors of Galera', () => {
 	});
 
 	it('1213, COMMIT answers that another server has changed the same item: it was rolled back', async () => {
-		await new Items(first).write('x', null);
+		await new MariadbItems(first).write('x', null);
 		for (const connection of [second, first]) await connection.query('BEGIN');
-		await new Items(second).write('x', 2);
-		await new Items(first).write('x', 1);
+		await new MariadbItems(second).write('x', 2);
+		await new MariadbItems(first).write('x', 1);
 		await first.query('COMMIT');
 		const completion = await second.query('COMMIT').then(() => undefined, completionOf);
 		expect(completion).toEqual({ type: 'fail', error: expect.stringMatching('^1213 ') });
-		expect(await new Items(second).read('x')).toBe(1);
+		expect(await new MariadbItems(second).read('x')).toBe(1);
 	});
 
 	it('1047, the server has no majority or refuses queries: it did nothing', async () => {
-		await new Items(first).write('x', null);
+		await new MariadbItems(first).write('x', null);
 		await second.query("SET GLOBAL wsrep_reject_queries = 'ALL'");
 		const completion = await session.invoke(mariadbClient, write, session.addressOf('n2'));
 		await second.query("SET GLOBAL wsrep_reject_queries = 'NONE'");
 		expect(completion).toEqual({ type: 'fail', error: expect.stringMatching('1047|not yet prepared') });
-		expect(await new Items(first).read('x')).toBeNull();
+		expect(await new MariadbItems(first).read('x')).toBeNull();
 	});
 });
 

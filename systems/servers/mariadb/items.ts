@@ -3,7 +3,7 @@ import type { JsonValue } from '../../../harness/model/index.ts';
 import { accounts, initialBalance } from '../../workloads/isolation/index.ts';
 
 /** The table of the workloads: each item has a name and a JSON value. */
-export class Items {
+export class MariadbItems {
 	readonly #connection: Connection;
 
 	constructor(connection: Connection) {

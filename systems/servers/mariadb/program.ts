@@ -1,7 +1,7 @@
 import type { Connection, RowDataPacket } from 'mysql2/promise';
 import type { Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
 import { connect, disconnect } from './connection.ts';
-import { Items } from './items.ts';
+import { MariadbItems } from './items.ts';
 import { port, setupScript, startScript, syncedFile } from './start-script.ts';
 
 export interface MariadbSettings {
@@ -100,7 +100,7 @@ async function isReady(context: ServerContext, { isEmpty }: MariadbSettings): Pr
 			const { wsrep_cluster_size: size, wsrep_local_state_comment: state } = await clusterStatus(connection);
 			if (Number(size) !== context.nodes.length || state !== 'Synced') return false;
 		}
-		if (!isEmpty) await new Items(connection).create();
+		if (!isEmpty) await new MariadbItems(connection).create();
 		const [[row]] = await connection.query<RowDataPacket[]>('SELECT LOAD_FILE(?) AS synced', [syncedFile]);
 		return row?.['synced'] !== null;
 	} finally {

@@ -2,9 +2,9 @@ import type { Action, Actions, Random } from '../../../harness/model/index.ts';
 import type { Document } from './bson.ts';
 import { onEachCollection } from './collections.ts';
 import { collection, database } from './items.ts';
-import { type Session, withSession } from './session.ts';
+import { type MongodbSession, withSession } from './session.ts';
 
-type Task = (session: Session, random: Random) => Promise<unknown>;
+type Task = (session: MongodbSession, random: Random) => Promise<unknown>;
 
 /** From https://www.mongodb.com/docs/manual/reference/command/nav-administration/. */
 export const mongodbActions: Actions = {
@@ -26,7 +26,7 @@ const indexKinds: readonly Document[] = [
 ];
 
 /** Replaces an index while clients write: https://www.mongodb.com/docs/manual/core/index-creation/. */
-async function buildIndex(session: Session, random: Random): Promise<void> {
+async function buildIndex(session: MongodbSession, random: Random): Promise<void> {
 	const name = 'extra';
 	const { cursor } = await session.run(database, { listIndexes: collection });
 	if (((cursor as Document)['firstBatch'] as readonly Document[]).some((index) => index['name'] === name))
@@ -35,6 +35,6 @@ async function buildIndex(session: Session, random: Random): Promise<void> {
 }
 
 /** `$out` fills a new collection, and renames it over the old copy: https://www.mongodb.com/docs/manual/reference/operator/aggregation/out/. */
-function copyCollection(session: Session): Promise<unknown> {
+function copyCollection(session: MongodbSession): Promise<unknown> {
 	return session.run(database, { aggregate: collection, pipeline: [{ $out: 'copy' }], cursor: {} });
 }

@@ -1,6 +1,6 @@
 /** The BSON values that commands and responses need (https://bsonspec.org/spec.html). Other types are read as bytes. */
-export type Value = null | boolean | number | string | Uint8Array | readonly Value[] | Document;
-export type Document = { readonly [name: string]: Value };
+export type BsonValue = null | boolean | number | string | Uint8Array | readonly BsonValue[] | Document;
+export type Document = { readonly [name: string]: BsonValue };
 
 const types = {
 	double: 1,
@@ -24,7 +24,7 @@ export function int32(value: number): Buffer {
 }
 
 /** The bytes of a document. An array is a document whose names are its indices. */
-export function encode(document: Document | readonly Value[]): Buffer {
+export function encode(document: Document | readonly BsonValue[]): Buffer {
 	const elements = Object.entries(document).flatMap(([name, value]) => {
 		const [type, ...bytes] = encodeValue(value);
 		return [Buffer.of(type), Buffer.from(`${name}\0`), ...bytes];
@@ -33,7 +33,7 @@ export function encode(document: Document | readonly Value[]): Buffer {
 	return Buffer.concat([int32(4 + body.length), body]);
 }
 
-function encodeValue(value: Value): readonly [type: number, ...Uint8Array[]] {
+function encodeValue(value: BsonValue): readonly [type: number, ...Uint8Array[]] {
 	if (value === null) return [types.null];
 	if (typeof value === 'boolean') return [types.boolean, Buffer.of(Number(value))];
 	if (typeof value === 'string') return [types.string, int32(Buffer.byteLength(value) + 1), Buffer.from(`${value}\0`)];
@@ -47,7 +47,7 @@ function encodeValue(value: Value): readonly [type: number, ...Uint8Array[]] {
 
 /** The document that begins at `start`. Throws for a type that it does not know. */
 export function decode(bytes: Buffer, start = 0): Document {
-	const document: Record<string, Value> = {};
+	const document: Record<string, BsonValue> = {};
 	for (let at = start + 4; bytes[at] !== 0; ) {
 		const end = bytes.indexOf(0, at + 1);
 		const [value, size] = decodeValue(bytes.readUInt8(at), bytes, end + 1);
@@ -57,7 +57,7 @@ export function decode(bytes: Buffer, start = 0): Document {
 	return document;
 }
 
-function decodeValue(type: number, bytes: Buffer, at: number): readonly [value: Value, size: number] {
+function decodeValue(type: number, bytes: Buffer, at: number): readonly [value: BsonValue, size: number] {
 	const length = (): number => bytes.readInt32LE(at);
 	switch (type) {
 		case types.double:

@@ -9,15 +9,16 @@ import {
 } from '../../../harness/model/index.ts';
 import { connectedClient } from '../shared/connected-client.ts';
 import { generated } from '../shared/ids.ts';
-import { Items } from './items.ts';
-import { Session } from './session.ts';
+import { MongodbItems } from './items.ts';
+import { MongodbSession } from './session.ts';
 
 /** @param isJournaled whether the server syncs its journal before it acknowledges a write: `j: true` */
 export function mongodbClient(isJournaled: boolean): CreateClient {
-	const itemsOf = (session: Session, { random }: ClientContext) => new Items(session, { w: 1, j: isJournaled }, random);
-	return connectedClient<Session>({
+	const itemsOf = (session: MongodbSession, { random }: ClientContext) =>
+		new MongodbItems(session, { w: 1, j: isJournaled }, random);
+	return connectedClient<MongodbSession>({
 		async connect(_, context) {
-			const session = await Session.open(context, context.home);
+			const session = await MongodbSession.open(context, context.home);
 			try {
 				await itemsOf(session, context).create();
 				return session;
@@ -32,7 +33,7 @@ export function mongodbClient(isJournaled: boolean): CreateClient {
 	});
 }
 
-async function perform(items: Items, { f, key = null, value }: Invocation): Promise<Completion> {
+async function perform(items: MongodbItems, { f, key = null, value }: Invocation): Promise<Completion> {
 	switch (f) {
 		case 'read':
 			return { type: 'ok', value: await (key === null ? items.elements() : items.read(key)) };

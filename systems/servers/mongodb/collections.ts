@@ -1,9 +1,12 @@
 import type { ActionContext } from '../../../harness/model/index.ts';
 import type { Document } from './bson.ts';
-import { type Session, withSession } from './session.ts';
+import { type MongodbSession, withSession } from './session.ts';
 
 /** Runs a command on each collection, except those of the server itself, and returns the responses. */
-export async function onEachCollection(session: Session, command: (name: string) => Document): Promise<Document[]> {
+export async function onEachCollection(
+	session: MongodbSession,
+	command: (name: string) => Document,
+): Promise<Document[]> {
 	const responses: Document[] = [];
 	const { databases } = await session.run('admin', { listDatabases: 1, nameOnly: true });
 	for (const database of namesOf(databases).filter((name) => !['admin', 'config', 'local'].includes(name))) {

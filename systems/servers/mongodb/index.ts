@@ -6,7 +6,7 @@ import { register, set } from '../shared/workloads.ts';
 import { mongodbActions } from './actions.ts';
 import { mongodbClient } from './client.ts';
 import { validate } from './collections.ts';
-import { Session } from './session.ts';
+import { MongodbSession } from './session.ts';
 
 /** A read shows a write before the journal has it, and a crash may then undo it. So the set is read only at the end. */
 const adds: Workload = { ...set, operations: () => fromFunction((_, index) => ({ f: 'add', value: index })) };
@@ -55,7 +55,7 @@ export const mongodb: System = {
 };
 
 async function isReady(context: ServerContext): Promise<boolean> {
-	const session = await Session.open(context, context.node);
+	const session = await MongodbSession.open(context, context.node);
 	try {
 		return (await session.run('admin', { isMaster: 1 }))['ismaster'] === true;
 	} finally {

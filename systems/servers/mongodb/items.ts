@@ -1,6 +1,6 @@
 import type { JsonValue, Random } from '../../../harness/model/index.ts';
 import type { Document } from './bson.ts';
-import type { Session } from './session.ts';
+import type { MongodbSession } from './session.ts';
 
 /** The test's own database and collection. */
 export const database = 'faultline';
@@ -15,12 +15,12 @@ const batchSize = 1_000_000;
  * Registers are documents with a `value`, and the set is spread over documents with a list of `elements`. Each method draws one of
  * several commands with the same effect: https://www.mongodb.com/docs/manual/reference/command/nav-crud/.
  */
-export class Items {
-	readonly #session: Session;
+export class MongodbItems {
+	readonly #session: MongodbSession;
 	readonly #writeConcern: Document;
 	readonly #random: Random;
 
-	constructor(session: Session, writeConcern: Document, random: Random) {
+	constructor(session: MongodbSession, writeConcern: Document, random: Random) {
 		this.#session = session;
 		this.#writeConcern = writeConcern;
 		this.#random = random;

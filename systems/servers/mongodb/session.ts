@@ -7,12 +7,15 @@ const opMsg = 2_013;
 const bytesBeforeDocument = 21;
 
 /** One connection, without retries or reconnects. It runs one command at a time. */
-export class Session {
+export class MongodbSession {
 	readonly #connection: ByteConnection;
 
 	/** Connects to a node, and authenticates if its address has a login. */
-	static async open({ connect, address }: Pick<ServerContext, 'connect' | 'address'>, node: string): Promise<Session> {
-		const session = new Session(await connect(node));
+	static async open(
+		{ connect, address }: Pick<ServerContext, 'connect' | 'address'>,
+		node: string,
+	): Promise<MongodbSession> {
+		const session = new MongodbSession(await connect(node));
 		try {
 			const { login } = address(node);
 			if (login !== undefined) await session.#signIn(login);
@@ -78,9 +81,9 @@ export class Session {
 /** Runs the task of an action on a new connection to its node. */
 export async function withSession<Result>(
 	context: ActionContext,
-	task: (session: Session) => Promise<Result>,
+	task: (session: MongodbSession) => Promise<Result>,
 ): Promise<Result> {
-	const session = await Session.open(context, context.node);
+	const session = await MongodbSession.open(context, context.node);
 	return task(session).finally(() => session.close());
 }
 

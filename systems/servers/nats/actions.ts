@@ -3,7 +3,7 @@ import type { Action, ActionContext, Actions } from '../../../harness/model/inde
 import { backup } from './backup.ts';
 import { askApi, operate, operatorTimeoutMs, streamsOf } from './connection.ts';
 import { scratchSubject, streamName } from './program.ts';
-import { Store } from './store.ts';
+import { NatsStore } from './store.ts';
 
 /**
  * From https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering/administration and
@@ -35,7 +35,7 @@ async function stepDown(connection: NatsConnection): Promise<void> {
 
 /** Publishes a message among those of the clients, and deletes it. An erasure also overwrites it in its file. */
 async function deleteMessage(connection: NatsConnection, { random, sleep }: ActionContext): Promise<void> {
-	const sequence = await (await Store.of(connection, operatorTimeoutMs)).publish(scratchSubject, null);
+	const sequence = await (await NatsStore.of(connection, operatorTimeoutMs)).publish(scratchSubject, null);
 	await sleep(random.integer(0, 100));
 	await askApi(connection, `STREAM.MSG.DELETE.${streamName}`, { seq: sequence, no_erase: random.chance(1 / 2) });
 }
@@ -43,7 +43,7 @@ async function deleteMessage(connection: NatsConnection, { random, sleep }: Acti
 /** Purges a subject that no client reads. It is not that of `deleteMessage`, which would then miss its message. */
 async function purge(connection: NatsConnection): Promise<void> {
 	const filter = `${scratchSubject}-to-purge`;
-	await (await Store.of(connection, operatorTimeoutMs)).publish(filter, null);
+	await (await NatsStore.of(connection, operatorTimeoutMs)).publish(filter, null);
 	await askApi(connection, `STREAM.PURGE.${streamName}`, { filter });
 }
 

@@ -2,7 +2,7 @@ import type { NatsConnection, StreamInfo } from 'nats';
 import type { Action, JsonValue } from '../../../harness/model/index.ts';
 import { askApi, operate, resultOf, streamsOf, operatorTimeoutMs as timeout } from './connection.ts';
 import { scratchSubject, streamName, subjects } from './program.ts';
-import { Store } from './store.ts';
+import { NatsStore } from './store.ts';
 
 type Description = Pick<StreamInfo, 'config' | 'state'>;
 
@@ -21,7 +21,7 @@ export const backup: Action = {
 
 async function save(connection: NatsConnection, inbox: string): Promise<Snapshot> {
 	// A deposed leader may still answer. This message shows whether the server has everything that was acknowledged before.
-	const sequence = await (await Store.of(connection, timeout)).publish(scratchSubject, null);
+	const sequence = await (await NatsStore.of(connection, timeout)).publish(scratchSubject, null);
 	const messages = connection.subscribe(inbox);
 	const request = { deliver_subject: inbox, jsck: true };
 	const { config, state } = await askApi<Description>(connection, `STREAM.SNAPSHOT.${streamName}`, request);
@@ -56,7 +56,7 @@ async function restore(
 async function valuesOf(connection: NatsConnection): Promise<Record<string, JsonValue>> {
 	const prefix = `${subjects.register}.`;
 	const { state } = await (await streamsOf(connection, timeout)).info(streamName, { subjects_filter: `${prefix}*` });
-	const store = await Store.of(connection, timeout);
+	const store = await NatsStore.of(connection, timeout);
 	const values: Record<string, JsonValue> = { [subjects.element]: await store.elements() };
 	for (const subject of Object.keys(state.subjects ?? {}))
 		values[subject.slice(prefix.length)] = (await store.last(subject))?.json() ?? null;

@@ -13,16 +13,16 @@ import { connect, disconnect } from './connection.ts';
 import { completionOf, isAnswer } from './errors.ts';
 import { subjects } from './program.ts';
 import { publishFirst, publishNext } from './publish.ts';
-import { Store } from './store.ts';
+import { NatsStore } from './store.ts';
 
 /**
  * Which server answers register reads: any replica, the stream's leader, or the leader after the stream has accepted the same
  * value again, which proves that the value is the latest.
  */
-export type Reads = 'replica' | 'leader' | 'confirmed';
+export type NatsReads = 'replica' | 'leader' | 'confirmed';
 
 /** Publishes messages to one stream, as key-value buckets do. Each process talks to its own node. */
-export function natsClient(reads: Reads): CreateClient {
+export function natsClient(reads: NatsReads): CreateClient {
 	return connectedClient({
 		connect,
 		disconnect,
@@ -34,11 +34,11 @@ export function natsClient(reads: Reads): CreateClient {
 
 async function perform(
 	connection: NatsConnection,
-	reads: Reads,
+	reads: NatsReads,
 	{ f, key, value }: Invocation,
 	{ operationTimeoutMs, random }: ClientContext,
 ): Promise<Completion> {
-	const store = await Store.of(connection, Math.min(operationTimeoutMs, timerMsMax));
+	const store = await NatsStore.of(connection, Math.min(operationTimeoutMs, timerMsMax));
 	const register = `${subjects.register}.${key}`;
 	switch (f) {
 		case 'add':
@@ -59,7 +59,7 @@ async function perform(
 	}
 }
 
-async function readRegister(store: Store, register: string, reads: Reads): Promise<Completion> {
+async function readRegister(store: NatsStore, register: string, reads: NatsReads): Promise<Completion> {
 	if (reads === 'replica') return { type: 'ok', value: await store.lastOfAnyReplica(register) };
 	const last = await store.last(register);
 	const value = last?.json<JsonValue>() ?? null;

@@ -7,7 +7,7 @@ import { connect, disconnect, streamsOf } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { natsServer, streamName, subjects } from './program.ts';
 import { WorkQueue } from './queue.ts';
-import { Store } from './store.ts';
+import { NatsStore } from './store.ts';
 
 describeWithEngine('errors of NATS', () => {
 	const client = natsClient('leader');
@@ -28,7 +28,7 @@ describeWithEngine('errors of NATS', () => {
 		await session?.close();
 	});
 
-	const elements = async (): Promise<readonly number[]> => (await Store.of(connection, answerTimeoutMs)).elements();
+	const elements = async (): Promise<readonly number[]> => (await NatsStore.of(connection, answerTimeoutMs)).elements();
 
 	it('10054, a message that is too large: it was not stored', async () => {
 		await streams.update(streamName, { max_msg_size: 1 });
@@ -39,7 +39,7 @@ describeWithEngine('errors of NATS', () => {
 	});
 
 	it('10071, another message came first: it was not stored', async () => {
-		const store = await Store.of(connection, answerTimeoutMs);
+		const store = await NatsStore.of(connection, answerTimeoutMs);
 		const subject = `${subjects.register}.x`;
 		await store.publish(subject, 1);
 		const error = await store.publishAfter(0, subject, 2).then(() => undefined, completionOf);

@@ -7,7 +7,7 @@ import { streamName, subjects } from './program.ts';
 const notFound = 404;
 
 /** The stream as a set and as registers: each element and each register has its own subject. */
-export class Store {
+export class NatsStore {
 	readonly #connection: NatsConnection;
 	readonly #publisher: JetStreamClient;
 	readonly #streams: StreamAPI;
@@ -21,8 +21,8 @@ export class Store {
 	}
 
 	/** Requests through this connection time out after `timeoutMs`. */
-	static async of(connection: NatsConnection, timeoutMs: number): Promise<Store> {
-		return new Store(connection, await streamsOf(connection, timeoutMs), timeoutMs);
+	static async of(connection: NatsConnection, timeoutMs: number): Promise<NatsStore> {
+		return new NatsStore(connection, await streamsOf(connection, timeoutMs), timeoutMs);
 	}
 
 	/** Resolves with the sequence number of the message when the stream has acknowledged it. */

@@ -8,7 +8,7 @@ import {
 	type Random,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import type { Step } from '../../workloads/isolation/checked.ts';
+import type { IsolationStep } from '../../workloads/isolation/checked.ts';
 import { ConnectedClient, connectedClient } from '../shared/connected-client.ts';
 import { NotCommitted } from '../shared/not-committed.ts';
 import { SqlMix } from '../shared/sql-mix.ts';
@@ -55,7 +55,10 @@ async function perform(
 	const mix = new SqlMix(session, dialect, random);
 	switch (f) {
 		case 'txn':
-			return { type: 'ok', value: await transact(client, () => executeSteps(mix, value as readonly Step[], context)) };
+			return {
+				type: 'ok',
+				value: await transact(client, () => executeSteps(mix, value as readonly IsolationStep[], context)),
+			};
 		case 'read':
 			return { type: 'ok', value: await mix.read(String(key)) };
 		case 'write':
@@ -96,10 +99,10 @@ export async function transact<Result>(client: Client, work: () => Promise<Resul
  */
 async function executeSteps(
 	mix: SqlMix,
-	steps: readonly Step[],
+	steps: readonly IsolationStep[],
 	{ random, sleep }: ClientContext,
-): Promise<readonly Step[]> {
-	const done: Step[] = [];
+): Promise<readonly IsolationStep[]> {
+	const done: IsolationStep[] = [];
 	for (const step of steps) {
 		if (done.length > 0 && random.chance(thinkTime.chance)) await sleep(random.integer(1, thinkTime.msMax));
 		done.push(await mix.step(step));

@@ -7,8 +7,8 @@ import {
 	UsageError,
 } from '../../../harness/model/index.ts';
 import { connectedClient } from '../shared/connected-client.ts';
-import { performOnQueue, type Queue } from '../shared/perform-on-queue.ts';
-import { type Connection, connect } from './connection.ts';
+import { performOnQueue, type ServerQueue } from '../shared/perform-on-queue.ts';
+import { connect, type RabbitmqConnection } from './connection.ts';
 import { evaluate } from './erlang.ts';
 import { completionOf } from './errors.ts';
 import { declare, dequeue, drain, enqueue, type QueueKind } from './queue.ts';
@@ -50,7 +50,7 @@ async function ensureMirrors({ connect, home: node, random }: ClientContext): Pr
 }
 
 async function performInTime(
-	connection: Connection,
+	connection: RabbitmqConnection,
 	kind: QueueKind,
 	invocation: Invocation,
 	{ operationTimeoutMs }: ClientContext,
@@ -63,9 +63,9 @@ async function performInTime(
 	}
 }
 
-function perform(connection: Connection, kind: QueueKind, invocation: Invocation): Promise<Completion> {
+function perform(connection: RabbitmqConnection, kind: QueueKind, invocation: Invocation): Promise<Completion> {
 	const { channel } = connection;
-	const queue: Queue = {
+	const queue: ServerQueue = {
 		enqueue: (value) => enqueue(channel, kind, value),
 		dequeue: () => dequeue(channel, kind),
 		drain: async () => {

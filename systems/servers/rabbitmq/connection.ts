@@ -10,7 +10,7 @@ export function loadClient(): Promise<typeof import('amqplib')> {
 }
 
 /** A connection with one channel. */
-export interface Connection {
+export interface RabbitmqConnection {
 	readonly channel: ConfirmChannel;
 	/** Opens another channel. It closes with the connection. */
 	openChannel(): Promise<Channel>;
@@ -22,7 +22,7 @@ export interface Connection {
 export async function connect(
 	{ host, port, login }: Address,
 	prepare: (channel: ConfirmChannel) => Promise<unknown>,
-): Promise<Connection> {
+): Promise<RabbitmqConnection> {
 	const { connect: open } = await loadClient();
 	const closing = new AbortController();
 	const destroy = (): void => closing.abort(new Error('the client closed the connection'));

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { ActionContext, ByteConnection } from '../../../harness/model/index.ts';
-import { ByteReader } from '../shared/byte-reader.ts';
+import { SocketReader } from '../shared/byte-reader.ts';
 import { cookie } from './program.ts';
 
 const distributionPort = 25_672;
@@ -31,7 +31,7 @@ export async function evaluate(
 ): Promise<string> {
 	const connection = await connect(node, distributionPort);
 	try {
-		const reader = new ByteReader(connection);
+		const reader = new SocketReader(connection);
 		const name = `operator${random.integer(0, 1e9)}@faultline.test`;
 		await shakeHands(connection, reader, name);
 		connection.write(
@@ -44,7 +44,7 @@ export async function evaluate(
 	}
 }
 
-async function shakeHands(connection: ByteConnection, reader: ByteReader, name: string): Promise<void> {
+async function shakeHands(connection: ByteConnection, reader: SocketReader, name: string): Promise<void> {
 	const next = async () => reader.take((await reader.take(2)).readUInt16BE());
 	connection.write(sized(2, Buffer.from('N'), flags, integer(4, creation), sized(2, Buffer.from(name))));
 	const status = String(await next());
@@ -66,7 +66,7 @@ function callOf(name: string, source: string): Buffer {
 }
 
 /** Returns the next message. An empty one is a heartbeat, which needs an answer. */
-async function receive(connection: ByteConnection, reader: ByteReader): Promise<Buffer> {
+async function receive(connection: ByteConnection, reader: SocketReader): Promise<Buffer> {
 	for (;;) {
 		const length = (await reader.take(4)).readUInt32BE();
 		if (length > 0) return reader.take(length);

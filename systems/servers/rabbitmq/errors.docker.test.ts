@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
 import { ServerSession } from '../../../harness/runtimes/fixtures/server-session.ts';
 import { rabbitmqClient } from './client.ts';
-import { type Connection, connect } from './connection.ts';
+import { connect, type RabbitmqConnection } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { rabbitmqServer } from './program.ts';
 import { declare, dequeue, enqueue } from './queue.ts';
@@ -10,7 +10,7 @@ import { declare, dequeue, enqueue } from './queue.ts';
 describeWithEngine('errors of RabbitMQ', () => {
 	const client = rabbitmqClient('quorum');
 	let session: ServerSession;
-	let connection: Connection;
+	let connection: RabbitmqConnection;
 
 	beforeAll(async () => {
 		session = await ServerSession.start(rabbitmqServer);

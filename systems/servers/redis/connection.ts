@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import type { Address } from '../../../harness/model/index.ts';
 import { clientLibrary } from '../shared/client-library.ts';
-import type { Command } from './data-types.ts';
+import type { RedisCommand } from './data-types.ts';
 
 const connectTimeoutMs = 1_000;
 
@@ -62,9 +62,9 @@ export async function ask<T>(
 }
 
 /** Sends commands without waiting between them. Resolves with the last reply, or rejects with the first error. */
-export type Send = (...commands: readonly Command[]) => Promise<unknown>;
+export type SendCommands = (...commands: readonly RedisCommand[]) => Promise<unknown>;
 
-export function sender(redis: Redis): Send {
+export function sender(redis: Redis): SendCommands {
 	return async (...commands) => {
 		const replies = await Promise.all(commands.map(([name, ...args]) => redis.call(name, ...args)));
 		// A command that fails inside a transaction is an item of the reply to `EXEC`.

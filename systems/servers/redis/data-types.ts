@@ -1,13 +1,13 @@
 /** How a key of each type of https://redis.io/docs/latest/develop/data-types/ holds one value. */
 
 /** A command with its arguments. */
-export type Command = readonly [name: string, ...args: (string | number)[]];
+export type RedisCommand = readonly [name: string, ...args: (string | number)[]];
 
 export interface DataType {
 	/** Returns the whole content. Its last item is the value. */
-	read(key: string): Command;
+	read(key: string): RedisCommand;
 	/** The commands that set the value, if they run atomically. None of them leaves the key empty, which would delete it. */
-	write(key: string, value: string): readonly Command[];
+	write(key: string, value: string): readonly RedisCommand[];
 }
 
 /** By the names that `TYPE` returns. */

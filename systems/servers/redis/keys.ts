@@ -9,13 +9,13 @@ import {
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
-import type { Send } from './connection.ts';
-import { type Command, dataTypeOf, dataTypes, valueIn } from './data-types.ts';
+import type { SendCommands } from './connection.ts';
+import { dataTypeOf, dataTypes, type RedisCommand, valueIn } from './data-types.ts';
 
 type Context = Pick<ClientContext, 'nodes' | 'random' | 'sleep'>;
 
 /** Runs commands atomically. Resolves with their replies, or with null if it has not run them. */
-type Transact = (send: Send, key: string, commands: readonly Command[]) => Promise<unknown>;
+type Transact = (send: SendCommands, key: string, commands: readonly RedisCommand[]) => Promise<unknown>;
 
 /** No run and no wrong clock reaches this expiry. */
 const centuryMs = 100 * 365 * 86_400_000;
@@ -43,7 +43,7 @@ const waysToTransact: readonly Transact[] = [
 ];
 
 /** For a stream, the version of a result is the id of its entry. */
-export async function performOnKey(send: Send, invocation: Invocation, context: Context): Promise<Completion> {
+export async function performOnKey(send: SendCommands, invocation: Invocation, context: Context): Promise<Completion> {
 	const { f, value } = invocation;
 	const key = String(invocation.key);
 	const written = (replies: unknown): Completion => {
@@ -66,7 +66,7 @@ export async function performOnKey(send: Send, invocation: Invocation, context: 
 			return written(await compareAndSet(send, key, (value as readonly number[]).map(String), context));
 		case 'delete':
 			await send(
-				context.random.pick<Command>([
+				context.random.pick<RedisCommand>([
 					['DEL', key],
 					['UNLINK', key],
 					['PEXPIRE', key, 1],
@@ -80,7 +80,7 @@ export async function performOnKey(send: Send, invocation: Invocation, context: 
 }
 
 /** Waits while the key is about to expire. */
-export async function waitForExpiry(send: Send, key: string, { sleep }: Pick<Context, 'sleep'>): Promise<void> {
+export async function waitForExpiry(send: SendCommands, key: string, { sleep }: Pick<Context, 'sleep'>): Promise<void> {
 	for (;;) {
 		const leftMs = Number(await send(['PTTL', key]));
 		if (leftMs < 0 || leftMs > centuryMs / 2) return;
@@ -88,13 +88,13 @@ export async function waitForExpiry(send: Send, key: string, { sleep }: Pick<Con
 	}
 }
 
-async function write(send: Send, key: string, value: string, { random }: Context): Promise<unknown> {
+async function write(send: SendCommands, key: string, value: string, { random }: Context): Promise<unknown> {
 	if (dataTypeOf(key) === dataTypes.string && random.chance(1 / 2)) return [await send(['SET', key, value])];
 	return random.pick(waysToTransact)(send, key, changeOf(key, value, { random }));
 }
 
 async function compareAndSet(
-	send: Send,
+	send: SendCommands,
 	key: string,
 	[from, to]: readonly string[],
 	context: Context,
@@ -109,12 +109,12 @@ async function compareAndSet(
 }
 
 /** Each change replaces the expiry, which an interrupted `delete` may have left. */
-function changeOf(key: string, value: string, { random }: Pick<Context, 'random'>): readonly Command[] {
+function changeOf(key: string, value: string, { random }: Pick<Context, 'random'>): readonly RedisCommand[] {
 	return [...dataTypeOf(key).write(key, value), random.chance(1 / 2) ? ['PERSIST', key] : ['PEXPIRE', key, centuryMs]];
 }
 
 /** Lua would round large numbers, so they are sent as strings. */
-function jsonOf(commands: Command | readonly Command[]): string {
+function jsonOf(commands: RedisCommand | readonly RedisCommand[]): string {
 	return JSON.stringify(commands, (_, part) => (typeof part === 'number' ? String(part) : part));
 }
 

@@ -1,7 +1,7 @@
 import type { ByteConnection } from '../../../harness/model/index.ts';
 
 /** Reads exact numbers of bytes from a connection, however they are split into packets. */
-export class ByteReader {
+export class SocketReader {
 	readonly #connection: ByteConnection;
 	#received = Buffer.alloc(0);
 

@@ -1,7 +1,7 @@
 import { type Completion, type Invocation, unknownOperation } from '../../../harness/model/index.ts';
 
 /** A queue of numbers in a server. */
-export interface Queue {
+export interface ServerQueue {
 	/** Resolves when the server has acknowledged the message. */
 	enqueue(value: number): Promise<void>;
 	/** Resolves with null if no message is ready. */
@@ -11,7 +11,7 @@ export interface Queue {
 }
 
 /** Performs an operation of the workload `queue`. */
-export async function performOnQueue(queue: Queue, { f, value }: Invocation): Promise<Completion> {
+export async function performOnQueue(queue: ServerQueue, { f, value }: Invocation): Promise<Completion> {
 	switch (f) {
 		case 'enqueue':
 			await queue.enqueue(value as number);

@@ -3,9 +3,9 @@
  * and the checkers of transactions and registers judge them without knowing which one it was.
  */
 import type { JsonValue, Random } from '../../../harness/model/index.ts';
-import type { Step } from '../../workloads/isolation/checked.ts';
+import type { IsolationStep } from '../../workloads/isolation/checked.ts';
 
-type Write = Exclude<Step[0], 'r'>;
+type Write = Exclude<IsolationStep[0], 'r'>;
 
 /** Statements with the same effect, the usual one first. `$1` is the key, and `$2` the number that is written. */
 type Statements = readonly [usual: string, ...others: string[]];
@@ -68,7 +68,7 @@ export class SqlMix {
 	}
 
 	/** Executes a step of an open transaction, and returns it with the value that it has read. */
-	async step(step: Step): Promise<Step> {
+	async step(step: IsolationStep): Promise<IsolationStep> {
 		const [f, key] = step;
 		const savepoint = this.#sometimes('savepoint', ['released', 'kept', 'rolled back'] as const);
 		if (savepoint !== undefined) await this.#session.command('SAVEPOINT step');
@@ -81,8 +81,9 @@ export class SqlMix {
 		return done;
 	}
 
-	async #plainStep([f, key, value]: Step): Promise<Step> {
-		if (f === 'r') return [f, key, (await this.read(key, this.#sometimes('lock', this.#dialect.locks))) as Step[2]];
+	async #plainStep([f, key, value]: IsolationStep): Promise<IsolationStep> {
+		if (f === 'r')
+			return [f, key, (await this.read(key, this.#sometimes('lock', this.#dialect.locks))) as IsolationStep[2]];
 		await this.write(f, key, value);
 		return [f, key, value];
 	}

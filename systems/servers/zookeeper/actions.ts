@@ -3,7 +3,7 @@ import { barrierPath } from './client.ts';
 import { askCommand, inSession } from './connection.ts';
 import { superuser, zookeeperServer } from './program.ts';
 import { changes } from './requests.ts';
-import type { Session } from './session.ts';
+import type { ZookeeperSession } from './session.ts';
 
 /** Nothing listens on its ports. */
 const absent = { id: '99', specification: '127.0.0.1:2889:3889:observer;2182' };
@@ -31,7 +31,7 @@ function changeMembers(context: ActionContext): Promise<void> {
 function nextChange(
 	configuration: readonly string[],
 	{ random, healsOnlyQuorum }: ActionContext,
-): Parameters<Session['reconfig']>[0] {
+): Parameters<ZookeeperSession['reconfig']>[0] {
 	const name = `server.${absent.id}=`;
 	if (configuration.some((line) => line.startsWith(name))) return { leaving: absent.id };
 	const demoted = configuration.find((line) => line.includes(':observer'));
@@ -47,7 +47,7 @@ function withRole(line: string, role: 'participant' | 'observer'): string {
 }
 
 /** `setquota` with a limit that is never reached, or `delquota`. */
-async function changeQuota(session: Session): Promise<unknown> {
+async function changeQuota(session: ZookeeperSession): Promise<unknown> {
 	const limits = `${quotaPath}/zookeeper_limits`;
 	const usage = `${quotaPath}/zookeeper_stats`;
 	if ((await session.getChildren('/zookeeper/quota')).includes(barrierPath.slice(1)))

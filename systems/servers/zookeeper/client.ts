@@ -6,19 +6,19 @@ import {
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { connectedClient } from '../shared/connected-client.ts';
-import { type Connection, connect } from './connection.ts';
+import { connect, type ZookeeperConnection } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { compareAndSet, orCreate, readRegister, writeRegister } from './register.ts';
-import type { Session } from './session.ts';
+import type { ZookeeperSession } from './session.ts';
 
 /** What a client does before a read: a write, a `sync`, or nothing. */
-export type Reads = 'after-write' | 'after-sync' | 'local';
+export type ZookeeperReads = 'after-write' | 'after-sync' | 'local';
 
 export const barrierPath = '/barrier';
 
 /** Each process talks to one server. */
-export function zookeeperClient(reads: Reads): CreateClient {
-	return connectedClient<Connection>({
+export function zookeeperClient(reads: ZookeeperReads): CreateClient {
+	return connectedClient<ZookeeperConnection>({
 		connect: (_, context) => connect(context, { timeoutMs: 10_000, pings: true }),
 		disconnect: ({ close }) => close(),
 		completionOf,
@@ -27,8 +27,8 @@ export function zookeeperClient(reads: Reads): CreateClient {
 }
 
 async function perform(
-	session: Session,
-	reads: Reads,
+	session: ZookeeperSession,
+	reads: ZookeeperReads,
 	{ f, key, value }: Invocation,
 	random: Random,
 ): Promise<Completion> {
@@ -51,11 +51,11 @@ async function perform(
  * Makes the session's next read linearizable. That takes a write, because `sync` is not a quorum operation (ZooKeeper
  * Internals, "Consistency Guarantees").
  */
-export function catchUp(session: Session): Promise<unknown> {
+export function catchUp(session: ZookeeperSession): Promise<unknown> {
 	return write(session, barrierPath, '');
 }
 
 /** Sets the data of a znode, which need not exist. */
-export function write(session: Session, path: string, data: string): Promise<unknown> {
+export function write(session: ZookeeperSession, path: string, data: string): Promise<unknown> {
 	return orCreate(session.setData(path, data), session, path, data);
 }

@@ -1,13 +1,13 @@
 import type { ClientContext, ServerContext } from '../../../harness/model/index.ts';
-import { Session } from './session.ts';
+import { ZookeeperSession } from './session.ts';
 
-export interface Connection {
-	readonly session: Session;
+export interface ZookeeperConnection {
+	readonly session: ZookeeperSession;
 	/** Ends the session and its connection, even during a request. */
 	close(): void;
 }
 
-export interface SessionOptions {
+export interface ZookeeperSessionOptions {
 	/** After this time without a request or a ping, the session expires, and its ephemeral nodes disappear. */
 	readonly timeoutMs: number;
 	/** Whether the connection keeps the session alive. */
@@ -21,12 +21,12 @@ const pingsPerTimeout = 3;
 /** Opens a session at the client's own server. Rejects if the server does not accept it; then nothing was sent. */
 export async function connect(
 	{ connect: open, home }: Pick<ClientContext, 'connect' | 'home'>,
-	{ timeoutMs, pings }: SessionOptions,
-): Promise<Connection> {
+	{ timeoutMs, pings }: ZookeeperSessionOptions,
+): Promise<ZookeeperConnection> {
 	const connection = await open(home);
 	const timer = setTimeout(() => connection.close(), connectTimeoutMs);
 	try {
-		const session = await Session.open(connection, timeoutMs);
+		const session = await ZookeeperSession.open(connection, timeoutMs);
 		const pinging = pings ? setInterval(() => session.ping(), timeoutMs / pingsPerTimeout) : undefined;
 		const close = (): void => {
 			clearInterval(pinging);
@@ -45,7 +45,7 @@ export async function connect(
 /** Runs a script in a session of its own. */
 export async function inSession<Result>(
 	context: Pick<ClientContext, 'connect' | 'home'>,
-	script: (session: Session) => Promise<Result>,
+	script: (session: ZookeeperSession) => Promise<Result>,
 ): Promise<Result> {
 	const { session, close } = await connect(context, { timeoutMs: 10_000, pings: false });
 	try {

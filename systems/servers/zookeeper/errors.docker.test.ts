@@ -5,10 +5,10 @@ import { ServerSession } from '../../../harness/runtimes/fixtures/server-session
 import { zookeeperClient } from './client.ts';
 import { completionOf } from './errors.ts';
 import { zookeeperServer } from './program.ts';
-import { Session } from './session.ts';
+import { ZookeeperSession } from './session.ts';
 
 /** Each row of the table in README.md, triggered on a real server. */
-const rows: readonly (readonly [error: string, write: (session: Session) => Promise<unknown>])[] = [
+const rows: readonly (readonly [error: string, write: (session: ZookeeperSession) => Promise<unknown>])[] = [
 	['noNode', (session) => session.setData('/missing', '2')],
 	['noAuth', (session) => session.setData('/zookeeper/config', '2')],
 	['badVersion', (session) => session.setData('/register', '2', 7)],
@@ -17,12 +17,12 @@ const rows: readonly (readonly [error: string, write: (session: Session) => Prom
 
 describeWithEngine('errors of ZooKeeper', () => {
 	let server: ServerSession;
-	let session: Session;
+	let session: ZookeeperSession;
 
 	beforeAll(async () => {
 		server = await ServerSession.start(zookeeperServer);
 		const { connect } = realContext('n1', ['n1'], () => server.address);
-		session = await Session.open(await connect('n1'), 10_000);
+		session = await ZookeeperSession.open(await connect('n1'), 10_000);
 		await session.create('/register', '1');
 	});
 

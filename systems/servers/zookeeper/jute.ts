@@ -41,7 +41,7 @@ export class Writer {
 }
 
 /** Reads values in the order in which they were written. */
-export class Reader {
+export class JuteReader {
 	readonly #bytes: Buffer;
 	#offset = 0;
 

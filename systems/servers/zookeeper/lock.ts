@@ -9,9 +9,9 @@ import {
 import { connectedClient } from '../shared/connected-client.ts';
 import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
 import { catchUp, write } from './client.ts';
-import { type Connection, connect } from './connection.ts';
+import { connect, type ZookeeperConnection } from './connection.ts';
 import { completionOf } from './errors.ts';
-import { errorCodes, hasCode, type Session } from './session.ts';
+import { errorCodes, hasCode, type ZookeeperSession } from './session.ts';
 
 const lockPath = '/lock';
 const listPath = '/list';
@@ -20,7 +20,7 @@ const listPath = '/list';
  * Adds to a list under a lock: an ephemeral znode. A paused client sends no pings, so its session expires, and with it
  * the lock. The list is written in the same session. ZooKeeper refuses that after the session has expired.
  */
-export const zookeeperLockClient: CreateClient = connectedClient<Connection>({
+export const zookeeperLockClient: CreateClient = connectedClient<ZookeeperConnection>({
 	connect: (_, context) => connect(context, { timeoutMs: 2_000, pings: false }),
 	disconnect: ({ close }) => close(),
 	completionOf,
@@ -28,7 +28,7 @@ export const zookeeperLockClient: CreateClient = connectedClient<Connection>({
 });
 
 async function perform(
-	session: Session,
+	session: ZookeeperSession,
 	{ f, value }: Invocation,
 	{ sleep }: Pick<ClientContext, 'sleep'>,
 ): Promise<Completion> {
@@ -44,7 +44,7 @@ async function perform(
 }
 
 /** Creates the lock znode once it is free. */
-async function acquire(session: Session, sleep: ClientContext['sleep']): Promise<void> {
+async function acquire(session: ZookeeperSession, sleep: ClientContext['sleep']): Promise<void> {
 	for (let attempts = 0; ; attempts++) {
 		try {
 			await session.create(lockPath, '', { isEphemeral: true });
@@ -56,7 +56,7 @@ async function acquire(session: Session, sleep: ClientContext['sleep']): Promise
 	}
 }
 
-async function readList(session: Session): Promise<readonly JsonValue[]> {
+async function readList(session: ZookeeperSession): Promise<readonly JsonValue[]> {
 	await catchUp(session);
 	try {
 		return JSON.parse((await session.getData(listPath)).data);

@@ -4,10 +4,10 @@
  */
 import type { Completion, JsonValue, Random } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
-import { type Change, changes, type Stat } from './requests.ts';
-import { errorCodes, hasCode, type Session } from './session.ts';
+import { changes, type Stat, type ZnodeChange } from './requests.ts';
+import { errorCodes, hasCode, type ZookeeperSession } from './session.ts';
 
-type Write = (session: Session, path: string, data: string, random: Random) => Promise<Stat>;
+type Write = (session: ZookeeperSession, path: string, data: string, random: Random) => Promise<Stat>;
 
 const waysToWrite: readonly Write[] = [
 	(session, path, data) => session.setData(path, data),
@@ -31,7 +31,7 @@ const waysToWrite: readonly Write[] = [
 const wrongVersion = 2 ** 31 - 1;
 
 /** The version of a result is the zxid of the change. */
-export async function readRegister(session: Session, path: string, random: Random): Promise<Completion> {
+export async function readRegister(session: ZookeeperSession, path: string, random: Random): Promise<Completion> {
 	try {
 		const { data, zxid } = await session.getData(path, { watches: random.chance(1 / 4) });
 		return { type: 'ok', value: JSON.parse(data), version: zxid };
@@ -42,7 +42,7 @@ export async function readRegister(session: Session, path: string, random: Rando
 }
 
 export async function writeRegister(
-	session: Session,
+	session: ZookeeperSession,
 	path: string,
 	value: JsonValue,
 	random: Random,
@@ -53,7 +53,7 @@ export async function writeRegister(
 }
 
 export async function compareAndSet(
-	session: Session,
+	session: ZookeeperSession,
 	path: string,
 	value: JsonValue,
 	random: Random,
@@ -68,7 +68,12 @@ export async function compareAndSet(
 }
 
 /** Creates the znode if the write finds none. A refused attempt has no effect, so at most one of them writes. */
-export async function orCreate(write: Promise<Stat>, session: Session, path: string, data: string): Promise<Stat> {
+export async function orCreate(
+	write: Promise<Stat>,
+	session: ZookeeperSession,
+	path: string,
+	data: string,
+): Promise<Stat> {
 	try {
 		return await write;
 	} catch (error) {
@@ -81,12 +86,12 @@ export async function orCreate(write: Promise<Stat>, session: Session, path: str
 }
 
 /** @param all exactly one of them sets data */
-async function inMulti(session: Session, ...all: readonly Change[]): Promise<Stat> {
+async function inMulti(session: ZookeeperSession, ...all: readonly ZnodeChange[]): Promise<Stat> {
 	return (await session.multi(...all))[0]!;
 }
 
 /** The first change of the `multi` must leave no trace. If the `multi` succeeds, its value stays for a read to find. */
-function writeAfterAbortedMulti(session: Session, path: string, data: string): Promise<Stat> {
+function writeAfterAbortedMulti(session: ZookeeperSession, path: string, data: string): Promise<Stat> {
 	const aborted = inMulti(session, changes.setData(path, String(neverWritten)), changes.check(path, wrongVersion));
 	return aborted.catch((error) => {
 		if (!hasCode(error, errorCodes.badVersion)) throw error;
@@ -95,7 +100,12 @@ function writeAfterAbortedMulti(session: Session, path: string, data: string): P
 }
 
 /** The requests of the recipes for locks and elections. Some children stay until their session ends. */
-async function writeAfterSequentialChild(session: Session, path: string, data: string, random: Random): Promise<Stat> {
+async function writeAfterSequentialChild(
+	session: ZookeeperSession,
+	path: string,
+	data: string,
+	random: Random,
+): Promise<Stat> {
 	const child = await session.create(`${path}/member-`, data, { isEphemeral: true, isSequential: true });
 	await session.getChildren(path, { watches: true });
 	if (random.chance(3 / 4)) await session.delete(child.path);

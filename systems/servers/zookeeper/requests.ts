@@ -1,5 +1,5 @@
 /** The bodies of requests, and the `Stat` of answers, as `zookeeper.jute` defines them. */
-import { type Reader, Writer } from './jute.ts';
+import { type JuteReader, Writer } from './jute.ts';
 
 /** Request opcodes. */
 export const operations = {
@@ -20,7 +20,7 @@ export const operations = {
 } as const;
 
 /** A request that can be part of a `multi`. */
-export interface Change {
+export interface ZnodeChange {
 	readonly name: 'create' | 'delete' | 'setData' | 'check';
 	readonly body: Writer;
 }
@@ -38,10 +38,10 @@ export const anyVersion = -1;
 export const openAccess: Writer = new Writer().int(1).int(31).text('world').text('anyone');
 
 export const changes: {
-	create(path: string, data: string, options?: CreateOptions): Change;
-	delete(path: string): Change;
-	setData(path: string, data: string, version?: number): Change;
-	check(path: string, version?: number): Change;
+	create(path: string, data: string, options?: CreateOptions): ZnodeChange;
+	delete(path: string): ZnodeChange;
+	setData(path: string, data: string, version?: number): ZnodeChange;
+	check(path: string, version?: number): ZnodeChange;
 } = {
 	create(path, data, { isEphemeral = false, isSequential = false } = {}) {
 		const flags = (isEphemeral ? 1 : 0) + (isSequential ? 2 : 0);
@@ -62,7 +62,7 @@ export interface Stat {
 	readonly version: number;
 }
 
-export function readStat(answer: Reader): Stat {
+export function readStat(answer: JuteReader): Stat {
 	const zxid = [answer.skip(8).int(), answer.int()] as const;
 	const version = answer.skip(16).int();
 	answer.skip(32);

@@ -1,15 +1,15 @@
 import type { ByteConnection } from '../../../harness/model/index.ts';
-import { ByteReader } from '../shared/byte-reader.ts';
-import { Reader, Writer } from './jute.ts';
+import { SocketReader } from '../shared/byte-reader.ts';
+import { JuteReader, Writer } from './jute.ts';
 import {
 	anyVersion,
-	type Change,
 	type CreateOptions,
 	changes,
 	openAccess,
 	operations,
 	readStat,
 	type Stat,
+	type ZnodeChange,
 } from './requests.ts';
 
 /** The ids of unsolicited responses. */
@@ -50,14 +50,14 @@ interface ReadOptions {
  * A session on one connection to one server, without retries, queueing or reconnects. It speaks ZooKeeper's protocol
  * itself, because clients for Node.js have no `sync`. One request at a time.
  */
-export class Session {
+export class ZookeeperSession {
 	readonly #connection: ByteConnection;
-	readonly #reader: ByteReader;
+	readonly #reader: SocketReader;
 	#lastId = 0;
 
 	/** Resolves when the server has accepted the session. It expires after `timeoutMs` without a request. */
-	static async open(connection: ByteConnection, timeoutMs: number): Promise<Session> {
-		const session = new Session(connection);
+	static async open(connection: ByteConnection, timeoutMs: number): Promise<ZookeeperSession> {
+		const session = new ZookeeperSession(connection);
 		const noSession = new Writer().long(0n).bytes(new Uint8Array(16));
 		session.#send(new Writer().int(0).long(0n).int(timeoutMs).append(noSession));
 		const answer = await session.#receive();
@@ -68,7 +68,7 @@ export class Session {
 
 	private constructor(connection: ByteConnection) {
 		this.#connection = connection;
-		this.#reader = new ByteReader(connection);
+		this.#reader = new SocketReader(connection);
 	}
 
 	/** Resolves with the path of the new znode too, which differs for a sequential one. */
@@ -103,7 +103,7 @@ export class Session {
 	}
 
 	/** Makes all changes or none. Resolves with the results of those that set data, and rejects with the first error. */
-	async multi(...all: readonly Change[]): Promise<readonly Stat[]> {
+	async multi(...all: readonly ZnodeChange[]): Promise<readonly Stat[]> {
 		const request = new Writer();
 		for (const { name, body } of all) request.int(operations[name]).boolean(false).int(-1).append(body);
 		const answer = await this.#request('multi', request.int(noOperation).boolean(true).int(-1));
@@ -154,7 +154,7 @@ export class Session {
 		this.#connection.end();
 	}
 
-	async #request(name: keyof typeof operations, body: Writer): Promise<Reader> {
+	async #request(name: keyof typeof operations, body: Writer): Promise<JuteReader> {
 		const id = ++this.#lastId;
 		this.#send(new Writer().int(id).int(operations[name]).append(body));
 		let answer = await this.#receive();
@@ -168,9 +168,9 @@ export class Session {
 		this.#connection.write(new Writer().int(bytes.length).append(message).toBytes());
 	}
 
-	async #receive(): Promise<Reader> {
-		const length = new Reader(await this.#reader.take(4)).int();
-		return new Reader(await this.#reader.take(length));
+	async #receive(): Promise<JuteReader> {
+		const length = new JuteReader(await this.#reader.take(4)).int();
+		return new JuteReader(await this.#reader.take(length));
 	}
 }
 

@@ -8,7 +8,7 @@ import {
 import { etcd } from '../../servers/etcd/index.ts';
 import { connectTo, disconnect } from '../../servers/mariadb/connection.ts';
 import { mariadb } from '../../servers/mariadb/index.ts';
-import { Items } from '../../servers/mariadb/items.ts';
+import { MariadbItems } from '../../servers/mariadb/items.ts';
 import { memcached } from '../../servers/memcached/index.ts';
 import { mongodb } from '../../servers/mongodb/index.ts';
 import { nats } from '../../servers/nats/index.ts';
@@ -122,7 +122,7 @@ export const knownServers: readonly KnownServer[] = [
 			try {
 				await connection.query(`CREATE DATABASE IF NOT EXISTS ${database}`);
 				await connection.query(`USE ${database}`);
-				await new Items(connection).create();
+				await new MariadbItems(connection).create();
 				return true;
 			} finally {
 				disconnect(connection);

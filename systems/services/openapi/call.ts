@@ -2,7 +2,7 @@ import { type ApiCall, type Fields, isFields, type JsonValue } from '../../../ha
 import { constant, type Recipe, type Recipes } from './recipe.ts';
 
 /** How to call an operation. Its references name the operations that must be called first. */
-export interface Call extends ApiCall {
+export interface CallRecipe extends ApiCall {
 	/** `once`: it fails when it is repeated, so it is only called for the operations that need it. */
 	readonly use: 'repeated' | 'once';
 	/** The values of the path's parameters. */
@@ -15,7 +15,7 @@ export interface Call extends ApiCall {
 }
 
 /** What a learning run has found out about an operation. */
-export interface TriedCall extends Call {
+export interface TriedCall extends CallRecipe {
 	/** Why it has never succeeded. The call is then the last attempt. */
 	readonly failure?: string;
 	/** The number of sources that it has had. A failed operation is tried again when it has more. */
@@ -49,7 +49,7 @@ export interface Ending {
 /** The values that later requests can use, by field. */
 export type Outputs = ReadonlyMap<string, string | number>;
 
-export interface Exchange {
+export interface ApiExchange {
 	readonly path?: Fields;
 	readonly request?: JsonValue | undefined;
 	readonly response: JsonValue;
@@ -63,7 +63,7 @@ const outputsMax = 300;
  * The scalars of a request and its response. A field of the response is named by its path, such as `data.id` or `items.0.id`, and a
  * whole response is `response`. The others are `location`, `request.name` and `path.id`. Only the first element of a list counts.
  */
-export function outputsOf({ path = {}, request = null, response, location }: Exchange): Outputs {
+export function outputsOf({ path = {}, request = null, response, location }: ApiExchange): Outputs {
 	const outputs = new Map<string, string | number>();
 	const id = location
 		?.replace(/[?#].*/, '')
@@ -106,7 +106,7 @@ export function decodeSegment(segment: string): string {
 
 export type Reference = Extract<Recipe, { readonly kind: 'reference' }>;
 
-export function referencesIn({ path, query, headers, body }: Call): readonly Reference[] {
+export function referencesIn({ path, query, headers, body }: CallRecipe): readonly Reference[] {
 	const within = (recipe: Recipe | undefined): readonly Reference[] => {
 		if (recipe?.kind === 'list') return within(recipe.item);
 		if (recipe?.kind === 'object') return Object.values(recipe.fields).flatMap(within);
@@ -116,7 +116,7 @@ export function referencesIn({ path, query, headers, body }: Call): readonly Ref
 }
 
 /** The operations that must be called before a call, without those that they need in turn. */
-export function needsOf(call: Call): readonly string[] {
+export function needsOf(call: CallRecipe): readonly string[] {
 	return [...new Set([...referencesIn(call).map(({ operation }) => operation), ...(call.after ? [call.after] : [])])];
 }
 

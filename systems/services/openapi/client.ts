@@ -24,13 +24,13 @@ import { type Sleep, withSafeRetries } from './learn/retry.ts';
 import type { LearnedLesson } from './learned.ts';
 import { matchHints } from './match-hints.ts';
 import { learnedLessonsIn, readCallsTask } from './read-lessons.ts';
-import { type Answer, describe, isAbsent, isOk, requestsOf, type Send } from './requests.ts';
+import { type ApiResponse, describe, isAbsent, isOk, requestsOf, type SendApiRequest } from './requests.ts';
 import { Recall } from './scenario/recall.ts';
-import { User } from './user.ts';
+import { ApiUser } from './user.ts';
 
 export interface ApiClientOptions {
 	/** Returns the description with the paths at which the service answers, and the base path that it names. */
-	readonly readApi: (send: Send, sleep: Sleep) => Promise<{ readonly api: Api; readonly basePath: string }>;
+	readonly readApi: (send: SendApiRequest, sleep: Sleep) => Promise<{ readonly api: Api; readonly basePath: string }>;
 	readonly hints: () => Hints;
 	readonly examine?: ((context: ClientContext) => Promise<void>) | undefined;
 }
@@ -45,12 +45,12 @@ type Lessons = AsyncGenerator<LearnedLesson, void>;
 export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOptions): CreateClient {
 	/** The client that learns sets these for all clients. */
 	let operations: readonly ApiOperation[] = [];
-	let user: User | undefined;
+	let user: ApiUser | undefined;
 	let caller: Caller | undefined;
-	const currentUser = (): User => (user ??= new User(givenHints().headers));
+	const currentUser = (): ApiUser => (user ??= new ApiUser(givenHints().headers));
 
 	/** Reads the description, and signs in. */
-	async function meetService(context: ClientContext, once: Send) {
+	async function meetService(context: ClientContext, once: SendApiRequest) {
 		const { sleep } = context;
 		const send = withSafeRetries(once, sleep);
 		user = undefined;
@@ -68,14 +68,19 @@ export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOpti
 		return { api, hints, notes, session: { send, sleep, numbers: new Numbers() } };
 	}
 
-	async function* learnResources(context: ClientContext, send: Send, limit: number): Lessons {
+	async function* learnResources(context: ClientContext, send: SendApiRequest, limit: number): Lessons {
 		const { api, hints, notes, session } = await meetService(context, send);
 		yield* notes;
 		yield* lessons(api, hints, session, context.random, limit);
 	}
 
 	/** The last lesson is `called`, unless an operation has ended the test. */
-	async function* learnEachCall(context: ClientContext, send: Send, once: Send, task: CallsTask): Lessons {
+	async function* learnEachCall(
+		context: ClientContext,
+		send: SendApiRequest,
+		once: SendApiRequest,
+		task: CallsTask,
+	): Lessons {
 		const { api, hints, notes, session } = await meetService(context, send);
 		const { now, sleep } = context;
 		const learner = new Caller(operations);
@@ -100,7 +105,7 @@ export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOpti
 			() => currentUser().headers,
 			() => operations,
 		);
-		const send: Send = (one) => currentUser().withRenewal(once, context.now)(one);
+		const send: SendApiRequest = (one) => currentUser().withRenewal(once, context.now)(one);
 		let steps: Lessons | undefined;
 		let recall: Recall | undefined;
 
@@ -141,13 +146,13 @@ async function call(invocation: Invocation, caller: Caller, client: CallClient):
 	return { type: isUnknown(answer) && !operation.startsWith('GET') ? 'info' : 'fail', error };
 }
 
-async function request({ f, key, value }: Invocation, send: Send): Promise<Completion> {
+async function request({ f, key, value }: Invocation, send: SendApiRequest): Promise<Completion> {
 	const answer = await send({ method: f, path: String(key), body: value ?? undefined });
 	return f === 'GET' ? readingOf(answer) : outcomeOf(answer);
 }
 
 /** A read has no effect, so it never ends in `info`. Status 202 means that the object is not ready. */
-function readingOf(answer: Answer): Completion {
+function readingOf(answer: ApiResponse): Completion {
 	if (isAbsent(answer)) return { type: 'ok', value: null };
 	return isOk(answer) && answer.status !== 202
 		? { type: 'ok', value: answer.body }
@@ -155,11 +160,11 @@ function readingOf(answer: Answer): Completion {
 }
 
 /** A 4xx ends in `fail`, as users expect. The checker still allows it an effect. */
-function outcomeOf(answer: Answer): Completion {
+function outcomeOf(answer: ApiResponse): Completion {
 	if (isOk(answer)) return { type: 'ok', value: answer.status === 202 ? acceptedResult(answer.body) : answer.body };
 	return { type: isUnknown(answer) ? 'info' : 'fail', error: describe(answer) };
 }
 
-function isUnknown({ status }: Answer): boolean {
+function isUnknown({ status }: ApiResponse): boolean {
 	return status === 'lost' || (typeof status === 'number' && status >= 500);
 }

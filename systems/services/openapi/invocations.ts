@@ -18,7 +18,7 @@ import {
 	pick,
 } from './learned.ts';
 import { makeValues } from './recipe.ts';
-import type { Script } from './script.ts';
+import type { ApiScript } from './script.ts';
 
 /** The key of `learn` operations that learn every resource, and not only as many as one run tests. */
 export const wholeApi = 'all';
@@ -26,7 +26,7 @@ export const wholeApi = 'all';
 /** The key of `learn` operations that learn how to call each operation. The first has a `CallsTask` as its value. */
 export const allCalls = 'calls';
 
-export function* learningCalls(task: JsonValue): Script {
+export function* learningCalls(task: JsonValue): ApiScript {
 	let completion = yield { invocation: { f: learn, key: allCalls, value: task } };
 	while (completion.type === 'ok' && completion.value !== null)
 		completion = yield { invocation: { f: learn, key: allCalls, value: null } };
@@ -36,7 +36,7 @@ export function* learningCalls(task: JsonValue): Script {
 export function* learning(
 	key?: Invocation['key'],
 	stepsMax: number = Number.POSITIVE_INFINITY,
-): Script<readonly GeneratorEvent[]> {
+): ApiScript<readonly GeneratorEvent[]> {
 	const completions: GeneratorEvent[] = [];
 	while (completions.length < stepsMax) {
 		const completion = yield { invocation: { f: learn, ...(key === wholeApi && { key }), value: null } };
@@ -70,11 +70,11 @@ export function effectOn(effect: LearnedEffect, object: CreatedObject, n: number
 	return { f: effect.method, key: pathOf(effect.path, object), value: Object.keys(body).length === 0 ? null : body };
 }
 
-export interface Change extends LearnedChange {
+export interface ObjectChange extends LearnedChange {
 	readonly method: 'PUT' | 'PATCH';
 }
 
-export function changesOf({ put, patch }: LearnedResource): readonly Change[] {
+export function changesOf({ put, patch }: LearnedResource): readonly ObjectChange[] {
 	return [put && ({ ...put, method: 'PUT' } as const), patch && ({ ...patch, method: 'PATCH' } as const)].filter(
 		(change) => change !== undefined,
 	);
@@ -82,7 +82,7 @@ export function changesOf({ put, patch }: LearnedResource): readonly Change[] {
 
 /** A PUT replaces all fields, and a PATCH changes one: a random one, or else the first. */
 export function changeOf(
-	change: Change,
+	change: ObjectChange,
 	resource: LearnedResource,
 	object: CreatedObject,
 	n: number,

@@ -11,7 +11,7 @@ import { flatten, isFile, type Schema } from './description/schema.ts';
 import { parseJson, stringifyJson } from './json.ts';
 
 /** The response to a request. */
-export interface Answer {
+export interface ApiResponse {
 	/** `lost`: there was no complete response, so the outcome is unknown. `refused`: no connection, so nothing was sent. */
 	readonly status: number | 'lost' | 'refused';
 	/** The body; the `Location` of a creation that answers without one. */
@@ -24,7 +24,7 @@ export interface Answer {
 	readonly retryAfterMs?: number;
 }
 
-export interface Request {
+export interface ApiRequest {
 	readonly method: string;
 	/** Includes the base path. */
 	readonly path: string;
@@ -38,7 +38,7 @@ export interface Request {
 	readonly parameters?: Readonly<Record<string, string>>;
 }
 
-export type Send = (request: Request) => Promise<Answer>;
+export type SendApiRequest = (request: ApiRequest) => Promise<ApiResponse>;
 
 /**
  * Sends requests to the service, each once. Never rejects.
@@ -50,7 +50,7 @@ export function requestsOf(
 	{ home, http, operationTimeoutMs }: Pick<ClientContext, 'home' | 'http' | 'operationTimeoutMs'>,
 	headers: () => Readonly<Record<string, string>>,
 	operations: () => readonly ApiOperation[],
-): Send {
+): SendApiRequest {
 	return async ({ method, path, body, contentType: ownType, headers: own, operation: named, parameters }) => {
 		const operation = body === undefined ? undefined : (named ?? operationAt(method, path, operations()));
 		const contentType = ownType ?? operation?.contentType ?? 'application/json';
@@ -158,16 +158,16 @@ export function parseBody(text: string): JsonValue {
 	}
 }
 
-export function isOk({ status }: Answer): boolean {
+export function isOk({ status }: ApiResponse): boolean {
 	return typeof status === 'number' && status >= 200 && status < 300;
 }
 
-export function isAbsent({ status }: Answer): boolean {
+export function isAbsent({ status }: ApiResponse): boolean {
 	return status === 404 || status === 410;
 }
 
 /** `status 409: {"detail": "sold out"}` */
-export function describe({ status, body }: Answer): string {
+export function describe({ status, body }: ApiResponse): string {
 	const text = typeof body === 'string' ? body : JSON.stringify(body);
 	if (status === 'refused' || status === 'lost') return text;
 	return `status ${status}: ${truncate(text, 160)}`;

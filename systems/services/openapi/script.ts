@@ -1,16 +1,16 @@
 import { type Generator, type GeneratorEvent, type Invocation, statusIn } from '../../../harness/model/index.ts';
 
 /** An operation of a script. It starts when the previous one has ended, and not before `notBefore` (nanoseconds). */
-export interface Step {
+export interface ApiStep {
 	readonly invocation: Invocation;
 	readonly notBefore?: number;
 }
 
 /** Sequential operations, written as a JavaScript generator function. Each `yield` returns the completion of its operation. */
-export type Script<Result = void> = globalThis.Generator<Step, Result, GeneratorEvent>;
+export type ApiScript<Result = void> = globalThis.Generator<ApiStep, Result, GeneratorEvent>;
 
 /** Runs a script on the first client. Unlike other generators, the result serves only one run. */
-export function scripted(script: Script<unknown>, completion?: GeneratorEvent): Generator {
+export function scripted(script: ApiScript<unknown>, completion?: GeneratorEvent): Generator {
 	const { done, value: step } = completion === undefined ? script.next() : script.next(completion);
 	const running: Generator = {
 		next: () => ({ type: 'pending', rest: running }),
@@ -40,7 +40,7 @@ const internalErrorsMax = 4;
  *
  * @param request returns the request of each attempt
  */
-export function* retried(request: () => Invocation, notBefore = 0): Script<GeneratorEvent> {
+export function* retried(request: () => Invocation, notBefore = 0): ApiScript<GeneratorEvent> {
 	let event = yield { invocation: request(), notBefore };
 	const deadline = event.time + retryNanos;
 	for (

@@ -12,7 +12,7 @@ import { lessonsOfCalls } from './calls/recall-calls.ts';
 import { learning, learningCalls, wholeApi } from './invocations.ts';
 import { learnedLessonsIn, learnedRulesIn } from './read-lessons.ts';
 import { recallingSome } from './scenario/index.ts';
-import { type Script, scripted } from './script.ts';
+import { type ApiScript, scripted } from './script.ts';
 
 /** @param calls whether a run calls operations. By default its seed decides, unless the model has all operations or none */
 export function separateLearning(calls?: boolean): SeparateLearning {
@@ -62,6 +62,6 @@ function hasFurtherOperations(history: History): boolean {
 	return lessons.some((one) => 'operations' in one && one.operations > modelled.length + logins.length);
 }
 
-function* sendEach(invocations: readonly Invocation[]): Script {
+function* sendEach(invocations: readonly Invocation[]): ApiScript {
 	for (const invocation of invocations) yield { invocation };
 }

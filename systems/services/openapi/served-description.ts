@@ -1,13 +1,13 @@
 import { UsageError } from '../../../harness/model/index.ts';
 import { type Api, readDescription, withoutBasePath } from './description/read-description.ts';
-import { isAbsent, isOk, type Send } from './requests.ts';
+import { isAbsent, isOk, type SendApiRequest } from './requests.ts';
 
 const attemptsMax = 5;
 
 /** Asks a service for its description, trying each path in turn. If it serves none, it returns `otherwise`, or rejects with a `UsageError`. */
 export async function fetchDescription(
 	places: readonly string[],
-	send: Send,
+	send: SendApiRequest,
 	sleep: (ms: number) => Promise<void>,
 	otherwise?: Api,
 ): Promise<Api> {
@@ -32,7 +32,7 @@ export async function fetchDescription(
 }
 
 /** A description may name the base path of a public server, while the service itself answers at its root. */
-export async function atServedBase(api: Api, send: Send): Promise<Api> {
+export async function atServedBase(api: Api, send: SendApiRequest): Promise<Api> {
 	const probe = api.operations.find(({ method, path }) => method === 'GET' && !path.includes('{'));
 	if (api.basePath === '' || probe === undefined) return api;
 	if (!isAbsent(await send({ method: 'GET', path: probe.path }))) return api;

@@ -2,7 +2,7 @@ import type { Api } from './description/read-description.ts';
 import { repeatSignIn } from './learn/repeat-sign-in.ts';
 import { signIn } from './learn/sign-in.ts';
 import type { LearnedLesson } from './learned.ts';
-import type { Send } from './requests.ts';
+import type { SendApiRequest } from './requests.ts';
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -10,7 +10,7 @@ type Headers = Readonly<Record<string, string>>;
 const signInIntervalMs = 1000;
 
 /** The user that all clients of a run share. */
-export class User {
+export class ApiUser {
 	readonly #given: Headers;
 	/** The headers of each request. */
 	headers: Headers;
@@ -27,9 +27,9 @@ export class User {
 	}
 
 	/** Registers and signs in. Returns undefined if the service has no login, or if a hint has credentials. */
-	async signIn(api: Pick<Api, 'operations' | 'signIn'>, send: Send): Promise<LearnedLesson | undefined> {
+	async signIn(api: Pick<Api, 'operations' | 'signIn'>, send: SendApiRequest): Promise<LearnedLesson | undefined> {
 		if (Object.keys(this.#given).some((name) => /^(authorization|cookie|x-api-key)$/i.test(name))) return undefined;
-		const withGiven: Send = (one) => send({ ...one, headers: { ...this.#given, ...one.headers } });
+		const withGiven: SendApiRequest = (one) => send({ ...one, headers: { ...this.#given, ...one.headers } });
 		const result = await (api.signIn ? repeatSignIn(api.signIn, withGiven) : signIn(api.operations, withGiven));
 		if (result === undefined || 'skipped' in result) return result;
 		this.headers = { ...this.#given, ...result.headers };
@@ -39,10 +39,10 @@ export class User {
 	}
 
 	/**
-	 * Returns a `Send` that signs in again after status 401, and retries once: sessions expire, or end with a restart. Some frameworks
+	 * Returns a `SendApiRequest` that signs in again after status 401, and retries once: sessions expire, or end with a restart. Some frameworks
 	 * report that as 403.
 	 */
-	withRenewal(send: Send, now: () => number): Send {
+	withRenewal(send: SendApiRequest, now: () => number): SendApiRequest {
 		return async (request) => {
 			const used = this.headers;
 			const answer = await send(request);

@@ -14,7 +14,7 @@ import { learnedCallsIn, learnedRulesIn } from './read-lessons.ts';
 import { makeValues } from './recipe.ts';
 import { rounds } from './rounds.ts';
 import { scenarioObjects } from './scenario/index.ts';
-import { isUnavailable, retried, type Script, scripted } from './script.ts';
+import { type ApiScript, isUnavailable, retried, scripted } from './script.ts';
 import { separateLearning } from './separate-learning.ts';
 
 /**
@@ -68,13 +68,13 @@ const firstFinalNumber = 900_000;
 const numbersPerRound = 1000;
 
 /** A script that returns false if the service has stayed unavailable. */
-type Requests = Script<boolean>;
+type Requests = ApiScript<boolean>;
 
 function forEachResource(
 	events: readonly GeneratorEvent[],
 	requests: (resource: LearnedResource) => Requests,
 ): Generator {
-	function* all(): Script {
+	function* all(): ApiScript {
 		for (const { resource } of learnedRulesIn(events)) if (!(yield* requests(resource))) return;
 	}
 	return scripted(all());

@@ -1,8 +1,8 @@
 import type { CheckerChoice, Invocation } from '../../../harness/model/index.ts';
 
-export type Step = readonly [f: 'r' | 'w' | 'append', key: string, value: number | null];
+export type IsolationStep = readonly [f: 'r' | 'w' | 'append', key: string, value: number | null];
 
-export function txn(...steps: readonly Step[]): Invocation {
+export function txn(...steps: readonly IsolationStep[]): Invocation {
 	return { f: 'txn', value: steps };
 }
 

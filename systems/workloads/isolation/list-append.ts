@@ -1,6 +1,6 @@
 import { fromFunction, limit } from '../../../harness/generator/index.ts';
 import type { Invocation, Random, Workload, WorkloadOptions } from '../../../harness/model/index.ts';
-import { checkersFor, type Step, txn } from './checked.ts';
+import { checkersFor, type IsolationStep, txn } from './checked.ts';
 
 /**
  * The number of keys in use. After a number of transactions a new key replaces the oldest, which keeps lists short.
@@ -50,7 +50,7 @@ function workload({ name, description, level, perKey }: Kind): Workload {
 
 function transaction(random: Random, index: number, perKey: number): Invocation {
 	const oldest = Math.floor(index / perKey);
-	const steps = Array.from({ length: random.integer(1, stepsMax) }, (_, i): Step => {
+	const steps = Array.from({ length: random.integer(1, stepsMax) }, (_, i): IsolationStep => {
 		const key = `l${oldest + random.integer(0, activeKeys - 1)}`;
 		return random.chance(0.5) ? ['r', key, null] : ['append', key, index * stepsMax + i];
 	});
@@ -62,5 +62,7 @@ function lastReadsCount({ rate }: WorkloadOptions, perKey: number): number {
 }
 
 function lastReads(index: number): Invocation {
-	return txn(...Array.from({ length: readsAtOnce }, (_, i): Step => ['r', `l${readsAtOnce * index + i}`, null]));
+	return txn(
+		...Array.from({ length: readsAtOnce }, (_, i): IsolationStep => ['r', `l${readsAtOnce * index + i}`, null]),
+	);
 }

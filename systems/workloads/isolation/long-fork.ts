@@ -1,6 +1,6 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { Workload } from '../../../harness/model/index.ts';
-import { checkersFor, type Step, txn } from './checked.ts';
+import { checkersFor, type IsolationStep, txn } from './checked.ts';
 
 const transactionsPerGroup = 12;
 const keysPerGroup = 2;
@@ -19,7 +19,7 @@ export function longFork(level: string): Workload {
 				const group = Math.floor(index / transactionsPerGroup);
 				const keys = Array.from({ length: keysPerGroup }, (_, i) => `f${group}-${i}`);
 				if (random.chance(0.3)) return txn(['w', random.pick(keys), index]);
-				return txn(...random.shuffle(keys).map((key): Step => ['r', key, null]));
+				return txn(...random.shuffle(keys).map((key): IsolationStep => ['r', key, null]));
 			}),
 		checkers: checkersFor(level),
 	};

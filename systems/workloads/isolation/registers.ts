@@ -1,6 +1,6 @@
 import { fromFunction } from '../../../harness/generator/index.ts';
 import type { Invocation, Random, Workload } from '../../../harness/model/index.ts';
-import { checkersFor, type Step, txn } from './checked.ts';
+import { checkersFor, type IsolationStep, txn } from './checked.ts';
 
 const activeKeys = 4;
 const transactionsPerKey = 30;
@@ -18,7 +18,7 @@ export function registers(level: string): Workload {
 
 function transaction(random: Random, index: number): Invocation {
 	const oldest = Math.floor(index / transactionsPerKey);
-	const steps = Array.from({ length: random.integer(1, stepsMax) }, (_, i): Step => {
+	const steps = Array.from({ length: random.integer(1, stepsMax) }, (_, i): IsolationStep => {
 		const key = `r${oldest + random.integer(0, activeKeys - 1)}`;
 		return random.chance(0.5) ? ['r', key, null] : ['w', key, index * stepsMax + i];
 	});

@@ -1,5 +1,5 @@
 import {
-	type SimulationOptions,
+	type SimulatedHistoryOptions,
 	simulateHistory,
 } from '../../../checkers/linearizability/fixtures/simulate-history.ts';
 import { History } from '../../../harness/model/index.ts';
@@ -8,7 +8,7 @@ import { measureRow } from './rows.ts';
 
 const settings: readonly {
 	readonly name: string;
-	readonly setting: Partial<SimulationOptions>;
+	readonly setting: Partial<SimulatedHistoryOptions>;
 	readonly wrong?: true;
 }[] = [
 	{ name: 'register-10-clients', setting: { operations: 10_000, concurrency: 10, cas: 0 } },

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { compare, type KnownDifference } from './compare.ts';
 import { suites } from './index.ts';
 import { knownDifferences } from './known-differences.ts';
-import type { Outcome } from './suite.ts';
+import type { SuiteOutcome } from './suite.ts';
 
-type Status = Outcome['status'];
+type Status = SuiteOutcome['status'];
 
 const entry = { suite: 'suite', reason: 'why', tests: ['test'] };
 const lists = {

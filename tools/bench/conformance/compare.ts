@@ -1,5 +1,5 @@
 import type { SuiteRun } from './run-suite.ts';
-import type { Outcome, Outcomes } from './suite.ts';
+import type { SuiteOutcome, SuiteOutcomes } from './suite.ts';
 
 /** Tests that pass on Linux and not in the simulation, for one reason. */
 export type KnownDifference = {
@@ -19,7 +19,7 @@ export type KnownDifference = {
 	| { readonly class: 'listed' }
 );
 
-export interface Comparison {
+export interface KernelComparison {
 	/** The number of tests that pass on Linux. Others say nothing about the simulation. */
 	readonly compared: number;
 	/** How many of them pass in the simulation too. */
@@ -30,10 +30,14 @@ export interface Comparison {
 	readonly problems: readonly string[];
 }
 
-const notRun: Outcome = { status: 'broken', detail: 'the test did not run' };
+const notRun: SuiteOutcome = { status: 'broken', detail: 'the test did not run' };
 
 /** @param list the known differences of this suite */
-export function compare(onLinux: Outcomes, simulated: SuiteRun, list: readonly KnownDifference[]): Comparison {
+export function compare(
+	onLinux: SuiteOutcomes,
+	simulated: SuiteRun,
+	list: readonly KnownDifference[],
+): KernelComparison {
 	const tests = [...onLinux].filter(([, { status }]) => status === 'pass').map(([test]) => test);
 	const known = { refused: 0, skipped: 0, listed: 0 };
 	const problems: string[] = [];
@@ -53,7 +57,7 @@ export function compare(onLinux: Outcomes, simulated: SuiteRun, list: readonly K
 }
 
 /** No entry excuses an exception or a hang of Faultline. */
-function isAsListed(entry: KnownDifference, { status }: Outcome, messages: string): boolean {
+function isAsListed(entry: KnownDifference, { status }: SuiteOutcome, messages: string): boolean {
 	if (entry.class === 'skipped') return status === 'skip';
 	if (entry.class === 'listed') return status === 'fail' || status === 'died';
 	return status !== 'broken' && messages.includes(entry.message);

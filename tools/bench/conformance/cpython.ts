@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Report, Suite } from './suite.ts';
+import type { Suite, SuiteReport } from './suite.ts';
 
 const python = '/usr/bin/python3';
 const testFolder = '/usr/lib/python3.11/test';
@@ -22,6 +22,7 @@ export const cpythonSuites: readonly Suite[] = modules.map((name) => ({
 		existsSync(`${testFolder}/test_os.py`) ? undefined : 'the package libpython3.11-testsuite is not installed',
 	prepare: async (filter) => ({
 		command: (outcomes) => [python, '-B', runner, `test_${name}`, filter, [...outcomes.keys()].at(-1) ?? ''],
-		parser: () => (line) => (line.startsWith(marker) ? (JSON.parse(line.slice(marker.length)) as Report) : undefined),
+		parser: () => (line) =>
+			line.startsWith(marker) ? (JSON.parse(line.slice(marker.length)) as SuiteReport) : undefined,
 	}),
 }));

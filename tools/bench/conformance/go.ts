@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { findInPath } from '../../../harness/runtimes/shared/host/search-path.ts';
-import type { PreparedSuite, Report, Suite } from './suite.ts';
+import type { PreparedSuite, Suite, SuiteReport } from './suite.ts';
 
 const packages = ['net', 'os', 'os/exec', 'os/signal', 'sync', 'syscall', 'time'];
 const binaries = resolve('node_modules/.cache/faultline/conformance');
@@ -30,7 +30,7 @@ async function prepare(name: string, filter: string): Promise<PreparedSuite> {
 }
 
 /** Parses the output of `go test -v`. */
-export function parser(): (line: string) => Report | undefined {
+export function parser(): (line: string) => SuiteReport | undefined {
 	const messages = new Map<string, string>();
 	let current = '';
 	return (line) => {

@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Comparison, compare } from './compare.ts';
+import { compare, type KernelComparison } from './compare.ts';
 import { cpythonSuites } from './cpython.ts';
 import { goSuites } from './go.ts';
 import { linux, simulation } from './kernels.ts';
 import { knownDifferences } from './known-differences.ts';
 import { runSuite } from './run-suite.ts';
-import type { Outcomes, PreparedSuite, Suite } from './suite.ts';
+import type { PreparedSuite, Suite, SuiteOutcomes } from './suite.ts';
 
 export const suites: readonly Suite[] = [...cpythonSuites, ...goSuites];
 
@@ -20,7 +20,7 @@ export interface ConformanceOptions {
 }
 
 /** Runs a suite on Linux and in the simulation, and compares the outcomes with the known differences. */
-export async function checkConformance(suite: Suite, options: ConformanceOptions): Promise<Comparison> {
+export async function checkConformance(suite: Suite, options: ConformanceOptions): Promise<KernelComparison> {
 	const { faultline, filter = '', cache } = options;
 	const prepared = await suite.prepare(filter);
 	const onLinux = await runOnLinux(prepared, cache, `${encodeURIComponent(`${suite.name} ${filter}`.trim())}.json`);
@@ -29,7 +29,7 @@ export async function checkConformance(suite: Suite, options: ConformanceOptions
 	return compare(onLinux, simulated, list);
 }
 
-async function runOnLinux(suite: PreparedSuite, cache: string | undefined, name: string): Promise<Outcomes> {
+async function runOnLinux(suite: PreparedSuite, cache: string | undefined, name: string): Promise<SuiteOutcomes> {
 	if (cache === undefined) return (await runSuite(suite, linux)).outcomes;
 	const file = join(cache, name);
 	if (!existsSync(file)) {

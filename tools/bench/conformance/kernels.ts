@@ -4,7 +4,7 @@ import { findInPath } from '../../../harness/runtimes/shared/host/search-path.ts
 import { whyNoLinuxSimulation } from '../../../harness/runtimes/simulation/linux/index.ts';
 
 /** Linux or the simulation. */
-export interface Kernel {
+export interface ConformanceKernel {
 	/** Passes `start` the command line that runs `command` there. Its stdout has both outputs of `command`. */
 	run<Result>(command: readonly string[], start: (commandLine: readonly string[]) => Promise<Result>): Promise<Result>;
 }
@@ -34,7 +34,7 @@ exit $?`;
 const namespaces = ['--net', '--mount', '--uts', '--ipc', '--pid', '--fork', '--kill-child', '--mount-proc'];
 
 /** The host's kernel. The tests have only loopback, their own processes and their own scratch folder, and cannot set the clock. */
-export const linux: Kernel = {
+export const linux: ConformanceKernel = {
 	async run(command, start) {
 		// The name is short, because the path of a Unix socket has at most 107 bytes.
 		const folder = mkdtempSync(join(scratchFolder, 'fl-'));
@@ -48,7 +48,7 @@ export const linux: Kernel = {
 };
 
 /** @param faultline the path of the bundled `faultline.js` */
-export function simulation(faultline: string): Kernel {
+export function simulation(faultline: string): ConformanceKernel {
 	const exec = [process.execPath, faultline, 'exec', '--seed', '1', '--time-limit', '5m', '--'];
 	return { run: (command, start) => start([...exec, ...withEnvironment(command, scratchFolder)]) };
 }

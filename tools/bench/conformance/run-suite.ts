@@ -3,12 +3,12 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { exitCodes } from '../../../harness/cli/exit-codes.ts';
-import type { Kernel } from './kernels.ts';
-import type { Outcome, Outcomes, PreparedSuite } from './suite.ts';
+import type { ConformanceKernel } from './kernels.ts';
+import type { PreparedSuite, SuiteOutcome, SuiteOutcomes } from './suite.ts';
 
 /** A run of all tests of a suite on one kernel. */
 export interface SuiteRun {
-	readonly outcomes: Outcomes;
+	readonly outcomes: SuiteOutcomes;
 	/** What Faultline printed: the calls that it refused or ignored, and why it ended a run. */
 	readonly messages: string;
 }
@@ -19,15 +19,15 @@ interface Attempt {
 	/** The test that had started and not ended. */
 	readonly current: string | undefined;
 	readonly messages: string;
-	readonly end: Outcome;
+	readonly end: SuiteOutcome;
 }
 
 /** Only a guard against hangs. The slowest tests copy gigabytes, which takes minutes on a busy host. */
 const silenceMaxMs = 600_000;
 
 /** Runs a suite. If a test ends the process, a new process continues with the next test. */
-export async function runSuite(suite: PreparedSuite, kernel: Kernel): Promise<SuiteRun> {
-	const outcomes: Outcomes = new Map();
+export async function runSuite(suite: PreparedSuite, kernel: ConformanceKernel): Promise<SuiteRun> {
+	const outcomes: SuiteOutcomes = new Map();
 	let messages = '';
 	for (;;) {
 		const before = outcomes.size;
@@ -43,7 +43,7 @@ export async function runSuite(suite: PreparedSuite, kernel: Kernel): Promise<Su
 async function runProcess(
 	[file, ...args]: readonly string[],
 	suite: PreparedSuite,
-	outcomes: Outcomes,
+	outcomes: SuiteOutcomes,
 ): Promise<Attempt> {
 	const child = spawn(file!, args, { stdio: ['ignore', 'pipe', 'pipe'] });
 	const silence = setTimeout(() => child.kill('SIGKILL'), silenceMaxMs);
@@ -63,13 +63,13 @@ async function runProcess(
 		}
 	});
 	const [messages] = await Promise.all([text(child.stderr), once(child, 'close')]).finally(() => clearTimeout(silence));
-	const end: Outcome = child.killed
+	const end: SuiteOutcome = child.killed
 		? { status: 'broken', detail: `no test ended within ${silenceMaxMs / 1000} s of real time` }
 		: { status: statusOf(child.exitCode, messages), detail: `exit code ${child.exitCode}: ${messages}${tail}`.trim() };
 	return { isFinished, current, messages, end };
 }
 
-function statusOf(exitCode: number | null, messages: string): Outcome['status'] {
+function statusOf(exitCode: number | null, messages: string): SuiteOutcome['status'] {
 	if (exitCode !== exitCodes.failed || !messages.includes('faultline: ')) return 'died';
 	return /the simulation does not support|computes without end/.test(messages) ? 'refused' : 'broken';
 }

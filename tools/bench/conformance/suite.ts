@@ -1,5 +1,5 @@
 /** How a test ended. */
-export interface Outcome {
+export interface SuiteOutcome {
 	/**
 	 * - `pass`, `fail`, `skip`: the suite says so.
 	 * - `died`: the process ended during the test, by itself, in a deadlock or at the limit of virtual time.
@@ -12,12 +12,12 @@ export interface Outcome {
 }
 
 /** Outcomes by the name of the test, in the order in which the tests ended. */
-export type Outcomes = Map<string, Outcome>;
+export type SuiteOutcomes = Map<string, SuiteOutcome>;
 
 /** What a line of a suite's output says. */
-export type Report =
+export type SuiteReport =
 	| { readonly kind: 'started'; readonly test: string }
-	| ({ readonly kind: 'ended'; readonly test: string } & Outcome)
+	| ({ readonly kind: 'ended'; readonly test: string } & SuiteOutcome)
 	| { readonly kind: 'finished' };
 
 /** A module of CPython's test suite, or the tests of a Go package. */
@@ -32,7 +32,7 @@ export interface Suite {
 
 export interface PreparedSuite {
 	/** The command that runs the tests that have no outcome yet. */
-	command(outcomes: Outcomes): readonly string[];
+	command(outcomes: SuiteOutcomes): readonly string[];
 	/** Returns a parser for the output of one such command. */
-	parser(): (line: string) => Report | undefined;
+	parser(): (line: string) => SuiteReport | undefined;
 }

@@ -18,7 +18,7 @@ export const defaultFaults: readonly string[] = [
 ];
 
 /** A correct service of the collection. */
-export interface Behaviour {
+export interface CorrectBehaviour {
 	readonly name: string;
 	/** It needs a second node, `coordinator`, that accepts connections on port 8080. */
 	readonly hasCoordinator?: true;
@@ -27,15 +27,15 @@ export interface Behaviour {
 }
 
 /** One run of one behaviour. */
-export interface Trial {
-	readonly behaviour: Behaviour;
+export interface FalseAlarmTrial {
+	readonly behaviour: CorrectBehaviour;
 	readonly seed: number;
 	readonly faults: { readonly nemesis: string } | { readonly schedule: string };
 	/** The value of `--time`. Default: that of `faultline run`. */
 	readonly time?: string | undefined;
 }
 
-export interface Outcome extends Omit<Judged, 'verdict'> {
+export interface BehaviourOutcome extends Omit<Judged, 'verdict'> {
 	/** How many operations of the API the run tested, and how many the API has. */
 	readonly tested: number;
 	readonly operations: number;
@@ -44,12 +44,12 @@ export interface Outcome extends Omit<Judged, 'verdict'> {
 }
 
 /** All behaviours of the collection. */
-export async function behaviours(): Promise<Behaviour[]> {
-	return JSON.parse((await execa(process.execPath, [service])).stdout) as Behaviour[];
+export async function behaviours(): Promise<CorrectBehaviour[]> {
+	return JSON.parse((await execa(process.execPath, [service])).stdout) as CorrectBehaviour[];
 }
 
 /** Tests a behaviour in the simulation, without hints. A run with behaviors to review is repeated with those allowed. */
-export async function runBehaviour({ behaviour, seed, faults, time }: Trial): Promise<Outcome> {
+export async function runBehaviour({ behaviour, seed, faults, time }: FalseAlarmTrial): Promise<BehaviourOutcome> {
 	const test = { seed, ...faults, ...(time !== undefined && { time }) };
 	const { verdict, ...first } = await judgedRun({ ...test, system: systemOf(behaviour) });
 	const isToReview = first.result === 'to review';
@@ -61,7 +61,7 @@ export async function runBehaviour({ behaviour, seed, faults, time }: Trial): Pr
 	return { ...first, tested, operations: Number(operations), failure };
 }
 
-function systemOf({ name, hasCoordinator }: Behaviour): System {
+function systemOf({ name, hasCoordinator }: CorrectBehaviour): System {
 	const program = { command: () => [process.execPath, service, name], port: 8080, dataFolder: '/data' };
 	if (!hasCoordinator) return describedService({ name, program, description: 'served' });
 	const listen = "net.createServer((socket) => socket.on('error', () => {}).resume()).listen(8080)";

@@ -18,7 +18,7 @@ const service = ['python3', '-S', resolve('tools/bench/missed-failures/service.p
 type Deployment = 'server' | 'shell' | 'shell-loop' | 'sidecar' | 'replicas' | 'described' | 'jobs';
 
 /** A bug of the collection, with the fault that it needs and the verdict that it must get. */
-export interface Behaviour {
+export interface BrokenBehaviour {
 	readonly name: string;
 	readonly sentence: string;
 	readonly verdict: 'invalid' | 'to review';
@@ -30,8 +30,8 @@ export interface Behaviour {
 }
 
 /** One run of a behaviour, or of its correct form. */
-export interface Trial {
-	readonly behaviour: Behaviour;
+export interface MissedFailureTrial {
+	readonly behaviour: BrokenBehaviour;
 	readonly isFixed: boolean;
 	readonly seed: number;
 	/** A folder for the history and the logs. */
@@ -41,13 +41,13 @@ export interface Trial {
 const defaults: TestSettings = { time: '4s', recovery: '4s', rate: 20, concurrency: 4 };
 
 /** All behaviours of the collection. */
-export async function behaviours(): Promise<Behaviour[]> {
+export async function behaviours(): Promise<BrokenBehaviour[]> {
 	const [python, ...words] = service;
-	return JSON.parse((await execa(python!, words)).stdout) as Behaviour[];
+	return JSON.parse((await execa(python!, words)).stdout) as BrokenBehaviour[];
 }
 
 /** Tests a behaviour in the simulation. */
-export function runBehaviour({ behaviour, isFixed, seed, out }: Trial): Promise<Judged> {
+export function runBehaviour({ behaviour, isFixed, seed, out }: MissedFailureTrial): Promise<Judged> {
 	const { name, deployment, options } = behaviour;
 	const program = { command: [...service, name], env: { FIXED: isFixed ? '1' : '0' }, port: 8080, dataFolder: '/data' };
 	const system = deployments[deployment](name, program);
@@ -57,7 +57,7 @@ export function runBehaviour({ behaviour, isFixed, seed, out }: Trial): Promise<
 }
 
 /** How the outcome of a trial differs from what it must be. Undefined if it does not. */
-export function mistakeOf({ behaviour, isFixed }: Trial, { result, reason }: Judged): string | undefined {
+export function mistakeOf({ behaviour, isFixed }: MissedFailureTrial, { result, reason }: Judged): string | undefined {
 	const expected = isFixed ? 'valid' : behaviour.verdict;
 	if (result !== expected) return `expected ${expected}, got ${result}${reason && `: ${reason}`}`;
 	if (isFixed || new RegExp(behaviour.mentions).test(reason)) return undefined;

@@ -1,4 +1,4 @@
-import { type Evidence, NONE } from '../monitor.ts';
+import { type MonitorEvidence, NONE } from '../monitor.ts';
 import type { Timeline } from '../timeline.ts';
 import { type MovedValues, rowsOf } from './moved-values.ts';
 
@@ -95,7 +95,7 @@ export function showing(
 	chosen: readonly number[],
 	{ invoked }: Timeline,
 	until: number,
-): Evidence['rows'] {
+): MonitorEvidence['rows'] {
 	const rows = chosen.flatMap((value) => rowsOf(values, value));
 	return [...rows, ...values.crashedTakes.filter((row) => invoked[row]! < until)];
 }

@@ -3,7 +3,7 @@ import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { ValueTable } from '../../table/value-table.ts';
 import { describeRow, describeValue } from '../describe-row.ts';
 import { withLocalIds } from '../local-ids.ts';
-import { type Decision, type Evidence, illegal, NONE, undecided } from '../monitor.ts';
+import { illegal, type MonitorDecision, type MonitorEvidence, NONE, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 
 /**
@@ -44,8 +44,8 @@ export const TAKE = 1;
 export function decideMoved(
 	table: OperationTable,
 	codes: Uint8Array,
-	decide: (values: MovedValues, timeline: Timeline) => Decision,
-): Decision {
+	decide: (values: MovedValues, timeline: Timeline) => MonitorDecision,
+): MonitorDecision {
 	const timeline = timelineOf(table);
 	return withLocalIds(table.values, (ids) => {
 		const values = gather(table, codes, ids, timeline);
@@ -63,7 +63,7 @@ function gather(
 	codes: Uint8Array,
 	ids: Numbering,
 	{ invoked, completed, end }: Timeline,
-): MovedValues | Decision {
+): MovedValues | MonitorDecision {
 	const { length, f, input, output } = table;
 	const column = (fill: number) => new Int32Array(length + 1).fill(fill);
 	const putRow = column(NONE);
@@ -134,7 +134,7 @@ function putsOf({ length, f, input }: OperationTable, codes: Uint8Array, id: num
 }
 
 /** A removal may overlap the second addition of its value, and be invoked before it. */
-function takenTwice(table: OperationTable, puts: readonly number[], one: number, other: number): Decision {
+function takenTwice(table: OperationTable, puts: readonly number[], one: number, other: number): MonitorDecision {
 	if (puts.length > 1) {
 		return undecided(`the value ${describeValue(table, table.output[one]!)} is added twice`);
 	}
@@ -145,7 +145,7 @@ function takenTwice(table: OperationTable, puts: readonly number[], one: number,
 	}));
 }
 
-function neverPut(table: OperationTable, row: number): Evidence {
+function neverPut(table: OperationTable, row: number): MonitorEvidence {
 	return {
 		rows: [row],
 		sentence: `${describeRow(table, row)} returned a value that was never added.`,

@@ -1,7 +1,7 @@
 import type { OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Evidence, type Monitor, undecided } from '../monitor.ts';
+import { type Monitor, type MonitorEvidence, undecided } from '../monitor.ts';
 import type { Timeline } from '../timeline.ts';
 import {
 	type CriticalIntervals,
@@ -45,7 +45,7 @@ function check(
 	values: MovedValues,
 	timeline: Timeline,
 	takenFrom?: number,
-): (() => Evidence) | undefined {
+): (() => MonitorEvidence) | undefined {
 	const intervals = criticalIntervals(values, timeline, (value) => lastRowOf(values, value), takenFrom);
 	const certain = certainValues(values);
 	const full = findNeverEmpty(certain, values, timeline, intervals);
@@ -73,7 +73,7 @@ function passedOver(
 	values: MovedValues,
 	timeline: Timeline,
 	intervals: CriticalIntervals,
-): Evidence {
+): MonitorEvidence {
 	const [from, to] = gapsOf(row, value, values, timeline);
 	const covering = from <= to ? coveringValues(greater, intervals, from, to) : [];
 	return {

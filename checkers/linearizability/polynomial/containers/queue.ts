@@ -1,7 +1,7 @@
 import type { OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, type Evidence, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, type MonitorEvidence, NONE, ok, undecided } from '../monitor.ts';
 import { eventsOf, type Timeline } from '../timeline.ts';
 import { decideMoved, type MovedValues } from './moved-values.ts';
 
@@ -50,7 +50,7 @@ class QueueCheck {
 		}
 	}
 
-	decide(): Decision {
+	decide(): MonitorDecision {
 		const overtaken = this.#findOvertaking();
 		if (overtaken !== undefined) return illegal(() => this.#overtaking(overtaken));
 		const { deadlines, because } = this.#findDeadlines();
@@ -205,7 +205,7 @@ class QueueCheck {
 		return undefined;
 	}
 
-	#overtaking([first, second]: readonly [number, number]): Evidence {
+	#overtaking([first, second]: readonly [number, number]): MonitorEvidence {
 		const { putRow, takeRow } = this.#values;
 		const put = putRow[first]!;
 		const putLater = putRow[second]!;
@@ -219,7 +219,7 @@ class QueueCheck {
 	}
 
 	/** Values that together keep the queue from being empty during the whole call, each for as long as possible. */
-	#neverEmpty(row: number): Evidence {
+	#neverEmpty(row: number): MonitorEvidence {
 		const { count, inFrom, outFrom, takeRow, putRow, crashedTakes } = this.#values;
 		const { invoked, completed } = this.#timeline;
 		const { covering } = this.#coverage();
@@ -266,7 +266,7 @@ class QueueCheck {
 	 * Values that must be gone by a position, the operations that prove this, and all operations that can have
 	 * removed them.
 	 */
-	#notGone(position: number, deadlines: Int32Array, because: Int32Array): Evidence {
+	#notGone(position: number, deadlines: Int32Array, because: Int32Array): MonitorEvidence {
 		const { count, putRow, takeRow, crashedTakes } = this.#values;
 		const takers = crashedTakes.filter((row) => this.#timeline.invoked[row]! < position);
 		const rows = [...takers];

@@ -1,7 +1,7 @@
 import type { OperationTable } from '../../table/operations.ts';
 import { describeRow, describeValue } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, type Evidence, illegal, type Monitor, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, type MonitorEvidence, ok, undecided } from '../monitor.ts';
 import type { Timeline } from '../timeline.ts';
 import {
 	type CriticalIntervals,
@@ -37,8 +37,8 @@ export const stackMonitor: Monitor = {
 export function betweenBounds(
 	{ crashedTakes }: MovedValues,
 	{ invoked }: Timeline,
-	findEvidence: (takenFrom?: number) => (() => Evidence) | undefined,
-): Decision {
+	findEvidence: (takenFrom?: number) => (() => MonitorEvidence) | undefined,
+): MonitorDecision {
 	const ignoring = findEvidence();
 	if (ignoring === undefined) return ok;
 	const [firstCrashed] = crashedTakes;
@@ -53,7 +53,7 @@ function check(
 	values: MovedValues,
 	timeline: Timeline,
 	takenFrom?: number,
-): (() => Evidence) | undefined {
+): (() => MonitorEvidence) | undefined {
 	const intervals = criticalIntervals(values, timeline, (value) => lastRowOf(values, value), takenFrom);
 	const certain = certainValues(values);
 	const full = findNeverEmpty(certain, values, timeline, intervals);
@@ -99,7 +99,7 @@ export function neverEmpty(
 	values: MovedValues,
 	timeline: Timeline,
 	intervals: CriticalIntervals,
-): Evidence {
+): MonitorEvidence {
 	const until = timeline.completed[row]!;
 	const covering = coveringValues(certain, intervals, timeline.invoked[row]!, until - 1);
 	return {

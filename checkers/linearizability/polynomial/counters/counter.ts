@@ -2,7 +2,7 @@ import { addedBy } from '../../counter-amount.ts';
 import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, type Evidence, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, type MonitorEvidence, NONE, ok, undecided } from '../monitor.ts';
 import { RowHeap } from '../row-heap.ts';
 import { eventsOf, type Timeline, timelineOf } from '../timeline.ts';
 
@@ -61,7 +61,7 @@ class CounterSweep {
 		this.#timeline = timelineOf(table);
 	}
 
-	decide(): Decision {
+	decide(): MonitorDecision {
 		const { f, length, completed: recorded } = this.#table;
 		const codes = this.#codes;
 		const { completed } = this.#timeline;
@@ -135,7 +135,7 @@ class CounterSweep {
 		return rows;
 	}
 
-	#impossible(row: number): Evidence {
+	#impossible(row: number): MonitorEvidence {
 		return {
 			rows: [row],
 			sentence: `${describeRow(this.#table, row)} is impossible: no number of the additions in the history produces this value.`,
@@ -143,7 +143,7 @@ class CounterSweep {
 	}
 
 	/** The read is too high, even if every addition invoked before its return is counted. */
-	#tooHigh(row: number, count: number): Evidence {
+	#tooHigh(row: number, count: number): MonitorEvidence {
 		const { invoked, completed } = this.#timeline;
 		const returned = completed[row]!;
 		const before = this.#additions((one) => completed[one]! < invoked[row]!).length;
@@ -162,7 +162,7 @@ class CounterSweep {
 	 * The read is too low: when it was invoked, more additions had certainly been counted, because they had returned
 	 * or because of an earlier read.
 	 */
-	#tooLow(row: number, counts: Int32Array): Evidence {
+	#tooLow(row: number, counts: Int32Array): MonitorEvidence {
 		const { invoked, completed } = this.#timeline;
 		const began = invoked[row]!;
 		const count = counts[row]!;

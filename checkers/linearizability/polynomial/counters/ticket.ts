@@ -1,7 +1,7 @@
 import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 
 /**
@@ -18,7 +18,7 @@ export const ticketMonitor: Monitor = {
 	},
 };
 
-function decide(table: OperationTable, timeline: Timeline, initial: number): Decision {
+function decide(table: OperationTable, timeline: Timeline, initial: number): MonitorDecision {
 	const { length, output, values, completed: recorded } = table;
 	const { invoked, completed } = timeline;
 	const rowOf = new Int32Array(length).fill(NONE);

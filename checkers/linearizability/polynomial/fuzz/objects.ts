@@ -1,7 +1,7 @@
 import type { JsonValue } from '../../../../harness/model/index.ts';
-import type { Random, SimulatedType } from './random-history.ts';
+import type { FuzzRandom, SimulatedType } from './random-history.ts';
 
-function pickOf<Item>(random: Random, items: readonly Item[]): Item {
+function pickOf<Item>(random: FuzzRandom, items: readonly Item[]): Item {
 	return items[Math.floor(random() * items.length)] as Item;
 }
 

@@ -1,7 +1,7 @@
 import { History, type HistoryEvent, type JsonValue } from '../../../../harness/model/index.ts';
 import { createRandom } from '../../fixtures/simulate-history.ts';
 
-export type Random = () => number;
+export type FuzzRandom = () => number;
 
 /** A simulated object of some type that executes one call at a time. */
 export interface SimulatedObject {
@@ -11,7 +11,7 @@ export interface SimulatedObject {
 	apply(f: string, input: JsonValue): { readonly output: JsonValue } | undefined;
 }
 
-export type SimulatedType = (random: Random) => SimulatedObject;
+export type SimulatedType = (random: FuzzRandom) => SimulatedObject;
 
 export interface HistoryOptions {
 	readonly operations: number;
@@ -46,7 +46,7 @@ export function randomHistory(type: SimulatedType, seed: number, options: Histor
 	return toHistory(calls.filter(({ failed }) => !failed));
 }
 
-function plan(object: SimulatedObject, random: Random, options: HistoryOptions): Call[] {
+function plan(object: SimulatedObject, random: FuzzRandom, options: HistoryOptions): Call[] {
 	const { operations, clients, crashProbability, span } = options;
 	const step = (span * clients) / operations;
 	const freeAt = Array.from({ length: clients }, () => random() * step);
@@ -89,7 +89,7 @@ function takeEffects(object: SimulatedObject, calls: readonly Call[]): Call[] {
 		});
 }
 
-function falsify(calls: readonly Call[], random: Random): void {
+function falsify(calls: readonly Call[], random: FuzzRandom): void {
 	const completed = calls.filter(({ crashes, failed }) => !crashes && !failed);
 	const pick = () => completed[Math.floor(random() * completed.length)];
 	const call = pick();

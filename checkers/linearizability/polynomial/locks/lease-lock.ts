@@ -1,7 +1,7 @@
 import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 
 const ACQUIRE = 0;
@@ -48,7 +48,11 @@ interface Token {
 	readonly row: number;
 }
 
-function checkGranted(table: OperationTable, granted: readonly Token[], timeline: Timeline): Decision | undefined {
+function checkGranted(
+	table: OperationTable,
+	granted: readonly Token[],
+	timeline: Timeline,
+): MonitorDecision | undefined {
 	const sorted = granted.toSorted((a, b) => a.number - b.number);
 	const first = sorted[0];
 	if (first !== undefined && first.number <= 0) {
@@ -73,7 +77,7 @@ function findDisorder(
 	table: OperationTable,
 	sorted: readonly Token[],
 	{ invoked, completed }: Timeline,
-): Decision | undefined {
+): MonitorDecision | undefined {
 	let latest: Token | undefined;
 	let candidate: Token | undefined;
 	for (const token of sorted) {
@@ -94,7 +98,7 @@ function checkUsed(
 	table: OperationTable,
 	{ accepted, refused, crashed }: { readonly [kind in 'accepted' | 'refused' | 'crashed']: readonly Token[] },
 	timeline: Timeline,
-): Decision {
+): MonitorDecision {
 	const sorted = accepted.toSorted((a, b) => a.number - b.number);
 	const disorder = findDisorder(table, sorted, timeline);
 	if (disorder !== undefined) return disorder;

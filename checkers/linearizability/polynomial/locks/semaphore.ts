@@ -3,7 +3,7 @@ import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
 import { withLocalIds } from '../local-ids.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 
 /**
@@ -36,11 +36,11 @@ export const semaphoreMonitor: Monitor = {
 		if (table.input.some((id) => table.values.value(id) === null)) return undecided('its permits have no holders');
 		const timeline = timelineOf(table);
 		const holds = pairUp(table, codes, timeline);
-		return Array.isArray(holds) ? decide(table, holds, permits, timeline) : (holds as Decision);
+		return Array.isArray(holds) ? decide(table, holds, permits, timeline) : (holds as MonitorDecision);
 	},
 };
 
-function pairUp(table: OperationTable, codes: Uint8Array, timeline: Timeline): Hold[] | Decision {
+function pairUp(table: OperationTable, codes: Uint8Array, timeline: Timeline): Hold[] | MonitorDecision {
 	const { invoked, completed, end } = timeline;
 	return withLocalIds(table.values, (ids) => {
 		if (!isSequential(table, ids, timeline)) {
@@ -101,7 +101,7 @@ function misuse(table: OperationTable, row: number, isAcquire: boolean): string 
 	return `${describeRow(table, row)} succeeded although this holder ${isAcquire ? 'already held a permit' : 'held no permit'}.`;
 }
 
-function decide(table: OperationTable, holds: readonly Hold[], permits: number, { end }: Timeline): Decision {
+function decide(table: OperationTable, holds: readonly Hold[], permits: number, { end }: Timeline): MonitorDecision {
 	const changes = new Int32Array(end + 2);
 	for (const { from, to } of holds) {
 		changes[from] = changes[from]! + 1;

@@ -5,7 +5,7 @@ import { ValueTable } from '../../table/value-table.ts';
 import { describeRow, describeValue } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
 import { withLocalIds } from '../local-ids.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { timelineOf } from '../timeline.ts';
 import { AppendedValues } from './appended-values.ts';
 import { evidenceOf } from './chain-evidence.ts';
@@ -31,7 +31,7 @@ function internItems({ length, f, output, completed, values }: OperationTable, c
 	}
 }
 
-function decide(table: OperationTable, codes: Uint8Array, ids: Numbering): Decision {
+function decide(table: OperationTable, codes: Uint8Array, ids: Numbering): MonitorDecision {
 	const { length, f, input, output, completed, values } = table;
 	const appended = new AppendedValues(length);
 	const { chains } = appended;

@@ -1,4 +1,4 @@
-import { type Evidence, NONE } from '../monitor.ts';
+import { type MonitorEvidence, NONE } from '../monitor.ts';
 import type { Timeline } from '../timeline.ts';
 import { type ChainedValues, emptyChains, INITIAL, noteRead } from './chains.ts';
 
@@ -63,7 +63,7 @@ export class AppendedValues {
 	}
 
 	/** A read and an earlier read that contradicts it, with all writes of their tokens. */
-	contradiction(row: number, tokens: readonly number[], sentence: string): Evidence {
+	contradiction(row: number, tokens: readonly number[], sentence: string): MonitorEvidence {
 		const other = this.#shownBy[tokens.at(-1)!]!;
 		const writers = new Set<number>();
 		for (let token = tokens.at(-1)!; token > INITIAL; token = this.chains.from[token]!) {

@@ -1,8 +1,8 @@
 import type { OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
-import { type Evidence, NONE } from '../monitor.ts';
+import { type MonitorEvidence, NONE } from '../monitor.ts';
 import type { Timeline } from '../timeline.ts';
-import { type Block, type ChainedValues, type ChainViolation, findNeeds } from './chains.ts';
+import { type ChainBlock, type ChainedValues, type ChainViolation, findNeeds } from './chains.ts';
 
 /** Describes the values of a chain in messages. */
 export interface ChainNames {
@@ -26,7 +26,7 @@ export function evidenceOf(
 	table: OperationTable,
 	timeline: Timeline,
 	names: ChainNames,
-): Evidence {
+): MonitorEvidence {
 	const evidence = explain(violation, values, table, timeline, names);
 	return { ...evidence, rows: [...evidence.rows, ...origins(evidence.rows, values, names)] };
 }
@@ -52,7 +52,7 @@ function explain(
 	table: OperationTable,
 	timeline: Timeline,
 	names: ChainNames,
-): Evidence {
+): MonitorEvidence {
 	const chains = new Chains(values, timeline, names);
 	const say = (row: number) => describeRow(table, row);
 	switch (violation.kind) {
@@ -146,7 +146,7 @@ class Chains {
 	 * Returns these rows, all of which come after a value was written, with the chain of this value. A long chain is
 	 * replaced by the state before the rows.
 	 */
-	from(value: number, rows: readonly number[]): Pick<Evidence, 'rows' | 'before'> {
+	from(value: number, rows: readonly number[]): Pick<MonitorEvidence, 'rows' | 'before'> {
 		const { writers, source } = this.#writersSince(value, NONE, shownFromTheStart);
 		if (source === undefined) return { rows: [...writers, ...rows] };
 		return { rows, before: { state: this.#names.stateOf(value) } };
@@ -157,7 +157,7 @@ class Chains {
 		invoked,
 		later,
 		returned,
-	}: ChainViolation & { kind: 'order' }): Pick<Evidence, 'rows' | 'before'> {
+	}: ChainViolation & { kind: 'order' }): Pick<MonitorEvidence, 'rows' | 'before'> {
 		const { writer, from } = this.#values;
 		const between = this.#writersSince(later, earlier).writers;
 		const rows = [invoked, returned, ...between];
@@ -167,7 +167,7 @@ class Chains {
 	}
 
 	/** The operations at both ends of a zone, and all operations that connect them. */
-	zoneOf({ root, firstReturn, lastInvocation }: Block): number[] {
+	zoneOf({ root, firstReturn, lastInvocation }: ChainBlock): number[] {
 		const { writer, firstRead, lastRead } = this.#values;
 		const { invoked, completed } = this.#timeline;
 		const ends = new Set<number>();
@@ -185,7 +185,7 @@ class Chains {
 		return [...rows.slice(0, length), ...ends, ...[...ends].flatMap((row) => this.proofOf(row))];
 	}
 
-	describe({ root }: Block): string {
+	describe({ root }: ChainBlock): string {
 		const next = this.#next.get(root);
 		const { describe } = this.#names;
 		return next === undefined ? describe(root) : `${describe(root)} (with ${describe(next)} made of it)`;

@@ -58,13 +58,13 @@ export type ChainViolation =
 			readonly returned: number;
 	  }
 	/** The zones of these two blocks overlap, so neither can come first. */
-	| { readonly kind: 'overlap'; readonly blocks: readonly [Block, Block] };
+	| { readonly kind: 'overlap'; readonly blocks: readonly [ChainBlock, ChainBlock] };
 
 /**
  * The value of a plain write, with all values that cas derived from it. The register holds them one directly after
  * the other.
  */
-export interface Block {
+export interface ChainBlock {
 	readonly root: number;
 	/** The first return and the last invocation of the operations on its values. */
 	readonly firstReturn: number;
@@ -241,7 +241,7 @@ function checkZones(beginning: Int32Array, { firstReturn, lastInvocation }: Zone
 				firstReturn: firstReturn[one]!,
 				lastInvocation: lastInvocation[one]!,
 			}));
-			return { kind: 'overlap', blocks: blocks as [Block, Block] };
+			return { kind: 'overlap', blocks: blocks as [ChainBlock, ChainBlock] };
 		}
 		openUntil = larger(openUntil, lastInvocation[root]!);
 	}

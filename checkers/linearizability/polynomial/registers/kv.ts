@@ -3,7 +3,7 @@ import { shorten } from '../../../shared/describe-operation.ts';
 import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { timelineOf } from '../timeline.ts';
 import { AppendedValues } from './appended-values.ts';
 import { type ChainNames, evidenceOf } from './chain-evidence.ts';
@@ -28,7 +28,7 @@ export const kvMonitor: Monitor = {
 	},
 };
 
-function decide(table: OperationTable, codes: Uint8Array, initial: string): Decision {
+function decide(table: OperationTable, codes: Uint8Array, initial: string): MonitorDecision {
 	const appended = new AppendedValues(table.length);
 	const reader = new TokenReader(initial);
 	const problem = collectTokens(table, codes, appended, reader);

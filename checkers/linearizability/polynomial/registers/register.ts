@@ -4,7 +4,7 @@ import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeValue } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
 import { withLocalIds } from '../local-ids.ts';
-import { type Decision, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, NONE, ok, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 import { evidenceOf } from './chain-evidence.ts';
 import { type ChainedValues, emptyChains, findChainViolation, noteRead } from './chains.ts';
@@ -28,7 +28,7 @@ export const registerMonitor: Monitor = {
 	},
 };
 
-function decide(table: OperationTable, codes: Uint8Array, ids: Numbering): Decision {
+function decide(table: OperationTable, codes: Uint8Array, ids: Numbering): MonitorDecision {
 	const values = emptyChains(Math.min(2 * table.length + 1, table.values.size));
 	const timeline = timelineOf(table);
 	const problem = collect(table, timeline, codes, ids, values);

@@ -1,5 +1,5 @@
 import type { Model, SequentialOperation } from '../../model.ts';
-import type { Evidence } from '../monitor.ts';
+import type { MonitorEvidence } from '../monitor.ts';
 import type { StatedRows } from './stated-rows.ts';
 
 /** A model whose replies contain revisions. */
@@ -19,5 +19,5 @@ export interface RevisionDomain<State> {
 	readonly explain?: (
 		operation: SequentialOperation,
 		state: State,
-	) => (Pick<Evidence, 'kind'> & { readonly because: string }) | undefined;
+	) => (Pick<MonitorEvidence, 'kind'> & { readonly because: string }) | undefined;
 }

@@ -1,12 +1,12 @@
 import { inconsistent } from '../../model.ts';
 import type { OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
-import type { Evidence } from '../monitor.ts';
+import type { MonitorEvidence } from '../monitor.ts';
 import type { RevisionDomain } from './revision-domain.ts';
 import type { StatedRows } from './stated-rows.ts';
 
 /** A dead end: no operation can have created this revision from this state, or another operation contradicts it. */
-export interface DeadEnd<State> {
+export interface RevisionDeadEnd<State> {
 	readonly revision: number;
 	readonly before: State;
 	/** Crashed operations that created earlier revisions. */
@@ -24,8 +24,8 @@ export function evidenceOf<State>(
 	table: OperationTable,
 	rows: StatedRows,
 	domain: RevisionDomain<State>,
-	{ from, deepest }: { readonly from: DeadEnd<State>; readonly deepest: DeadEnd<State> },
-): Evidence {
+	{ from, deepest }: { readonly from: RevisionDeadEnd<State>; readonly deepest: RevisionDeadEnd<State> },
+): MonitorEvidence {
 	const stated = rows.revisions.filter((revision) => revision >= from.revision);
 	const until = stated.find((revision) => revision >= deepest.revision) ?? deepest.revision;
 	const involved = stated.filter((revision) => revision <= until).flatMap((revision) => rows.at.get(revision) ?? []);
@@ -39,13 +39,13 @@ export function evidenceOf<State>(
 	};
 }
 
-type Sentence = Pick<Evidence, 'sentence' | 'kind'>;
+type Sentence = Pick<MonitorEvidence, 'sentence' | 'kind'>;
 
 function contradiction<State>(
 	table: OperationTable,
 	rows: StatedRows,
 	domain: RevisionDomain<State>,
-	{ revision, before }: DeadEnd<State>,
+	{ revision, before }: RevisionDeadEnd<State>,
 ): Sentence {
 	const { model, explain } = domain;
 	const stating = rows.at.get(revision)!;
@@ -67,7 +67,7 @@ function missingRevision<State>(
 	table: OperationTable,
 	rows: StatedRows,
 	domain: RevisionDomain<State>,
-	{ revision, before }: DeadEnd<State>,
+	{ revision, before }: RevisionDeadEnd<State>,
 ): Sentence {
 	const [row] = rows.at.get(revision) as readonly [number];
 	const missing = (domain.model.revisions?.of(before) as number) + 1;

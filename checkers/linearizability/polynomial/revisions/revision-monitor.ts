@@ -1,5 +1,5 @@
 import type { OperationTable } from '../../table/operations.ts';
-import { type Decision, type Evidence, illegal, type Monitor, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, type MonitorEvidence, undecided } from '../monitor.ts';
 import type { RevisionDomain } from './revision-domain.ts';
 import { describeAction } from './revision-evidence.ts';
 import { RevisionReplay } from './revision-replay.ts';
@@ -28,7 +28,7 @@ function findOvertaken<State>(
 	table: OperationTable,
 	rows: StatedRows,
 	domain: RevisionDomain<State>,
-): Decision | undefined {
+): MonitorDecision | undefined {
 	for (const revision of rows.revisions) {
 		const passed = rows.returnAbove(revision);
 		const late = (rows.at.get(revision) ?? []).find((row) => table.invoked[row]! > passed);
@@ -42,7 +42,7 @@ function overtakenEvidence<State>(
 	rows: StatedRows,
 	domain: RevisionDomain<State>,
 	{ late, revision }: { readonly late: number; readonly revision: number },
-): Evidence {
+): MonitorEvidence {
 	const [by, higher] = rows.revisions
 		.filter((one) => one > revision)
 		.flatMap((one) => (rows.at.get(one) ?? []).map((row) => [row, one] as const))

@@ -1,10 +1,10 @@
 import { canonical } from '../../../shared/canonical.ts';
 import { inconsistent } from '../../model.ts';
 import type { OperationTable } from '../../table/operations.ts';
-import { type Decision, illegal, ok, undecided } from '../monitor.ts';
+import { illegal, type MonitorDecision, ok, undecided } from '../monitor.ts';
 import { DeadStates } from './dead-states.ts';
 import type { RevisionDomain } from './revision-domain.ts';
-import { type DeadEnd, evidenceOf } from './revision-evidence.ts';
+import { evidenceOf, type RevisionDeadEnd } from './revision-evidence.ts';
 import type { StatedRows } from './stated-rows.ts';
 
 /** The step budget per operation, and the minimum total budget. */
@@ -40,8 +40,8 @@ export class RevisionReplay<State> {
 	readonly #choices: Choice<State>[] = [];
 	readonly #dead: DeadStates<State>;
 	/** The first revision at which the search backtracked and tried another operation. */
-	#firstChoice: DeadEnd<State> | undefined;
-	#deepest: DeadEnd<State> | undefined;
+	#firstChoice: RevisionDeadEnd<State> | undefined;
+	#deepest: RevisionDeadEnd<State> | undefined;
 	#steps = 0;
 
 	constructor(table: OperationTable, rows: StatedRows, domain: RevisionDomain<State>) {
@@ -52,7 +52,7 @@ export class RevisionReplay<State> {
 		this.#dead = new DeadStates((state) => domain.model.identify?.(state) ?? canonical(state));
 	}
 
-	decide(initial: State): Decision {
+	decide(initial: State): MonitorDecision {
 		const first = this.#revisionOf(initial);
 		const { revisions } = this.#rows;
 		const last = revisions.at(-1) ?? first;
@@ -72,7 +72,7 @@ export class RevisionReplay<State> {
 		return ok;
 	}
 
-	#refuse(deepest: DeadEnd<State>): Decision {
+	#refuse(deepest: RevisionDeadEnd<State>): MonitorDecision {
 		return illegal(() =>
 			evidenceOf(this.#table, this.#rows, this.#domain, { deepest, from: this.#firstChoice ?? deepest }),
 		);

@@ -3,7 +3,7 @@ import { canonical } from '../../../shared/canonical.ts';
 import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
-import { type Decision, type Evidence, illegal, type Monitor, NONE, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, type MonitorEvidence, NONE, ok, undecided } from '../monitor.ts';
 import { type Timeline, timelineOf } from '../timeline.ts';
 
 const ADD = 0;
@@ -20,7 +20,7 @@ export const growOnlySetMonitor: Monitor = { decide: decideGrowing };
  * and only if no operation in a later place returned before one in an earlier place was invoked. Of several additions
  * of an element, the first invoked one takes effect; no addition may come before the element's place.
  */
-export function decideGrowing(table: OperationTable): Decision {
+export function decideGrowing(table: OperationTable): MonitorDecision {
 	const codes = functionCodes(table, ['add', 'read']);
 	if (codes === undefined) return undecided('with whole reads, it has other operations than add and read');
 	const { length, f, input, output, completed, values } = table;
@@ -63,7 +63,7 @@ class GrowingSet {
 		this.#reads = reads;
 	}
 
-	decide(): Decision {
+	decide(): MonitorDecision {
 		for (const row of this.#reads) {
 			if (!this.#isMadeOfElements(row)) return illegal(() => this.#impossible(row));
 		}
@@ -145,11 +145,11 @@ class GrowingSet {
 		return this.#elements.get(this.#table.input[addition]!)?.place ?? NONE;
 	}
 
-	#impossible(row: number): Evidence {
+	#impossible(row: number): MonitorEvidence {
 		return { rows: [row], sentence: `${describeRow(this.#table, row)} is not a set of added elements.` };
 	}
 
-	#notNested(one: number, other: number): Evidence {
+	#notNested(one: number, other: number): MonitorEvidence {
 		const a = this.#shown(one).map(canonical);
 		const b = this.#shown(other).map(canonical);
 		const differing = [...this.#shown(one), ...this.#shown(other)].filter(
@@ -162,7 +162,7 @@ class GrowingSet {
 		};
 	}
 
-	#outOfOrder(earlier: number, later: number): Evidence {
+	#outOfOrder(earlier: number, later: number): MonitorEvidence {
 		const isRead = (row: number) => this.#reads.includes(row);
 		const say = (row: number) => describeRow(this.#table, row);
 		const place = this.#placeOf(earlier);

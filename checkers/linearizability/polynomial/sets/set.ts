@@ -3,7 +3,7 @@ import { CRASHED, type OperationTable } from '../../table/operations.ts';
 import { describeRow, describeValue } from '../describe-row.ts';
 import { functionCodes } from '../function-codes.ts';
 import { withLocalIds } from '../local-ids.ts';
-import { type Decision, illegal, type Monitor, ok, undecided } from '../monitor.ts';
+import { illegal, type Monitor, type MonitorDecision, ok, undecided } from '../monitor.ts';
 import { eventsOf, type Timeline, timelineOf } from '../timeline.ts';
 import { FLIPS, type FlagFailure, FlagSweep, SAW, SILENT } from './flag.ts';
 import { decideGrowing } from './growing-set.ts';
@@ -34,7 +34,7 @@ const ENSURES = 6;
 /** The maximum number of such operations on one element. More would give too many cases. */
 const ensuringMax = 6;
 
-function decideElements(table: OperationTable, codes: Uint8Array): Decision {
+function decideElements(table: OperationTable, codes: Uint8Array): MonitorDecision {
 	const timeline = timelineOf(table);
 	const events = eventsOf(timeline);
 	const kinds = new Uint8Array(table.length);
@@ -142,7 +142,7 @@ function groupByElement({ length, input, values }: OperationTable, events: Int32
 /** If an element has fewer operations, the explanation starts at the beginning. */
 const shownFromTheStart = 20;
 
-function refuse(table: OperationTable, timeline: Timeline, kinds: Uint8Array, failure: FlagFailure): Decision {
+function refuse(table: OperationTable, timeline: Timeline, kinds: Uint8Array, failure: FlagFailure): MonitorDecision {
 	return illegal(() => {
 		const { row, since, until, state } = failure;
 		const element = table.input[row]!;

@@ -1,6 +1,6 @@
 import { canonical } from '../../../shared/canonical.ts';
 import { inconsistent, type Model, type SequentialOperation } from '../../model.ts';
-import type { Part } from '../parts.ts';
+import type { HistoryPart } from '../parts.ts';
 import { type RevisionRules, violatedRule } from './revision-guard.ts';
 
 /** Field names that are tried in states and replies. */
@@ -18,7 +18,7 @@ const stride = 7919;
  * `revision` or `version`. Returns undefined if a trial with operations of the history violates the rules of
  * `Model.revisions`.
  */
-export function findRevisions(part: Part): RevisionRules | undefined {
+export function findRevisions(part: HistoryPart): RevisionRules | undefined {
 	const { model } = part.model;
 	const name = names.find((one) => numberIn(model.initial, one) !== undefined);
 	if (name === undefined) return undefined;
@@ -39,7 +39,11 @@ export function findRevisions(part: Part): RevisionRules | undefined {
  * @param name the field of replies that contains the revision, if it is known: replies that fit the state are then
  *   tried too
  */
-export function tryRevisions(part: Part, rules: RevisionRules, name?: string): { states: number; broken?: string } {
+export function tryRevisions(
+	part: HistoryPart,
+	rules: RevisionRules,
+	name?: string,
+): { states: number; broken?: string } {
 	const { model, operations } = part.model;
 	const states = executedStates(part, rules);
 	for (const [i, state] of states.entries()) {
@@ -53,7 +57,7 @@ export function tryRevisions(part: Part, rules: RevisionRules, name?: string): {
 }
 
 /** The states of an execution of all operations in invocation order, whatever they returned. */
-function executedStates({ model: interned, table, operationClass }: Part, rules: RevisionRules): unknown[] {
+function executedStates({ model: interned, table, operationClass }: HistoryPart, rules: RevisionRules): unknown[] {
 	const { model, operations } = interned;
 	const states = [model.initial];
 	let state = model.initial;

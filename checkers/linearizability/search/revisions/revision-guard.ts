@@ -2,7 +2,7 @@ import type { InternedModel } from '../../encoding/interned-model.ts';
 import type { Intervals } from '../../encoding/problem.ts';
 import { inconsistent, type Model, type SequentialOperation } from '../../model.ts';
 import { CRASHED } from '../../table/operations.ts';
-import type { Part } from '../parts.ts';
+import type { HistoryPart } from '../parts.ts';
 import { findOvertaken, type Overtaken, orderByRevision, tighten } from './stated-order.ts';
 
 export type RevisionRules = NonNullable<Model['revisions']>;
@@ -27,7 +27,7 @@ export class RevisionGuard {
 	/** Indexed by class: the number of completed operations. */
 	readonly #sizes: Int32Array;
 
-	constructor(part: Part, rules: RevisionRules) {
+	constructor(part: HistoryPart, rules: RevisionRules) {
 		this.#model = part.model;
 		this.#rules = rules;
 		this.#statedBy = Float64Array.from(part.model.operations, (operation) => statedBy(operation, rules) ?? Number.NaN);

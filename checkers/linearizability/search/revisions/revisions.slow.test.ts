@@ -5,7 +5,7 @@ import { isLinearizableByBruteForce } from '../../brute-force.ts';
 import { checkHistory } from '../../check-history.ts';
 import { declaredStore, simulateStore, store } from '../../fixtures/simulate-store.ts';
 import type { Model } from '../../model.ts';
-import { type Part, splitIntoParts } from '../parts.ts';
+import { type HistoryPart, splitIntoParts } from '../parts.ts';
 import { findRevisions } from './find-revisions.ts';
 
 /** The nightly run sets a larger number. */
@@ -21,7 +21,7 @@ describe('replies with revisions', () => {
 			const wrong = seed % 3 === 0 ? 0 : 0.2;
 			const options = { operations: 7, clients: 3, keys: 2, crashes: 0.25, silent: (seed % 2) * 0.4, wrong };
 			const history = simulateStore(seed, options);
-			const [part] = splitIntoParts(history, store as Model) as [Part];
+			const [part] = splitIntoParts(history, store as Model) as [HistoryPart];
 			const step = (state: number, id: number) => part.model.step(state, id);
 			const expected = isLinearizableByBruteForce(part.operations, part.model.stateId(store.initial), step);
 			found[`${expected}`]++;

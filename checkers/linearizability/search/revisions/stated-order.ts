@@ -1,6 +1,6 @@
 import type { Intervals } from '../../encoding/problem.ts';
 import { CRASHED, NONE } from '../../table/operations.ts';
-import type { Part } from '../parts.ts';
+import type { HistoryPart } from '../parts.ts';
 
 /**
  * An operation that returned an outdated revision: a higher one had been returned before it was invoked. No order
@@ -22,7 +22,7 @@ export interface StatedOrder {
 }
 
 /** @param statedBy by class: the revision in the replies of its operations, or NaN */
-export function orderByRevision({ table, operationClass }: Part, statedBy: Float64Array): StatedOrder {
+export function orderByRevision({ table, operationClass }: HistoryPart, statedBy: Float64Array): StatedOrder {
 	const revisionOf = (row: number) => statedBy[operationClass[row]!]!;
 	const rows: number[] = [];
 	for (let row = 0; row < table.length; row++) {
@@ -36,7 +36,7 @@ export function orderByRevision({ table, operationClass }: Part, statedBy: Float
  * The overtaken operation that returned first, with the clearest evidence among the operations that returned before
  * its invocation.
  */
-export function findOvertaken(order: StatedOrder, { table }: Part): Overtaken | undefined {
+export function findOvertaken(order: StatedOrder, { table }: HistoryPart): Overtaken | undefined {
 	const { invoked, completed, processes } = table;
 	const { rows, revisions } = order;
 	const firstReturnAbove = returnsAbove(order, table.completed);
@@ -60,7 +60,7 @@ export function findOvertaken(order: StatedOrder, { table }: Part): Overtaken | 
  * Narrows the intervals of the operations: each takes effect after the invocation of every operation with a lower
  * revision, and before the return of any with a higher one. No linearization is lost.
  */
-export function tighten(part: Part, order: StatedOrder): Intervals {
+export function tighten(part: HistoryPart, order: StatedOrder): Intervals {
 	const { rows } = order;
 	const invoked = Float64Array.from(part.table.invoked);
 	const completed = Float64Array.from(part.table.completed);

@@ -1,13 +1,13 @@
 import { errorPattern, isSameFailure, type Signature } from '../../../model/index.ts';
 import { contentsOf, type FileChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import { patternOf } from '../../../runtimes/simulation/fault-points/file-targets.ts';
-import type { Failure } from './command-trials.ts';
+import type { FailedTrial } from './command-trials.ts';
 
 /** What a failure needs. The simplest explanation comes first. */
 const needs = ['kill', 'power failure', 'error', 'error and power failure'] as const;
 
 interface Symptom {
-	readonly failure: Failure;
+	readonly failure: FailedTrial;
 	readonly need: (typeof needs)[number];
 	readonly signature: Signature;
 	/** The name patterns of the files that are neither as before the command nor as after it. */
@@ -18,7 +18,10 @@ interface Symptom {
  * Groups failures by their cause. The first of each group is its earliest among those that need the least. Two failures have one
  * cause if the check says the same about both, if the later one has all the damaged files of the first, or if each kill between them fails.
  */
-export function groupByCause(failures: readonly Failure[], final: FileChanges): readonly (readonly Failure[])[] {
+export function groupByCause(
+	failures: readonly FailedTrial[],
+	final: FileChanges,
+): readonly (readonly FailedTrial[])[] {
 	const expected = contentsOf(final);
 	const symptoms = failures.map((failure) => symptomOf(failure, expected));
 	const groups: Symptom[][] = [];
@@ -43,7 +46,7 @@ function explains(group: readonly Symptom[], { failure, need, signature, damaged
 	return first.damaged.every((pattern) => damaged.includes(pattern));
 }
 
-function symptomOf(failure: Failure, expected: ReadonlyMap<string, string>): Symptom {
+function symptomOf(failure: FailedTrial, expected: ReadonlyMap<string, string>): Symptom {
 	const { error, crash } = failure.trial;
 	const need = needs[(error === undefined ? 0 : 2) + (crash === undefined || crash === 'kill' ? 0 : 1)]!;
 	const existed = new Set(

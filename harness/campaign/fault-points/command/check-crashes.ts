@@ -4,7 +4,7 @@ import { runBaseline } from '../../../runtimes/simulation/exec/check/baseline.ts
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
 import { changesIn, contentsOf, type FileChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashReport } from '../../../runtimes/simulation/exec/check/report.ts';
-import { Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { CommandRuns } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { CommandTrials } from './command-trials.ts';
 import { findingsOf, withStacks } from './findings.ts';
 import { FaultPointSurvey, type PlannedFault } from './survey.ts';
@@ -18,7 +18,7 @@ const hangingMsMax = 30_000;
  * After an interruption it returns the findings so far, if it has any.
  */
 export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
-	const runs = new Runs(test);
+	const runs = new CommandRuns(test);
 	const survey = new FaultPointSurvey(test.occurrences);
 	const baseline = await runBaseline(test, runs, (visit) => survey.visit(visit));
 	const { planned, isSampled } = planOf(test, survey);

@@ -1,19 +1,19 @@
 import { type InjectedError, powerOutcomes } from '../../../model/index.ts';
 import { RuntimeError } from '../../../runtimes/runtime-error.ts';
-import { type Baseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import {
-	type Crash,
+	type CommandCrash,
 	describeCall,
 	describeCommandFault,
 } from '../../../runtimes/simulation/exec/check/command-fault.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
-import type { CommandHooks, Runs, State } from '../../../runtimes/simulation/exec/check/runs.ts';
+import type { CommandHooks, CommandRuns, State } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { groupBy } from '../../../runtimes/simulation/nodes/unsynced/change.ts';
-import { Judge, type Problem } from './judge.ts';
+import { StateJudge, type StateProblem } from './judge.ts';
 import type { PlannedFault } from './survey.ts';
 
 /** A trial that has gone wrong. */
-export interface Failure extends Problem {
+export interface FailedTrial extends StateProblem {
 	readonly trial: PlannedFault;
 	/** Undefined if the command hangs. */
 	readonly state: State | undefined;
@@ -25,21 +25,21 @@ export interface Failure extends Problem {
 export class CommandTrials {
 	/** See `CrashReport`. */
 	readonly undecided: string[] = [];
-	readonly judge: Judge;
+	readonly judge: StateJudge;
 	errorCount = 0;
-	readonly #failures: Failure[] = [];
+	readonly #failures: FailedTrial[] = [];
 	readonly #test: CrashTest;
-	readonly #runs: Runs;
-	readonly #baseline: Baseline;
+	readonly #runs: CommandRuns;
+	readonly #baseline: CommandBaseline;
 	readonly #states = new Map<PlannedFault, State>();
 	/** Whether a kill fails, by the `order` of its call. */
 	readonly #kills = new Map<number, boolean>();
 
-	constructor(test: CrashTest, runs: Runs, baseline: Baseline) {
+	constructor(test: CrashTest, runs: CommandRuns, baseline: CommandBaseline) {
 		this.#test = test;
 		this.#runs = runs;
 		this.#baseline = baseline;
-		this.judge = new Judge(test, runs, baseline);
+		this.judge = new StateJudge(test, runs, baseline);
 	}
 
 	get failureCount(): number {
@@ -47,14 +47,15 @@ export class CommandTrials {
 	}
 
 	/** The failures so far, in the order of their calls, and with the mildest fault at each call first. */
-	failures(): readonly Failure[] {
+	failures(): readonly FailedTrial[] {
 		const windows = new Map<number, number>();
 		let first: number | undefined;
 		for (const [order, fails] of [...this.#kills].sort(([a], [b]) => a - b)) {
 			first = fails ? (first ?? order) : undefined;
 			if (first !== undefined) windows.set(order, first);
 		}
-		const severityOf = ({ trial: { crash } }: Failure): number => [undefined, 'kill', ...powerOutcomes].indexOf(crash);
+		const severityOf = ({ trial: { crash } }: FailedTrial): number =>
+			[undefined, 'kill', ...powerOutcomes].indexOf(crash);
 		return this.#failures
 			.map((one) => (one.trial.error === undefined ? { ...one, window: windows.get(one.trial.order) } : one))
 			.sort((a, b) => a.trial.order - b.trial.order || severityOf(a) - severityOf(b));
@@ -100,7 +101,7 @@ export class CommandTrials {
 	}
 
 	async #error(trial: PlannedFault, error: InjectedError): Promise<void> {
-		const states = new Map<Crash, State>();
+		const states = new Map<CommandCrash, State>();
 		let hasInjected = false;
 		const onInjected = (): void => {
 			hasInjected = true;

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import type { Baseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import type { CommandBaseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import {
 	describeCall,
 	describeCommandFault,
@@ -14,16 +14,16 @@ import {
 	type WrittenEntry,
 } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
-import type { CommandHooks, Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import type { CommandHooks, CommandRuns } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { writeStateFolder } from '../../../runtimes/simulation/exec/check/state-folder.ts';
 import { StackResolver } from '../../../runtimes/simulation/linux/stacks/stack-resolver.ts';
 import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
 import { groupByCause } from './causes.ts';
-import type { Failure } from './command-trials.ts';
+import type { FailedTrial } from './command-trials.ts';
 
 /** Makes one finding for each cause, and writes the state of each to a folder. */
 export function findingsOf(
-	failures: readonly Failure[],
+	failures: readonly FailedTrial[],
 	final: FileChanges,
 	{ out, data }: CrashTest,
 ): readonly CrashFinding[] {
@@ -91,8 +91,8 @@ function sizeOf({ kind, records, content }: WrittenEntry): string {
 /** Adds the stack of its call to each finding. That takes one more run of the command, unless no finding has a call. */
 export async function withStacks(
 	findings: readonly CrashFinding[],
-	runs: Runs,
-	baseline: Baseline,
+	runs: CommandRuns,
+	baseline: CommandBaseline,
 ): Promise<readonly CrashFinding[]> {
 	const calls = findings.map(({ fault }) => parseCommandFault(fault).at).map((at) => at && describeCall(at));
 	if (calls.every((call) => call === undefined)) return findings;

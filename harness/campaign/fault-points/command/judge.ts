@@ -1,4 +1,4 @@
-import { type Baseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
 import {
 	changesIn,
@@ -8,25 +8,25 @@ import {
 	noChanges,
 } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
-import type { CommandHooks, Run, Runs } from '../../../runtimes/simulation/exec/check/runs.ts';
+import type { CommandHooks, CommandRun, CommandRuns } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
 
 /** What is wrong with a state. */
-export interface Problem extends Pick<CrashFinding, 'type' | 'message'> {
+export interface StateProblem extends Pick<CrashFinding, 'type' | 'message'> {
 	/** The run that shows it, if any. */
-	readonly run: Run | undefined;
+	readonly run: CommandRun | undefined;
 }
 
 /** Judges states. It runs each script once for each distinct state. */
-export class Judge {
+export class StateJudge {
 	readonly #test: CrashTest;
-	readonly #runs: Runs;
-	readonly #baseline: Baseline;
-	readonly #checks = new Map<string, Run>();
-	readonly #results = new Map<string, Run>();
+	readonly #runs: CommandRuns;
+	readonly #baseline: CommandBaseline;
+	readonly #checks = new Map<string, CommandRun>();
+	readonly #results = new Map<string, CommandRun>();
 	#isRepeatable: boolean | undefined;
 
-	constructor(test: CrashTest, runs: Runs, baseline: Baseline) {
+	constructor(test: CrashTest, runs: CommandRuns, baseline: CommandBaseline) {
 		this.#test = test;
 		this.#runs = runs;
 		this.#baseline = baseline;
@@ -38,7 +38,7 @@ export class Judge {
 		return this.#checks.size;
 	}
 
-	async check(state: FileChanges): Promise<Problem | undefined> {
+	async check(state: FileChanges): Promise<StateProblem | undefined> {
 		const run = await this.#once(this.#checks, this.#test.check, state, this.#baseline.check);
 		if (run.exitCode === 0) return undefined;
 		return {
@@ -49,7 +49,7 @@ export class Judge {
 	}
 
 	/** Judges what a power failure leaves after a successful exit. @param atExit the state without the power failure */
-	async durability(state: FileChanges, atExit: FileChanges): Promise<Problem | undefined> {
+	async durability(state: FileChanges, atExit: FileChanges): Promise<StateProblem | undefined> {
 		const problem = {
 			type: 'not-durable',
 			message: 'The command has succeeded, but a power failure loses its result.',
@@ -64,7 +64,7 @@ export class Judge {
 	}
 
 	/** Judges the state in which the command has succeeded after an error. */
-	async result(state: FileChanges, command: Run): Promise<Problem | 'undecided' | undefined> {
+	async result(state: FileChanges, command: CommandRun): Promise<StateProblem | 'undecided' | undefined> {
 		const problem = {
 			type: 'result-missing',
 			message: 'The command exits with code 0, but its result is missing.',
@@ -88,14 +88,23 @@ export class Judge {
 		return this.#isRepeatable;
 	}
 
-	async #failing(problem: Omit<Problem, 'run'>, script: string, state: FileChanges): Promise<Problem | undefined> {
+	async #failing(
+		problem: Omit<StateProblem, 'run'>,
+		script: string,
+		state: FileChanges,
+	): Promise<StateProblem | undefined> {
 		const run = await this.#once(this.#results, script, state, this.#baseline.result);
 		return run.exitCode === 0
 			? undefined
 			: { ...problem, message: `${problem.message} The result command ${describeEnd(run)}.`, run };
 	}
 
-	async #once(known: Map<string, Run>, script: string, state: FileChanges, usual: Run | undefined): Promise<Run> {
+	async #once(
+		known: Map<string, CommandRun>,
+		script: string,
+		state: FileChanges,
+		usual: CommandRun | undefined,
+	): Promise<CommandRun> {
 		if (!known.has(state.hash)) known.set(state.hash, await this.#runs.script(script, state, usual));
 		return known.get(state.hash)!;
 	}

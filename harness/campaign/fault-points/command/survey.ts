@@ -15,7 +15,7 @@ import {
 } from '../trials.ts';
 
 /** The calls at one fault point with one stack. */
-export interface Site {
+export interface FaultPointSite {
 	readonly faultPoint: string;
 	calls: number;
 	isTried: boolean;
@@ -24,7 +24,7 @@ export interface Site {
 export interface PlannedFault extends CommandFault {
 	/** The position of its call among all calls of the command. */
 	readonly order: number;
-	readonly site?: Site;
+	readonly site?: FaultPointSite;
 }
 
 /** Beyond this many calls at a fault point, only the last one counts, so that the others cost no stack and no memory. */
@@ -37,7 +37,7 @@ const crashesPerError = 8;
 /** Lists the fault points that a command reaches, and chooses the calls at which to try each fault. */
 export class FaultPointSurvey {
 	readonly #occurrences: number;
-	readonly #sites = new Map<string, Site>();
+	readonly #sites = new Map<string, FaultPointSite>();
 	readonly #examined: DetailedCall[] = [];
 	/** By fault point: the stack of its last examined call, and its last call beyond those. */
 	readonly #latest = new Map<string, { readonly stack: readonly string[]; readonly late?: DetailedCall }>();
@@ -48,7 +48,7 @@ export class FaultPointSurvey {
 		this.#occurrences = occurrences;
 	}
 
-	get sites(): readonly Site[] {
+	get sites(): readonly FaultPointSite[] {
 		return [...this.#sites.values()];
 	}
 

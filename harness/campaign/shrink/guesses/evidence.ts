@@ -1,6 +1,6 @@
 import { type ApiEffect, isAimed, isFields, lessonsIn, type ScenarioFault } from '../../../model/index.ts';
 import { type Candidate, outcomesOf, type PlannedOperation } from '../trials/candidate.ts';
-import type { Failure } from '../trials/failures.ts';
+import type { RunFailure } from '../trials/failures.ts';
 import type { RunObjects } from '../trials/objects.ts';
 
 /** A fault of a scenario, and when it took effect, in nanoseconds. */
@@ -16,12 +16,12 @@ export class Clues {
 	/** The operations that prove the anomaly, in order of invocation. */
 	readonly proof: readonly PlannedOperation[];
 	readonly #faults: readonly Suspect[];
-	readonly #failure: Failure;
+	readonly #failure: RunFailure;
 	readonly #objects: RunObjects;
 
 	constructor(
 		candidate: Candidate,
-		failure: Failure,
+		failure: RunFailure,
 		objects: RunObjects,
 		outcomes: readonly PlannedOperation[] = outcomesOf(candidate, failure.record),
 	) {
@@ -128,7 +128,7 @@ function onePerShape(operations: readonly PlannedOperation[]): readonly PlannedO
 }
 
 /** A triggered fault takes effect later than it is armed. */
-function suspectOf(planned: ScenarioFault, { record }: Failure): Suspect {
+function suspectOf(planned: ScenarioFault, { record }: RunFailure): Suspect {
 	const { atMs, untilMs = Number.POSITIVE_INFINITY, fault, beforeStart } = planned;
 	const from = atMs * 1e6;
 	const to = untilMs * 1e6;

@@ -6,7 +6,7 @@ import { type GuessTiming, type Layout, layOut, stageBeforeFault } from './layou
 import type { EventSelection, Stage } from './selections.ts';
 
 /** What the guesses for a failed run depend on. */
-export interface Setting {
+export interface GuessContext {
 	readonly failed: Candidate;
 	readonly evidence: Clues;
 	readonly objects: RunObjects;
@@ -29,14 +29,14 @@ const equalDelays: Delays = { kind: 'constant', ms: stepMs };
 const aimsMax = 8;
 
 /** The runs that consist of the events of a selection, the most likely first. */
-export function guessesFor(selection: EventSelection, setting: Setting): AsyncGenerator<Candidate> {
+export function guessesFor(selection: EventSelection, setting: GuessContext): AsyncGenerator<Candidate> {
 	const inMainPhase = selection.stages.map((stage) => stage.filter(({ isFinal }) => !isFinal));
 	const guess = new Guess({ ...selection, stages: inMainPhase.filter(({ length }) => length > 0) }, selection, setting);
 	return selection.faults.length === 0 ? withoutFaults(guess, setting) : withFaults(guess, setting);
 }
 
 /** A seed with stalls is slow, and most races need none. So the first seed has none. */
-async function* withoutFaults(guess: Guess, { seeds, failed }: Setting): AsyncGenerator<Candidate> {
+async function* withoutFaults(guess: Guess, { seeds, failed }: GuessContext): AsyncGenerator<Candidate> {
 	const seed = hasStalls(failed.seed) ? '1' : failed.seed;
 	yield { ...guess.at({}), seed };
 	const durationOf = await guess.measure(seed);
@@ -52,7 +52,7 @@ async function* withoutFaults(guess: Guess, { seeds, failed }: Setting): AsyncGe
 	}
 }
 
-async function* withFaults(guess: Guess, { seeds, failed }: Setting): AsyncGenerator<Candidate> {
+async function* withFaults(guess: Guess, { seeds, failed }: GuessContext): AsyncGenerator<Candidate> {
 	const stage = stageBeforeFault(guess.selection);
 	const durationMs = stage && (await guess.measure(failed.seed))(stage);
 	const aimsMs =
@@ -90,9 +90,9 @@ class Guess {
 	/** The selection without its final operations. */
 	readonly selection: EventSelection;
 	readonly #finalOperations: readonly ScenarioOperation[];
-	readonly #setting: Setting;
+	readonly #setting: GuessContext;
 
-	constructor(selection: EventSelection, whole: EventSelection, setting: Setting) {
+	constructor(selection: EventSelection, whole: EventSelection, setting: GuessContext) {
 		this.selection = selection;
 		this.#setting = setting;
 		this.#finalOperations = finalOperationsFor(whole.stages.flat(), setting);
@@ -144,7 +144,10 @@ class Guess {
 const settleMarginMs = 500;
 
 /** The final operations among these. A checker that needs them gets those on the same objects, but each node is read only once. */
-function finalOperationsFor(operations: readonly PlannedOperation[], setting: Setting): readonly ScenarioOperation[] {
+function finalOperationsFor(
+	operations: readonly PlannedOperation[],
+	setting: GuessContext,
+): readonly ScenarioOperation[] {
 	const { evidence, keepsFinalOperations, contactCount } = setting;
 	if (!keepsFinalOperations)
 		return operations.filter(({ isFinal }) => isFinal).map(({ planned }, index) => ({ ...planned, atMs: index * 100 }));

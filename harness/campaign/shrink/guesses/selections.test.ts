@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { ApiHistory } from '../../../../checkers/api-objects/testing/api-history.ts';
 import { learn, type ScenarioOperation } from '../../../model/index.ts';
 import type { Candidate } from '../trials/candidate.ts';
-import type { Failure } from '../trials/failures.ts';
+import type { RunFailure } from '../trials/failures.ts';
 import type { RunObjects } from '../trials/objects.ts';
 import { Clues } from './evidence.ts';
 import { narrowSelections } from './selections.ts';
@@ -19,7 +19,7 @@ it('sells the last item twice, instead of repeating every purchase of oversold s
 			return { ...one, planned, isFinal: false, endedAt: one.completedAt };
 		});
 	const anomaly = { type: 'oversold', operations: outcomes.map(({ invoked }) => invoked) };
-	const failure = { anomaly, record: { history: api.history } } as unknown as Failure;
+	const failure = { anomaly, record: { history: api.history } } as unknown as RunFailure;
 	const usedBy = ({ creates }: ScenarioOperation) => (creates === undefined ? ['lamp'] : []);
 	const objects = { of: () => ['lamp'], usedBy } as unknown as RunObjects;
 	const candidate = { scenario: { faults: [] } } as unknown as Candidate;

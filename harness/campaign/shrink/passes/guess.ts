@@ -1,5 +1,5 @@
 import { Clues } from '../guesses/evidence.ts';
-import { guessesFor, type Setting } from '../guesses/guesses.ts';
+import { type GuessContext, guessesFor } from '../guesses/guesses.ts';
 import { narrowSelections, wideSelections } from '../guesses/selections.ts';
 import { type Candidate, eventCountOf, outcomesOf } from '../trials/candidate.ts';
 import { failuresIn } from '../trials/failures.ts';
@@ -38,7 +38,7 @@ function sequencesOf(trials: Trials, { objects, contactCount }: GuessOptions): r
 	const { best, keepsFinalOperations } = trials;
 	const sizeMax = eventCountOf(best) - 1;
 	const [first = [], ...others] = evidenceOf(trials, objects).map((evidence) => {
-		const setting: Setting = {
+		const setting: GuessContext = {
 			failed: best,
 			evidence,
 			objects,

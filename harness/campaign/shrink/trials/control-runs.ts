@@ -4,7 +4,7 @@ import { partsOf } from '../../../controller/prepare/prepare-test.ts';
 import { AbortedError, type RunEnvironment, runTest } from '../../../controller/run-test.ts';
 import { History, type RunRecord, type Signature, signedAnomalies, UsageError } from '../../../model/index.ts';
 import { type Candidate, normalize, withScenario } from './candidate.ts';
-import type { Guard, Run } from './judges.ts';
+import type { Guard, RunCandidate } from './judges.ts';
 
 /** These checkers accept every prefix of a valid run, so shrinking can remove its final operations. */
 export const prefixClosedCheckers: ReadonlySet<string> = new Set([
@@ -101,7 +101,7 @@ const turnMs = 1000;
  * Rejects a candidate that fails because operations are missing. Such a candidate also fails one operation at a time without faults.
  * So does one with a sequential bug, and only then is the original run repeated to tell the two apart.
  */
-export function missingOperationsGuard(first: Candidate, run: Run, environment: RunEnvironment): Guard {
+export function missingOperationsGuard(first: Candidate, run: RunCandidate, environment: RunEnvironment): Guard {
 	const isInvalid = async (candidate: Candidate): Promise<boolean> =>
 		(await run(normalize(candidate)))?.verdict.valid === false;
 	let isNeeded: Promise<boolean> | undefined;

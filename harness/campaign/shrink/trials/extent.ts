@@ -21,7 +21,7 @@ export function extentOf(isSmaller: boolean, ended: EndReason): Extent {
 }
 
 /** A search for the smallest run. */
-export interface Search {
+export interface ShrinkSearch {
 	readonly before: Size;
 	readonly after: Size;
 	readonly ended: EndReason;
@@ -32,7 +32,7 @@ export interface Search {
  * Says what the search achieved: `shrunk from 1344 operations and 30 faults to 3 and 2`, or `not shrunk, because the budget ran
  * out (1344 operations, 30 faults)`.
  */
-export function formatExtent({ before, after, ended, extent }: Search): string {
+export function formatExtent({ before, after, ended, extent }: ShrinkSearch): string {
 	const reason = ended === 'interrupted' ? 'the search was interrupted' : 'the budget ran out';
 	const operations = countOf(before.operations, 'operation');
 	const faults = countOf(before.faults, 'fault');

@@ -10,7 +10,7 @@ import {
 } from '../../../model/index.ts';
 
 /** The position of a failure in a run, in nanoseconds. */
-export interface Failure extends SignedAnomaly {
+export interface RunFailure extends SignedAnomaly {
 	readonly record: RunRecord;
 	/** The time of the first operation of the proof, or of the violation of the invariant. */
 	readonly from: number;
@@ -38,7 +38,7 @@ export function chooseFailure(run: RunRecord, wanted: string | undefined): Signa
 }
 
 /** All failures with this signature, in the order of the verdict. */
-export function failuresIn(record: RunRecord, signature: Signature): readonly Failure[] {
+export function failuresIn(record: RunRecord, signature: Signature): readonly RunFailure[] {
 	return anomaliesLike(record, signature, 'operation').map((one) => ({
 		record,
 		...one,
@@ -47,7 +47,7 @@ export function failuresIn(record: RunRecord, signature: Signature): readonly Fa
 }
 
 /** The failure that takes the least time to repeat. */
-export function shortest(failures: readonly Failure[]): Failure {
+export function shortest(failures: readonly RunFailure[]): RunFailure {
 	return failures.reduce((best, next) => (next.to - next.from < best.to - best.from ? next : best));
 }
 

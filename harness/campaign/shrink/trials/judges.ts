@@ -12,17 +12,17 @@ import {
 } from '../../../model/index.ts';
 import { createSimulation } from '../../../runtimes/index.ts';
 import { type Candidate, isSmall, withOwnTime } from './candidate.ts';
-import { type Failure, failuresIn } from './failures.ts';
+import { failuresIn, type RunFailure } from './failures.ts';
 
 /** Runs a candidate. Returns undefined if it cannot run. */
-export type Run = (candidate: Candidate) => Promise<RunRecord | undefined>;
+export type RunCandidate = (candidate: Candidate) => Promise<RunRecord | undefined>;
 
 /**
  * Runs a candidate once or several times. Returns the failure if the candidate fails in the same way.
  *
  * @param assertTimeLeft throws if no further run may begin
  */
-export type Judge = (candidate: Candidate, assertTimeLeft: () => void) => Promise<Failure | undefined>;
+export type CandidateJudge = (candidate: Candidate, assertTimeLeft: () => void) => Promise<RunFailure | undefined>;
 
 /** Whether a trial takes seconds instead of milliseconds: it runs in real time, or starts Linux programs. */
 export function hasSlowTrials(options: TestOptions, registry: Registry): boolean {
@@ -52,7 +52,7 @@ export function runTraced(candidate: Candidate, environment: RunEnvironment): Pr
  * Traces small candidates, so that the result of the search is in the cache. An error of the whole run, or a wrong usage in the
  * first trial, such as a missing variable, is not a result of a reduction, and ends the search.
  */
-export function runsOfPrograms(whole: Candidate, environment: RunEnvironment): Run {
+export function runsOfPrograms(whole: Candidate, environment: RunEnvironment): RunCandidate {
 	let count = 0;
 	return (candidate) => {
 		const isFirst = count++ === 0;
@@ -71,8 +71,8 @@ export function judgeOnce(
 	signature: Signature,
 	environment: RunEnvironment,
 	guards: readonly Guard[],
-	run: Run = (candidate) => runReduced(candidate, environment),
-): Judge {
+	run: RunCandidate = (candidate) => runReduced(candidate, environment),
+): CandidateJudge {
 	return async (candidate) => {
 		const record = await run(candidate);
 		const failure = record && failuresIn(record, signature)[0];
@@ -103,11 +103,11 @@ const runsMax = 6;
  * Runs a candidate until it has failed twice, or until a second failure is unlikely: after `runsMax` runs, or earlier
  * if the best candidate so far fails nearly always.
  */
-export function judgeRepeatedly(signature: Signature, environment: RunEnvironment): Judge {
+export function judgeRepeatedly(signature: Signature, environment: RunEnvironment): CandidateJudge {
 	let runsOfBest = runsMax;
 	return async (candidate, assertTimeLeft) => {
 		const limit = Math.min(runsMax, 2 * runsOfBest - 1);
-		const failures: Failure[] = [];
+		const failures: RunFailure[] = [];
 		for (let runs = 1; runs <= limit - failuresNeeded + failures.length + 1; runs++) {
 			assertTimeLeft();
 			const record = await runReduced(candidate, environment);

@@ -4,17 +4,17 @@ import type { RunRecord } from '../../../model/index.ts';
 import type { Stopwatch } from '../../../runtimes/shared/host/cpu-time.ts';
 import { TrialsEnded } from '../../../runtimes/shared/host/deadline.ts';
 import { type Candidate, keyOf, normalize } from './candidate.ts';
-import type { Failure } from './failures.ts';
-import { type Judge, type Run, runReduced } from './judges.ts';
+import type { RunFailure } from './failures.ts';
+import { type CandidateJudge, type RunCandidate, runReduced } from './judges.ts';
 import type { RunObjects } from './objects.ts';
 
 /** A step of shrinking, with the name under which its progress is shown. */
 export type Pass = readonly [name: string, run: (trials: Trials) => Promise<void>];
 
 export interface TrialRules {
-	readonly judge: Judge;
+	readonly judge: CandidateJudge;
 	/** Runs the candidates of `observe`. */
-	readonly run?: Run;
+	readonly run?: RunCandidate;
 	/**
 	 * The limit of all runs together, in node-seconds of simulated time. It is the same on every host, unlike the
 	 * budget, so the result is deterministic. Default: none.
@@ -36,7 +36,7 @@ const usualNodeCountMin = 3;
 /** Tries candidates, and keeps the last one that failed in the same way. Every pass starts from `best`. */
 export class Trials {
 	best: Candidate;
-	failure: Failure;
+	failure: RunFailure;
 	count = 0;
 	/** The minimum time from the last other operation to the final operations, in milliseconds. */
 	settleMs = 0;
@@ -57,7 +57,7 @@ export class Trials {
 
 	constructor(
 		objects: RunObjects,
-		failure: Failure,
+		failure: RunFailure,
 		rules: TrialRules,
 		environment: RunEnvironment,
 		budget: TrialBudget,

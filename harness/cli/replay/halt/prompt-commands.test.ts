@@ -6,7 +6,7 @@ import { versions } from '../../../controller/store/versions.ts';
 import { simulation } from '../../../runtimes/index.ts';
 import type { Output } from '../../print/output.ts';
 import { type PromptEnvironment, perform } from './prompt-commands.ts';
-import { Session } from './session.ts';
+import { ReplaySession } from './session.ts';
 
 const environment = { registry, runtime: simulation, versions };
 const given = { system: 'raft', nodeCount: 3, timeMs: 1_000, recoveryMs: 200, schedule: 'at 400ms crash n2' };
@@ -16,7 +16,7 @@ const output = { line: (text = '') => void lines.push(text), live: false, color:
 let prompt: PromptEnvironment;
 
 beforeAll(async () => {
-	const session = new Session(options, environment);
+	const session = new ReplaySession(options, environment);
 	await session.goTo(0.5e9);
 	prompt = { session, recorded: await runTest(options, environment), registry, output };
 });

@@ -13,11 +13,11 @@ import {
 	formatProcesses,
 	formatSocket,
 } from './format-state.ts';
-import type { Session } from './session.ts';
+import type { ReplaySession } from './session.ts';
 
 /** What the commands of the prompt use. */
 export interface PromptEnvironment {
-	readonly session: Session;
+	readonly session: ReplaySession;
 	readonly recorded: RunRecord;
 	readonly registry: Registry;
 	readonly output: Output;
@@ -177,7 +177,7 @@ function print(output: Output, lines: readonly string[]): undefined {
 	for (const line of lines) output.line(line);
 }
 
-async function goTo(session: Session, time: number, output: Output): Promise<undefined> {
+async function goTo(session: ReplaySession, time: number, output: Output): Promise<undefined> {
 	await withProgressLine(output, `going to ${formatExactSeconds(time)}`, () => session.goTo(time));
 	return print(output, formatHaltState(stateOf(session.halt)));
 }
@@ -211,7 +211,7 @@ export async function withProgressLine<Result>(
 }
 
 /** Throws a `UsageError` if there is no such node. */
-export function nodeOf({ halt: { cluster } }: Session, name: string): NodeId {
+export function nodeOf({ halt: { cluster } }: ReplaySession, name: string): NodeId {
 	if (cluster.nodes.includes(name)) return name;
 	throw new UsageError(`Expected a node, got \`${name}\`. Nodes: ${cluster.nodes.join(', ')}`);
 }

@@ -9,7 +9,7 @@ import { type Output, withoutSecrets } from '../../print/output.ts';
 import { findTime } from './find-time.ts';
 import { formatExactSeconds, formatHaltState } from './format-state.ts';
 import { commandWords, nodeOf, type PromptEnvironment, perform, withProgressLine } from './prompt-commands.ts';
-import { Session } from './session.ts';
+import { ReplaySession } from './session.ts';
 
 export interface ReplayAtOptions {
 	readonly recorded: RunRecord;
@@ -35,7 +35,7 @@ export async function replayAt(options: ReplayAtOptions): Promise<number> {
 		throw new UsageError('Expected no command with `--json`, which prints the state of all nodes');
 	}
 	const { time, event } = findTime(at, recorded);
-	const session = new Session(recorded.options, { registry, runtime: simulation, versions, signal });
+	const session = new ReplaySession(recorded.options, { registry, runtime: simulation, versions, signal });
 	try {
 		await withProgressLine(output, `going to ${formatExactSeconds(time)}`, () => session.goTo(time));
 		const { history } = session.halt;
@@ -72,7 +72,7 @@ async function performAll(text: string, environment: PromptEnvironment): Promise
 }
 
 /** A single argument is a command line for `sh`; several are a program and its arguments. */
-async function openShell(session: Session, name: string, command: readonly string[]): Promise<number> {
+async function openShell(session: ReplaySession, name: string, command: readonly string[]): Promise<number> {
 	const node = nodeOf(session, name);
 	const [first, ...others] = command;
 	if (first === undefined && !process.stdin.isTTY) {

@@ -11,7 +11,7 @@ import { runTest } from '../../../controller/run-test.ts';
 import { versions } from '../../../controller/store/versions.ts';
 import type { TestOptions } from '../../../model/index.ts';
 import { simulation } from '../../../runtimes/index.ts';
-import { Session } from './session.ts';
+import { ReplaySession } from './session.ts';
 
 const environment = { registry, runtime: simulation, versions };
 const withNemeses = optionsWith(['partition', 'crash']);
@@ -27,7 +27,7 @@ async function hashOf(options: TestOptions): Promise<string | null> {
 
 describe('a session', () => {
 	it('goes through a run in both directions, without an effect on it', async () => {
-		const session = new Session(withNemeses, environment);
+		const session = new ReplaySession(withNemeses, environment);
 		await session.goTo(1.2e9);
 		const { cluster, history } = session.halt;
 		const hash = cluster.traceHash();
@@ -48,7 +48,7 @@ describe('a session', () => {
 		['with nemeses', withNemeses],
 		['without faults', optionsWith([])],
 	])('adds a fault to a run %s, which changes nothing before, and which a schedule repeats', async (_, options) => {
-		const session = new Session(options, environment);
+		const session = new ReplaySession(options, environment);
 		await session.goTo(1e9);
 		const before = [...session.halt.history.events()];
 		await expect(session.inject('crsh n1')).rejects.toThrow('Did you mean `crash`?');
@@ -63,7 +63,7 @@ describe('a session', () => {
 	it('adds a fault to a shrunk run, and stores the result, because no command line can express it', async () => {
 		const recorded = await runTest(withNemeses, environment);
 		const options = { ...withNemeses, nemeses: [], scenario: recordScenario(recorded) };
-		const session = new Session(options, environment);
+		const session = new ReplaySession(options, environment);
 		await session.goTo(1e9);
 		const before = [...session.halt.history.events()];
 		const crashesNow = (): boolean =>

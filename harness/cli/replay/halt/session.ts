@@ -6,7 +6,7 @@ import { defaultOut } from '../../arguments/newest.ts';
 import { formatExactSeconds } from './format-state.ts';
 
 /** A simulation that the user moves through, in both directions. */
-export class Session {
+export class ReplaySession {
 	readonly #environment: RunEnvironment;
 	#options: TestOptions;
 	#run: HaltedRun;

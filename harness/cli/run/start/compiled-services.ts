@@ -3,7 +3,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { quoted, UsageError } from '../../../model/index.ts';
 import { cacheFolder } from '../../../runtimes/simulation/wasi/build/go/cache.ts';
-import { read, type Start } from './found-start.ts';
+import { read, type ServiceStart } from './found-start.ts';
 
 /** The default port of Go's web frameworks and of Spring Boot. */
 const defaultPort = '8080';
@@ -11,12 +11,12 @@ const defaultPort = '8080';
 const describesApi = /openapi|swag|oapi|huma|fuego|goa\.design|ogen/i;
 
 /** Finds a Go service (and compiles it) or an already compiled Java service. */
-export async function findCompiled(): Promise<Start | undefined> {
+export async function findCompiled(): Promise<ServiceStart | undefined> {
 	return (await findGo()) ?? findJava();
 }
 
 /** The server is one `main` package: in this folder, or the only one in `cmd`. */
-async function findGo(): Promise<Start | undefined> {
+async function findGo(): Promise<ServiceStart | undefined> {
 	if (!isInGoModule(resolve('.'))) return undefined;
 	const commands = existsSync('cmd') ? readdirSync('cmd').map((name) => `cmd/${name}`) : [];
 	const [folder, ...others] = ['.', ...commands].filter((one) => mainFileIn(one) !== undefined);
@@ -43,7 +43,7 @@ function mainFileIn(folder: string): string | undefined {
 }
 
 /** The largest jar is the one that bundles the dependencies. */
-function findJava(): Start | undefined {
+function findJava(): ServiceStart | undefined {
 	const folder = ['target', 'build/libs'].find((name) => existsSync(name));
 	if (folder === undefined || !['pom.xml', 'build.gradle', 'build.gradle.kts'].some((name) => existsSync(name)))
 		return undefined;

@@ -21,7 +21,7 @@ export function describeStart({ file, command, openapi }: FoundStart): string {
 }
 
 /** A service without its OpenAPI description. */
-export type Start = Omit<FoundStart, 'openapi'> & { readonly openapi?: string };
+export type ServiceStart = Omit<FoundStart, 'openapi'> & { readonly openapi?: string };
 
 /** The text of a file in the current folder; empty if there is none. */
 export function read(file: string): string {

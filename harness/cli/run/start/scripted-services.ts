@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { read, type Start } from './found-start.ts';
+import { read, type ServiceStart } from './found-start.ts';
 
 const pythonPort = '8000';
 const nodePort = '3000';
@@ -7,11 +7,11 @@ const phpPort = '8000';
 const pythonFiles = ['main.py', 'app.py', 'app/main.py', 'src/main.py'] as const;
 
 /** Services in Python, Node.js, Ruby and PHP, and those with a `Procfile`. */
-export function findScripted(): Start | undefined {
+export function findScripted(): ServiceStart | undefined {
 	return findPython() ?? findProcfile() ?? findNode() ?? findDjango() ?? findRuby() ?? findPhp();
 }
 
-function findPython(): Start | undefined {
+function findPython(): ServiceStart | undefined {
 	for (const file of pythonFiles) {
 		const module = file.replace(/\.py$/, '').replaceAll('/', '.');
 		const [, name, framework] =
@@ -30,7 +30,7 @@ function inEnvironment(program: string): string {
 	return ['.venv', 'venv'].map((folder) => `${folder}/bin/${program}`).find((path) => existsSync(path)) ?? program;
 }
 
-function findProcfile(): Start | undefined {
+function findProcfile(): ServiceStart | undefined {
 	const [, command] = /^web:\s*(.+)$/m.exec(read('Procfile')) ?? [];
 	if (command === undefined) return undefined;
 	const filled = command.replaceAll(/\$\{?PORT\}?/g, pythonPort);
@@ -45,7 +45,7 @@ interface PackageFile {
 
 const nodeFrameworks = ['express', 'fastify', 'koa', 'hono', '@hapi/hapi'] as const;
 
-function findNode(): Start | undefined {
+function findNode(): ServiceStart | undefined {
 	const text = read('package.json');
 	const { scripts, main = '', dependencies = {} } = JSON.parse(text || '{}') as PackageFile;
 	const isServer = existsSync(main) && nodeFrameworks.some((name) => name in dependencies);
@@ -60,7 +60,7 @@ function findNode(): Start | undefined {
 }
 
 /** Django's autoreloader is not needed. */
-function findDjango(): Start | undefined {
+function findDjango(): ServiceStart | undefined {
 	return read('manage.py') === ''
 		? undefined
 		: {
@@ -70,14 +70,14 @@ function findDjango(): Start | undefined {
 			};
 }
 
-function findRuby(): Start | undefined {
+function findRuby(): ServiceStart | undefined {
 	const port = '9292';
 	return read('config.ru') === ''
 		? undefined
 		: { file: 'config.ru', command: `bundle exec rackup --port ${port}`, port };
 }
 
-function findPhp(): Start | undefined {
+function findPhp(): ServiceStart | undefined {
 	const file = ['public/index.php', 'index.php'].find((name) => read(name) !== '');
 	if (file === undefined) return undefined;
 	const folder = file.startsWith('public') ? ' -t public' : '';

@@ -5,8 +5,8 @@ import http2 from 'node:http2';
 import { text } from 'node:stream/consumers';
 import workerThreads from 'node:worker_threads';
 import { expect, it } from 'vitest';
-import { inVirtualTime, type Session } from './fixtures/in-virtual-time.ts';
-import type { Serve } from './fixtures/socket-server.ts';
+import { inVirtualTime, type VirtualTimeSession } from './fixtures/in-virtual-time.ts';
+import type { ServeConnection } from './fixtures/socket-server.ts';
 
 const data = 0;
 const headers = 1;
@@ -18,7 +18,7 @@ function frame(type: number, flags: number, stream: number, payload: readonly nu
 }
 
 /** Answers each request with the status 200 and the number of its stream (RFC 9113). */
-const server: Serve = (peer) => {
+const server: ServeConnection = (peer) => {
 	let received = Buffer.alloc(0);
 	let at = prefaceLength;
 	peer.write(frame(settings, 0, 0, []));
@@ -33,7 +33,7 @@ const server: Serve = (peer) => {
 	};
 };
 
-async function askThrice({ host, port }: Session): Promise<string[]> {
+async function askThrice({ host, port }: VirtualTimeSession): Promise<string[]> {
 	const session = http2.connect(`http://${host}:${port}`);
 	const answers = [];
 	// A timer is always due, so virtual time would run ahead of a frame that is written late.
@@ -59,7 +59,7 @@ it('reports a refused HTTP/2 connection', async () => {
 	expect(result).toMatchObject([{ code: 'ECONNREFUSED' }]);
 });
 
-it.each<[string, (session: Session) => unknown]>([
+it.each<[string, (session: VirtualTimeSession) => unknown]>([
 	['a child process', () => execFile('true')],
 	['a worker thread', () => new workerThreads.Worker('', { eval: true })],
 	['a UDP datagram', ({ host, port }) => createSocket('udp4').send('x', port, host)],

@@ -14,7 +14,7 @@ export interface LineEvents {
 }
 
 /** The simulated connection behind a socket. */
-export class Line implements StreamEvents {
+export class SocketLine implements StreamEvents {
 	readonly host: string;
 	readonly port: number;
 	bytesRead = 0;
@@ -85,4 +85,4 @@ export class Line implements StreamEvents {
 }
 
 /** The line of each client socket. */
-export const lines: WeakMap<Socket, Line> = new WeakMap<Socket, Line>();
+export const lines: WeakMap<Socket, SocketLine> = new WeakMap<Socket, SocketLine>();

@@ -4,10 +4,10 @@ import { connect, createConnection, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { inVirtualTime } from './fixtures/in-virtual-time.ts';
-import type { Serve } from './fixtures/socket-server.ts';
+import type { ServeConnection } from './fixtures/socket-server.ts';
 
-const echo: Serve = (peer) => (bytes) => peer.write(bytes);
-const http: Serve = (peer) => (bytes) => {
+const echo: ServeConnection = (peer) => (bytes) => peer.write(bytes);
+const http: ServeConnection = (peer) => (bytes) => {
 	const body = `${bytes.toString().split(' ')[1]}`;
 	peer.write(`HTTP/1.1 200 OK\r\nContent-Length: ${body.length}\r\n\r\n${body}`);
 };

@@ -1,7 +1,7 @@
 import { type AddressInfo, type OnReadOpts, Socket } from 'node:net';
 import { ConnectionError } from '../../../model/index.ts';
 import { cancelIdleTimeout, touchIdleTimeout } from './idle-timers.ts';
-import { Line, lines } from './line.ts';
+import { lines, SocketLine } from './line.ts';
 import type { World } from './world.ts';
 
 type Callback = (error?: Error | null) => void;
@@ -95,7 +95,7 @@ function setConnecting(socket: Socket, connecting: boolean): void {
 export function connectVirtually(socket: Socket, world: World, host: string, port: number): void {
 	Object.setPrototypeOf(socket, VirtualSocket.prototype);
 	setConnecting(socket, true);
-	const line = new Line(world, host, port, {
+	const line = new SocketLine(world, host, port, {
 		opened() {
 			setConnecting(socket, false);
 			touchIdleTimeout(socket);
@@ -144,7 +144,7 @@ function serveOnRead(socket: Socket): void {
 	});
 }
 
-function lineOf(socket: Socket): Line {
+function lineOf(socket: Socket): SocketLine {
 	return lines.get(socket)!;
 }
 

@@ -1,7 +1,7 @@
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import type { Random } from '../../../model/index.ts';
 import { healthyLink, type LinkCondition } from '../../conditions.ts';
-import { Wire } from './wire.ts';
+import { PeerWire } from './wire.ts';
 
 export interface LinkProxyOptions {
 	/** The port on which it accepts peers. */
@@ -55,7 +55,7 @@ export class LinkProxy {
 		this.#tie(peer, node);
 		node.pipe(peer);
 		const conditionOf = (): LinkCondition => this.#conditions.get(address) ?? healthyLink;
-		const wire = new Wire({ from: peer, to: node, conditionOf, random });
+		const wire = new PeerWire({ from: peer, to: node, conditionOf, random });
 		peer.on('data', (chunk: Buffer) => wire.push(chunk));
 		peer.on('end', () => wire.end());
 	}

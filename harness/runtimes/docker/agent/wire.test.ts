@@ -4,12 +4,12 @@ import { text } from 'node:stream/consumers';
 import { expect, it } from 'vitest';
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import { healthyLink } from '../../conditions.ts';
-import { Wire } from './wire.ts';
+import { PeerWire } from './wire.ts';
 
 it('passes the end after a message that is held back, even if the process was too busy to pass the message in time', async () => {
 	const from = new PassThrough();
 	const to = new PassThrough();
-	const wire = new Wire({
+	const wire = new PeerWire({
 		from: from as unknown as Socket,
 		to: to as unknown as Socket,
 		conditionOf: () => ({ ...healthyLink, reorderProbability: 1, reorderHoldMs: 20 }),

@@ -24,7 +24,7 @@ export interface WireOptions {
  * late packet in TCP. TCP would repair duplicates and reordering, so the proxy applies them to whole messages: it
  * duplicates them, or removes them from the stream and inserts them later.
  */
-export class Wire {
+export class PeerWire {
 	readonly #options: WireOptions;
 	/** The start of an incomplete line. */
 	#rest: Buffer = Buffer.alloc(0);

@@ -39,7 +39,7 @@ const volumeSize = '2G';
 
 const diskFaults: readonly ClusterFaultKind[] = ['crash', 'disk-full', 'disk-slow'];
 
-export interface ServerBackendOptions {
+export interface DockerServerOptions {
 	readonly engine: Engine;
 	readonly deployment: Deployment;
 	readonly program: Servers;
@@ -61,7 +61,7 @@ interface ServerPod {
 export class ServerBackend implements NodeBackend {
 	/** Absent if the roles have different images. */
 	readonly image?: ServerImage;
-	readonly #options: ServerBackendOptions;
+	readonly #options: DockerServerOptions;
 	readonly #cluster: PodCluster;
 	readonly #pods = new Map<NodeId, ServerPod>();
 	readonly #links: PodLinks;
@@ -70,7 +70,7 @@ export class ServerBackend implements NodeBackend {
 	/** Called if a server keeps exiting before it was ready. */
 	readonly #unready = new Map<NodeId, (how: string) => void>();
 
-	constructor(options: ServerBackendOptions) {
+	constructor(options: DockerServerOptions) {
 		const { images, events } = options;
 		this.#options = options;
 		if (images.size === 1) this.image = [...images.values()][0]!;

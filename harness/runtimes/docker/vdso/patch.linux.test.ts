@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { skewedClock } from '../../shared/linux-abi/stubs/code.generated.ts';
 import { skewHeaderBytes } from '../../shared/linux-abi/stubs/layout.generated.ts';
 import { functionsOf } from './elf.ts';
-import { changeClock, findPatch, planPatch, type Write } from './patch.ts';
+import { changeClock, findPatch, planPatch, type VdsoWrite } from './patch.ts';
 import { findVdso, ProcessMemory } from './process-memory.ts';
 
 const supported = process.platform === 'linux' && process.arch === 'x64';
@@ -73,6 +73,6 @@ function ownVdso(): Buffer {
 	}
 }
 
-function apply(image: Buffer, writes: readonly Write[]): void {
+function apply(image: Buffer, writes: readonly VdsoWrite[]): void {
 	for (const { offset, bytes } of writes) image.set(bytes, offset);
 }

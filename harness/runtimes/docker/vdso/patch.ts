@@ -5,7 +5,7 @@ import { skewBytes, skewHeaderBytes } from '../../shared/linux-abi/stubs/layout.
 import { type ElfFunction, functionsOf } from './elf.ts';
 
 /** Bytes to write at an offset in a vDSO image. */
-export interface Write {
+export interface VdsoWrite {
 	readonly offset: number;
 	readonly bytes: Buffer;
 }
@@ -15,7 +15,7 @@ export interface Patch {
 	/** The offsets of data and code. */
 	readonly base: number;
 	/** Apply them in this order, while no thread executes code at these offsets. The last ones make the new code reachable. */
-	readonly writes: readonly Write[];
+	readonly writes: readonly VdsoWrite[];
 }
 
 const alignment = 16;
@@ -58,7 +58,7 @@ export function changeClock(
 	base: number,
 	{ offsetMs, rate }: ClockCondition,
 	now: bigint,
-): readonly Write[] {
+): readonly VdsoWrite[] {
 	const current = Number(image.readBigUInt64LE(base + skewHeaderBytes.selector));
 	const next = current === skewHeaderBytes.skews ? skewHeaderBytes.skews + skewBytes.size : skewHeaderBytes.skews;
 	const block = Buffer.alloc(skewBytes.size);

@@ -32,7 +32,7 @@ import { ServerNode } from '../../shared/servers/server-node.ts';
 import { makeMachineFolder } from '../../simulation/linux/machine/folders.ts';
 import { ServerProcess } from './server-process.ts';
 
-export interface ServerBackendOptions {
+export interface ProcessServerOptions {
 	readonly deployment: Deployment;
 	readonly program: Servers;
 	readonly readyTimeoutMs: number;
@@ -47,7 +47,7 @@ interface LocalServer {
 
 /** The servers of one run as host processes, each with its own network and mount namespaces. */
 export class LocalServers implements NodeBackend {
-	readonly #options: ServerBackendOptions;
+	readonly #options: ProcessServerOptions;
 	readonly #state: RunState;
 	readonly #network: ServerNetwork;
 	readonly #servers = new Map<NodeId, LocalServer>();
@@ -59,7 +59,7 @@ export class LocalServers implements NodeBackend {
 	#links: PodLinks | undefined;
 	#isDisposing = false;
 
-	constructor(options: ServerBackendOptions) {
+	constructor(options: ProcessServerOptions) {
 		const { deployment, events } = options;
 		this.#options = options;
 		this.#state = RunState.create(deployment.runId);

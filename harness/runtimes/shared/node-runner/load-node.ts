@@ -3,7 +3,7 @@ import { type CreateNode, type HasProgram, type Mutant, programOf, type System }
 /** The parts of a system that a node runner uses. */
 export type RunnerSystem = Pick<System, 'name' | 'program' | 'createNode' | 'mutants'>;
 
-export interface NodeChoice {
+export interface NodeProgramChoice {
 	readonly system: string;
 	readonly mutant?: string | undefined;
 	/** A `file:` URL of a module that exports the system, as `default` or under any name. */
@@ -11,7 +11,7 @@ export interface NodeChoice {
 }
 
 /** Loads the program of a built-in system, or of one from a user's module. */
-export async function loadNode(choice: NodeChoice, builtIn: readonly RunnerSystem[]): Promise<CreateNode> {
+export async function loadNode(choice: NodeProgramChoice, builtIn: readonly RunnerSystem[]): Promise<CreateNode> {
 	const systems = choice.module === undefined ? builtIn : await importSystems(choice.module);
 	const system = systems.find(({ name }) => name === choice.system);
 	if (system === undefined) {

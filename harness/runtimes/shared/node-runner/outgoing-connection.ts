@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { onLines } from './lines.ts';
 
-export interface Address {
+export interface PeerAddress {
 	readonly host: string;
 	readonly port: number;
 }
@@ -26,7 +26,7 @@ const lateTickMs = 250;
  * second. Messages in transit on the old connection are lost, as on any network.
  */
 export class OutgoingConnection {
-	readonly #address: Address;
+	readonly #address: PeerAddress;
 	readonly #hello: string;
 	#socket: Socket | undefined;
 	#connected = false;
@@ -38,7 +38,7 @@ export class OutgoingConnection {
 	#previousTolerance = { ms: 0, until: 0 };
 	#queue: string[] = [];
 
-	constructor(address: Address, name: string) {
+	constructor(address: PeerAddress, name: string) {
 		this.#address = address;
 		this.#hello = `hello ${name}\n`;
 	}

@@ -2,7 +2,7 @@ import { createServer, type Socket } from 'node:net';
 import type { Message, NodeId } from '../../../model/index.ts';
 import { crash, logLine, runnerExitCodes } from './exit.ts';
 import { onLines } from './lines.ts';
-import { type Address, OutgoingConnection, pingIntervalMs } from './outgoing-connection.ts';
+import { OutgoingConnection, type PeerAddress, pingIntervalMs } from './outgoing-connection.ts';
 import { parseMessage, type Transport } from './transport.ts';
 
 /** After this time without data, a peer's connection is closed. */
@@ -12,7 +12,7 @@ export interface TcpTransportOptions {
 	readonly id: NodeId;
 	readonly port: number;
 	/** The other nodes. */
-	readonly peers: ReadonlyMap<NodeId, Address>;
+	readonly peers: ReadonlyMap<NodeId, PeerAddress>;
 }
 
 /**

@@ -9,7 +9,7 @@ import type {
 	Unsynced,
 } from '../../conditions.ts';
 import type { NodeExit } from '../../exits.ts';
-import type { TraceRow } from './real-trace.ts';
+import type { RealTraceRow } from './real-trace.ts';
 
 /**
  * Starts and stops the nodes of one run, and injects their faults. It contains the differences between the runtimes
@@ -72,7 +72,7 @@ export interface BackendEvents {
 	/** A server wrote a line to its log. */
 	logged(node: NodeId, line: string): void;
 	/** An event for the trace that only the backend sees. */
-	record(row: TraceRow): void;
+	record(row: RealTraceRow): void;
 	/**
 	 * A node ended because of a disk fault.
 	 *

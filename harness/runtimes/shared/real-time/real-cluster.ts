@@ -17,7 +17,7 @@ import {
 import { isClient } from '../../../model/node/message.ts';
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import type { Cluster, ClusterObserver, Connection, FaultDone, ServerImage } from '../../cluster.ts';
-import type { Change } from '../../conditions.ts';
+import type { ConditionChange } from '../../conditions.ts';
 import type { Deployment } from '../../deployment.ts';
 import { type Exit, ExitLog, type NodeExit } from '../../exits.ts';
 import { FaultLedger } from '../../fault-ledger.ts';
@@ -29,7 +29,7 @@ import { startingAmong } from '../supervisor.ts';
 import type { BackendEvents, LinkChange, NodeBackend } from './node-backend.ts';
 import { type RealClock, realClock } from './real-clock.ts';
 import { RealNodes } from './real-nodes.ts';
-import { RealTrace, type TraceRow } from './real-trace.ts';
+import { RealTrace, type RealTraceRow } from './real-trace.ts';
 import { Services } from './services.ts';
 import { TaskQueues } from './task-queues.ts';
 
@@ -298,7 +298,7 @@ export class RealCluster implements Cluster {
 		if (this.#pollsStates) this.#record({ kind: 'inspected', node });
 	}
 
-	#record(row: TraceRow): void {
+	#record(row: RealTraceRow): void {
 		this.#trace.record(this.#hasBegun ? this.clock.now() : 0, row);
 		if (row.kind === 'send') {
 			if (this.nodes.includes(row.dest) && this.nodes.includes(row.src)) this.#messagesBetweenNodes++;
@@ -306,8 +306,8 @@ export class RealCluster implements Cluster {
 		} else if (row.kind === 'deliver') this.#observer?.message('arrives', row.src, row.dest, row.body.type);
 	}
 
-	#change(decide: () => readonly Change[], done: FaultDone): void {
-		let changes: readonly Change[];
+	#change(decide: () => readonly ConditionChange[], done: FaultDone): void {
+		let changes: readonly ConditionChange[];
 		try {
 			if (this.#closing !== undefined) throw new Error('The cluster was shut down');
 			changes = decide();
@@ -324,7 +324,7 @@ export class RealCluster implements Cluster {
 	}
 
 	/** Changes to one node are serialized; changes to different nodes run in parallel. */
-	async #applyAll(changes: readonly Change[]): Promise<void> {
+	async #applyAll(changes: readonly ConditionChange[]): Promise<void> {
 		const nodeTasks = changes.flatMap((change) => (change.kind === 'link' ? [] : [this.#nodes.apply(change)]));
 		const linkTasks = [...linksByReceiver(changes)].map(([to, links]) =>
 			this.#links.run(to, () => this.#setLinks(to, links)),
@@ -353,7 +353,7 @@ function changesBetween(before: Inspection, after: Inspection): Inspection {
 	return Object.fromEntries(changed);
 }
 
-function linksByReceiver(changes: readonly Change[]): Map<NodeId, LinkChange[]> {
+function linksByReceiver(changes: readonly ConditionChange[]): Map<NodeId, LinkChange[]> {
 	const receivers = new Map<NodeId, LinkChange[]>();
 	for (const change of changes) {
 		if (change.kind !== 'link') continue;

@@ -1,21 +1,21 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { NodeId } from '../../../model/index.ts';
-import type { Change, Unsynced } from '../../conditions.ts';
+import type { ConditionChange, Unsynced } from '../../conditions.ts';
 import type { NodeExit } from '../../exits.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import { restartDelayMs } from '../supervisor.ts';
 import type { NodeBackend } from './node-backend.ts';
-import type { TraceRow } from './real-trace.ts';
+import type { RealTraceRow } from './real-trace.ts';
 import { TaskQueues } from './task-queues.ts';
 
 const newsIntervalMs = 50;
 const newsWaitsMax = 40;
 
-export type NodeChange = Exclude<Change, { readonly kind: 'link' }>;
+export type NodeChange = Exclude<ConditionChange, { readonly kind: 'link' }>;
 
 export interface RealNodesOptions {
 	readonly backend: NodeBackend;
-	readonly record: (row: TraceRow) => void;
+	readonly record: (row: RealTraceRow) => void;
 	/** The node is dead, so its last reported state is obsolete. */
 	readonly died: (node: NodeId) => void;
 	readonly exited: (node: NodeId, exit: NodeExit) => void;

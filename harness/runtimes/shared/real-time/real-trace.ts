@@ -1,10 +1,10 @@
 import type { JsonValue, Link, Message, NodeId } from '../../../model/index.ts';
-import type { Change, LinkCondition } from '../../conditions.ts';
+import type { ConditionChange, LinkCondition } from '../../conditions.ts';
 
 /** One line of `trace.jsonl.gz`, in the format of the simulation. */
-export type TraceRow =
+export type RealTraceRow =
 	| ({ readonly kind: 'send' | 'deliver' | 'drop' } & Message)
-	| Exclude<Change, { readonly kind: 'link' | 'repair' | 'revive' }>
+	| Exclude<ConditionChange, { readonly kind: 'link' | 'repair' | 'revive' }>
 	/** Its disk failed. */
 	| { readonly kind: 'end'; readonly node: NodeId }
 	| { readonly kind: 'state'; readonly node: NodeId; readonly detail: JsonValue }
@@ -29,7 +29,7 @@ export class RealTrace {
 	#dropped = 0;
 
 	/** @param time nanoseconds since the start of the run */
-	record(time: number, row: TraceRow): void {
+	record(time: number, row: RealTraceRow): void {
 		if (this.#length >= lengthMax) {
 			this.#dropped++;
 			return;

@@ -20,7 +20,7 @@ export interface ServerHost {
 	resumeNode(): Promise<void>;
 }
 
-export interface ServerNodeOptions {
+export interface RealServerNodeOptions {
 	readonly id: NodeId;
 	readonly pod: ServerHost;
 	readonly log: NodeLog;
@@ -41,7 +41,7 @@ export interface ServerNodeOptions {
 
 /** One server across all its restarts. Its stdout and stderr go to its log. */
 export class ServerNode {
-	readonly #options: ServerNodeOptions;
+	readonly #options: RealServerNodeOptions;
 	readonly #supervisor: Supervisor;
 	/** Resolves with how it exited; undefined while it is down. */
 	#death: Promise<string> | undefined;
@@ -50,7 +50,7 @@ export class ServerNode {
 	#restart: Promise<void> = Promise.resolve();
 	#runsSince = Number.POSITIVE_INFINITY;
 
-	constructor(options: ServerNodeOptions) {
+	constructor(options: RealServerNodeOptions) {
 		this.#options = options;
 		this.#supervisor = new Supervisor({ now: () => performance.now(), healthyFor: options.healthyFor });
 	}

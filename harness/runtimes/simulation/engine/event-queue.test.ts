@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Call, EventQueue } from './event-queue.ts';
+import { EventQueue, FunctionTask } from './event-queue.ts';
 
 it('returns events in the order of a stable sort by time, with any sequence of pushes and pops', () => {
 	// Times within a span of the queue, and far beyond it.
@@ -17,7 +17,7 @@ it('returns events in the order of a stable sort by time, with any sequence of p
 			const expected: number[] = [];
 			actions.forEach((next, id) => {
 				if (next !== 'pop') {
-					queue.push(next, new Call(() => got.push(id)));
+					queue.push(next, new FunctionTask(() => got.push(id)));
 					pending.push({ time: next, id });
 					return;
 				}

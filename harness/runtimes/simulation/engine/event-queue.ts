@@ -8,7 +8,7 @@ export interface Task {
 }
 
 /** A function as a task. */
-export class Call implements Task {
+export class FunctionTask implements Task {
 	readonly isOff = false;
 	readonly run: () => void;
 

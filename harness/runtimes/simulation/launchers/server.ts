@@ -18,7 +18,7 @@ import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import { NodeLogs } from '../nodes/node-logs.ts';
 import type { SimulatedRole } from '../os/simulated-role.ts';
 import { prepareSetups } from '../setup/index.ts';
-import { type Setup, SetupError, type Setups } from '../setup/run-setup.ts';
+import { SetupError, type SetupResult, type Setups } from '../setup/run-setup.ts';
 import { SimulatedCluster } from '../simulated-cluster.ts';
 import { serverFailed } from '../trace/program-errors.ts';
 import { type SimulationLauncher, supportsOnSimulatedServer } from './launcher.ts';
@@ -50,7 +50,7 @@ function runsServer(server: ServerProgram): Support {
 }
 
 async function setupsOf(roles: readonly Role[], deployment: Deployment): Promise<Setups> {
-	const setups = new Map<NodeId, Setup>();
+	const setups = new Map<NodeId, SetupResult>();
 	for (const role of deployment.simulation?.crashState ? [] : roles) {
 		for (const [node, setup] of await prepareSetups(role, envOf(role.server), deployment.signal))
 			setups.set(node, setup);

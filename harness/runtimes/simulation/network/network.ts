@@ -4,7 +4,7 @@ import { healthyLink, type LinkCondition } from '../../conditions.ts';
 import { drawNanos } from '../../shared/distribution.ts';
 import { byteLength, LinkQueue } from '../../shared/link-queue.ts';
 import type { Draws } from '../engine/draws.ts';
-import { Call, type Task } from '../engine/event-queue.ts';
+import { FunctionTask, type Task } from '../engine/event-queue.ts';
 import type { SimulationOptions } from '../engine/options.ts';
 import { copyOf } from '../trace/data-recorder.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -98,7 +98,7 @@ export class SimulatedNetwork {
 		const number = this.#messageNumber++;
 		const link = this.#link(src, dest);
 		const sent = trace.recordSending(now(), link.sent, body);
-		schedule(now() + delay, new Call(() => this.#deliver(link, number, sent, true)));
+		schedule(now() + delay, new FunctionTask(() => this.#deliver(link, number, sent, true)));
 	}
 
 	#transmit(link: LinkState, number: number, body: MessageBody): void {

@@ -21,7 +21,7 @@ import { fileSystems as allFileSystems } from './unsynced/file-systems.ts';
 import { PageCache, type PageCacheOptions } from './unsynced/page-cache.ts';
 import { RecordPrefixes } from './unsynced/record-prefixes.ts';
 import { StalePages } from './unsynced/stale-pages.ts';
-import type { PowerFailure, Sync, UnsyncedWrites, Write } from './unsynced/unsynced-writes.ts';
+import type { DiskWrite, PowerFailure, Sync, UnsyncedWrites } from './unsynced/unsynced-writes.ts';
 
 /** The parts of the simulation that the disk uses. */
 export interface DiskEnvironment {
@@ -87,7 +87,7 @@ export class SimulatedDisk implements Storage {
 		this.#visible = new Map(files.map(([file, records]) => [file, [...records]]));
 		this.#durable = new Map(files.map(([file, records]) => [file, [...records]]));
 		const { pageCache, random } = environment;
-		const persist = (write: Write): void => apply(write, this.#durable);
+		const persist = (write: DiskWrite): void => apply(write, this.#durable);
 		this.#unsynced = pageCache
 			? new PageCache(pageCache, random, persist)
 			: new RecordPrefixes(random, persist, environment.hasOwnFiles);
@@ -280,7 +280,7 @@ export class SimulatedDisk implements Storage {
 	}
 
 	/** A copy of the durable records, after these writes. */
-	image(writes: readonly Write[]): Storage {
+	image(writes: readonly DiskWrite[]): Storage {
 		const files = this.#durableAfter(writes);
 		const original = { list: () => [...files.keys()], read: (file: string) => files.get(file) ?? [] };
 		return new MemoryStorage({ ...original, sync: (then) => then() }, (then) => then);
@@ -318,7 +318,7 @@ export class SimulatedDisk implements Storage {
 	}
 
 	/** Copies only the files that the writes change. */
-	#durableAfter(writes: readonly Write[]): ReadonlyMap<string, readonly JsonValue[]> {
+	#durableAfter(writes: readonly DiskWrite[]): ReadonlyMap<string, readonly JsonValue[]> {
 		const files = new Map(this.#durable);
 		for (const file of new Set(writes.map((write) => write.file))) {
 			if (files.has(file)) files.set(file, [...files.get(file)!]);
@@ -360,7 +360,7 @@ export class SimulatedDisk implements Storage {
 		this.#environment.schedule(delay, () => this.#syncs.shift()?.complete());
 	}
 
-	#write(write: Write): void {
+	#write(write: DiskWrite): void {
 		if (write.kind === 'append') this.#environment.watch?.appended(write.file, write.record);
 		if (write.kind === 'remove') this.#environment.watch?.dropped(write.file, this.#visible.get(write.file) ?? []);
 		for (const dropped of this.#stale.dirtiedBy(write)) this.#unsynced.add(dropped);
@@ -399,7 +399,7 @@ function gapsOf({ lost }: PowerFailure): JsonValue {
 	return Object.fromEntries([...lost].filter(([, ages]) => ages.some((age) => age >= ages.length)));
 }
 
-function apply(write: Write, files: Map<string, JsonValue[]>): void {
+function apply(write: DiskWrite, files: Map<string, JsonValue[]>): void {
 	switch (write.kind) {
 		case 'append': {
 			const records = files.get(write.file);

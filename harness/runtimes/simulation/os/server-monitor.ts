@@ -17,7 +17,7 @@ import { SimulatedDialer } from './network/simulated-dialer.ts';
 import { SimulatedWorld } from './network/simulated-world.ts';
 
 /** A program's `isReady` or `inspect` function. */
-export type Question<Answer> = (serverContext: ServerContext, signal: AbortSignal) => Promise<Answer>;
+export type ServerQuestion<Answer> = (serverContext: ServerContext, signal: AbortSignal) => Promise<Answer>;
 
 export interface MonitorOptions {
 	readonly context: NodeContext;
@@ -97,7 +97,7 @@ export class ServerMonitor {
 	}
 
 	/** Calls `then` with undefined on a timeout. Does not call it once the node is down. */
-	ask<Answer>(question: Question<Answer>, limitMs: number, then: (answer: Answer | undefined) => void): void {
+	ask<Answer>(question: ServerQuestion<Answer>, limitMs: number, then: (answer: Answer | undefined) => void): void {
 		const { loop, later } = this.#options;
 		const limit = new AbortController();
 		this.#asking.add(limit);

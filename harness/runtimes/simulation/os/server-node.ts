@@ -54,7 +54,7 @@ export interface ServerEnvironment extends RestartEnvironment {
 	notReady(node: NodeId, unreachable: Unreachable | undefined): void;
 }
 
-export interface ServerNodeOptions
+export interface SimulatedServerNodeOptions
 	extends ServerEnvironment,
 		Required<Pick<SimulatedRole, 'hostNames' | 'extraHosts'>> {
 	readonly program: ServerProgram;
@@ -72,7 +72,7 @@ const readinessIntervalMs = 100;
 const readinessLimitMs = 2_000;
 
 /** The program of a node that runs a server with TCP and UDP sockets. */
-export function serverNode(program: LoadedProgram, options: ServerNodeOptions): CreateNode {
+export function serverNode(program: LoadedProgram, options: SimulatedServerNodeOptions): CreateNode {
 	const firstStarts = new FirstStarts();
 	const hasRunBefore = options.crashState !== undefined;
 	const processIds = new ProcessIds(hasRunBefore);
@@ -94,7 +94,7 @@ interface SharedByNodes {
 class ServerNode implements NodeProgram {
 	readonly #context: NodeContext & HasFaultPoints;
 	readonly #loaded: LoadedProgram;
-	readonly #options: ServerNodeOptions & SharedByNodes;
+	readonly #options: SimulatedServerNodeOptions & SharedByNodes;
 	readonly #network: NetworkStack;
 	readonly #names: HostNames;
 	readonly #stalls: ConnectionStalls | undefined;
@@ -118,7 +118,7 @@ class ServerNode implements NodeProgram {
 	/** Set during a clean stop. */
 	#exited: (() => void) | undefined;
 
-	constructor(context: NodeContext, program: LoadedProgram, options: ServerNodeOptions & SharedByNodes) {
+	constructor(context: NodeContext, program: LoadedProgram, options: SimulatedServerNodeOptions & SharedByNodes) {
 		const { id, peers, random, setTimer, monotonic } = context;
 		const send = (machine: string, packet: Packet): void => this.#send(machine, packet);
 		const { healthyFor, clientLoop: loop, later, program: server, portOf, members } = options;

@@ -1,6 +1,6 @@
 import type { NodeId, Role } from '../../../model/index.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
-import { runSetup, type Setup, type SetupCommand, type Setups } from './run-setup.ts';
+import { runSetup, type SetupCommand, type SetupResult, type Setups } from './run-setup.ts';
 import { storedSetup } from './stored-setup.ts';
 
 /** Runs a server's `setup`, unless its files are cached from an earlier run. */
@@ -9,9 +9,9 @@ export async function prepareSetups(
 	env: SetupCommand['env'],
 	signal: AbortSignal | undefined,
 ): Promise<Setups> {
-	const setups = new Map<NodeId, Setup>();
+	const setups = new Map<NodeId, SetupResult>();
 	if (program.setup === undefined) return setups;
-	const byCommand = new Map<string, Setup>();
+	const byCommand = new Map<string, SetupResult>();
 	for (const [index, node] of nodes.entries()) {
 		const args = program.setup({ node, nodes });
 		if (args === undefined) continue;

@@ -11,7 +11,7 @@ import { describeEnd, machineOf } from '../os/program-machine.ts';
 import { NotSimulated, UnsupportedFeature } from '../os/simulation-limit.ts';
 
 /** The initial files of each node. */
-export type Setups = ReadonlyMap<NodeId, Setup>;
+export type Setups = ReadonlyMap<NodeId, SetupResult>;
 
 /** A command that creates a node's initial files. */
 export interface SetupCommand {
@@ -24,7 +24,7 @@ export interface SetupCommand {
 }
 
 /** The result of a setup. */
-export interface Setup extends InitialFiles {
+export interface SetupResult extends InitialFiles {
 	/** The host files that it used. Some may not exist. */
 	readonly usedFiles: readonly string[];
 }
@@ -48,7 +48,7 @@ const nullDisk: Storage = {
 };
 
 /** Runs the command alone on a simulated machine. The result is the same each time. */
-export async function runSetup(command: SetupCommand, signal?: AbortSignal): Promise<Setup> {
+export async function runSetup(command: SetupCommand, signal?: AbortSignal): Promise<SetupResult> {
 	const programs = linuxPrograms(command.folder);
 	const log: string[] = [];
 	const clock = { nanos: 0 };

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { ClusterFault } from '../../../model/index.ts';
 import { pathOf, python, whyNoPython } from '../linux/fixtures/python.ts';
 import { type ProgramRun, runPrograms } from '../linux/fixtures/run-programs.ts';
-import type { Setup } from './run-setup.ts';
+import type { SetupResult } from './run-setup.ts';
 import { storedSetup } from './stored-setup.ts';
 
 let folder: string;
@@ -21,8 +21,8 @@ afterEach(() => {
 it('a setup runs again only if a file has changed that it had used', async () => {
 	const file = join(folder, 'initdb');
 	writeFileSync(file, 'old');
-	const make = vi.fn(async (): Promise<Setup> => ({ records: { names: [] }, owners: [], usedFiles: [file] }));
-	const get = (...args: readonly string[]): Promise<Setup> =>
+	const make = vi.fn(async (): Promise<SetupResult> => ({ records: { names: [] }, owners: [], usedFiles: [file] }));
+	const get = (...args: readonly string[]): Promise<SetupResult> =>
 		storedSetup({ args, env: {}, folder: '/', seed: '0' }, make);
 	const first = await get('initdb');
 	expect(await get('initdb')).toEqual(first);

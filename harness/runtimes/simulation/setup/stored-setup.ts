@@ -5,10 +5,10 @@ import { fileURLToPath } from 'node:url';
 import { DiskCache } from '../../shared/host/disk-cache.ts';
 import { versionOf } from '../../shared/host/hashes.ts';
 import { pathLinks } from '../linux/machine/path-links.ts';
-import type { Setup, SetupCommand } from './run-setup.ts';
+import type { SetupCommand, SetupResult } from './run-setup.ts';
 
 interface Stored {
-	readonly setup: Setup;
+	readonly setup: SetupResult;
 	/** The versions of the files that it used, in the same order. */
 	readonly versions: readonly string[];
 }
@@ -23,7 +23,7 @@ const decisive = [
 const isCode = /(?<!\.d|\.test)\.[jt]s$/;
 
 /** The cached result of the setup command. Runs the command if there is none, or if a file that it used has changed. */
-export async function storedSetup(command: SetupCommand, make: () => Promise<Setup>): Promise<Setup> {
+export async function storedSetup(command: SetupCommand, make: () => Promise<SetupResult>): Promise<SetupResult> {
 	const kept = new DiskCache<Stored>('setups');
 	const key = keyOf(command);
 	const before = kept.read(key);

@@ -22,7 +22,7 @@ const shapesMax = 2_000;
  * The names of an object's fields, in order. Compiled code reads each field at its known position, which is several
  * times as fast as a loop over names.
  */
-export class Shape {
+export class ObjectShape {
 	readonly names: readonly string[];
 	take: Take | undefined;
 	#uses = 0;
@@ -38,15 +38,15 @@ export class Shape {
 
 export class Shapes {
 	/** The last shape seen at each path, which is most likely the next one too. */
-	readonly #last = new Map<string, Shape>();
-	readonly #all = new Map<string, Shape>();
+	readonly #last = new Map<string, ObjectShape>();
+	readonly #all = new Map<string, ObjectShape>();
 
 	/**
 	 * Returns the shape of an object; undefined for maps.
 	 *
 	 * @param path the name of the field that contains the object; for messages, their type
 	 */
-	of(fields: object, path: string): Shape | undefined {
+	of(fields: object, path: string): ObjectShape | undefined {
 		const { type } = fields as { readonly type?: unknown };
 		const place = typeof type === 'string' ? type : path;
 		const last = this.#last.get(place);
@@ -55,14 +55,14 @@ export class Shapes {
 		return shape;
 	}
 
-	#find(fields: object, place: string): Shape | undefined {
+	#find(fields: object, place: string): ObjectShape | undefined {
 		const names = Object.keys(fields);
 		if (names.length > fieldsMax) return undefined;
 		const id = JSON.stringify(names);
 		let shape = this.#all.get(id);
 		if (shape === undefined) {
 			if (this.#all.size === shapesMax) return undefined;
-			shape = new Shape(names);
+			shape = new ObjectShape(names);
 			this.#all.set(id, shape);
 		}
 		this.#last.set(place, shape);

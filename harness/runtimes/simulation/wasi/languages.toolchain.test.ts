@@ -2,9 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { BatchRunner } from './fixtures/batch-runner.ts';
+import { WasiBatchRunner } from './fixtures/batch-runner.ts';
 import { type LanguageProgram, languagePrograms } from './fixtures/languages.ts';
-import type { Outcome } from './fixtures/run-batches.ts';
+import type { WasiOutcome } from './fixtures/run-batches.ts';
 import { hasNode24 } from './fixtures/toolchains.ts';
 
 const canRun = languagePrograms.length > 0 && (await hasNode24());
@@ -15,13 +15,13 @@ const seedsMax = 50;
 
 describe.skipIf(!canRun)('programs for WASI, in virtual time', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-languages-'));
-	const runner = new BatchRunner();
+	const runner = new WasiBatchRunner();
 	afterAll(() => {
 		runner[Symbol.dispose]();
 		rmSync(folder, { recursive: true });
 	});
 	const fileOf = ({ language, workload }: LanguageProgram): string => join(folder, `${language}-${workload}.wasm`);
-	const outcomes = new Map<string, Outcome>();
+	const outcomes = new Map<string, WasiOutcome>();
 
 	beforeAll(
 		async () => {

@@ -3,14 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { buildProgram } from './build/build-program.ts';
-import { BatchRunner } from './fixtures/batch-runner.ts';
+import { WasiBatchRunner } from './fixtures/batch-runner.ts';
 import { canCompile, hasNode24 } from './fixtures/toolchains.ts';
 
 const canRun = (await canCompile('Rust')) && (await hasNode24());
 
 describe.skipIf(!canRun)('a Rust program that starts a thread', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-thread-'));
-	const runner = new BatchRunner();
+	const runner = new WasiBatchRunner();
 	afterAll(() => {
 		runner[Symbol.dispose]();
 		rmSync(folder, { recursive: true });

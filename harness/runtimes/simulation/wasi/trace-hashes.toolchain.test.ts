@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildProgram } from './build/build-program.ts';
-import { BatchRunner } from './fixtures/batch-runner.ts';
-import type { Batch } from './fixtures/run-batches.ts';
+import { WasiBatchRunner } from './fixtures/batch-runner.ts';
+import type { WasiBatch } from './fixtures/run-batches.ts';
 import { hasGo, hasNode24 } from './fixtures/toolchains.ts';
 
 const sources = join(import.meta.dirname, '../../../../systems/maelstrom/testing/executables/go');
@@ -16,7 +16,7 @@ const common = { time: '2s', recovery: '500ms', rate: 20 } as const;
 describe.skipIf(!hasGo || !(await hasNode24()))('ten Go programs', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-trace-hashes-'));
 	const durableSet = join(folder, 'durable-set.wasm');
-	const runner = new BatchRunner();
+	const runner = new WasiBatchRunner();
 	afterAll(() => {
 		runner[Symbol.dispose]();
 		rmSync(folder, { recursive: true });
@@ -29,7 +29,7 @@ describe.skipIf(!hasGo || !(await hasNode24()))('ten Go programs', () => {
 	}, 300_000);
 
 	it('give the same trace hashes on Node 20, 22 and 24, and twice', { timeout: 300_000 * seeds }, async () => {
-		const batches: Batch[] = [
+		const batches: WasiBatch[] = [
 			...workloads.map((workload) => ({ system: `${join(folder, workload)}.wasm correct`, workload })),
 			...['broadcast', 'lin-kv'].map((workload) => ({ system: `${join(folder, workload)}.wasm buggy`, workload })),
 			...['sync', 'no-sync', 'replace'].map((mode) => ({

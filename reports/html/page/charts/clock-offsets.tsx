@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import type { ClockData, NodeClockData } from '../../report-data.ts';
 import { clockChart, offsetText } from './chart-clocks.ts';
-import type { Range } from './time-axis.ts';
+import type { TimeRange } from './time-axis.ts';
 import { TimeChart } from './time-chart.tsx';
 import type { Scheme } from './use-scheme.ts';
 
@@ -21,9 +21,9 @@ export function ClockOffsets({
 }: {
 	clocks: ClockData;
 	scheme: Scheme;
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const chart = useMemo(() => clockChart(clocks, scheme), [scheme]);
 	return (

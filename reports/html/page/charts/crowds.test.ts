@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { drawnOf, type Scale } from './crowds.ts';
+import { drawnOf, type PixelScale } from './crowds.ts';
 
 /** A thousand seconds on a thousand pixels. */
-const scale: Scale = { x: (second) => second, left: 0, right: 1000, end: 1000 };
+const scale: PixelScale = { x: (second) => second, left: 0, right: 1000, end: 1000 };
 const span = (from: number, to: number | null) => ({ from: from * 1e9, to: to === null ? null : to * 1e9 });
 
 it('draws separate spans individually, and the last one to the end', () => {

@@ -33,7 +33,7 @@ export function timeOf(spans: readonly TimeSpan[]): string {
 }
 
 /** Converts times to pixels. */
-export interface Scale {
+export interface PixelScale {
 	/** The pixel of a second. */
 	readonly x: (second: number) => number;
 	/** The visible pixels. */
@@ -51,7 +51,7 @@ const spanPixelsMin = 1;
  * Returns the shapes for adjacent spans: the visible ones, with narrow neighbours merged. The number of shapes is
  * limited by the number of pixels.
  */
-export function drawnOf<Span extends TimeSpan>(spans: readonly Span[], scale: Scale): readonly Drawn<Span>[] {
+export function drawnOf<Span extends TimeSpan>(spans: readonly Span[], scale: PixelScale): readonly Drawn<Span>[] {
 	const drawn: { left: number; right: number; spans: Span[] }[] = [];
 	let crowd: (typeof drawn)[number] | undefined;
 	for (const span of spans) {

@@ -2,8 +2,8 @@ import { useMemo } from 'preact/hooks';
 import { formatCount, formatDuration, formatSeconds } from '../../../text/format.ts';
 import type { CheckerData, FaultData, ReportData } from '../../report-data.ts';
 import { Inspected } from '../elements/inspected.tsx';
-import { crowdNote, type Drawn, drawnOf, inWordsOfCrowd, isCrowd, type Scale } from './crowds.ts';
-import { axisWidth, type Range } from './time-axis.ts';
+import { crowdNote, type Drawn, drawnOf, inWordsOfCrowd, isCrowd, type PixelScale } from './crowds.ts';
+import { axisWidth, type TimeRange } from './time-axis.ts';
 import { usePlot } from './use-plot.ts';
 import { ZoomArea } from './zoom-area.tsx';
 
@@ -18,9 +18,9 @@ export function FaultLanes({
 	zoom,
 }: {
 	data: ReportData;
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const { frame, width, scale } = usePlot(range, data.duration / 1e9);
 	const { x, left, right } = scale;
@@ -109,7 +109,7 @@ function Lane({
 }: {
 	lane: LaneData;
 	drawn: readonly (readonly Drawn<FaultData>[])[];
-	scale: Scale;
+	scale: PixelScale;
 }) {
 	const top = headHeight + lane.top * rowHeight;
 	const bottom = top + lane.rows.length * rowHeight;

@@ -2,7 +2,7 @@ import { formatCount } from '../../../text/format.ts';
 import type { NodeData, NodeSpan } from '../../trace/trace-data.ts';
 import { Inspected } from '../elements/inspected.tsx';
 import { crowdNote, type Drawn, drawnOf, inWordsOfCrowd, isCrowd, timeOf } from './crowds.ts';
-import { axisWidth, type Range } from './time-axis.ts';
+import { axisWidth, type TimeRange } from './time-axis.ts';
 import { usePlot } from './use-plot.ts';
 import { ZoomArea } from './zoom-area.tsx';
 
@@ -16,9 +16,9 @@ export function NodeLanes({
 	zoom,
 }: {
 	nodes: readonly NodeData[];
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const { frame, width, scale } = usePlot(range, whole[1]);
 	const { x, left, right } = scale;

@@ -1,5 +1,5 @@
 /** The visible time range, in seconds since the start of the run. */
-export type Range = readonly [from: number, to: number];
+export type TimeRange = readonly [from: number, to: number];
 
 /** The margins of every plot, in pixels: equal, so that all plots share one time axis. */
 export const axisWidth = 64;

@@ -5,7 +5,7 @@ import { toggled } from '../elements/toggled.ts';
 import { useWidth } from '../elements/use-width.ts';
 import { Faults } from '../faults-context.ts';
 import { ChartLegend } from './chart-legend.tsx';
-import { axisWidth, type Range, rightPadding } from './time-axis.ts';
+import { axisWidth, rightPadding, type TimeRange } from './time-axis.ts';
 import type { Scheme } from './use-scheme.ts';
 
 /** The content of a chart. This module adds the time axis, the shading of faults and the zoom. */
@@ -29,9 +29,9 @@ export function TimeChart({
 }: {
 	chart: Chart;
 	label: string;
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const [frame, width] = useWidth<HTMLDivElement>();
 	const plot = useRef<uPlot>(null);
@@ -70,8 +70,8 @@ export function TimeChart({
 function optionsOf(
 	{ scheme, series, y, height }: Chart,
 	faults: readonly FaultData[],
-	whole: Range,
-	zoom: (range: Range) => void,
+	whole: TimeRange,
+	zoom: (range: TimeRange) => void,
 	width: number,
 	inspect: (plot: uPlot) => void,
 ): uPlot.Options {
@@ -114,7 +114,7 @@ function valuesAtPointer(plot: uPlot): string {
 	return values.length === 0 ? '' : `${Number(second.toFixed(3))} s: ${values.join(', ')}`;
 }
 
-function zoomToSelection(plot: uPlot, zoom: (range: Range) => void): void {
+function zoomToSelection(plot: uPlot, zoom: (range: TimeRange) => void): void {
 	const { left, width } = plot.select;
 	if (width < 3) return;
 	zoom([plot.posToVal(left, 'x'), plot.posToVal(left + width, 'x')]);

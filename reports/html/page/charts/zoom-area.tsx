@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import type { Scale } from './crowds.ts';
-import type { Range } from './time-axis.ts';
+import type { PixelScale } from './crowds.ts';
+import type { TimeRange } from './time-axis.ts';
 
 /** Zooms like the charts: drag over a time range, double-click for the whole run. */
 export function ZoomArea({
@@ -11,10 +11,10 @@ export function ZoomArea({
 	zoom,
 	children,
 }: {
-	scale: Scale;
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	scale: PixelScale;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 	children: ComponentChildren;
 }) {
 	const frame = useRef<HTMLDivElement>(null);

@@ -1,5 +1,5 @@
 import { ActButton } from '../elements/choice-buttons.tsx';
-import type { Range } from './time-axis.ts';
+import type { TimeRange } from './time-axis.ts';
 
 /** The minimum width of the visible range, in seconds. */
 const spanMin = 0.002;
@@ -10,9 +10,9 @@ export function ZoomControls({
 	whole,
 	zoom,
 }: {
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const [begin, end] = whole;
 	const span = to - from;

@@ -1,10 +1,10 @@
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isIn } from '../../trace/select-parts.ts';
-import type { Part } from '../../trace/trace-data.ts';
+import type { MessagePart } from '../../trace/trace-data.ts';
 
 /** The parts of the run whose messages are embedded in the page; `null` if there are none. */
-export const MessageParts = createContext<readonly Part[] | null>(null);
+export const MessageParts = createContext<readonly MessagePart[] | null>(null);
 
 /** A link to the messages at a time, in nanoseconds; only its content if the page has no messages at that time. */
 export function MomentLink({ time, children }: { time: number; children: ComponentChildren }) {

@@ -1,7 +1,7 @@
 import { formatDuration, formatMoment, formatSeconds } from '../../../text/format.ts';
 import type { MessageData, TraceData } from '../../trace/trace-data.ts';
 import { useWidth } from '../elements/use-width.ts';
-import { type Arrow, arrowsOf, type Entry, entriesMax } from './sequence-layout.ts';
+import { type Arrow, arrowsOf, type DiagramEntry, entriesMax } from './sequence-layout.ts';
 
 const rowHeight = 19;
 const headHeight = 30;
@@ -25,7 +25,7 @@ export function SequenceDiagram({
 }: {
 	trace: TraceData;
 	participants: readonly number[];
-	entries: readonly Entry[];
+	entries: readonly DiagramEntry[];
 	first: number;
 	/** The time of the rows to highlight. */
 	aimed: number | undefined;
@@ -85,8 +85,8 @@ function Row({
 	y,
 	width,
 }: {
-	entry: Entry;
-	before: Entry | undefined;
+	entry: DiagramEntry;
+	before: DiagramEntry | undefined;
 	x: (place: number) => number;
 	y: number;
 	width: number;
@@ -122,7 +122,7 @@ function Row({
 }
 
 /** `cut n1 n2 | n3 n4 n5`, `end of cut n1 n2 | n3 n4 n5`, `client 3: add 7`, `… 2.5 s left out …` */
-function textAcross(entry: Extract<Entry, { readonly kind: 'fault' | 'gap' | 'operation' }>): string {
+function textAcross(entry: Extract<DiagramEntry, { readonly kind: 'fault' | 'gap' | 'operation' }>): string {
 	if (entry.kind === 'gap') return `… ${formatDuration(entry.to - entry.time)} left out …`;
 	if (entry.kind === 'operation') return `client ${entry.operation.process}: ${entry.operation.label}`;
 	const { fault, begins } = entry;

@@ -3,7 +3,7 @@ import { isIn } from '../../trace/select-parts.ts';
 import type { MessageData, NodeEventData, TraceData } from '../../trace/trace-data.ts';
 
 /** The selected part of a trace. */
-export interface Shown {
+export interface TraceSelection {
 	/** Indices of participants. */
 	readonly participants: ReadonlySet<number>;
 	/** Types of messages that are hidden. */
@@ -16,7 +16,7 @@ export interface Shown {
 }
 
 /** One row of the diagram. */
-export type Entry =
+export type DiagramEntry =
 	/** An event at one lifeline. */
 	| { readonly kind: 'send'; readonly time: number; readonly message: MessageData }
 	| { readonly kind: 'arrive'; readonly time: number; readonly message: MessageData }
@@ -35,10 +35,10 @@ export const entriesMax = 90;
 const shownByNodes: readonly string[] = ['crash', 'crash-loop', 'pause'];
 
 /** All selected entries in time order. Simultaneous ones keep the order of the trace. */
-export function entriesOf(trace: TraceData, shown: Shown): readonly Entry[] {
+export function entriesOf(trace: TraceData, shown: TraceSelection): readonly DiagramEntry[] {
 	const { messages, events, parts } = trace;
 	const { participants, hiddenTypes, isRelated, faults, operations } = shown;
-	const entries: Entry[] = parts
+	const entries: DiagramEntry[] = parts
 		.slice(1)
 		.map(([to], i) => ({ kind: 'gap', time: (parts[i] as [number, number])[1], to }));
 	for (const operation of operations) {
@@ -78,7 +78,7 @@ export interface Arrow {
 }
 
 /** The arrows of the entries from `first` on. */
-export function arrowsOf(entries: readonly Entry[], first: number): readonly Arrow[] {
+export function arrowsOf(entries: readonly DiagramEntry[], first: number): readonly Arrow[] {
 	const rows = new Map<MessageData, { sent?: number; arrived?: number }>();
 	for (const [row, entry] of entries.entries()) {
 		if (entry.kind !== 'send' && entry.kind !== 'arrive') continue;
@@ -97,7 +97,7 @@ export function arrowsOf(entries: readonly Entry[], first: number): readonly Arr
 }
 
 /** The index of the first entry at or after a time, by binary search; the number of entries if there is none. */
-export function indexAt(entries: readonly Entry[], time: number): number {
+export function indexAt(entries: readonly DiagramEntry[], time: number): number {
 	let low = 0;
 	let high = entries.length;
 	while (low < high) {
@@ -109,7 +109,7 @@ export function indexAt(entries: readonly Entry[], time: number): number {
 }
 
 /** The time of the entry that is nearest to a time; `undefined` if there is no entry. */
-export function nearestTime(entries: readonly Entry[], time: number): number | undefined {
+export function nearestTime(entries: readonly DiagramEntry[], time: number): number | undefined {
 	const after = indexAt(entries, time);
 	const before = entries[after - 1]?.time;
 	const next = entries[after]?.time;

@@ -1,5 +1,5 @@
 import { eventKinds, type TimelineEvent } from '../../timeline-data.ts';
-import { axisWidth, type Range } from '../charts/time-axis.ts';
+import { axisWidth, type TimeRange } from '../charts/time-axis.ts';
 import { usePlot } from '../charts/use-plot.ts';
 import { ZoomArea } from '../charts/zoom-area.tsx';
 
@@ -15,9 +15,9 @@ export function EventLanes({
 }: {
 	events: readonly TimelineEvent[];
 	listed: readonly TimelineEvent[];
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const { frame, width, scale } = usePlot(range, whole[1]);
 	const xOf = ({ time }: TimelineEvent): number =>

@@ -6,7 +6,7 @@ import { rateChart } from '../charts/chart-rate.ts';
 import { ClockOffsets } from '../charts/clock-offsets.tsx';
 import { FaultLanes } from '../charts/fault-lanes.tsx';
 import { NodeLanes } from '../charts/node-lanes.tsx';
-import type { Range } from '../charts/time-axis.ts';
+import type { TimeRange } from '../charts/time-axis.ts';
 import { TimeChart } from '../charts/time-chart.tsx';
 import { useScheme } from '../charts/use-scheme.ts';
 import { ZoomControls } from '../charts/zoom-controls.tsx';
@@ -15,8 +15,8 @@ import { Timeline } from './timeline.tsx';
 
 /** Faults, nodes, events, latency, rate and clocks over the whole run, on one time axis with a common zoom. */
 export function RunOverTime({ data, moment }: { data: ReportData; moment: number | null }) {
-	const whole: Range = [0, Math.max(data.duration / 1e9, 0.001)];
-	const [range, setRange] = useState<Range>(whole);
+	const whole: TimeRange = [0, Math.max(data.duration / 1e9, 0.001)];
+	const [range, setRange] = useState<TimeRange>(whole);
 	const scheme = useScheme();
 	const operations = useContext(Operations);
 	useLayoutEffect(() => {
@@ -72,7 +72,7 @@ export function RunOverTime({ data, moment }: { data: ReportData; moment: number
 }
 
 /** A tenth of the run, at least two seconds, around a time. */
-function around(second: number, [from, to]: Range): Range {
+function around(second: number, [from, to]: TimeRange): TimeRange {
 	const half = Math.max(1, (to - from) / 20);
 	const middle = Math.min(to, Math.max(from, second));
 	return [Math.max(from, middle - half), Math.min(to, middle + half)];

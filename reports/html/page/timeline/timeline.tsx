@@ -2,7 +2,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { formatCount, formatMoment } from '../../../text/format.ts';
 import { eventKinds, type TimelineData, type TimelineEvent } from '../../timeline-data.ts';
 import { byName } from '../../trace/trace-row.ts';
-import type { Range } from '../charts/time-axis.ts';
+import type { TimeRange } from '../charts/time-axis.ts';
 import { Choice, Field } from '../elements/filter-fields.tsx';
 import { Pager } from '../elements/pager.tsx';
 import { usePacked } from '../use-packed.ts';
@@ -23,9 +23,9 @@ export function Timeline({
 	timeline: TimelineData;
 	/** The time that the reader chose, in nanoseconds. */
 	moment: number | null;
-	range: Range;
-	whole: Range;
-	zoom: (range: Range) => void;
+	range: TimeRange;
+	whole: TimeRange;
+	zoom: (range: TimeRange) => void;
 }) {
 	const events = usePacked<TimelineEvent>(packed);
 	const [filter, setFilter] = useState(everything);
@@ -116,8 +116,8 @@ function Row({ event, isAimed }: { event: TimelineEvent; isAimed: boolean }) {
 function selected(
 	events: readonly TimelineEvent[],
 	filter: Filter,
-	[from, to]: Range,
-	whole: Range,
+	[from, to]: TimeRange,
+	whole: TimeRange,
 ): readonly TimelineEvent[] {
 	const wanted = filter.text.trim().toLowerCase();
 	const found = events.filter(

@@ -1,5 +1,5 @@
 import type { CreateNode, NodeId } from '../../../../harness/model/index.ts';
-import { defineNode, type Fields, type Node, type ProgramPair } from '../define-node.ts';
+import { defineNode, type Node, type NodeBody, type ProgramPair } from '../define-node.ts';
 
 const gossipMs = 500;
 
@@ -16,7 +16,7 @@ export const gCounter: ProgramPair = {
 	buggy: storedCounter((_, next) => ({ type: 'write', key: 'total', value: next })),
 };
 
-function storedCounter(store: (current: number, next: number) => Fields): CreateNode {
+function storedCounter(store: (current: number, next: number) => NodeBody): CreateNode {
 	return defineNode((node) => {
 		const total = (then: (value: number) => void): void =>
 			node.ask('seq-kv', { type: 'read', key: 'total' }, ({ value }) => then(Number(value ?? 0)));

@@ -1,5 +1,5 @@
 import type { CreateNode, JsonValue, NodeId } from '../../../../harness/model/index.ts';
-import { defineNode, type Fields, type Node, type ProgramPair } from '../define-node.ts';
+import { defineNode, type Node, type NodeBody, type ProgramPair } from '../define-node.ts';
 
 type Offsets = Readonly<Record<string, number>>;
 
@@ -20,14 +20,14 @@ function leaderOfAll({ pollsCopies }: { readonly pollsCopies: boolean }): Create
 			log[offset] = message;
 			logs.set(key, log);
 		};
-		const poll = ({ offsets }: Fields): Fields => {
+		const poll = ({ offsets }: NodeBody): NodeBody => {
 			const msgs = Object.entries(offsets as Offsets).map(([key, from]) => [
 				key,
 				recordsFrom(logs.get(key) ?? [], from),
 			]);
 			return { type: 'poll_ok', msgs: Object.fromEntries(msgs) };
 		};
-		const copy = ({ key, offset, msg = null }: Fields): undefined =>
+		const copy = ({ key, offset, msg = null }: NodeBody): undefined =>
 			append(String(key), Number(offset), msg) as undefined;
 		if (node.id !== leader) return { ...passingOn(node, leader), copy, ...(pollsCopies && { poll }) };
 		return {
@@ -54,7 +54,7 @@ function recordsFrom(log: readonly JsonValue[], from: number): JsonValue[] {
 }
 
 function passingOn(node: Node, leader: NodeId) {
-	const passOn = (body: Fields, request: Parameters<Node['reply']>[0]): undefined => {
+	const passOn = (body: NodeBody, request: Parameters<Node['reply']>[0]): undefined => {
 		node.ask(leader, body, ({ in_reply_to: _, ...reply }) => node.reply(request, reply));
 	};
 	return { send: passOn, poll: passOn, commit_offsets: passOn, list_committed_offsets: passOn };

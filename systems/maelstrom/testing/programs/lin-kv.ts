@@ -1,5 +1,5 @@
 import type { CreateNode, JsonValue, Message } from '../../../../harness/model/index.ts';
-import { defineNode, type Fields, type Node, type ProgramPair } from '../define-node.ts';
+import { defineNode, type Node, type NodeBody, type ProgramPair } from '../define-node.ts';
 
 export const linKv: ProgramPair = {
 	correct: proxy((node) => (body, request) => passOn(node, body, request)),
@@ -16,7 +16,7 @@ export const linKv: ProgramPair = {
 	}),
 };
 
-type Handle = (body: Fields, request: Message) => Fields | undefined;
+type Handle = (body: NodeBody, request: Message) => NodeBody | undefined;
 
 /** Forwards all operations to the service `lin-kv`. */
 function proxy(handlerOf: (node: Node) => Handle): CreateNode {
@@ -26,6 +26,6 @@ function proxy(handlerOf: (node: Node) => Handle): CreateNode {
 	});
 }
 
-function passOn(node: Node, body: Fields, request: Message): undefined {
+function passOn(node: Node, body: NodeBody, request: Message): undefined {
 	node.ask('lin-kv', body, ({ in_reply_to: _, ...reply }) => node.reply(request, reply));
 }

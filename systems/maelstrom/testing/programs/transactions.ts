@@ -1,5 +1,5 @@
 import type { CreateNode, JsonValue } from '../../../../harness/model/index.ts';
-import { defineNode, type Fields, type ProgramPair } from '../define-node.ts';
+import { defineNode, type NodeBody, type ProgramPair } from '../define-node.ts';
 
 type Step = readonly [f: string, key: number, value: JsonValue];
 type Database = Readonly<Record<string, JsonValue>>;
@@ -11,7 +11,7 @@ export const txnListAppend: ProgramPair = {
 };
 
 /** The database is one value of the service `lin-kv`. A transaction replaces it, or aborts. */
-function wholeDatabase(store: (from: Database, to: Database) => Fields): CreateNode {
+function wholeDatabase(store: (from: Database, to: Database) => NodeBody): CreateNode {
 	return defineNode((node) => ({
 		txn({ txn }, request) {
 			node.ask('lin-kv', { type: 'read', key: 'database' }, ({ value }) => {

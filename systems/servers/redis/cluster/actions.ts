@@ -2,7 +2,7 @@ import type { Action, ActionContext, Actions } from '../../../../harness/model/i
 import { poolKeys } from '../../../reference/replicated-kv/kv-operations.ts';
 import { persistenceActions } from '../actions.ts';
 import { primaryCount } from './program.ts';
-import { Router } from './router.ts';
+import { SlotRouter } from './router.ts';
 import { call, type Member, membersOf, waitUntilSettled } from './topology.ts';
 
 type Change = (context: ActionContext, members: readonly Member[]) => Promise<unknown>;
@@ -27,7 +27,7 @@ function oneAtATime(change: Change): Action {
 	return {
 		timeoutMs,
 		async run(context) {
-			const router = new Router(context);
+			const router = new SlotRouter(context);
 			context.signal.addEventListener('abort', () => router.close());
 			const isTaken = await router.atOwner(lock, (send) => send(['SET', lock, '', 'NX', 'PX', timeoutMs]));
 			if (isTaken === null) throw new Error('another change of the cluster is in progress');

@@ -7,7 +7,7 @@ import {
 	UsageError,
 } from '../../../../harness/model/index.ts';
 import { noConnection } from '../../shared/no-connection.ts';
-import { connect, type Send, sender } from '../connection.ts';
+import { connect, type SendCommands, sender } from '../connection.ts';
 import { completionOf } from '../errors.ts';
 import { performOnKey } from '../keys.ts';
 
@@ -17,7 +17,7 @@ const redirectionsMax = 8;
 class Unreachable extends Error {}
 
 /** Follows `MOVED` and `ASK`: https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#redirection-and-resharding. */
-export class Router {
+export class SlotRouter {
 	readonly #context: Pick<ScriptContext, 'nodes' | 'address' | 'random'>;
 	readonly #connections = new Map<string, Redis>();
 	/** The node that has last served each key. */
@@ -29,7 +29,7 @@ export class Router {
 	}
 
 	/** Runs the requests of one operation at the node that serves the key. After a redirection they start again. */
-	async atOwner<Result>(key: string, requests: (send: Send) => Promise<Result>): Promise<Result> {
+	async atOwner<Result>(key: string, requests: (send: SendCommands) => Promise<Result>): Promise<Result> {
 		const { nodes, address, random } = this.#context;
 		let target = this.#owners.get(key) ?? address(random.pick(nodes));
 		let isAsking = false;
@@ -80,7 +80,7 @@ export class Router {
 
 /** Each process has connections to the nodes that serve its keys. */
 export const clusterClient: CreateClient = asyncClient((context) => {
-	const router = new Router(context);
+	const router = new SlotRouter(context);
 	return {
 		async invoke(invocation) {
 			try {

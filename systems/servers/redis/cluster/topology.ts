@@ -1,6 +1,6 @@
 import type { FinalCheck, NodeId, ScriptContext } from '../../../../harness/model/index.ts';
 import { ask, infoOf, isLogComplete, sender } from '../connection.ts';
-import type { Command } from '../data-types.ts';
+import type { RedisCommand } from '../data-types.ts';
 
 const pollMs = 100;
 
@@ -21,7 +21,7 @@ export const clusterChecks: Readonly<Record<string, FinalCheck>> = {
 };
 
 /** Sends one command to one node. */
-export function call({ address, signal }: ScriptContext, node: NodeId, ...command: Command): Promise<unknown> {
+export function call({ address, signal }: ScriptContext, node: NodeId, ...command: RedisCommand): Promise<unknown> {
 	return ask(address(node), signal, (redis) => sender(redis)(command));
 }
 

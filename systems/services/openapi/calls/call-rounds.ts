@@ -1,5 +1,5 @@
 import type { Generator, GeneratorContext, Invocation, Random } from '../../../../harness/model/index.ts';
-import { type Call, isWrite, methodOf, needsOf, templateOf } from '../call.ts';
+import { type CallRecipe, isWrite, methodOf, needsOf, templateOf } from '../call.ts';
 import { isUnavailable } from '../script.ts';
 
 /** The longest pause between two rounds, in milliseconds. */
@@ -9,7 +9,7 @@ const outageMs = 200;
 const roundSizeMax = 6;
 
 interface State {
-	readonly calls: readonly Call[];
+	readonly calls: readonly CallRecipe[];
 	/** The rounds that have not ended. The first has the requests of the current round that have not started. */
 	readonly rounds: readonly (readonly Invocation[])[];
 	/** The number of requests in flight. */
@@ -20,7 +20,7 @@ interface State {
 }
 
 /** The operation of a call. Its value names the group of calls with which it shares its objects, if any. */
-export function invocationOf(call: Call, group?: number): Invocation {
+export function invocationOf(call: CallRecipe, group?: number): Invocation {
 	return { f: methodOf(call), key: templateOf(call), value: group === undefined ? null : `on objects #${group}` };
 }
 
@@ -29,12 +29,12 @@ export function groupOf({ value }: Invocation): number | undefined {
 }
 
 /** The calls that run on their own. */
-export function repeatable(calls: readonly Call[]): readonly Call[] {
+export function repeatable(calls: readonly CallRecipe[]): readonly CallRecipe[] {
 	return calls.filter(({ use }) => use === 'repeated');
 }
 
 /** Calls each operation once, and then random ones in rounds. The calls of a round start together, and the next round waits for all. */
-export function callRounds(all: readonly Call[]): Generator {
+export function callRounds(all: readonly CallRecipe[]): Generator {
 	const calls = repeatable(all);
 	const rounds = calls.map((call) => [invocationOf(call)]);
 	return from({ calls, rounds, open: 0, wasAnswered: true, group: 0, notBefore: 0 });
@@ -84,14 +84,14 @@ function nextRound(state: State, { random, time, concurrency }: GeneratorContext
 
 /** A call races with itself, and then with the other calls that need its objects. Deletions come last. */
 function onSharedObjects(
-	first: Call,
-	calls: readonly Call[],
+	first: CallRecipe,
+	calls: readonly CallRecipe[],
 	group: number,
 	size: () => number,
 	random: Random,
 ): State['rounds'] {
 	const related = calls.filter((call) => needsOf(call).some((operation) => needsOf(first).includes(operation)));
-	const roundOf = (some: readonly Call[]) =>
+	const roundOf = (some: readonly CallRecipe[]) =>
 		Array.from({ length: size() }, () => invocationOf(random.pick(some), group));
 	const lasting = related.filter((call) => methodOf(call) !== 'DELETE');
 	const isDeletion = !lasting.includes(first);

@@ -1,13 +1,13 @@
 import { type Fields, isFields, type JsonValue } from '../../../../harness/model/index.ts';
-import { type Call, needsOf, type Outputs, outputsOf, referencesIn, withoutReferences } from '../call.ts';
+import { type CallRecipe, needsOf, type Outputs, outputsOf, referencesIn, withoutReferences } from '../call.ts';
 import { type ApiOperation, nameOf } from '../description/operations.ts';
-import { Numbers, type Session } from '../learn/objects.ts';
+import { type LearningSession, Numbers } from '../learn/objects.ts';
 import { makeValue, type Recipe, type Recipes } from '../recipe.ts';
-import { type Answer, isOk, queryOf, textOf } from '../requests.ts';
+import { type ApiResponse, isOk, queryOf, textOf } from '../requests.ts';
 
 /** The result of a call. */
 export interface Called {
-	readonly answer: Answer;
+	readonly answer: ApiResponse;
 	/** The operation that has got this answer: the called one, or one that it needs. */
 	readonly operation: string;
 	/** Absent if it has failed. */
@@ -22,7 +22,7 @@ export class CallObjects {
 }
 
 /** What a call needs from its client. */
-export interface CallClient extends Pick<Session, 'send' | 'sleep'> {
+export interface CallClient extends Pick<LearningSession, 'send' | 'sleep'> {
 	now(): number;
 }
 
@@ -33,7 +33,7 @@ const creationMsMax = 5000;
 
 /** Calls the operations of an API, each after those that it needs. All clients of a run share one. */
 export class Caller {
-	readonly calls: Map<string, Call> = new Map();
+	readonly calls: Map<string, CallRecipe> = new Map();
 	readonly #operations: ReadonlyMap<string, ApiOperation>;
 	readonly #numbers = new Numbers();
 	/** The successful results of the calls that work only once. */
@@ -59,7 +59,7 @@ export class Caller {
 	}
 
 	/** Never rejects. If an operation that the call needs fails, the result is that of this operation. */
-	async call(call: Call, objects: CallObjects, client: CallClient): Promise<Called> {
+	async call(call: CallRecipe, objects: CallObjects, client: CallClient): Promise<Called> {
 		const needs = needsOf(call);
 		for (const operation of needs) {
 			const result = await this.#resultOf(operation, objects, client);
@@ -97,7 +97,7 @@ export class Caller {
 		this.#singletons.set(result.operation, result);
 	}
 
-	async #send(call: Call, { results }: CallObjects, { send }: CallClient): Promise<Called> {
+	async #send(call: CallRecipe, { results }: CallObjects, { send }: CallClient): Promise<Called> {
 		const operation = this.#operations.get(call.operation);
 		if (operation === undefined)
 			return { operation: call.operation, answer: { status: 'refused', body: 'the description no longer has it' } };

@@ -1,8 +1,8 @@
-import { type Call, type Ending, isWrite, needsOf } from '../call.ts';
+import { type CallRecipe, type Ending, isWrite, needsOf } from '../call.ts';
 import { type ApiOperation, nameOf } from '../description/operations.ts';
 import { isPassword } from '../learn/sign-in.ts';
-import { type Answer, describe, isOk, type Send } from '../requests.ts';
-import type { User } from '../user.ts';
+import { type ApiResponse, describe, isOk, type SendApiRequest } from '../requests.ts';
+import type { ApiUser } from '../user.ts';
 import { type CallClient, type Caller, CallObjects } from './caller.ts';
 
 /** A service often answers a request to shut down before it does so. */
@@ -16,8 +16,8 @@ export class Health {
 	readonly #caller: Caller;
 	/** It does not sign in again. */
 	readonly #client: CallClient;
-	#read: Call | undefined;
-	#write: { readonly call: Call; readonly cost: number } | undefined;
+	#read: CallRecipe | undefined;
+	#write: { readonly call: CallRecipe; readonly cost: number } | undefined;
 
 	constructor(caller: Caller, client: CallClient) {
 		this.#caller = caller;
@@ -25,7 +25,11 @@ export class Health {
 	}
 
 	/** Chooses a read without parameters, if possible one that needs the user's credentials. */
-	async chooseRead(operations: readonly ApiOperation[], user: Pick<User, 'headers'>, send: Send): Promise<void> {
+	async chooseRead(
+		operations: readonly ApiOperation[],
+		user: Pick<ApiUser, 'headers'>,
+		send: SendApiRequest,
+	): Promise<void> {
 		const reads = operations.filter(({ method, path }) => method === 'GET' && !/\{|log-?out|sign-?out/i.test(path));
 		for (const operation of reads.toSorted((a, b) => a.path.length - b.path.length).slice(0, readsMax)) {
 			const { method, path } = operation;
@@ -40,7 +44,7 @@ export class Health {
 	}
 
 	/** Keeps the fastest call that creates an object and needs no other one. A registration would work without credentials. */
-	consider(call: Call, { status }: Answer, millis: number): void {
+	consider(call: CallRecipe, { status }: ApiResponse, millis: number): void {
 		if (!call.operation.startsWith('POST') || call.use === 'once' || needsOf(call).length > 0) return;
 		if (call.body?.kind === 'object' && Object.keys(call.body.fields).some(isPassword)) return;
 		const cost = millis + (status === 201 ? 0 : restartMsMax);
@@ -48,7 +52,7 @@ export class Health {
 	}
 
 	/** Returns how the service has stopped working after a call, if it has. It waits for a restart. */
-	async endingAfter(call: Call): Promise<Ending | undefined> {
+	async endingAfter(call: CallRecipe): Promise<Ending | undefined> {
 		if (isWrite(call)) await this.#client.sleep(effectMs);
 		for (const check of [this.#read, isWrite(call) ? this.#write?.call : undefined]) {
 			const answer = check && (await this.#lastingFailure(check));
@@ -60,7 +64,7 @@ export class Health {
 		return undefined;
 	}
 
-	async #lastingFailure(check: Call): Promise<Answer | undefined> {
+	async #lastingFailure(check: CallRecipe): Promise<ApiResponse | undefined> {
 		const { now, sleep } = this.#client;
 		const deadline = now() + restartMsMax;
 		for (let attempt = 0; ; attempt++) {

@@ -1,7 +1,7 @@
 /** Finds a request that succeeds for each operation of an API. It changes the service at will, so it needs a copy of its own. */
 
 import {
-	type Call,
+	type CallRecipe,
 	type CallsTask,
 	isWrite,
 	methodOf,
@@ -16,7 +16,7 @@ import { flatten, unresolvedIn } from '../description/schema.ts';
 import type { Hints } from '../hints.ts';
 import { Skipped } from '../learn/skipped.ts';
 import type { Recipes } from '../recipe.ts';
-import { type Answer, describe, textOf } from '../requests.ts';
+import { type ApiResponse, describe, textOf } from '../requests.ts';
 import { type CallClient, type Called, type Caller, CallObjects } from './caller.ts';
 import type { Health } from './health.ts';
 import { pathsAfterActions, pathValuesOf } from './path-values.ts';
@@ -95,7 +95,7 @@ function byNeeds(a: ApiOperation, b: ApiOperation): number {
 }
 
 interface Attempt extends Called {
-	readonly call: Call;
+	readonly call: CallRecipe;
 }
 
 class Learner {
@@ -140,7 +140,7 @@ class Learner {
 	}
 
 	/** The creation of an object that the path of an operation names, if it has never succeeded. */
-	#failedCreationFor(failed: Call): string | undefined {
+	#failedCreationFor(failed: CallRecipe): string | undefined {
 		const path = templateOf(failed);
 		if (Object.values(failed.path).every((value) => value.kind === 'reference' && isWrite(value))) return undefined;
 		const isCreation = (call: TriedCall): boolean =>
@@ -184,7 +184,7 @@ class Learner {
 	}
 
 	/** A write that gets no new object each time is sent twice, to see whether it can be repeated. */
-	async #attempt(given: Call): Promise<Attempt> {
+	async #attempt(given: CallRecipe): Promise<Attempt> {
 		const { caller, client, health } = this.#learning;
 		const call = { ...given, ...this.#creationBefore(given) };
 		const began = client.now();
@@ -211,8 +211,9 @@ class Learner {
 	#candidate: (() => void) | undefined;
 
 	/** A list is read after a creation, so that it has an object. */
-	#creationBefore(call: Call): Pick<Call, 'after'> {
-		const isCreation = (other: Call): boolean => methodOf(other) === 'POST' && templateOf(other) === templateOf(call);
+	#creationBefore(call: CallRecipe): Pick<CallRecipe, 'after'> {
+		const isCreation = (other: CallRecipe): boolean =>
+			methodOf(other) === 'POST' && templateOf(other) === templateOf(call);
 		const creation = isWrite(call) ? undefined : this.#known.find(isCreation);
 		return creation === undefined ? {} : { after: creation.operation };
 	}
@@ -234,11 +235,11 @@ class Learner {
 }
 
 /** Other values would not help, or would only hide what this request has done. */
-function isFinal({ status }: Answer): boolean {
+function isFinal({ status }: ApiResponse): boolean {
 	return status === 'lost' || status === 401;
 }
 
-function isAboutPath({ status }: Answer): boolean {
+function isAboutPath({ status }: ApiResponse): boolean {
 	return [403, 404, 405, 410, 'refused'].includes(status);
 }
 

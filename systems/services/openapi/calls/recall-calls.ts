@@ -1,5 +1,5 @@
 import type { Learn, Random, TestOptions } from '../../../../harness/model/index.ts';
-import { type Call, isWrite, needsOf, type TriedCall } from '../call.ts';
+import { type CallRecipe, isWrite, needsOf, type TriedCall } from '../call.ts';
 import type { LearnedLesson } from '../learned.ts';
 import { learnOnCopies } from './learn-on-copies.ts';
 import { portionCountOf } from './portions.ts';
@@ -44,7 +44,7 @@ export async function lessonsOfCalls(
 }
 
 /** Two of three calls change data, because faults rarely matter to reads. */
-function chooseSome(calls: readonly Call[], count: number, random: Random): readonly Call[] {
+function chooseSome(calls: readonly CallRecipe[], count: number, random: Random): readonly CallRecipe[] {
 	const [writes, reads] = [true, false].map((writes) =>
 		random.shuffle(calls.filter((call) => isWrite(call) === writes)),
 	);
@@ -53,7 +53,7 @@ function chooseSome(calls: readonly Call[], count: number, random: Random): read
 }
 
 /** Returns some calls, and the calls that they need. Those are not called on their own. */
-export function withNeeded(some: readonly Call[], all: readonly Call[]): readonly Call[] {
+export function withNeeded(some: readonly CallRecipe[], all: readonly CallRecipe[]): readonly CallRecipe[] {
 	const needed = new Map(some.map((call) => [call.operation, plain(call, 'repeated')]));
 	for (const call of needed.values()) {
 		for (const other of all)
@@ -63,7 +63,7 @@ export function withNeeded(some: readonly Call[], all: readonly Call[]): readonl
 	return [...needed.values()];
 }
 
-function plain({ operation, path, query, headers, body, after, use: own }: Call, use = own): Call {
+function plain({ operation, path, query, headers, body, after, use: own }: CallRecipe, use = own): CallRecipe {
 	return { operation, use, path, query, headers, ...(body && { body }), ...(after && { after }) };
 }
 

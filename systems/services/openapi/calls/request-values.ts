@@ -1,6 +1,6 @@
 /** The queries, headers and bodies to try for an operation. */
 import type { JsonValue } from '../../../../harness/model/index.ts';
-import type { Call, TriedCall } from '../call.ts';
+import type { CallRecipe, TriedCall } from '../call.ts';
 import type { ApiOperation, Parameter } from '../description/operations.ts';
 import { parametersIn } from '../description/resources.ts';
 import { examplesOf, flatten, isFile, isNumeric, openEnvelope, type Schema, typeOf } from '../description/schema.ts';
@@ -10,10 +10,10 @@ import { mayBeUnique, recipeLikeExample } from '../recipe-of-example.ts';
 import { distinct } from './path-values.ts';
 import { isIdField, recordedSource, sourcesOf } from './sources.ts';
 
-export type RequestValues = Pick<Call, 'query' | 'headers' | 'body'>;
+export type RequestValues = Pick<CallRecipe, 'query' | 'headers' | 'body'>;
 
 /** Yields values, and receives the text of the service's refusal. */
-export type Attempts = Generator<RequestValues, void, string>;
+export type ValueAttempts = Generator<RequestValues, void, string>;
 
 export interface ValueContext {
 	readonly operation: ApiOperation;
@@ -41,7 +41,7 @@ const depthMax = 5;
  * Begins with a body that is known to be valid, then has as many fields as possible, because they reach more code, and ends with random
  * ones. After each refusal, the fields that it names get their next values.
  */
-export function* requestValuesOf(context: ValueContext): Attempts {
+export function* requestValuesOf(context: ValueContext): ValueAttempts {
 	const { body, envelope, validBody } = context.operation;
 	const valid = validBody && openEnvelope(flatten(validBody));
 	const plans: readonly (readonly [Body, Style])[] = [

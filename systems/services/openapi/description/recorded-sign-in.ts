@@ -4,19 +4,19 @@ import { type JsonValue, shape } from '../../../../harness/model/index.ts';
  * How a recorded user has signed in: the extension `x-faultline-sign-in` of a description. In each string, `${NAME}` is an environment
  * variable, `{steps.0.token}` is an output of a step (`outputsOf`), and `{cookies.csrftoken}` is a cookie that a step has set.
  */
-export interface RecordedSignIn extends Credentials {
+export interface RecordedSignIn extends RequestCredentials {
 	/** The requests that register the user, and that return its token or set its cookies. */
 	readonly steps: readonly SignInStep[];
 }
 
 /** What a request carries beside the cookies that earlier steps have set. */
-export interface Credentials {
+export interface RequestCredentials {
 	readonly headers?: Readonly<Record<string, string>> | undefined;
 	/** `user:password` for HTTP Basic authentication (RFC 7617). */
 	readonly basic?: string | undefined;
 }
 
-export interface SignInStep extends Credentials {
+export interface SignInStep extends RequestCredentials {
 	readonly method: string;
 	/** With the query. */
 	readonly path: string;

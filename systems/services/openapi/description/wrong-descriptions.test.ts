@@ -7,7 +7,7 @@ import { parseHints } from '../hints.ts';
 import { lessons, resourcesMax } from '../learn/lessons.ts';
 import { Numbers } from '../learn/objects.ts';
 import { signIn } from '../learn/sign-in.ts';
-import type { Send } from '../requests.ts';
+import type { SendApiRequest } from '../requests.ts';
 import { readDescription } from './read-description.ts';
 
 const items = readFileSync(new URL('../../../../examples/items/openapi.json', import.meta.url), 'utf8');
@@ -16,7 +16,7 @@ const items = readFileSync(new URL('../../../../examples/items/openapi.json', im
 async function learnFrom(description: object) {
 	const stored = new Map<string, JsonValue>();
 	let largest = 0;
-	const send: Send = async ({ method, path, body = null }) => {
+	const send: SendApiRequest = async ({ method, path, body = null }) => {
 		largest = Math.max(largest, JSON.stringify(body).length);
 		if (method !== 'POST') return { status: stored.has(path) ? 200 : 404, body: stored.get(path) ?? null };
 		const object = { ...(body as object), id: stored.size };

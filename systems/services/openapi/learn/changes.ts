@@ -4,7 +4,7 @@ import { flatten } from '../description/schema.ts';
 import { bodyOfChange, type LearnedChange } from '../learned.ts';
 import { makeValue, type Recipe, type Recipes, recipeOf } from '../recipe.ts';
 import { isOk } from '../requests.ts';
-import type { Objects, Reading } from './objects.ts';
+import type { ObjectReading, Objects } from './objects.ts';
 
 export interface ChangeLessons {
 	/** Undefined if the request changes no field as requested. */
@@ -77,7 +77,8 @@ async function tryChange(
 	const body = bodyOfChange(change, objects.location, object, { [name]: value }, objects.numbers.next());
 	const answer = await objects.retry(() => objects.send(method, change.path, object, body));
 	if (!isOk(answer)) return undefined;
-	const hasValue = (reading: Reading | JsonValue): boolean => isFields(reading) && isSameJson(reading[name], value);
+	const hasValue = (reading: ObjectReading | JsonValue): boolean =>
+		isFields(reading) && isSameJson(reading[name], value);
 	const after = await objects.readUntil(object, hasValue, objects.isAsynchronous || hasValue(objectIn(answer.body)));
 	if (!hasValue(after)) return undefined;
 	objects.successes.push(answer.body);

@@ -11,7 +11,7 @@ import { examplesOf, flatten, isFreeText, type Schema } from '../description/sch
 import type { CreatedObject } from '../learned.ts';
 import { constant, type Recipe, type Recipes, recipeOf } from '../recipe.ts';
 import { recipeLikeExample } from '../recipe-of-example.ts';
-import { describe, isOk, type Send } from '../requests.ts';
+import { describe, isOk, type SendApiRequest } from '../requests.ts';
 import type { Objects } from './objects.ts';
 import { Skipped } from './skipped.ts';
 
@@ -20,7 +20,7 @@ export async function learnCreation(
 	resource: Resource,
 	objects: Objects,
 	known: Recipes,
-	send: Send,
+	send: SendApiRequest,
 ): Promise<Skipped | undefined> {
 	const attempts = await attemptsFor(resource, objects, known, send);
 	let problem = new Skipped('no valid value is known for a required field');
@@ -49,7 +49,7 @@ async function attemptsFor(
 	resource: Resource,
 	objects: Objects,
 	known: Recipes,
-	send: Send,
+	send: SendApiRequest,
 ): Promise<readonly Recipes[]> {
 	const { properties = {}, required = [] } = resource.create.body ?? {};
 	const all = writableFields(properties);

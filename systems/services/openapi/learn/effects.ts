@@ -4,8 +4,8 @@ import type { Resource } from '../description/resources.ts';
 import { flatten, isNumeric } from '../description/schema.ts';
 import { bodyOfEffect, type LearnedEffect } from '../learned.ts';
 import { constant, type Recipes, recipeOf } from '../recipe.ts';
-import { type Answer, isOk } from '../requests.ts';
-import type { Objects, Reading } from './objects.ts';
+import { type ApiResponse, isOk } from '../requests.ts';
+import type { ObjectReading, Objects } from './objects.ts';
 import { isServerError } from './retry.ts';
 import { singular } from './words.ts';
 
@@ -89,7 +89,7 @@ async function sendAmounts(request: EffectRequest, objects: Objects, initial: Fi
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const object = await objects.createVisible(initial);
 		if (object === undefined) return undefined;
-		const answers: Answer[] = [];
+		const answers: ApiResponse[] = [];
 		for (const amount of sent) {
 			const body = bodyOfEffect(request, object, amount, objects.numbers.next());
 			const answer = await objects.send(request.method, request.path, object, body);
@@ -102,7 +102,7 @@ async function sendAmounts(request: EffectRequest, objects: Objects, initial: Fi
 }
 
 /** Whether the requests of both trials have added their amounts to a field, or subtracted them. */
-function signOf(results: readonly Reading[], field: string, hasAmount: boolean): 1 | -1 | undefined {
+function signOf(results: readonly ObjectReading[], field: string, hasAmount: boolean): 1 | -1 | undefined {
 	const changes = trials.map((amounts: readonly number[], index) => {
 		const after = results[index]?.[field];
 		const total = hasAmount ? amounts.reduce((sum, amount) => sum + amount) : amounts.length;

@@ -3,7 +3,7 @@ import { endsWithParameter, type Resource } from '../description/resources.ts';
 import { isFreeText } from '../description/schema.ts';
 import { bodyOfChange, type CreatedObject, type LearnedChange, type LearnedResource, pick } from '../learned.ts';
 import { hasDistinctTexts, makeValues, type Recipes } from '../recipe.ts';
-import { isOk, type Send } from '../requests.ts';
+import { isOk, type SendApiRequest } from '../requests.ts';
 import { learnChange } from './changes.ts';
 import { learnCreation } from './creation.ts';
 import type { Objects } from './objects.ts';
@@ -24,7 +24,7 @@ export async function learnResource(
 	resource: Resource,
 	objects: Objects,
 	known: Recipes,
-	send: Send,
+	send: SendApiRequest,
 ): Promise<ResourceLessons | Skipped> {
 	const problem = await learnCreation(resource, objects, known, send);
 	if (problem !== undefined) return problem;
@@ -107,7 +107,7 @@ async function withWhenAbsent(method: string, change: LearnedChange, objects: Ob
 }
 
 /** The path of the list, with the largest page size. Undefined unless it returns objects with ids. */
-async function learnList({ list }: Resource, objects: Objects, send: Send): Promise<string | undefined> {
+async function learnList({ list }: Resource, objects: Objects, send: SendApiRequest): Promise<string | undefined> {
 	const { collection, idField } = objects.location;
 	const size = list?.query.find(({ name }) => /^(limit|per_?page|page_?size|size|take)$/i.test(name));
 	const sized = size && `${collection}?${size.name}=${Math.min(size.schema.maximum ?? 1000, 1000)}`;

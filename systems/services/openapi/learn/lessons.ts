@@ -12,7 +12,7 @@ import { describe } from '../requests.ts';
 import { isReference, learnEffects } from './effects.ts';
 import { learnResource } from './learn-resource.ts';
 import { fieldsBrokenByMix } from './mixed-requests.ts';
-import { Objects, type Session } from './objects.ts';
+import { type LearningSession, Objects } from './objects.ts';
 import { Skipped } from './skipped.ts';
 import { singular } from './words.ts';
 
@@ -30,7 +30,7 @@ interface ProbedResource {
 export async function* lessons(
 	api: Api,
 	hints: Hints,
-	session: Session,
+	session: LearningSession,
 	random: Random,
 	limit: number,
 ): AsyncGenerator<LearnedLesson, void> {
@@ -109,7 +109,7 @@ async function learnOne(
 	resource: Resource,
 	probed: readonly ProbedResource[],
 	hints: Hints,
-	session: Session,
+	session: LearningSession,
 	random: Random,
 ): Promise<ProbedResource | Skipped> {
 	const outer = outerValues(resource, probed, hints);

@@ -9,7 +9,7 @@ import {
 } from '../../../../harness/model/index.ts';
 import { type CreatedObject, creationAt, pathOf, type ResourceLocation } from '../learned.ts';
 import { makeValues, type Recipes } from '../recipe.ts';
-import { type Answer, isAbsent, isOk, type Send } from '../requests.ts';
+import { type ApiResponse, isAbsent, isOk, type SendApiRequest } from '../requests.ts';
 import { retryServerErrors, type Sleep } from './retry.ts';
 
 /** Numbers for new values. One client learns, so each number is used once. */
@@ -21,14 +21,14 @@ export class Numbers {
 }
 
 /** What learning needs from its client. */
-export interface Session {
-	readonly send: Send;
+export interface LearningSession {
+	readonly send: SendApiRequest;
 	readonly sleep: Sleep;
 	readonly numbers: Numbers;
 }
 
 /** The result of a read: null if the object does not exist, undefined if the response says neither. */
-export type Reading = Fields | null | undefined;
+export type ObjectReading = Fields | null | undefined;
 
 /** The polling delays for a change that is not visible yet, in milliseconds. They add up to 2.5 s. */
 const pollsMs = [5, 10, 20, 40, 75, ...Array.from({ length: 7 }, () => 100), ...Array.from({ length: 5 }, () => 330)];
@@ -37,7 +37,7 @@ const failedWaitsMax = 2;
 
 /** Creates and reads objects of one resource. */
 export class Objects {
-	readonly #session: Session;
+	readonly #session: LearningSession;
 	readonly numbers: Numbers;
 	location: ResourceLocation;
 	fields: Recipes = {};
@@ -46,10 +46,10 @@ export class Objects {
 	/** The bodies of the responses to requests whose effect a read has shown. */
 	readonly successes: JsonValue[] = [];
 	/** The last unsuccessful response to a request for an object, by method. */
-	readonly failures: Map<string, Answer> = new Map();
+	readonly failures: Map<string, ApiResponse> = new Map();
 	#vainWaits = 0;
 
-	constructor(session: Session, location: ResourceLocation) {
+	constructor(session: LearningSession, location: ResourceLocation) {
 		this.#session = session;
 		this.numbers = session.numbers;
 		this.location = location;
@@ -58,7 +58,7 @@ export class Objects {
 	/** `object` is missing if the service refused, or does not say which object it has created. Each retry has new values. */
 	async create(
 		chosen: Fields = {},
-	): Promise<{ readonly answer: Answer; readonly sent: Fields; readonly object?: CreatedObject }> {
+	): Promise<{ readonly answer: ApiResponse; readonly sent: Fields; readonly object?: CreatedObject }> {
 		let sent: Fields = {};
 		let chosenId: string | undefined;
 		const answer = await this.retry(() => {
@@ -79,7 +79,7 @@ export class Objects {
 		return object && this.isAsynchronous && !(await this.readUntil(object, Boolean)) ? undefined : object;
 	}
 
-	async read({ id }: Pick<CreatedObject, 'id'>): Promise<Reading> {
+	async read({ id }: Pick<CreatedObject, 'id'>): Promise<ObjectReading> {
 		const answer = await this.#session.send({ method: 'GET', path: pathOf(this.location.item, { id }) });
 		if (isAbsent(answer)) return null;
 		const object = isOk(answer) && answer.status !== 202 ? objectIn(answer.body) : undefined;
@@ -93,9 +93,9 @@ export class Objects {
 	 */
 	async readUntil(
 		object: Pick<CreatedObject, 'id'>,
-		isExpected: (reading: Reading) => boolean,
+		isExpected: (reading: ObjectReading) => boolean,
 		mayBeLate: boolean = this.isAsynchronous,
-	): Promise<Reading> {
+	): Promise<ObjectReading> {
 		let reading = await this.read(object);
 		if (isExpected(reading) || !mayBeLate || this.#vainWaits >= failedWaitsMax) return reading;
 		this.#vainWaits++;
@@ -117,7 +117,7 @@ export class Objects {
 	}
 
 	/** Sends a request for an object once. */
-	async send(method: string, template: string, object: CreatedObject, body?: Fields): Promise<Answer> {
+	async send(method: string, template: string, object: CreatedObject, body?: Fields): Promise<ApiResponse> {
 		const answer = await this.#session.send({ method, path: pathOf(template, object), body });
 		this.isAsynchronous ||= answer.status === 202;
 		if (!isOk(answer)) this.failures.set(method, answer);
@@ -125,7 +125,7 @@ export class Objects {
 	}
 
 	/** Retries an idempotent request while it gets a 5xx. */
-	retry(attempt: () => Promise<Answer>): Promise<Answer> {
+	retry(attempt: () => Promise<ApiResponse>): Promise<ApiResponse> {
 		return retryServerErrors(attempt, this.#session.sleep);
 	}
 }

@@ -1,14 +1,14 @@
 import { expandSecrets, mapStrings } from '../../../../harness/model/index.ts';
 import { type Outputs, outputsOf } from '../call.ts';
-import type { Credentials, RecordedSignIn } from '../description/recorded-sign-in.ts';
-import { type Answer, describe, type Send } from '../requests.ts';
+import type { RecordedSignIn, RequestCredentials } from '../description/recorded-sign-in.ts';
+import { type ApiResponse, describe, type SendApiRequest } from '../requests.ts';
 import { cookieHeaderOf, type Refused, type SignedIn } from './sign-in.ts';
 
 /**
  * Sends the requests with which a recorded user has signed in. Only the last must succeed: a user can register only once. Throws a
  * `UsageError` if the variable of a secret is not set.
  */
-export async function repeatSignIn(recorded: RecordedSignIn, send: Send): Promise<SignedIn | Refused> {
+export async function repeatSignIn(recorded: RecordedSignIn, send: SendApiRequest): Promise<SignedIn | Refused> {
 	const outputs: Outputs[] = [];
 	const cookies: Record<string, string> = {};
 	const fill = (text: string, encode = (value: string): string => value): string =>
@@ -16,12 +16,12 @@ export async function repeatSignIn(recorded: RecordedSignIn, send: Send): Promis
 			if (whole.startsWith('$')) return encode(expandSecrets(whole));
 			return encode(String(cookie === undefined ? (outputs[Number(step)]?.get(field) ?? '') : (cookies[cookie] ?? '')));
 		});
-	const headersOf = ({ headers = {}, basic }: Credentials): SignedIn['headers'] => ({
+	const headersOf = ({ headers = {}, basic }: RequestCredentials): SignedIn['headers'] => ({
 		...Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, fill(value)])),
 		...(basic !== undefined && { Authorization: `Basic ${Buffer.from(fill(basic)).toString('base64')}` }),
 		...(Object.keys(cookies).length > 0 && { Cookie: cookieHeaderOf(cookies) }),
 	});
-	let last: { readonly operation: string; readonly answer: Answer } | undefined;
+	let last: { readonly operation: string; readonly answer: ApiResponse } | undefined;
 	for (const step of recorded.steps) {
 		const { method, path, contentType } = step;
 		const body = step.body === undefined ? undefined : mapStrings(step.body, (text) => fill(text));

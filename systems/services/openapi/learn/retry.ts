@@ -1,4 +1,4 @@
-import type { Answer, Send } from '../requests.ts';
+import type { ApiResponse, SendApiRequest } from '../requests.ts';
 
 export type Sleep = (ms: number) => Promise<void>;
 
@@ -7,9 +7,9 @@ const serverErrorWaitsMs = [10, 40, 160, 640];
 /** The same for status 429. A `Retry-After` replaces the later ones. */
 const rateLimitWaitsMs = [25, 50, 100, 200, 400, 800, 1600, 3200, 6400];
 
-/** Returns a `Send` that retries the requests that cannot have had an effect: reads, and requests that a rate limit has rejected. */
-export function withSafeRetries(send: Send, sleep: Sleep): Send {
-	const underLimit: Send = async (request) => {
+/** Returns a `SendApiRequest` that retries the requests that cannot have had an effect: reads, and requests that a rate limit has rejected. */
+export function withSafeRetries(send: SendApiRequest, sleep: Sleep): SendApiRequest {
+	const underLimit: SendApiRequest = async (request) => {
 		let answer = await send(request);
 		for (const [attempt, waitMs] of rateLimitWaitsMs.entries()) {
 			if (answer.status !== 429) break;
@@ -23,7 +23,7 @@ export function withSafeRetries(send: Send, sleep: Sleep): Send {
 }
 
 /** Retries a request while it gets a 5xx. Status 500 often means an invalid body, so it is retried without backoff. */
-export async function retryServerErrors(attempt: () => Promise<Answer>, sleep: Sleep): Promise<Answer> {
+export async function retryServerErrors(attempt: () => Promise<ApiResponse>, sleep: Sleep): Promise<ApiResponse> {
 	let answer = await attempt();
 	for (const waitMs of serverErrorWaitsMs) {
 		if (!isServerError(answer)) break;
@@ -33,6 +33,6 @@ export async function retryServerErrors(attempt: () => Promise<Answer>, sleep: S
 	return answer;
 }
 
-export function isServerError({ status }: Answer): boolean {
+export function isServerError({ status }: ApiResponse): boolean {
 	return typeof status === 'number' && status >= 500;
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Fields, JsonValue } from '../../../../harness/model/index.ts';
 import type { ApiOperation } from '../description/operations.ts';
-import type { Answer, Request } from '../requests.ts';
+import type { ApiRequest, ApiResponse } from '../requests.ts';
 import { signIn } from './sign-in.ts';
 
 const text = { type: 'string' } as const;
@@ -22,9 +22,9 @@ function post(path: string, fields: readonly string[], others: Partial<ApiOperat
 }
 
 /** A service that knows the users who have registered, and answers a login with `answer`. */
-function service(answer: Omit<Answer, 'status'>) {
+function service(answer: Omit<ApiResponse, 'status'>) {
 	const users = new Map<JsonValue, JsonValue>();
-	return async ({ path, body }: Request): Promise<Answer> => {
+	return async ({ path, body }: ApiRequest): Promise<ApiResponse> => {
 		const { user: inner, username, email, password } = body as Fields;
 		const user = (inner as Fields | undefined) ?? { username, email, password };
 		const names = [user['username'], user['email']].filter((name) => name !== undefined) as JsonValue[];

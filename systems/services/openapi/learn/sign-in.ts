@@ -3,7 +3,7 @@ import type { ApiOperation } from '../description/operations.ts';
 import type { Schema } from '../description/schema.ts';
 import { enclose, pick } from '../learned.ts';
 import { makeValue, recipeOf } from '../recipe.ts';
-import { type Answer, describe, isOk, type Request, type Send } from '../requests.ts';
+import { type ApiRequest, type ApiResponse, describe, isOk, type SendApiRequest } from '../requests.ts';
 
 /** A signed-in user. */
 export interface SignedIn {
@@ -25,7 +25,10 @@ const registrations = /regist|sign-?up|users?\/?$|accounts?\/?$/i;
 export const logins: RegExp = /log-?in|sign-?in|token|authenticate|sessions?\/?$|auth\/?$/i;
 
 /** Registers a user, and signs in. Undefined if the service has no login; the last answer if it gives no token and no cookie. */
-export async function signIn(operations: readonly ApiOperation[], send: Send): Promise<SignedIn | Refused | undefined> {
+export async function signIn(
+	operations: readonly ApiOperation[],
+	send: SendApiRequest,
+): Promise<SignedIn | Refused | undefined> {
 	const takesPassword = operations.filter(({ method, body }) => {
 		return method === 'POST' && Object.keys(body?.properties ?? {}).some(isPassword);
 	});
@@ -52,7 +55,7 @@ function isBasicLogin({ method, path, body }: ApiOperation): boolean {
 	return method === 'POST' && body === undefined && logins.test(path) && !/refresh|out|\{/i.test(path);
 }
 
-function requestOf({ method, path, contentType, envelope, body }: ApiOperation, user: Fields): Request {
+function requestOf({ method, path, contentType, envelope, body }: ApiOperation, user: Fields): ApiRequest {
 	if (body === undefined) {
 		const credentials = btoa(`${user['username'] ?? user['email']}:${password}`);
 		return { method, path, headers: { Authorization: `Basic ${credentials}` } };
@@ -81,7 +84,7 @@ function valuesOf(properties: Readonly<Record<string, Schema>>, user: Fields): F
 /** Objects that are created later use other numbers. */
 const userNumber = 999;
 
-function headersIn({ body, cookies = {} }: Answer): Readonly<Record<string, string>> | undefined {
+function headersIn({ body, cookies = {} }: ApiResponse): Readonly<Record<string, string>> | undefined {
 	const token = tokenIn(body);
 	if (token !== undefined) return { Authorization: `Bearer ${token}` };
 	return Object.keys(cookies).length === 0 ? undefined : { Cookie: cookieHeaderOf(cookies) };

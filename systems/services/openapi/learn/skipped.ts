@@ -1,8 +1,8 @@
-import type { Answer } from '../requests.ts';
+import type { ApiResponse } from '../requests.ts';
 
 interface SkipDetails {
 	/** The status with which the service refused a request. */
-	readonly status?: Answer['status'];
+	readonly status?: ApiResponse['status'];
 	/** The path parameter for which no value is known. */
 	readonly parameter?: string | undefined;
 }

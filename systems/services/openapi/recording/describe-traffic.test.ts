@@ -4,7 +4,7 @@ import { nameOf } from '../description/operations.ts';
 import { readDescription } from '../description/read-description.ts';
 import { withRecording } from '../description/with-recording.ts';
 import { repeatSignIn } from '../learn/repeat-sign-in.ts';
-import type { Answer, Request } from '../requests.ts';
+import type { ApiRequest, ApiResponse } from '../requests.ts';
 import { describeTraffic } from './describe-traffic.ts';
 
 function exchange(line: string, body: JsonValue, response: JsonValue, rest: Partial<HttpExchange> = {}): HttpExchange {
@@ -98,8 +98,8 @@ describe('the description of a recording', () => {
 });
 
 describe('the login of a recording', () => {
-	async function signIn(exchanges: HttpExchange[], answers: Partial<Answer>[]) {
-		const sent: Request[] = [];
+	async function signIn(exchanges: HttpExchange[], answers: Partial<ApiResponse>[]) {
+		const sent: ApiRequest[] = [];
 		const result = await repeatSignIn((await learn(...exchanges)).signIn!, async (request) => ({
 			status: 200,
 			body: null,

@@ -7,7 +7,7 @@ import {
 	secretNameFor,
 } from '../../../../harness/model/index.ts';
 import { outputsOf } from '../call.ts';
-import type { Credentials, RecordedSignIn, SignInStep } from '../description/recorded-sign-in.ts';
+import type { RecordedSignIn, RequestCredentials, SignInStep } from '../description/recorded-sign-in.ts';
 import { cookieHeaderOf, isPassword, logins, password } from '../learn/sign-in.ts';
 import type { RoutedRequest } from './routes.ts';
 import { basicLoginIn, isPublicHeader, ownHeadersOf, type Secrets } from './secrets.ts';
@@ -88,7 +88,7 @@ class SignIn {
 		return [...this.#steps.keys()].sort((a, b) => a - b);
 	}
 
-	credentialsOf(index: number): Credentials {
+	credentialsOf(index: number): RequestCredentials {
 		const request = this.#requests[index]!;
 		for (const [name, value] of Object.entries(request.cookies))
 			this.#need(this.#requests.findIndex(({ setCookies }, i) => i < index && setCookies[name] === value));

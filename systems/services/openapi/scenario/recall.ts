@@ -1,14 +1,14 @@
-import { Objects, type Session } from '../learn/objects.ts';
+import { type LearningSession, Objects } from '../learn/objects.ts';
 import type { LearnedLesson } from '../learned.ts';
 import { describe } from '../requests.ts';
 import { afterMoves, type Move } from './references.ts';
 
 /** Applies the lessons of an earlier run to a fresh copy of the service. It creates only the objects that other lessons refer to. */
 export class Recall {
-	readonly #session: Session;
+	readonly #session: LearningSession;
 	readonly #moves: Move[] = [];
 
-	constructor(session: Session) {
+	constructor(session: LearningSession) {
 		this.#session = session;
 	}
 

@@ -1,20 +1,24 @@
 import { UsageError } from '../../../../model/index.ts';
 import type { CrashTest } from './crash-test.ts';
 import { type FileChanges, noChanges } from './file-changes.ts';
-import type { CommandHooks, Run, Runs } from './runs.ts';
+import type { CommandHooks, CommandRun, CommandRuns } from './runs.ts';
 
 /** The runs without a fault. */
-export interface Baseline {
+export interface CommandBaseline {
 	/** The files after the command. */
 	readonly final: FileChanges;
-	readonly command: Run;
+	readonly command: CommandRun;
 	/** The slower of its runs before and after the command. */
-	readonly check: Run;
-	readonly result: Run | undefined;
+	readonly check: CommandRun;
+	readonly result: CommandRun | undefined;
 }
 
 /** Runs the command and the scripts without a fault. Throws a `UsageError` if they cannot judge a state. */
-export async function runBaseline(test: CrashTest, runs: Runs, visit: CommandHooks['visit']): Promise<Baseline> {
+export async function runBaseline(
+	test: CrashTest,
+	runs: CommandRuns,
+	visit: CommandHooks['visit'],
+): Promise<CommandBaseline> {
 	const before = expectSuccess('the check to pass before the command', await runs.script(test.check, noChanges));
 	let final = noChanges;
 	const exited: CommandHooks['exited'] = (moment, disk) => {
@@ -36,13 +40,13 @@ export async function runBaseline(test: CrashTest, runs: Runs, visit: CommandHoo
 	return { final, command, check, result };
 }
 
-function expectSuccess(what: string, run: Run): Run {
+function expectSuccess(what: string, run: CommandRun): CommandRun {
 	if (run.exitCode === 0) return run;
 	const lines = [...run.output, ...run.threads].map((line) => `\n  ${line}`).join('');
 	throw new UsageError(`Expected ${what}, but it ${describeEnd(run)}${lines === '' ? '' : ':'}${lines}`);
 }
 
 /** `exits with code 1`, `is deadlocked` */
-export function describeEnd({ hang, exitCode }: Run): string {
+export function describeEnd({ hang, exitCode }: CommandRun): string {
 	return hang ?? `exits with code ${exitCode}`;
 }

@@ -8,7 +8,7 @@ import {
 	UsageError,
 } from '../../../../model/index.ts';
 
-export type Crash = 'kill' | PowerOutcome;
+export type CommandCrash = 'kill' | PowerOutcome;
 
 /** One call of a command. A command has only one phase, so a fault point has none here. */
 export interface CallAt {
@@ -23,7 +23,7 @@ export interface CommandFault {
 	/** Undefined for the exit. */
 	readonly at: CallAt | undefined;
 	readonly error?: InjectedError | undefined;
-	readonly crash?: Crash | undefined;
+	readonly crash?: CommandCrash | undefined;
 }
 
 /** `write journal`, or `exit`. */

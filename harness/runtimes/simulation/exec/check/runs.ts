@@ -5,12 +5,12 @@ import { CapturedOutput } from '../captured-output.ts';
 import type { CommandDisk, CommandResult, DiskAccess, SimulatedCommand } from '../command.ts';
 import { runCommand } from '../run-command.ts';
 import { applyChanges } from './apply-changes.ts';
-import type { Crash } from './command-fault.ts';
+import type { CommandCrash } from './command-fault.ts';
 import type { CrashTest } from './crash-test.ts';
 import { contains, type FileChanges, fileChangesOf, type WrittenEntry } from './file-changes.ts';
 
 /** How a run of the command or of a script ended. */
-export interface Run extends Pick<CommandResult, 'exitCode' | 'threads' | 'virtualMs'> {
+export interface CommandRun extends Pick<CommandResult, 'exitCode' | 'threads' | 'virtualMs'> {
 	/** Why it counts as hanging; undefined if it exited. */
 	readonly hang: string | undefined;
 	/** The last lines of stdout and stderr. */
@@ -31,7 +31,7 @@ const outputBytes = 8192;
 const codeFolders = /\/(node_modules|site-packages|\.venv)\//;
 
 /** Runs the command and the user's scripts, each time on a new machine. */
-export class Runs {
+export class CommandRuns {
 	unsimulated: readonly UnsimulatedCall[] = [];
 	/** The real time that runs have spent hanging. */
 	hangingMs = 0;
@@ -44,20 +44,20 @@ export class Runs {
 	}
 
 	/** @param usual a run without a fault, from which the limits for a hang derive */
-	command({ seed = this.#test.seed, ...hooks }: CommandHooks, usual?: Run): Promise<Run> {
+	command({ seed = this.#test.seed, ...hooks }: CommandHooks, usual?: CommandRun): Promise<CommandRun> {
 		const { args, fileSystem, sectorSize, data, input } = this.#test;
 		const isData = (path: string): boolean => data.some((root) => contains(root, path)) && !codeFolders.test(path);
 		return this.#run({ args, seed, readInput: input(), disk: { fileSystem, sectorSize, isData, ...hooks } }, usual);
 	}
 
 	/** Runs a shell command on a state. @param usual its run on a good state */
-	script(script: string, changes: FileChanges, usual?: Run): Promise<Run> {
+	script(script: string, changes: FileChanges, usual?: CommandRun): Promise<CommandRun> {
 		const prepare = (root: string): void => applyChanges(root, changes);
 		const { seed } = this.#test;
 		return this.#run({ args: ['sh', '-c', script], seed, readInput: async () => undefined, prepare }, usual);
 	}
 
-	stateAfter(crash: Crash, moment: Pick<FaultPointVisit, 'stateAfter'>, disk: CommandDisk): State {
+	stateAfter(crash: CommandCrash, moment: Pick<FaultPointVisit, 'stateAfter'>, disk: CommandDisk): State {
 		const state = moment.stateAfter(crash);
 		const { fileSystems } = state;
 		const changes = fileChangesOf(state, disk);
@@ -72,8 +72,8 @@ export class Runs {
 
 	async #run(
 		command: Pick<SimulatedCommand, 'args' | 'seed' | 'readInput' | 'disk' | 'prepare'>,
-		usual?: Run,
-	): Promise<Run> {
+		usual?: CommandRun,
+	): Promise<CommandRun> {
 		const { env, signal } = this.#test;
 		const both = new CapturedOutput(outputBytes);
 		const limits = limitsOf(this.#test.timeLimitMs, usual);
@@ -102,7 +102,7 @@ export class Runs {
 type Limits = Pick<SimulatedCommand, 'timeLimitMs' | 'realLimitMs'>;
 
 /** A loop that polls without sleeping would need many minutes to reach the virtual limit, so real time has one too. */
-function limitsOf(givenMs: number | undefined, usual: Run | undefined): Limits {
+function limitsOf(givenMs: number | undefined, usual: CommandRun | undefined): Limits {
 	if (givenMs !== undefined || usual === undefined) return { timeLimitMs: givenMs ?? 3_600_000 };
 	return { timeLimitMs: Math.round(60_000 + 10 * usual.virtualMs), realLimitMs: 20_000 + 20 * usual.realMs };
 }
@@ -114,7 +114,7 @@ function hangOf({ end, virtualMs }: CommandResult, { timeLimitMs }: Limits): str
 	return `still runs after ${Math.round(virtualMs / 1000)} s of virtual time`;
 }
 
-function endlessComputation(error: unknown): Omit<Run, 'output' | 'realMs'> {
+function endlessComputation(error: unknown): Omit<CommandRun, 'output' | 'realMs'> {
 	if (!(error instanceof RuntimeError && error.details.isEndless)) throw error;
 	return { exitCode: 124, threads: [error.message], virtualMs: 0, hang: 'computes without end' };
 }

@@ -3,7 +3,7 @@ import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { whyNoPython } from '../fixtures/python.ts';
 import { attackLimits, attacks } from './fixtures/attacks.ts';
-import type { Outcome } from './fixtures/run-attacks.ts';
+import type { AttackOutcome } from './fixtures/run-attacks.ts';
 import { makeVictims } from './fixtures/victims.ts';
 
 const uid = process.getuid?.() ?? -1;
@@ -19,7 +19,7 @@ const users = [
 const runner = fileURLToPath(new URL('fixtures/run-attacks.ts', import.meta.url));
 
 describe.skipIf(whyNoPython !== undefined).each(users)('hostile programs as $name', (user) => {
-	let outcomes: Readonly<Record<string, Outcome>>;
+	let outcomes: Readonly<Record<string, AttackOutcome>>;
 	let before: unknown;
 	let after: unknown;
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { POLLIN, POLLOUT, POLLRDHUP } from '../../../shared/linux-abi/poll.ts';
-import type { Connection } from '../../os/network/connection.ts';
+import type { TcpConnection } from '../../os/network/connection.ts';
 import { TwoMachines } from '../../os/network/fixtures/two-machines.ts';
 import type { Listener } from '../../os/network/listener.ts';
 import type { Thread } from '../process/process.ts';
@@ -24,7 +24,7 @@ class Watcher {
 	constructor(world: TwoMachines) {
 		this.#world = world;
 		this.#listener = world.get('n2').listen({ ip: '::', port: 80 }) as Listener;
-		this.#add(world.get('n1').connect({ ip: '10.0.0.2', port: 80 }) as Connection);
+		this.#add(world.get('n1').connect({ ip: '10.0.0.2', port: 80 }) as TcpConnection);
 	}
 
 	step(): void {
@@ -32,7 +32,7 @@ class Watcher {
 		const { random } = world;
 		const fd = random.integer(Math.max(0, this.#opens.length - 8), this.#opens.length - 1);
 		const open = this.#opens[fd]!;
-		const socket = open.socket as Connection;
+		const socket = open.socket as TcpConnection;
 		const often = [
 			() => world.pass(random.pick([1, 1, 5, 300, 200_000])),
 			() => socket.read(Buffer.alloc(300_000)),
@@ -40,7 +40,7 @@ class Watcher {
 			() => this.#watch(fd, open),
 		];
 		const rarely = [
-			() => this.#add(world.get('n1').connect({ ip: '10.0.0.2', port: 80 }) as Connection),
+			() => this.#add(world.get('n1').connect({ ip: '10.0.0.2', port: 80 }) as TcpConnection),
 			() => socket.endReading(),
 			() => socket.endWriting(),
 			() => socket.abort(),
@@ -53,10 +53,10 @@ class Watcher {
 			},
 		];
 		random.pick(random.chance(0.85) ? often : rarely)();
-		if (this.#listener.isReadable) this.#add(this.#listener.accept() as Connection);
+		if (this.#listener.isReadable) this.#add(this.#listener.accept() as TcpConnection);
 	}
 
-	#add(socket: Connection): void {
+	#add(socket: TcpConnection): void {
 		const settings = { isDatagram: false, isNonblocking: true, isVersion6: false, options: new Map() };
 		const open: SocketOpen = {
 			kind: 'socket',

@@ -1,16 +1,16 @@
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 
 /** What `Interests` needs to know of a watched descriptor. */
 interface Watching {
 	readonly open: { readonly kind: string; readonly references: number; readonly socket?: unknown };
 }
 
-export interface Entry<Interest> {
+export interface EpollEntry<Interest> {
 	readonly fd: number;
 	interest: Interest;
 }
 
-interface Ranked<Interest> extends Entry<Interest> {
+interface Ranked<Interest> extends EpollEntry<Interest> {
 	/** An epoll reports descriptors in the order in which they were added, or moved by `rotateTo`. */
 	rank: number;
 	state: 'awake' | 'asleep' | 'removed';
@@ -23,7 +23,7 @@ export class Interests<Interest extends Watching> {
 	#added = 0;
 
 	/** The descriptors that may have events, in order. `rest` removes from this list. */
-	get awake(): readonly Entry<Interest>[] {
+	get awake(): readonly EpollEntry<Interest>[] {
 		return this.#awake;
 	}
 
@@ -55,7 +55,7 @@ export class Interests<Interest extends Watching> {
 		const entry = this.#awake[index]!;
 		const { socket, references } = entry.interest.open;
 		if (references > 0) {
-			if (!(socket instanceof Connection && socket.isIdle)) return;
+			if (!(socket instanceof TcpConnection && socket.isIdle)) return;
 			socket.onNextChange(() => this.#wake(entry));
 		}
 		entry.state = 'asleep';

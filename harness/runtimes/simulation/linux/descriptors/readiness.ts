@@ -8,7 +8,7 @@ import {
 	POLLRDNORM,
 	POLLWRNORM,
 } from '../../../shared/linux-abi/poll.ts';
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 import { DatagramSocket } from '../../os/network/datagram-socket.ts';
 import type { SignalSet } from '../kernel/signals.ts';
 import type { EpollOpen, Interest, Open, Watchable } from './open-files.ts';
@@ -48,14 +48,14 @@ export function readinessOf(open: Watchable, thread: PollingThread): number {
 			const { socket } = open;
 			if (socket === undefined) return POLLOUT | POLLHUP;
 			const ready = (socket.isReadable ? POLLIN : 0) | (socket.isWritable ? POLLOUT : 0);
-			if (socket instanceof Connection) return ready | endsOf(socket);
+			if (socket instanceof TcpConnection) return ready | endsOf(socket);
 			return socket instanceof DatagramSocket ? ready | troublesOf(socket) : ready;
 		}
 	}
 }
 
 /** Which directions of a connection have ended, and whether with an error. */
-function endsOf({ isOpenForReading, isOpenForWriting, hasError }: Connection): number {
+function endsOf({ isOpenForReading, isOpenForWriting, hasError }: TcpConnection): number {
 	if (isOpenForReading) return 0;
 	return POLLRDHUP | (isOpenForWriting ? 0 : POLLHUP) | (hasError ? POLLERR : 0);
 }

@@ -1,5 +1,5 @@
 import type { SocketOptionName } from '../../../shared/linux-abi/socket-options.ts';
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 import type { SocketOpen } from './open-files.ts';
 import { settableOptions } from './socket-option-table.ts';
 
@@ -14,5 +14,5 @@ export function setOption({ options, settings, socket }: SocketOpen, name: Socke
 	options.set(name, type === 'flag' ? Number(value !== 0) : value);
 	if (apply === undefined) return;
 	apply(settings, value);
-	if (socket instanceof Connection) socket.settingsChanged();
+	if (socket instanceof TcpConnection) socket.settingsChanged();
 }

@@ -1,12 +1,12 @@
 import type { FileSystem } from '../../os/files/file-system.ts';
 import { pageOf, pageSize, type RegularFile } from '../../os/files/inode.ts';
 import type { KernelFile } from '../descriptors/open-files.ts';
-import type { Range } from './file-mappings.ts';
+import type { MappedRange } from './file-mappings.ts';
 
 const zeros = Buffer.alloc(pageSize);
 
 /** Gives a simulated file the content of the kernel's file. Holes stay holes, also if a program has read them through a mapping. */
-export function copyContent(files: FileSystem, inode: RegularFile, file: KernelFile, range?: Range): void {
+export function copyContent(files: FileSystem, inode: RegularFile, file: KernelFile, range?: MappedRange): void {
 	const { size } = file;
 	const [first, last] = range ?? [0, size];
 	const from = pageOf(first) * pageSize;

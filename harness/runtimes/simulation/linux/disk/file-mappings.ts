@@ -7,7 +7,7 @@ import { sharedMappingsIn } from '../kernel/shared-mappings.ts';
 const scanIntervalNanos = 5e9;
 
 /** The first and the last byte. */
-export type Range = readonly [number, number];
+export type MappedRange = readonly [number, number];
 
 interface MappedFile {
 	readonly file: KernelFile;
@@ -61,7 +61,7 @@ export class FileMappings {
 	}
 
 	/** The parts of simulated files in this memory. */
-	partsIn(pid: number, address: number, length: number): readonly { inode: RegularFile; range: Range }[] {
+	partsIn(pid: number, address: number, length: number): readonly { inode: RegularFile; range: MappedRange }[] {
 		if (this.#files.size === 0) return [];
 		return sharedMappingsIn(pid, address, length).flatMap(({ file, offset, size }) => {
 			const known = this.#files.get(file);

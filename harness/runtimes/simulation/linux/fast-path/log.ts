@@ -8,7 +8,7 @@ import {
 	recordKinds,
 	socketOptionBytes,
 } from '../../../shared/linux-abi/stubs/layout.generated.ts';
-import type { Connection } from '../../os/network/connection.ts';
+import type { TcpConnection } from '../../os/network/connection.ts';
 import type { OutputOpen, SocketOpen } from '../descriptors/open-files.ts';
 import { setOption } from '../descriptors/socket-options.ts';
 import type { Process } from '../process/process.ts';
@@ -23,8 +23,8 @@ export interface ReplayTarget {
 }
 
 /** Replays the syscalls that `fast-path.c` has handled. Returns the connections that received bytes from their pair. */
-export function replayLog(program: ReplayTarget, process: Process, log: Buffer, end: number): readonly Connection[] {
-	const readers: Connection[] = [];
+export function replayLog(program: ReplayTarget, process: Process, log: Buffer, end: number): readonly TcpConnection[] {
+	const readers: TcpConnection[] = [];
 	for (let at = 0; at < end; ) {
 		const kind = log.readUInt32LE(at + recordBytes.kind);
 		const fd = log.readUInt32LE(at + recordBytes.fd);

@@ -1,5 +1,5 @@
 import { EPOLLET, EPOLLONESHOT, POLLIN, POLLOUT } from '../../../shared/linux-abi/poll.ts';
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 import { NotSimulated } from '../../os/simulation-limit.ts';
 import type { EpollOpen, Interest, SocketOpen } from '../descriptors/open-files.ts';
 import { outputEvents, withSynonyms } from '../descriptors/readiness.ts';
@@ -15,9 +15,10 @@ const decisiveEvents = withSynonyms(edgeOfInput) | (outputEvents & ~POLLOUT) | E
  */
 export function pairUp(process: Process, accepted: SocketOpen): void {
 	const { socket } = accepted;
-	if (!(socket instanceof Connection)) return;
+	if (!(socket instanceof TcpConnection)) return;
 	for (const open of process.open.values()) {
-		if (open.kind !== 'socket' || !(open.socket instanceof Connection) || !socket.isOtherEndOf(open.socket)) continue;
+		if (open.kind !== 'socket' || !(open.socket instanceof TcpConnection) || !socket.isOtherEndOf(open.socket))
+			continue;
 		open.otherEnd = accepted;
 		accepted.otherEnd = open;
 		return;
@@ -26,14 +27,14 @@ export function pairUp(process: Process, accepted: SocketOpen): void {
 
 /** Gives the bytes to the other end of a pair. Returns false if they have to travel as packets. */
 export function pass({ socket, otherEnd }: SocketOpen, bytes: Uint8Array): boolean {
-	return otherEnd !== undefined && (socket as Connection).pass(bytes, otherEnd.socket as Connection);
+	return otherEnd !== undefined && (socket as TcpConnection).pass(bytes, otherEnd.socket as TcpConnection);
 }
 
 /** Repeats what the fast path has passed. Returns the reader. */
-export function replayPass(open: SocketOpen, bytes: Uint8Array): Connection {
+export function replayPass(open: SocketOpen, bytes: Uint8Array): TcpConnection {
 	if (!pass(open, bytes))
 		throw new NotSimulated('wrote to a connection to itself that the simulation had lost track of');
-	return open.otherEnd?.socket as Connection;
+	return open.otherEnd?.socket as TcpConnection;
 }
 
 /** Notes that the fast path has reported the input of `fd` to an epoll. */
@@ -41,11 +42,11 @@ export function replayEvent(process: Process, fd: number, epollFd: number): void
 	const open = process.open.get(fd) as SocketOpen;
 	const interest = (process.open.get(epollFd) as EpollOpen).interests.get(fd)!;
 	interest.seenDrained = open.drained;
-	interest.seenArrivals = (open.socket as Connection).arrivals;
+	interest.seenArrivals = (open.socket as TcpConnection).arrivals;
 }
 
 /** Where the fast path finds the other end of a pair, and the epoll that reports its input. */
-export interface Reader {
+export interface LoopbackReader {
 	readonly fd: number;
 	readonly epoll: number;
 	readonly interest: Interest;
@@ -54,14 +55,14 @@ export interface Reader {
 }
 
 /** Returns the reader of what the process writes to this socket. Only an edge-triggered reader with one epoll qualifies. */
-export function readerOf(process: Process, { socket, otherEnd }: SocketOpen): Reader | undefined {
+export function readerOf(process: Process, { socket, otherEnd }: SocketOpen): LoopbackReader | undefined {
 	const watch = otherEnd?.watch;
 	if (otherEnd === undefined || watch === undefined || watch === 'several') return undefined;
 	const { fd, epollFd, epoll } = watch;
 	const interest = epoll.interests.get(fd);
 	if (interest?.open !== otherEnd || (interest.events & decisiveEvents) !== edgeOfInput) return undefined;
 	if (process.open.get(fd) !== otherEnd || process.open.get(epollFd) !== epoll) return undefined;
-	const reader = otherEnd.socket as Connection;
-	if (!(socket as Connection).canPass(reader)) return undefined;
+	const reader = otherEnd.socket as TcpConnection;
+	if (!(socket as TcpConnection).canPass(reader)) return undefined;
 	return { fd, epoll: epollFd, interest, reportsOutput: (interest.events & POLLOUT) !== 0 && reader.isWritable };
 }

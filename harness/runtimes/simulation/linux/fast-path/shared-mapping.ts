@@ -10,22 +10,22 @@ import {
 import { offsets } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 
 /** The file that a machine's tracees share with the tracer, mapped into this process. */
-export interface SharedMapping {
+export interface FastPathMapping {
 	readonly address: number;
 	readonly bytes: Buffer;
 }
 
 /** V8 counts each new view as megabytes of external memory, and would run a full garbage collection for every few machines. */
-const released: SharedMapping[] = [];
+const released: FastPathMapping[] = [];
 
-export function mapSharedFile(fd: number): SharedMapping {
+export function mapSharedFile(fd: number): FastPathMapping {
 	const reused = released.pop();
 	const address = map(reused?.address, MAP_SHARED, fd);
 	return reused ?? { address, bytes: viewAt(address, offsets.end) };
 }
 
 /** Unmaps the file. Do not use the bytes afterwards: they will belong to another machine. */
-export function releaseMapping(mapping: SharedMapping): void {
+export function releaseMapping(mapping: FastPathMapping): void {
 	map(mapping.address, MAP_PRIVATE | MAP_ANONYMOUS, -1);
 	released.push(mapping);
 }

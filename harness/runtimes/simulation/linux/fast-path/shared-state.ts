@@ -8,14 +8,14 @@ import {
 	sharedAddress,
 	stateWords as state,
 } from '../../../shared/linux-abi/stubs/layout.generated.ts';
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 import type { SharedConnections } from '../descriptors/descriptor-kinds.ts';
 import type { SocketOpen } from '../descriptors/open-files.ts';
 import type { Process, Thread } from '../process/process.ts';
 import { CallSites } from './call-sites.ts';
 import { type ReplayTarget, replayLog } from './log.ts';
 import { readerOf } from './loopback-pairs.ts';
-import { mapSharedFile, releaseMapping, type SharedMapping } from './shared-mapping.ts';
+import { type FastPathMapping, mapSharedFile, releaseMapping } from './shared-mapping.ts';
 
 const descriptorsMax = capacities.descriptors;
 const tableSize = descriptorsMax * field.count * 4;
@@ -28,7 +28,7 @@ const waitersMax = capacities.waiters;
 /** Another descriptor of the same socket would not know what was read. With a small buffer, a read would have to send a window update. */
 function isShareable({ socket, references, settings }: SocketOpen): boolean {
 	return (
-		socket instanceof Connection &&
+		socket instanceof TcpConnection &&
 		references === 1 &&
 		socket.isOpenForReading &&
 		settings.receiveBuffer >= 2 * sharedReadMax
@@ -37,7 +37,7 @@ function isShareable({ socket, references, settings }: SocketOpen): boolean {
 
 /** The word with `room` and `isBlocking`. */
 const roomOf = ({ socket, isNonblocking }: SocketOpen): number =>
-	(socket as Connection).room + (isNonblocking ? 0 : bits.isBlocking);
+	(socket as TcpConnection).room + (isNonblocking ? 0 : bits.isBlocking);
 
 /**
  * Tells `fast-path.c` the result of the next `read`, `write` or `epoll_wait` on each descriptor. The stub logs what it handles, and `apply`
@@ -47,7 +47,7 @@ const roomOf = ({ socket, isNonblocking }: SocketOpen): number =>
  */
 export class SharedState {
 	readonly sites: CallSites;
-	#mapping: SharedMapping | undefined;
+	#mapping: FastPathMapping | undefined;
 	#bytes: Buffer;
 	#words: Uint32Array;
 	#log: Buffer;
@@ -182,7 +182,7 @@ export class SharedState {
 		connections.generation = generation;
 		for (const [fd, { open, arrivals }] of connections.shared) {
 			const entry = this.#entry(table, fd);
-			const socket = open.socket as Connection;
+			const socket = open.socket as TcpConnection;
 			const isSame =
 				process.open.get(fd) === open &&
 				isShareable(open) &&
@@ -221,7 +221,7 @@ export class SharedState {
 		words[entry + field.kind] = descriptorKinds.unsharedSocket;
 		connections.shared.delete(fd);
 		if (!isShareable(open)) return;
-		const socket = open.socket as Connection;
+		const socket = open.socket as TcpConnection;
 		const { available } = socket;
 		if (available > sharedReadMax) return;
 		if (available > contentSize - this.#contentUsed) this.#clearContent();
@@ -241,7 +241,7 @@ export class SharedState {
 		const reader = readerOf(process, open);
 		const isKnown = reader !== undefined && Math.max(reader.fd, reader.epoll) < descriptorsMax;
 		// A write to the own machine arrives at once, which only the tracer can arrange.
-		const number = isKnown ? reader.fd + 1 : (open.socket as Connection).isLocal ? -1 : 0;
+		const number = isKnown ? reader.fd + 1 : (open.socket as TcpConnection).isLocal ? -1 : 0;
 		this.#bytes.writeInt16LE(number, entry * 4 + descriptorBytes.reader);
 		if (!isKnown) return;
 		const readerEntry = this.#entry(process.table, reader.fd);

@@ -5,7 +5,7 @@ import { linux } from '../../../shared/linux-abi/errno.ts';
 import { nameOf } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
 import type { ProgramCall, ProgramFaultPoints, ReachedFaultPoint } from '../../os/program-fault-points.ts';
-import { blocked, type Outcome } from '../process/outcome.ts';
+import { blocked, type SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
 import { captureStack } from '../stacks/capture-stack.ts';
@@ -58,7 +58,7 @@ export class FaultPointWatch implements SyscallInterceptor {
 		return this.#faultPoints.isWatched || this.#fullFile !== undefined;
 	}
 
-	handle(thread: Thread, proceed: () => Outcome): Outcome {
+	handle(thread: Thread, proceed: () => SyscallOutcome): SyscallOutcome {
 		const whenSynced = this.#syncing.get(thread);
 		this.#syncing.delete(thread);
 		// A thread that a sync has woken repeats its syscall.
@@ -75,7 +75,7 @@ export class FaultPointWatch implements SyscallInterceptor {
 		return outcome;
 	}
 
-	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => Outcome): Outcome {
+	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => SyscallOutcome): SyscallOutcome {
 		const { call, path, errors, randomLength } = fileCall;
 		const target = this.#faultPoints.targetOf(this.#relative(path), randomLength);
 		const verb = verbs[call];
@@ -100,7 +100,11 @@ export class FaultPointWatch implements SyscallInterceptor {
 		};
 	}
 
-	#fail({ syncs, file, shortCount = 0 }: FileCall, error: InjectedError, proceed: () => Outcome): Outcome {
+	#fail(
+		{ syncs, file, shortCount = 0 }: FileCall,
+		error: InjectedError,
+		proceed: () => SyscallOutcome,
+	): SyscallOutcome {
 		const program = this.#program;
 		if (error === 'ENOSPC') return noSpace(program);
 		if (error === 'EIO' && syncs) return this.#faultPoints.withFailingSync(proceed);

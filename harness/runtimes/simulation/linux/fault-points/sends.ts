@@ -1,11 +1,11 @@
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { formatAddress, type SocketAddress } from '../../os/network/addresses.ts';
-import { Connection } from '../../os/network/connection.ts';
+import { TcpConnection } from '../../os/network/connection.ts';
 import type { ProgramCall, ProgramFaultPoints, SentBytes } from '../../os/program-fault-points.ts';
 import type { SocketOpen } from '../descriptors/open-files.ts';
 import { asTarget, readAddress } from '../descriptors/socket-addresses.ts';
 import type { Thread } from '../process/process.ts';
-import { gather, type Part, take } from '../syscalls/io/buffers.ts';
+import { type BufferPart, gather, take } from '../syscalls/io/buffers.ts';
 import { readHeader } from '../syscalls/io/message.ts';
 import { vectorArgument } from './vector-argument.ts';
 
@@ -25,7 +25,7 @@ const sendingCalls: ReadonlySet<number> = new Set([
 ]);
 
 interface Sent {
-	readonly parts: readonly Part[];
+	readonly parts: readonly BufferPart[];
 	/** The address of a `struct sockaddr`, or 0. */
 	readonly name: number;
 	readonly nameSize: number;
@@ -43,14 +43,16 @@ export function sendsOf(faultPoints: ProgramFaultPoints, thread: Thread, result:
 	const start = data.toString('latin1', 0, startLength);
 	// `sendmmsg` returns a number of messages.
 	const bytes =
-		open.socket instanceof Connection && thread.call !== call.sendmmsg ? lastBytesOf(open.socket, result) : undefined;
+		open.socket instanceof TcpConnection && thread.call !== call.sendmmsg
+			? lastBytesOf(open.socket, result)
+			: undefined;
 	const named = faultPoints.sendOf(remote.ip, { local: open.socket.local.port, remote: remote.port }, start, bytes);
 	if (named === undefined) return [];
 	const send = { ...named, sent: bytes };
 	return [faultPoints.needsTexts ? { ...send, text: { verb: 'sends', text: data.toString() } } : send];
 }
 
-function lastBytesOf({ local, remote, outgoing }: Connection, count: number): SentBytes {
+function lastBytesOf({ local, remote, outgoing }: TcpConnection, count: number): SentBytes {
 	return { from: formatAddress(local), to: formatAddress(remote), seq: outgoing.end - count };
 }
 

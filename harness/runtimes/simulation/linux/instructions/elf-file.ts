@@ -1,12 +1,12 @@
 import { fstatSync, readSync } from 'node:fs';
 
 /** Positions in a file. */
-export interface Range {
+export interface FileRange {
 	readonly from: number;
 	readonly to: number;
 }
 
-export interface Section extends Range {
+export interface ElfSection extends FileRange {
 	readonly name: string;
 	readonly address: number;
 	readonly isCode: boolean;
@@ -28,7 +28,7 @@ const instructionMax = 15;
 export class ElfFile {
 	readonly #fd: number;
 	readonly #size: number;
-	readonly #sections: readonly Section[];
+	readonly #sections: readonly ElfSection[];
 
 	constructor(fd: number) {
 		this.#fd = fd;
@@ -36,16 +36,16 @@ export class ElfFile {
 		this.#sections = this.#readSections();
 	}
 
-	get code(): readonly Section[] {
+	get code(): readonly ElfSection[] {
 		return this.#sections.filter(({ isCode }) => isCode);
 	}
 
-	section(name: string): Section | undefined {
+	section(name: string): ElfSection | undefined {
 		return this.#sections.find((section) => section.name === name);
 	}
 
 	/** The result is shorter at the end of the file. */
-	read({ from, to }: Range, into?: Buffer): Buffer {
+	read({ from, to }: FileRange, into?: Buffer): Buffer {
 		const size = Math.min(to - from, this.#size - from, readMax);
 		if (size <= 0) return Buffer.alloc(0);
 		const bytes = into ?? Buffer.allocUnsafe(size);
@@ -57,12 +57,12 @@ export class ElfFile {
 	 *
 	 * @param positions in ascending order
 	 */
-	functionsAt(positions: readonly number[]): readonly Range[] {
+	functionsAt(positions: readonly number[]): readonly FileRange[] {
 		const table = this.#sections.find(({ name }) => name === '.eh_frame');
 		if (table === undefined || positions.length === 0) return [];
 		const bytes = this.read(table);
 		const code = this.#sections.filter(({ isCode }) => isCode);
-		const found: Range[] = [];
+		const found: FileRange[] = [];
 		for (let at = 0; at + 16 <= bytes.length; at += 4 + bytes.readUInt32LE(at)) {
 			const isFunction = bytes.readUInt32LE(at) >= 12 && bytes.readUInt32LE(at + 4) !== 0;
 			if (!isFunction) continue;
@@ -78,7 +78,7 @@ export class ElfFile {
 	}
 
 	/** Go has no unwind table, and no data in its code. Returns a range that begins with a function and includes the instruction at `position`. */
-	goCodeAt(position: number): Range | undefined {
+	goCodeAt(position: number): FileRange | undefined {
 		if (this.section('.go.buildinfo') === undefined) return undefined;
 		const first = Math.max(0, position - (position % goAlignment) - goLookBehind);
 		const bytes = this.read({ from: first, to: position });
@@ -88,7 +88,7 @@ export class ElfFile {
 		return undefined;
 	}
 
-	#readSections(): readonly Section[] {
+	#readSections(): readonly ElfSection[] {
 		const header = this.read({ from: 0, to: headerSize });
 		if (header.length < headerSize || !magic.equals(header.subarray(0, magic.length))) return [];
 		const from = Number(header.readBigUInt64LE(40));

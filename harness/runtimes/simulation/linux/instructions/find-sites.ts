@@ -1,10 +1,10 @@
 import { fstatSync } from 'node:fs';
-import { ElfFile, type Range } from './elf-file.ts';
+import { ElfFile, type FileRange } from './elf-file.ts';
 import { decode, type Instruction } from './instruction-format.ts';
 import { type HostInstruction, hasHostOpcode, hostInstructionOf } from './traps.ts';
 
 /** A host instruction in a file. */
-export interface Site {
+export interface InstructionSite {
 	readonly position: number;
 	readonly bytes: Buffer;
 	readonly instruction: HostInstruction;
@@ -18,10 +18,10 @@ const overlap = 2;
 /** BoringSSL and AWS-LC abort if their code in memory has changed. Their `cpuid` is outside the checked part, and hides `rdrand` from them. */
 const selfCheckMessage = 'FIPS integrity test';
 
-const cache = new Map<string, readonly Site[]>();
+const cache = new Map<string, readonly InstructionSite[]>();
 
 /** Returns the host instructions of an executable or a library. The search runs once for each version of a file. */
-export function sitesIn(fd: number): readonly Site[] {
+export function sitesIn(fd: number): readonly InstructionSite[] {
 	const stats = fstatSync(fd, { bigint: true });
 	if (!stats.isFile()) return [];
 	// Each machine sees the host's files on another device.
@@ -32,7 +32,7 @@ export function sitesIn(fd: number): readonly Site[] {
 }
 
 /** Most byte sequences that look like `cpuid` are parts of other instructions, or data. Only decoding from the start of a function tells. */
-function findSites(file: ElfFile): readonly Site[] {
+function findSites(file: ElfFile): readonly InstructionSite[] {
 	const candidates = file.code.flatMap((range) => candidatesIn(file, range)).sort((a, b) => a - b);
 	const functions = file.functionsAt(candidates);
 	const others = candidates.filter((at) => !functions.some(({ from, to }) => at >= from && at < to));
@@ -44,7 +44,7 @@ function findSites(file: ElfFile): readonly Site[] {
 	return cpuids.length < sites.length && checksItself(file) ? cpuids : sites;
 }
 
-function candidatesIn(file: ElfFile, { from, to }: Range): readonly number[] {
+function candidatesIn(file: ElfFile, { from, to }: FileRange): readonly number[] {
 	const found: number[] = [];
 	const buffer = Buffer.allocUnsafe(chunkSize + overlap);
 	for (let start = from; start < to; start += chunkSize) {
@@ -60,23 +60,23 @@ function candidatesIn(file: ElfFile, { from, to }: Range): readonly number[] {
 }
 
 /** A function that does not decode to its exact end contains data, and stays as it is. */
-function decodeFunction(file: ElfFile, range: Range): readonly Site[] {
+function decodeFunction(file: ElfFile, range: FileRange): readonly InstructionSite[] {
 	const { sites, end } = decodeRange(file, range);
 	return end === range.to ? sites : [];
 }
 
-function decodeGo(file: ElfFile, candidate: number): readonly Site[] {
+function decodeGo(file: ElfFile, candidate: number): readonly InstructionSite[] {
 	const range = file.goCodeAt(candidate);
 	if (range === undefined) return [];
 	const { sites } = decodeRange(file, range);
 	return sites.filter(({ position, bytes }) => candidate >= position && candidate < position + bytes.length);
 }
 
-function decodeRange(file: ElfFile, range: Range): { sites: readonly Site[]; end: number } {
+function decodeRange(file: ElfFile, range: FileRange): { sites: readonly InstructionSite[]; end: number } {
 	const code = file.read(range);
 	const all: Instruction[] = [];
 	for (let next = decode(code, 0); next !== undefined; next = decode(code, next.end)) all.push(next);
-	const sites = all.flatMap((decoded, i): readonly Site[] => {
+	const sites = all.flatMap((decoded, i): readonly InstructionSite[] => {
 		const instruction = hostInstructionOf(code, decoded);
 		if (instruction === undefined) return [];
 		const bytes = Buffer.from(code.subarray(decoded.start, decoded.end));

@@ -2,7 +2,7 @@ import { closeSync, constants, openSync, readFileSync } from 'node:fs';
 import { realPathOf } from '../../../shared/host/paths-in-root.ts';
 import type { Tracee } from '../kernel/tracee.ts';
 import { hasHiddenBits } from './cpuid.ts';
-import { type Site, sitesIn } from './find-sites.ts';
+import { type InstructionSite, sitesIn } from './find-sites.ts';
 import { trapFor } from './traps.ts';
 
 /** A private, executable mapping of a file. */
@@ -48,7 +48,7 @@ export function patchMapping(tracee: Tracee, file: string, { address, size, offs
 	}
 }
 
-function sitesAt(file: string): readonly Site[] {
+function sitesAt(file: string): readonly InstructionSite[] {
 	let fd: number;
 	try {
 		fd = openSync(file, constants.O_RDONLY | constants.O_NONBLOCK);

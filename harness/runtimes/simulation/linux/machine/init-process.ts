@@ -24,11 +24,11 @@ import { ignoreStopsOfChildren } from '../kernel/child-stops.ts';
 import { expectSuccess } from '../kernel/machine-error.ts';
 import { startStoppedProcess } from '../kernel/stopped-process.ts';
 import { arenaSize, StringArena } from '../kernel/string-arena.ts';
-import type { Argument, SyscallInjector } from '../kernel/syscall-injector.ts';
+import type { SyscallArgument, SyscallInjector } from '../kernel/syscall-injector.ts';
 import { Tracee } from '../kernel/tracee.ts';
 import { syscallInstruction } from '../kernel/vdso.ts';
 import { resetInherited } from './inherited.ts';
-import { type Disks, type MountOptions, mountFiles, type User } from './mounts.ts';
+import { type Disks, type MachineUser, type MountOptions, mountFiles } from './mounts.ts';
 import { mapUsers } from './user-namespace.ts';
 
 const namespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET;
@@ -50,7 +50,7 @@ export interface Execute {
 	readonly env: readonly string[];
 	readonly folder: string;
 	/** Default: root. */
-	readonly user?: User | undefined;
+	readonly user?: MachineUser | undefined;
 }
 
 /** PID 1 of a machine. It holds the namespaces and mounts, is always stopped, and is the parent of each program. */
@@ -246,13 +246,13 @@ export class InitProcess {
 		return child;
 	}
 
-	#run(what: string, number: number, ...args: readonly Argument[]): number {
+	#run(what: string, number: number, ...args: readonly SyscallArgument[]): number {
 		const result = this.#attempt(number, ...args);
 		expectSuccess(what, result);
 		return result;
 	}
 
-	#attempt(number: number, ...args: readonly Argument[]): number {
+	#attempt(number: number, ...args: readonly SyscallArgument[]): number {
 		const values = args.map((arg) => (typeof arg === 'number' ? arg : this.#strings.put(arg)));
 		const result = this.#init.inject(this.#instruction, number, ...values);
 		this.#strings.clear();

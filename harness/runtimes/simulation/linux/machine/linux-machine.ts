@@ -21,7 +21,7 @@ import { foldersOfLinks, type PathLink, pathLinks, simulatedPath, writePathLinks
 import { substitutesFolder, writeHostFiles, writeSubstitutes } from './stable-files.ts';
 import { UsedFiles } from './used-files.ts';
 
-export interface Command {
+export interface LinuxCommand {
 	readonly args: readonly string[];
 	readonly env: Readonly<Record<string, string>>;
 	readonly folder: string;
@@ -114,7 +114,7 @@ export class LinuxMachine {
 	}
 
 	/** Returns the number of the program's first process, which is stopped at its first instruction; or why it cannot start. */
-	start({ args, env, folder, hasSamePids }: Command): number | string {
+	start({ args, env, folder, hasSamePids }: LinuxCommand): number | string {
 		const searchPath = this.#image === undefined ? simulatedPath : standardFolders;
 		const variables = { PATH: searchPath.join(':'), HOME: '/root', ...env };
 		this.#init ??= this.#boot(folder, variables.PATH);

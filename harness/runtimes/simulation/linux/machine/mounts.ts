@@ -14,7 +14,7 @@ const kernelFolders = ['dev', 'proc', 'sys'] as const;
 /** The mounted folders of each disk. */
 export type Disks = readonly (readonly string[])[];
 
-export interface User {
+export interface MachineUser {
 	readonly uid: number;
 	readonly gid: number;
 }
@@ -27,7 +27,7 @@ export interface ImageFiles {
 	/** Folders that are there even if the image does not have them. */
 	readonly folders: readonly string[];
 	/** The user of its program. Default: root. */
-	readonly user?: User | undefined;
+	readonly user?: MachineUser | undefined;
 }
 
 export interface MountOptions {

@@ -6,7 +6,7 @@ export interface Ids {
 }
 
 /** The user and groups of a process: credentials(7). */
-export interface Credentials {
+export interface ProcessCredentials {
 	readonly user: Ids;
 	readonly group: Ids;
 	readonly groups: readonly number[];
@@ -15,7 +15,7 @@ export interface Credentials {
 }
 
 const rootIds: Ids = { real: 0, effective: 0, saved: 0 };
-export const rootCredentials: Credentials = { user: rootIds, group: rootIds, groups: [], canSetIds: true };
+export const rootCredentials: ProcessCredentials = { user: rootIds, group: rootIds, groups: [], canSetIds: true };
 
 /** An ID of -1 in `setresuid` and similar syscalls keeps the old value. */
 const unchanged = -1;

@@ -7,7 +7,7 @@ export const blocked: unique symbol = Symbol('blocked');
 export type Finish = (result: number) => unknown;
 
 /** The outcome of a syscall handler. A number is the syscall's result. */
-export type Outcome = number | typeof passthrough | typeof blocked | Finish;
+export type SyscallOutcome = number | typeof passthrough | typeof blocked | Finish;
 
 /** Makes the syscall fail when a handler throws it. Checks of arguments use it. */
 export class SyscallError extends Error {

@@ -20,7 +20,7 @@ import {
 	temporaryMaskAt,
 } from '../kernel/signals.ts';
 import { Tracee } from '../kernel/tracee.ts';
-import { type Credentials, rootCredentials } from './credentials.ts';
+import { type ProcessCredentials, rootCredentials } from './credentials.ts';
 import type { Finish } from './outcome.ts';
 import type { Stallable } from './preemption.ts';
 import { allCpus, cpuOf } from './processors.ts';
@@ -63,7 +63,7 @@ export class Process {
 	/** A child has ended. */
 	readonly childEvents: WakeupCounter = new WakeupCounter();
 	/** Used only on single-user machines: see `syscalls/processes/credentials.ts`. */
-	credentials: Credentials;
+	credentials: ProcessCredentials;
 	/** One of its threads has slept as Go's monitor does. */
 	isGo = false;
 	/** The deadline of its last blocking `epoll_wait`. In Go, that is the next timer. */

@@ -1,7 +1,7 @@
 import type { Process, Thread } from './process.ts';
 
 /** The threads of a program: those that can run, in order, those that wait, and those of stopped processes. */
-export class Scheduler {
+export class ThreadScheduler {
 	#ready: Thread[] = [];
 	#waiting: Thread[] = [];
 	#held: Thread[] = [];

@@ -13,11 +13,11 @@ import { withSignalsBlocked } from '../kernel/signals.ts';
 import type { LinuxMachine } from '../machine/linux-machine.ts';
 import { FutexQueue } from '../process/futex-queue.ts';
 import { delayedWakeup } from '../process/go-wakeups.ts';
-import { blocked, type Outcome } from '../process/outcome.ts';
+import { blocked, type SyscallOutcome } from '../process/outcome.ts';
 import { PassedFiles } from '../process/passed-files.ts';
 import { Preemption } from '../process/preemption.ts';
 import { type Process, Thread, type Waiting } from '../process/process.ts';
-import { Scheduler } from '../process/scheduler.ts';
+import { ThreadScheduler } from '../process/scheduler.ts';
 import { WakeupCounter } from '../process/wakeup-counter.ts';
 import { captureStack } from '../stacks/capture-stack.ts';
 import type { Position } from '../stacks/native-frames.ts';
@@ -30,7 +30,7 @@ import type { UnsimulatedCalls } from './unsimulated-calls.ts';
 /** Sees syscalls before their handlers do. */
 export interface SyscallInterceptor {
 	/** @param proceed calls the handler */
-	handle(thread: Thread, proceed: () => Outcome): Outcome;
+	handle(thread: Thread, proceed: () => SyscallOutcome): SyscallOutcome;
 }
 
 /** The state of a Linux program, with all its processes and threads. The syscall handlers work on it. */
@@ -41,7 +41,7 @@ export class ProgramState {
 	readonly disk: DiskMirror;
 	readonly processes: Map<number, Process> = new Map();
 	readonly threads: Map<number, Thread> = new Map();
-	readonly scheduler: Scheduler = new Scheduler();
+	readonly scheduler: ThreadScheduler = new ThreadScheduler();
 	/** The program may not run further ahead of its node's clock. Nanoseconds of its own clock. */
 	limit = 0;
 	/** How many times a thread has got the CPU. */

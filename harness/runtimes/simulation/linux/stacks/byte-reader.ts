@@ -1,5 +1,5 @@
 /** Reads a buffer from front to back. It throws a `RangeError` at the end. */
-export class ByteReader {
+export class BufferReader {
 	readonly #bytes: Buffer;
 	at: number;
 

@@ -1,6 +1,6 @@
 import { closeSync, constants, fstatSync, openSync, type Stats } from 'node:fs';
 import { basename } from 'node:path';
-import { ElfFile, type Section } from '../instructions/elf-file.ts';
+import { ElfFile, type ElfSection } from '../instructions/elf-file.ts';
 import { GoTable, withoutImportPath } from './go-table.ts';
 import { systemLibrary } from './origins.ts';
 import { Symbols } from './symbols.ts';
@@ -36,7 +36,7 @@ export class CodeModule {
 	readonly name: string;
 	/** Tells builds of the file apart. */
 	readonly version: Pick<Stats, 'size' | 'mtimeMs'>;
-	readonly #code: readonly Section[];
+	readonly #code: readonly ElfSection[];
 	readonly #unwindTable: UnwindTable | undefined;
 	readonly #isGo: boolean;
 	/** Rust links its standard library statically, so only symbols tell it from the program. */

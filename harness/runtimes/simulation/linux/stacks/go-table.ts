@@ -1,6 +1,6 @@
 import type { SourceFrame } from '../../../../model/index.ts';
-import type { ElfFile, Section } from '../instructions/elf-file.ts';
-import { ByteReader, fromZigzag, lastAtMost, numberAt, textAt } from './byte-reader.ts';
+import type { ElfFile, ElfSection } from '../instructions/elf-file.ts';
+import { BufferReader, fromZigzag, lastAtMost, numberAt, textAt } from './byte-reader.ts';
 import type { MemorySnapshot } from './memory-snapshot.ts';
 import { originInGo } from './origins.ts';
 import { type FrameRule, framePointerRule } from './unwind-table.ts';
@@ -32,7 +32,7 @@ export class GoTable {
 	readonly #table: Buffer;
 	readonly #version: Version;
 	readonly #address: number;
-	readonly #data: Section | undefined;
+	readonly #data: ElfSection | undefined;
 	readonly #mainModule: string | undefined;
 	readonly #likelyText: number;
 	/** Addresses in the ELF file, from `moduledata`. Null if it was not found. */
@@ -146,7 +146,7 @@ export class GoTable {
 	#value(field: number, offset: number): number {
 		const start = this.#table.readUInt32LE(field);
 		if (start === 0) return -1;
-		const reader = new ByteReader(this.#table, numberAt(this.#table, header.values) + start);
+		const reader = new BufferReader(this.#table, numberAt(this.#table, header.values) + start);
 		for (let value = -1, end = 0; ; ) {
 			const step = reader.leb();
 			if (step === 0 && end > 0) return -1;

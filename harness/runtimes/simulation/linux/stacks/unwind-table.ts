@@ -1,4 +1,4 @@
-import { ByteReader, lastAtMost } from './byte-reader.ts';
+import { BufferReader, lastAtMost } from './byte-reader.ts';
 
 /** How to find the caller of a function. The return address is the word below the frame's base (the CFA). */
 export interface FrameRule {
@@ -62,17 +62,17 @@ export class UnwindTable {
 		const bytes = this.#bytes;
 		const endOf = (record: number): number => record + 4 + bytes.readUInt32LE(record);
 		const common = entry + 4 - bytes.readUInt32LE(entry + 4);
-		const head = new ByteReader(bytes, bytes.indexOf(0, common + 9) + 1);
+		const head = new BufferReader(bytes, bytes.indexOf(0, common + 9) + 1);
 		// The code alignment is 1 on x86-64, and the return address has a fixed number.
 		head.leb(); // The code alignment factor.
 		const factor = head.leb(true);
 		head.leb(); // The register of the return address.
 		const initial = run(afterAugmentation(head), endOf(common), { offset: 0 }, factor, position);
-		return run(afterAugmentation(new ByteReader(bytes, entry + 16)), endOf(entry), initial, factor, position);
+		return run(afterAugmentation(new BufferReader(bytes, entry + 16)), endOf(entry), initial, factor, position);
 	}
 }
 
-function afterAugmentation(reader: ByteReader): ByteReader {
+function afterAugmentation(reader: BufferReader): BufferReader {
 	const size = reader.leb();
 	reader.at += size;
 	return reader;
@@ -96,7 +96,7 @@ const op = {
 } as const;
 
 /** Returns the row for this position in the function. An unknown instruction gives a row without a register. */
-function run(reader: ByteReader, end: number, initial: Row, factor: number, position: number): Row {
+function run(reader: BufferReader, end: number, initial: Row, factor: number, position: number): Row {
 	let row = { ...initial };
 	const remembered: Row[] = [];
 	for (let at = 0; reader.at < end && at <= position; ) {

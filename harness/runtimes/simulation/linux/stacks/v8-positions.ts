@@ -1,4 +1,4 @@
-import { ByteReader, fromZigzag } from './byte-reader.ts';
+import { BufferReader, fromZigzag } from './byte-reader.ts';
 import type { V8Heap } from './v8-heap.ts';
 
 /** The bytecodes `Wide`, `ExtraWide` and their variants for the debugger. They precede a bytecode with larger operands. */
@@ -48,7 +48,7 @@ function offsetInBaseline(heap: V8Heap, code: number, pc: number, bytecode: Buff
 	const fields = fieldsOf(heap, code);
 	const table = heap.byteArray(fields[fields.findIndex((field) => heap.is(field, 'BytecodeArray')) + 1] ?? 0);
 	if (table === undefined) return undefined;
-	const reader = new ByteReader(table, 0);
+	const reader = new BufferReader(table, 0);
 	let end = heap.field(code, 40) + reader.leb();
 	for (let offset = 0; pc >= end && reader.at < table.length; ) {
 		end += reader.leb();
@@ -63,7 +63,7 @@ function offsetInBaseline(heap: V8Heap, code: number, pc: number, bytecode: Buff
 
 /** Source: `source-position-table.cc` and `source-position.h`. */
 function lookUp(table: Buffer, offset: number): number | undefined {
-	const reader = new ByteReader(table, 0);
+	const reader = new BufferReader(table, 0);
 	const next = (): number => fromZigzag(reader.leb());
 	let found: number | undefined;
 	// The first entry may be for the function's entry, at the offset -1.

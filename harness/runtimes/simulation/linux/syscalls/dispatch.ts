@@ -5,10 +5,10 @@ import { unsupported } from '../process/unsupported.ts';
 import type { Handler, Handlers } from './handler.ts';
 import { allHandlers } from './handlers.ts';
 import { syscallTable } from './table/index.ts';
-import type { Row } from './table/row.ts';
+import type { SyscallRow } from './table/row.ts';
 
 /** Returns the handler of each syscall by its number. Throws unless each syscall has one row, which agrees with `own`. */
-export function joinTable(rows: readonly Row[], own: Handlers): readonly (Handler | undefined)[] {
+export function joinTable(rows: readonly SyscallRow[], own: Handlers): readonly (Handler | undefined)[] {
 	const joined: (Handler | undefined)[] = Array.from({ length: Math.max(...nameOf.keys()) + 1 }, () => undefined);
 	for (const row of rows) {
 		for (const name of row.names) {
@@ -22,7 +22,7 @@ export function joinTable(rows: readonly Row[], own: Handlers): readonly (Handle
 	return joined;
 }
 
-function handlerFor(name: SyscallName, { answer, isQuiet }: Row, own: Handler | undefined): Handler {
+function handlerFor(name: SyscallName, { answer, isQuiet }: SyscallRow, own: Handler | undefined): Handler {
 	if (answer === 'handler') {
 		if (own === undefined) throw new Error(`\`${name}\` has no handler, but its row in syscalls/table/ needs one`);
 		return own;

@@ -3,13 +3,13 @@ import { POLLIN } from '../../../shared/linux-abi/poll.ts';
 import { descriptorKinds } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { KernelFile } from '../descriptors/open-files.ts';
-import { type Outcome, passthrough } from '../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import { readTimeoutOf } from '../program/terminals.ts';
 
 /** The kernel executes a syscall that would not wait now, but might after others have run. */
-export function passthroughNow(program: ProgramState, thread: Thread): Outcome {
+export function passthroughNow(program: ProgramState, thread: Thread): SyscallOutcome {
 	// Otherwise a thread that only makes such calls would never yield.
 	if (thread.quantum <= 0 && program.scheduler.hasOthers) return program.block(thread, { until: program.now });
 	thread.isUrgent = true;
@@ -17,7 +17,7 @@ export function passthroughNow(program: ProgramState, thread: Thread): Outcome {
 }
 
 /** A descriptor that the kernel serves: a syscall that would wait there must wait here. */
-export function transferInKernel(program: ProgramState, thread: Thread, event: number): Outcome {
+export function transferInKernel(program: ProgramState, thread: Thread, event: number): SyscallOutcome {
 	const fd = thread.tracee.int(0);
 	const file = thread.process.file(fd);
 	const { shared } = program.machine;

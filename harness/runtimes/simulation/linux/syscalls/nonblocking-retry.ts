@@ -1,4 +1,4 @@
-import { type Outcome, passthrough } from '../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { WakeupCounter } from '../process/wakeup-counter.ts';
 import type { ProgramState } from '../program/program-state.ts';
@@ -25,7 +25,7 @@ export function retryUntilReady(
 	thread: Thread,
 	wakeups: WakeupCounter,
 	call: NonblockingRetry,
-): Outcome {
+): SyscallOutcome {
 	if (!call.isWaiting) return call.wakesOthers ? () => wakeups.happened() : passthrough;
 	const { limit } = call;
 	const until = limit === undefined ? Number.POSITIVE_INFINITY : program.deadline(thread, limit.nanos);

@@ -2,7 +2,7 @@ import { AF_UNIX, SOCK_CLOEXEC, SOCK_STREAM } from '../../../shared/linux-abi/so
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import type { Open } from '../descriptors/open-files.ts';
-import type { Outcome } from '../process/outcome.ts';
+import type { SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 
 /**
@@ -10,7 +10,7 @@ import type { Thread } from '../process/process.ts';
  *
  * @param flags those of `socket`, which `timerfd_create` has as well
  */
-export function openPlaceholder(thread: Thread, flags: number, open: () => Open): Outcome {
+export function openPlaceholder(thread: Thread, flags: number, open: () => Open): SyscallOutcome {
 	const { tracee, process } = thread;
 	thread.changed = tracee.save();
 	tracee.set(registers.originalRax, call.socket);

@@ -2,13 +2,13 @@ import { linux } from '../../../shared/linux-abi/errno.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import { fastPathFaultEntry, isInFastPathHandler } from '../fast-path/layout.ts';
 import type { Tracee } from '../kernel/tracee.ts';
-import { blocked, type Outcome, SyscallError } from '../process/outcome.ts';
+import { blocked, SyscallError, type SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import type { Handler } from '../syscalls/handler.ts';
 
 /** Calls a handler. The syscall fails with `EFAULT` if the handler could not read an argument or write a result. */
-export function callHandler(handler: Handler, program: ProgramState, thread: Thread): Outcome {
+export function callHandler(handler: Handler, program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	tracee.unreadable = -1;
 	tracee.unwritable = -1;

@@ -2,7 +2,7 @@ import { call, words } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
 import { restarts } from '../kernel/errors.ts';
 import { temporaryMaskAt } from '../kernel/signals.ts';
-import type { Outcome } from '../process/outcome.ts';
+import type { SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState } from '../program/program-state.ts';
 import { writeRemainingTimeout } from '../syscalls/io/poll.ts';
@@ -25,7 +25,7 @@ export function isInterruptedNow({ now }: ProgramState, thread: Thread): boolean
 }
 
 /** Ends a wait because of a signal. The kernel then runs the handler, and decides whether the syscall restarts. */
-export function interrupt(program: ProgramState, thread: Thread): Outcome {
+export function interrupt(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	const mask = temporaryMaskAt(tracee, thread.call);
 	const result = interruptedResult(thread);

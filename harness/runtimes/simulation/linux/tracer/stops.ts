@@ -21,7 +21,7 @@ import { isInFastPath } from '../fast-path/layout.ts';
 import { linux } from '../kernel/errors.ts';
 import { mayBeFatal, setMask } from '../kernel/signals.ts';
 import type { Tracee } from '../kernel/tracee.ts';
-import { blocked, type Outcome, passthrough } from '../process/outcome.ts';
+import { blocked, passthrough, type SyscallOutcome } from '../process/outcome.ts';
 import { sleepOfSpinner } from '../process/preemption.ts';
 import type { Thread } from '../process/process.ts';
 import { stopsProcess } from '../program/job-control.ts';
@@ -322,7 +322,7 @@ function perform(program: ProgramState, thread: Thread): number {
 }
 
 /** As on Linux, a syscall that can complete does so, even if a signal is pending. */
-function outcomeOf(program: ProgramState, thread: Thread): Outcome {
+function outcomeOf(program: ProgramState, thread: Thread): SyscallOutcome {
 	thread.isInCall = true;
 	thread.isInterrupted = false;
 	const handler = handlers[thread.call];
@@ -336,7 +336,12 @@ function outcomeOf(program: ProgramState, thread: Thread): Outcome {
 }
 
 /** The closure is in a function of its own, so that other runs do not allocate its context. */
-function intercept(interceptor: SyscallInterceptor, handler: Handler, program: ProgramState, thread: Thread): Outcome {
+function intercept(
+	interceptor: SyscallInterceptor,
+	handler: Handler,
+	program: ProgramState,
+	thread: Thread,
+): SyscallOutcome {
 	return interceptor.handle(thread, () => callHandler(handler, program, thread));
 }
 

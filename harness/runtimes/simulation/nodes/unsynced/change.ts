@@ -2,10 +2,10 @@ import type { FlushReason } from '../../../../model/index.ts';
 import type { ContentChange, NameChange, PageWrite } from '../../os/files/changes.ts';
 import { pageOf, pageSize } from '../../os/files/inode.ts';
 import type { FileSystemRules } from './file-systems.ts';
-import type { Write } from './unsynced-writes.ts';
+import type { DiskWrite } from './unsynced-writes.ts';
 
 /** An unsynced change of a Linux program's files: a write to one page, or an entry of the journal. */
-export interface Change {
+export interface UnsyncedChange {
 	/** Its position among all changes of the disk. */
 	readonly number: number;
 	/** When it was made, in nanoseconds. */
@@ -15,7 +15,7 @@ export interface Change {
 	/** Its position among the records of its file. */
 	readonly position: number;
 	/** What the disk stores if it survives. Absent for a flush. */
-	readonly write: Write | undefined;
+	readonly write: DiskWrite | undefined;
 	readonly flush: FlushReason | undefined;
 	/** Absent for a change of metadata. */
 	readonly data: PageWrite | undefined;
@@ -23,27 +23,27 @@ export interface Change {
 	keptBy: number;
 }
 
-export function recordOf({ write }: Pick<Change, 'write'>): ContentChange | NameChange | undefined {
+export function recordOf({ write }: Pick<UnsyncedChange, 'write'>): ContentChange | NameChange | undefined {
 	return write?.kind === 'append' ? (write.record as ContentChange | NameChange) : undefined;
 }
 
-export function isKeptBy({ keptBy }: Change, { bit }: FileSystemRules): boolean {
+export function isKeptBy({ keptBy }: UnsyncedChange, { bit }: FileSystemRules): boolean {
 	return (keptBy & bit) !== 0;
 }
 
 /** Whether a write can be read back only after a journal commit, because it needs a new block or a new size. */
-export function changesLayout({ data }: Change): boolean {
+export function changesLayout({ data }: UnsyncedChange): boolean {
 	return data?.allocates === true || data?.grows === true;
 }
 
 /** Whether it changes a name or a size, or punches a hole. */
-export function changesMetadata(change: Change): boolean {
+export function changesMetadata(change: UnsyncedChange): boolean {
 	const record = recordOf(change);
 	return change.data === undefined && record !== undefined && !('born' in record);
 }
 
 /** Whether a truncation or a hole frees or zeroes a part of the written page. */
-export function affects(metadata: Change, { at }: PageWrite): boolean {
+export function affects(metadata: UnsyncedChange, { at }: PageWrite): boolean {
 	const record = recordOf(metadata) ?? {};
 	const start = pageOf(at) * pageSize;
 	if ('size' in record) return start + pageSize > Number(record.size);
@@ -56,7 +56,11 @@ export function affects(metadata: Change, { at }: PageWrite): boolean {
  *
  * @param changes of the same file, in order
  */
-export function writtenBefore(metadata: Change, changes: readonly Change[], rules: FileSystemRules): readonly Change[] {
+export function writtenBefore(
+	metadata: UnsyncedChange,
+	changes: readonly UnsyncedChange[],
+	rules: FileSystemRules,
+): readonly UnsyncedChange[] {
 	const record = recordOf(metadata);
 	const isResize = record !== undefined && 'size' in record;
 	const isFlush = metadata.flush !== undefined && rules.flushes.includes(metadata.flush);

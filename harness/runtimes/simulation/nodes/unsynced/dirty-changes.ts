@@ -1,31 +1,31 @@
 import type { FileSystemName } from '../../../../model/index.ts';
 import { journal } from '../../os/files/file-store.ts';
 import { pageOf } from '../../os/files/inode.ts';
-import { type Change, changesLayout, isKeptBy, recordOf, writtenBefore } from './change.ts';
+import { changesLayout, isKeptBy, recordOf, type UnsyncedChange, writtenBefore } from './change.ts';
 import { type FileSystemRules, fileSystems } from './file-systems.ts';
-import type { Sync, Write } from './unsynced-writes.ts';
+import type { DiskWrite, Sync } from './unsynced-writes.ts';
 
 /** The changes that are not durable yet, and on which file systems the syncs so far have made them durable. */
 export class DirtyChanges {
 	/** See `Pending`. */
 	readonly committed: Record<FileSystemName, number> = { ext4: 0, xfs: 0, btrfs: 0 };
-	readonly #byFile = new Map<string, Change[]>();
+	readonly #byFile = new Map<string, UnsyncedChange[]>();
 	/** The changes of metadata, in order. */
-	#journal: Change[] = [];
+	#journal: UnsyncedChange[] = [];
 	/** The number of each file's last write, which also changed its mtime. */
 	readonly #lastWrites = new Map<string, number>();
 	/** The files with changes that were marked since the last `takeDurable`. */
 	readonly #marked = new Set<string>();
 	/** The newest dirty write to a page; null if there is none, undefined if it must be looked up. */
-	#newest: Change | null | undefined = null;
+	#newest: UnsyncedChange | null | undefined = null;
 
 	/** In order. */
-	get all(): readonly Change[] {
+	get all(): readonly UnsyncedChange[] {
 		return [...this.#byFile.values()].flat().sort((a, b) => a.number - b.number);
 	}
 
 	/** The changes of metadata, in order. */
-	get journal(): readonly Change[] {
+	get journal(): readonly UnsyncedChange[] {
 		return this.#journal;
 	}
 
@@ -33,7 +33,7 @@ export class DirtyChanges {
 		return this.#byFile.keys();
 	}
 
-	of(file: string): readonly Change[] {
+	of(file: string): readonly UnsyncedChange[] {
 		return this.#byFile.get(file) ?? [];
 	}
 
@@ -46,7 +46,7 @@ export class DirtyChanges {
 		return synced !== undefined && synced !== journal && this.of(synced).some(isData) ? synced : this.#newest.file;
 	}
 
-	add(change: Change): void {
+	add(change: UnsyncedChange): void {
 		const changes = this.#byFile.get(change.file);
 		if (changes === undefined) this.#byFile.set(change.file, [change]);
 		else changes.push(change);
@@ -58,15 +58,15 @@ export class DirtyChanges {
 	}
 
 	/** The writes to pages that a sync submits. */
-	writesOf({ upTo, files, scope }: Sync, inRange = true): readonly Change[] {
+	writesOf({ upTo, files, scope }: Sync, inRange = true): readonly UnsyncedChange[] {
 		const [first, last] = (inRange && scope?.range?.map(pageOf)) || [0, Infinity];
-		const isCovered = ({ number, data }: Change): boolean =>
+		const isCovered = ({ number, data }: UnsyncedChange): boolean =>
 			number < upTo && data !== undefined && pageOf(data.at) >= first! && pageOf(data.at) <= last!;
 		return (files ?? [...this.#byFile.keys()]).flatMap((file) => this.#byFile.get(file)?.filter(isCovered) ?? []);
 	}
 
 	/** Replaces writes to pages, or drops them. */
-	replace(writes: readonly Change[], replacement: (write: Change) => Change | undefined): void {
+	replace(writes: readonly UnsyncedChange[], replacement: (write: UnsyncedChange) => UnsyncedChange | undefined): void {
 		const replaced = new Set(writes);
 		for (const file of new Set(writes.map((write) => write.file))) {
 			const changes = this.#byFile.get(file)!;
@@ -100,8 +100,8 @@ export class DirtyChanges {
 	}
 
 	/** Removes and returns the writes that are durable on all of these file systems, in order for each file. */
-	takeDurable(bits: number): readonly Write[] {
-		const isDurable = ({ keptBy }: Change): boolean => (keptBy & bits) === bits;
+	takeDurable(bits: number): readonly DiskWrite[] {
+		const isDurable = ({ keptBy }: UnsyncedChange): boolean => (keptBy & bits) === bits;
 		const durable = [...this.#marked].flatMap((file) => {
 			const changes = this.#byFile.get(file) ?? [];
 			this.#set(
@@ -115,7 +115,7 @@ export class DirtyChanges {
 		return durable.flatMap(({ write }) => write ?? []);
 	}
 
-	#commitFor({ upTo, files, scope }: Sync, writes: readonly Change[], rules: FileSystemRules): void {
+	#commitFor({ upTo, files, scope }: Sync, writes: readonly UnsyncedChange[], rules: FileSystemRules): void {
 		const file = files?.[0];
 		if (file === undefined || scope === undefined) {
 			this.#commit(upTo, rules);
@@ -149,15 +149,15 @@ export class DirtyChanges {
 		}
 	}
 
-	#mark(changes: readonly Change[], { bit }: FileSystemRules): void {
+	#mark(changes: readonly UnsyncedChange[], { bit }: FileSystemRules): void {
 		for (const change of changes) {
 			change.keptBy |= bit;
 			this.#marked.add(change.file);
 		}
 	}
 
-	#findNewest(): Change | null {
-		let newest: Change | null = null;
+	#findNewest(): UnsyncedChange | null {
+		let newest: UnsyncedChange | null = null;
 		for (const [file, changes] of this.#byFile) {
 			const write = file === journal ? undefined : changes.findLast(isData);
 			if (write !== undefined && write.number > (newest?.number ?? -1)) newest = write;
@@ -165,19 +165,19 @@ export class DirtyChanges {
 		return newest;
 	}
 
-	#set(file: string, changes: Change[]): void {
+	#set(file: string, changes: UnsyncedChange[]): void {
 		if (file === this.#newest?.file) this.#newest = undefined;
 		if (changes.length === 0) this.#byFile.delete(file);
 		else this.#byFile.set(file, changes);
 	}
 }
 
-function isData({ data }: Change): boolean {
+function isData({ data }: UnsyncedChange): boolean {
 	return data !== undefined;
 }
 
 /** Whether it changes a name of the inode or, if that is a directory, one of its entries. */
-function namesInode(entry: Change, inode: number): boolean {
+function namesInode(entry: UnsyncedChange, inode: number): boolean {
 	const record = recordOf(entry);
 	if (record === undefined || !('in' in record)) return false;
 	return record.in === inode || record.inode === inode || ('into' in record && record.into === inode);

@@ -2,7 +2,7 @@ import { type PowerOutcome, powerOutcomes } from '../../../../model/index.ts';
 import { lengthOf } from '../../os/files/changes.ts';
 import { journal } from '../../os/files/file-store.ts';
 import { pageOf } from '../../os/files/inode.ts';
-import { type Change, changesLayout, changesMetadata } from './change.ts';
+import { changesLayout, changesMetadata, type UnsyncedChange } from './change.ts';
 import type { DirtyChanges } from './dirty-changes.ts';
 import type { FileSystemRules } from './file-systems.ts';
 
@@ -52,21 +52,25 @@ export function distinctOutcomes(
 	return powerOutcomes.filter((name) => differs[name]);
 }
 
-function crossesSector({ data }: Change, sectorSize: number): boolean {
+function crossesSector({ data }: UnsyncedChange, sectorSize: number): boolean {
 	return (data!.at % sectorSize) + lengthOf(data!) > sectorSize;
 }
 
 /** Whether a write makes the file longer within a block that it already has. */
-function appendsInPlace(writes: readonly Change[]): boolean {
+function appendsInPlace(writes: readonly UnsyncedChange[]): boolean {
 	const allocated = new Set(writes.filter(({ data }) => data!.allocates).map(({ data }) => pageOf(data!.at)));
 	return writes.some(({ data }) => data!.grows && !allocated.has(pageOf(data!.at)));
 }
 
-function isOverwrite(change: Change): boolean {
+function isOverwrite(change: UnsyncedChange): boolean {
 	return change.data !== undefined && !changesLayout(change);
 }
 
-function hasDataOutside(dirty: DirtyChanges, file: string, counts = ({ data }: Change) => data !== undefined): boolean {
+function hasDataOutside(
+	dirty: DirtyChanges,
+	file: string,
+	counts = ({ data }: UnsyncedChange) => data !== undefined,
+): boolean {
 	let seen = 0;
 	for (const other of dirty.files) {
 		if (other === file || other === journal) continue;

@@ -1,10 +1,10 @@
 import type { PowerOutcome } from '../../../../model/index.ts';
 import { pageOf } from '../../os/files/inode.ts';
 import { needsCommit, type PageBounds, type Pending } from './bounds.ts';
-import { type Change, changesLayout, changesMetadata, isKeptBy, recordOf } from './change.ts';
+import { changesLayout, changesMetadata, isKeptBy, recordOf, type UnsyncedChange } from './change.ts';
 import { loseAll } from './choices.ts';
 import type { FileSystemRules } from './file-systems.ts';
-import { type Choose, type Outcome, outcomeOf } from './outcome.ts';
+import { type Choose, type DiskOutcome, outcomeOf } from './outcome.ts';
 
 /**
  * The outcome with this name, on the file system on which it loses the most. It is an ordinary outcome of the crash
@@ -17,8 +17,8 @@ export function namedOutcome(
 	pending: Pending,
 	file: string | undefined,
 	candidates: readonly FileSystemRules[],
-): Outcome {
-	const survivors = ({ kept, sizes, torn }: Outcome): number =>
+): DiskOutcome {
+	const survivors = ({ kept, sizes, torn }: DiskOutcome): number =>
 		name === 'zeros' && sizes.size > 0 ? -1 : kept.size + sizes.size - torn.size;
 	const outcomes = candidates.map((rules) => outcomeOf(pending, rules, choicesOf(name, pending, file, rules)));
 	return outcomes.sort((a, b) => survivors(a) - survivors(b))[0]!;
@@ -48,7 +48,12 @@ function choicesOf(name: PowerOutcome, { changes }: Pending, file: string | unde
 }
 
 /** Whether the journal must include this change for the outcome. It ends as early as it can. */
-function mustCommit(name: PowerOutcome, change: Change, file: string | undefined, rules: FileSystemRules): boolean {
+function mustCommit(
+	name: PowerOutcome,
+	change: UnsyncedChange,
+	file: string | undefined,
+	rules: FileSystemRules,
+): boolean {
 	if (name === 'names') return changesMetadata(change);
 	if (name !== 'one-file') return true;
 	if (change.file !== file || change.flush !== undefined || isKeptBy(change, rules)) return false;

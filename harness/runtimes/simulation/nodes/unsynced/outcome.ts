@@ -1,20 +1,20 @@
 import { bytesOf, contentChange, type PageWrite, sizeOnly } from '../../os/files/changes.ts';
-import { type Bounds, boundsOf, commitPoints, needsCommit, type PageBounds, type Pending } from './bounds.ts';
-import { type Change, changesLayout, groupBy, isKeptBy, recordOf } from './change.ts';
+import { boundsOf, commitPoints, needsCommit, type PageBounds, type Pending, type SurvivalBounds } from './bounds.ts';
+import { changesLayout, groupBy, isKeptBy, recordOf, type UnsyncedChange } from './change.ts';
 import type { FileSystemRules } from './file-systems.ts';
-import type { Write } from './unsynced-writes.ts';
+import type { DiskWrite } from './unsynced-writes.ts';
 
 /** What a power failure leaves of the pending changes. */
-export interface Outcome {
-	readonly kept: ReadonlySet<Change>;
+export interface DiskOutcome {
+	readonly kept: ReadonlySet<UnsyncedChange>;
 	/** Appends that left their size but not their data: the file ends in zeros. */
-	readonly sizes: ReadonlySet<Change>;
+	readonly sizes: ReadonlySet<UnsyncedChange>;
 	/** Writes that reached only some of their sectors. Bit 0 is the first sector of the write. */
-	readonly torn: ReadonlyMap<Change, number>;
+	readonly torn: ReadonlyMap<UnsyncedChange, number>;
 }
 
 /** One decision of a power failure. */
-export type Question =
+export type PowerFailureQuestion =
 	/** At which of these points the journal ends. */
 	| { readonly kind: 'commit'; readonly points: readonly number[] }
 	/** How many writes to a page survive. It is page `index` of the undecided pages of its file. */
@@ -23,17 +23,17 @@ export type Question =
 	| { readonly kind: 'sectors' };
 
 /** Returns one of `0` to `options - 1`. 0 loses the most. */
-export type Choose = (options: number, question: Question) => number;
+export type Choose = (options: number, question: PowerFailureQuestion) => number;
 
 /**
  * The crash model, as a pure function. The journal survives up to one point. Each page survives as it was at some moment,
  * independently of the others. All sequences of answers together give all states that the file system can leave.
  */
-export function outcomeOf(pending: Pending, rules: FileSystemRules, choose: Choose): Outcome {
+export function outcomeOf(pending: Pending, rules: FileSystemRules, choose: Choose): DiskOutcome {
 	const points = commitPoints(pending, rules);
 	const bounds = boundsOf(pending, rules, points[choose(points.length, { kind: 'commit', points })]!);
 	const kept = new Set([...bounds.metadata, ...bounds.pages.flatMap(({ writes, min }) => writes.slice(0, min))]);
-	const torn = new Map<Change, number>();
+	const torn = new Map<UnsyncedChange, number>();
 	for (const pages of undecidedByFile(bounds)) {
 		for (const [index, { writes, min, max }] of pages.entries()) {
 			const count = min + choose(max - min + 1, { kind: 'page', index, pages });
@@ -48,8 +48,8 @@ export function outcomeOf(pending: Pending, rules: FileSystemRules, choose: Choo
 }
 
 /** Whether a file system can leave this outcome, which may come from another one. */
-export function canLeave(pending: Pending, rules: FileSystemRules, { kept, sizes, torn }: Outcome): boolean {
-	const isCommitted = (change: Change): boolean =>
+export function canLeave(pending: Pending, rules: FileSystemRules, { kept, sizes, torn }: DiskOutcome): boolean {
+	const isCommitted = (change: UnsyncedChange): boolean =>
 		change.flush === undefined && needsCommit(change, rules) && !isKeptBy(change, rules);
 	const commit = [...[...kept].filter(isCommitted), ...sizes, ...[...torn.keys()].filter(changesLayout)].reduce(
 		(last, { number }) => Math.max(last, number + 1),
@@ -71,8 +71,8 @@ export function canLeave(pending: Pending, rules: FileSystemRules, { kept, sizes
 }
 
 /** The writes that turn the durable records into the image of an outcome. */
-export function writesOf({ changes, sectorSize }: Pending, { kept, sizes, torn }: Outcome): readonly Write[] {
-	return changes.flatMap((change): readonly Write[] => {
+export function writesOf({ changes, sectorSize }: Pending, { kept, sizes, torn }: DiskOutcome): readonly DiskWrite[] {
+	return changes.flatMap((change): readonly DiskWrite[] => {
 		const { file, write, data } = change;
 		if (kept.has(change)) return write === undefined ? [] : [write];
 		const reached = torn.get(change) ?? 0;
@@ -85,20 +85,20 @@ export function writesOf({ changes, sectorSize }: Pending, { kept, sizes, torn }
 	});
 }
 
-function undecidedByFile({ pages }: Bounds): Iterable<readonly PageBounds[]> {
+function undecidedByFile({ pages }: SurvivalBounds): Iterable<readonly PageBounds[]> {
 	const undecided = pages.filter(({ min, max }) => min < max);
 	return groupBy(undecided, ({ file }) => file).values();
 }
 
 /** A new block or size is committed only after the whole write, unless the size is journaled by itself. */
-function canTear(write: Change, rules: FileSystemRules, { sizes }: Bounds): boolean {
+function canTear(write: UnsyncedChange, rules: FileSystemRules, { sizes }: SurvivalBounds): boolean {
 	return rules.overwritesInPlace && (!changesLayout(write) || sizes.includes(write));
 }
 
 /** The committed sizes of lost appends, without those that a later change of the size hides. */
-function visibleSizes({ sizes }: Bounds, kept: ReadonlySet<Change>): ReadonlySet<Change> {
+function visibleSizes({ sizes }: SurvivalBounds, kept: ReadonlySet<UnsyncedChange>): ReadonlySet<UnsyncedChange> {
 	const resizes = [...kept].filter((change) => change.data?.grows === true || 'size' in (recordOf(change) ?? {}));
-	const last = new Map<string, Change>();
+	const last = new Map<string, UnsyncedChange>();
 	for (const change of [...resizes, ...sizes]) {
 		if (change.number > (last.get(change.file)?.number ?? -1)) last.set(change.file, change);
 	}

@@ -2,15 +2,15 @@ import type { FileSystemName, FlushReason, PowerOutcome, Random } from '../../..
 import { sizeOnly } from '../../os/files/changes.ts';
 import { hostNames } from '../../os/files/file-store.ts';
 import type { Pending } from './bounds.ts';
-import { type Change, groupBy, recordOf } from './change.ts';
+import { groupBy, recordOf, type UnsyncedChange } from './change.ts';
 import { randomChoices } from './choices.ts';
 import { DirtyChanges } from './dirty-changes.ts';
 import { distinctOutcomes } from './distinct-outcomes.ts';
 import { type FileSystemRules, fileSystems } from './file-systems.ts';
 import { namedOutcome } from './named-outcomes.ts';
-import { canLeave, type Outcome, outcomeOf, writesOf } from './outcome.ts';
+import { canLeave, type DiskOutcome, outcomeOf, writesOf } from './outcome.ts';
 import { lostAmong, writtenPage } from './stale-pages.ts';
-import type { PowerFailure, Sync, UnsyncedWrites, Write } from './unsynced-writes.ts';
+import type { DiskWrite, PowerFailure, Sync, UnsyncedWrites } from './unsynced-writes.ts';
 
 /** `vm.dirty_expire_centisecs` */
 const dirtyNanosMax = 30e9;
@@ -29,21 +29,21 @@ export class PageCache implements UnsyncedWrites {
 	next = 0;
 	readonly #options: PageCacheOptions;
 	readonly #random: Random;
-	readonly #persist: (write: Write) => void;
+	readonly #persist: (write: DiskWrite) => void;
 	/** The file systems that explain all power failures of this disk so far. */
 	#candidates: readonly FileSystemRules[];
 	#dirty = new DirtyChanges();
 	/** The number of records that each file has got. */
 	readonly #counts = new Map<string, number>();
 
-	constructor(options: PageCacheOptions, random: Random, persist: (write: Write) => void) {
+	constructor(options: PageCacheOptions, random: Random, persist: (write: DiskWrite) => void) {
 		this.#options = options;
 		this.#random = random;
 		this.#persist = persist;
 		this.#candidates = fileSystems.filter(({ name }) => options.fileSystems.includes(name));
 	}
 
-	add(write: Write): void {
+	add(write: DiskWrite): void {
 		// A compaction changes no content, and the files of the host have always been durable.
 		if (write.kind === 'replace' || write.file === hostNames) this.#persist(write);
 		else this.#add(write.file, write, undefined);
@@ -65,7 +65,7 @@ export class PageCache implements UnsyncedWrites {
 	}
 
 	/** The pages are lost. Names and sizes are in the journal, so they stay. */
-	fail(sync: Sync): readonly Write[] {
+	fail(sync: Sync): readonly DiskWrite[] {
 		const covered = this.#dirty.writesOf(sync).filter(({ file }) => file !== sync.retried);
 		const later = this.#dirty.writesOf({ ...sync, upTo: this.next }).filter(({ number }) => number >= sync.upTo);
 		const lost = lostAmong(
@@ -106,7 +106,7 @@ export class PageCache implements UnsyncedWrites {
 	preview(
 		name: PowerOutcome,
 		syncs: readonly Sync[],
-	): { writes: readonly Write[]; fileSystems: readonly FileSystemName[] } {
+	): { writes: readonly DiskWrite[]; fileSystems: readonly FileSystemName[] } {
 		const pending = this.pending(syncs);
 		const outcome = this.#named(name, pending, syncs);
 		const able = fileSystems.filter((rules) => canLeave(pending, rules, outcome));
@@ -127,17 +127,17 @@ export class PageCache implements UnsyncedWrites {
 		return { lost: this.#lostIn(pending, outcome), fileSystems: able.map(({ name }) => name) };
 	}
 
-	#named(name: PowerOutcome, pending: Pending, syncs: readonly Sync[]): Outcome {
+	#named(name: PowerOutcome, pending: Pending, syncs: readonly Sync[]): DiskOutcome {
 		return namedOutcome(name, pending, this.#dirty.lastWritten(syncs), this.#candidates);
 	}
 
-	#lostIn({ changes }: Pending, { kept }: Outcome): PowerFailure['lost'] {
+	#lostIn({ changes }: Pending, { kept }: DiskOutcome): PowerFailure['lost'] {
 		const lost = changes.filter((change) => change.write !== undefined && !kept.has(change));
-		const ageOf = ({ file, position }: Change): number => this.#counts.get(file)! - 1 - position;
+		const ageOf = ({ file, position }: UnsyncedChange): number => this.#counts.get(file)! - 1 - position;
 		return new Map([...groupBy(lost, ({ file }) => file)].map(([file, writes]) => [file, writes.map(ageOf)]));
 	}
 
-	#add(file: string, write: Write | undefined, flush: FlushReason | undefined): void {
+	#add(file: string, write: DiskWrite | undefined, flush: FlushReason | undefined): void {
 		const position = this.#counts.get(file) ?? 0;
 		if (write !== undefined) this.#counts.set(file, position + 1);
 		const record = recordOf({ write });

@@ -1,6 +1,6 @@
 import type { Random } from '../../../../model/index.ts';
 import { lostAmong, writtenPage } from './stale-pages.ts';
-import type { PowerFailure, Sync, UnsyncedWrites, Write } from './unsynced-writes.ts';
+import type { DiskWrite, PowerFailure, Sync, UnsyncedWrites } from './unsynced-writes.ts';
 
 /**
  * The crash model of `Storage`: the unsynced writes of each file survive up to a random point, independently of other
@@ -9,14 +9,14 @@ import type { PowerFailure, Sync, UnsyncedWrites, Write } from './unsynced-write
 export class RecordPrefixes implements UnsyncedWrites {
 	readonly #random: Random;
 	readonly #holdsPages: boolean;
-	readonly #persist: (write: Write) => void;
+	readonly #persist: (write: DiskWrite) => void;
 	/** A gap is a write that became durable before older writes to other files. */
-	readonly #pending: (Write | undefined)[] = [];
+	readonly #pending: (DiskWrite | undefined)[] = [];
 	/** The number of the first pending write. */
 	#first = 0;
 
 	/** @param holdsPages whether the records are the files of a WASI program. Then only writes to pages can fail. */
-	constructor(random: Random, persist: (write: Write) => void, holdsPages: boolean) {
+	constructor(random: Random, persist: (write: DiskWrite) => void, holdsPages: boolean) {
 		this.#holdsPages = holdsPages;
 		this.#random = random;
 		this.#persist = persist;
@@ -26,7 +26,7 @@ export class RecordPrefixes implements UnsyncedWrites {
 		return this.#first + this.#pending.length;
 	}
 
-	add(write: Write): void {
+	add(write: DiskWrite): void {
 		this.#pending.push(write);
 	}
 
@@ -44,7 +44,7 @@ export class RecordPrefixes implements UnsyncedWrites {
 		this.#settle(upTo, files, true);
 	}
 
-	fail(sync: Sync): readonly Write[] {
+	fail(sync: Sync): readonly DiskWrite[] {
 		const { upTo, files = this.#files(), retried } = sync;
 		if (!this.#holdsPages) {
 			this.#settle(
@@ -63,7 +63,7 @@ export class RecordPrefixes implements UnsyncedWrites {
 	crash(losesAll: () => boolean): PowerFailure {
 		const lost = new Map<string, readonly number[]>();
 		for (const file of this.#files()) {
-			const writes = this.#pending.filter((write): write is Write => write?.file === file);
+			const writes = this.#pending.filter((write): write is DiskWrite => write?.file === file);
 			const surviving = losesAll() ? 0 : this.#random.integer(0, writes.length);
 			for (const write of writes.slice(0, surviving)) this.#persist(write);
 			if (surviving < writes.length) lost.set(file, [...writes.slice(surviving).keys()]);
@@ -72,9 +72,9 @@ export class RecordPrefixes implements UnsyncedWrites {
 		return { lost };
 	}
 
-	#coveredBy({ upTo, files }: Sync): readonly Write[] {
+	#coveredBy({ upTo, files }: Sync): readonly DiskWrite[] {
 		const earlier = this.#pending.slice(0, Math.max(0, upTo - this.#first));
-		return earlier.filter((write): write is Write => write !== undefined && files?.includes(write.file) !== false);
+		return earlier.filter((write): write is DiskWrite => write !== undefined && files?.includes(write.file) !== false);
 	}
 
 	#files(): readonly string[] {

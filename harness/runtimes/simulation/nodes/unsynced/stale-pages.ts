@@ -1,8 +1,8 @@
 import type { ContentChange } from '../../os/files/changes.ts';
 import { pageOf, pageSize } from '../../os/files/inode.ts';
-import type { Write } from './unsynced-writes.ts';
+import type { DiskWrite } from './unsynced-writes.ts';
 
-const none: readonly Write[] = [];
+const none: readonly DiskWrite[] = [];
 
 /**
  * The pages whose writeback failed. Linux marks them clean: reads still return the new content, but no sync writes it.
@@ -11,7 +11,7 @@ const none: readonly Write[] = [];
  */
 export class StalePages {
 	/** The writes that the disk lacks, by file and page. */
-	readonly #files = new Map<string, Map<number, Write[]>>();
+	readonly #files = new Map<string, Map<number, DiskWrite[]>>();
 
 	get isEmpty(): boolean {
 		return this.#files.size === 0;
@@ -22,17 +22,17 @@ export class StalePages {
 	}
 
 	/** Remembers the writes to pages that a failed sync has dropped. */
-	add(dropped: readonly Write[]): void {
+	add(dropped: readonly DiskWrite[]): void {
 		for (const write of dropped) {
 			const page = writtenPage(write);
 			if (page === undefined) continue;
-			const pages = this.#files.get(write.file) ?? new Map<number, Write[]>();
+			const pages = this.#files.get(write.file) ?? new Map<number, DiskWrite[]>();
 			this.#files.set(write.file, pages.set(page, [...(pages.get(page) ?? []), write]));
 		}
 	}
 
 	/** Returns and forgets the dropped writes that become dirty again with this write. */
-	dirtiedBy(write: Write): readonly Write[] {
+	dirtiedBy(write: DiskWrite): readonly DiskWrite[] {
 		const pages = this.#files.get(write.file);
 		if (pages === undefined) return none;
 		const [from, to] = bytesChangedBy(write);
@@ -48,19 +48,19 @@ export class StalePages {
 }
 
 /** The page that a write fills with data. Undefined for a change of metadata. */
-export function writtenPage(write: Write | undefined): number | undefined {
+export function writtenPage(write: DiskWrite | undefined): number | undefined {
 	const record = write?.kind === 'append' ? (write.record as ContentChange) : undefined;
 	return record !== undefined && 'at' in record && !record.partial ? pageOf(record.at) : undefined;
 }
 
 /** The writes of a failed sync that are lost: those to pages that no later write has made dirty again. */
-export function lostAmong(covered: readonly Write[], later: readonly Write[]): ReadonlySet<Write> {
-	const keyOf = (write: Write): string => `${write.file} ${writtenPage(write)}`;
+export function lostAmong(covered: readonly DiskWrite[], later: readonly DiskWrite[]): ReadonlySet<DiskWrite> {
+	const keyOf = (write: DiskWrite): string => `${write.file} ${writtenPage(write)}`;
 	const dirty = new Set(later.map(keyOf));
 	return new Set(covered.filter((write) => writtenPage(write) !== undefined && !dirty.has(keyOf(write))));
 }
 
-function bytesChangedBy(write: Write): readonly [from: number, to: number] {
+function bytesChangedBy(write: DiskWrite): readonly [from: number, to: number] {
 	if (write.kind !== 'append') return [0, Number.POSITIVE_INFINITY];
 	const record = write.record as ContentChange;
 	if ('at' in record) return [record.at, record.at + 1];

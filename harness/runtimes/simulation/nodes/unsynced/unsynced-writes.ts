@@ -1,6 +1,6 @@
 import type { FileSystemName, FlushReason, JsonValue, PowerOutcome, SyncOptions } from '../../../../model/index.ts';
 
-export type Write =
+export type DiskWrite =
 	| { readonly kind: 'append'; readonly file: string; readonly record: JsonValue }
 	| { readonly kind: 'replace'; readonly file: string; readonly records: readonly JsonValue[] }
 	| { readonly kind: 'remove'; readonly file: string };
@@ -22,7 +22,7 @@ export interface PowerFailure {
 export interface UnsyncedWrites {
 	/** The number of the next write. */
 	readonly next: number;
-	add(write: Write): void;
+	add(write: DiskWrite): void;
 	/** See `Storage.flush`. */
 	flush(file: string, reason: FlushReason): void;
 	/** Whether the sync has anything to write, and can therefore fail. */
@@ -30,7 +30,7 @@ export interface UnsyncedWrites {
 	/** Makes the writes of a successful sync durable. */
 	complete(sync: Sync): void;
 	/** Drops the writes of a failed sync. A later sync does not restore them. Returns those to pages: see `StalePages`. */
-	fail(sync: Sync): readonly Write[];
+	fail(sync: Sync): readonly DiskWrite[];
 	/** Makes the writes durable that the kernel has written back by itself by now. */
 	writeBack(): void;
 	/**

@@ -1,4 +1,4 @@
-import type { Connection } from './connection.ts';
+import type { TcpConnection } from './connection.ts';
 import type { Packet } from './packet.ts';
 import type { PortHolder } from './ports.ts';
 
@@ -16,7 +16,7 @@ interface Closed {
 export class ClosedConnections {
 	readonly #closed = new Map<string, Closed>();
 
-	add(key: string, { lastAnswer: answer, hasClosedFirst, local, settings }: Connection, now: number): void {
+	add(key: string, { lastAnswer: answer, hasClosedFirst, local, settings }: TcpConnection, now: number): void {
 		this.#expire(now);
 		this.#closed.delete(key);
 		if (answer === undefined) return;

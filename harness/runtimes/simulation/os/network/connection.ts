@@ -4,7 +4,7 @@ import { IncomingStream } from './incoming-stream.ts';
 import { OutgoingStream, type Segment } from './outgoing-stream.ts';
 import { bytesOf, describePayload, type Packet, type PacketKind } from './packet.ts';
 import type { SocketSettings } from './settings.ts';
-import { type Outcome, Refusal, type Socket } from './socket.ts';
+import { type Socket, type SocketOutcome, SocketRefusal } from './socket.ts';
 
 /** Times are in milliseconds, and match the Linux defaults where those exist. */
 const acknowledgementDelay = 40;
@@ -27,11 +27,11 @@ export interface ConnectionEnvironment {
 	/** Requests a call of `expire` at the connection's `deadline`. */
 	schedule(deadline: number): void;
 	/** Whether the listener's backlog has room for this connection. */
-	hasRoomFor(connection: Connection): boolean;
+	hasRoomFor(connection: TcpConnection): boolean;
 	/** The handshake of an accepted connection is complete. */
-	established(connection: Connection): void;
+	established(connection: TcpConnection): void;
 	/** Nothing will ever be sent or received again. */
-	ended(connection: Connection): void;
+	ended(connection: TcpConnection): void;
 }
 
 export interface ConnectionOptions {
@@ -63,7 +63,7 @@ export type TcpState =
 	| 'CLOSING';
 
 /** One end of a TCP connection. */
-export class Connection implements Socket {
+export class TcpConnection implements Socket {
 	readonly local: SocketAddress;
 	readonly remote: SocketAddress;
 	readonly peer: string;
@@ -177,12 +177,12 @@ export class Connection implements Socket {
 		);
 	}
 
-	read(into: Uint8Array): Outcome {
+	read(into: Uint8Array): SocketOutcome {
 		const stream = this.#in;
 		if (stream === undefined || stream.size === 0) {
 			if (stream?.hasEnded || this.#endsReading) return 0;
-			if (this.#error !== errno.success) return new Refusal(this.#takeError());
-			return this.#hasFailed ? 0 : new Refusal(errno.again);
+			if (this.#error !== errno.success) return new SocketRefusal(this.#takeError());
+			return this.#hasFailed ? 0 : new SocketRefusal(errno.again);
 		}
 		const count = stream.read(into);
 		this.#updateWindow();
@@ -236,34 +236,34 @@ export class Connection implements Socket {
 	}
 
 	/** Reads without consuming the bytes. */
-	peek(into: Uint8Array): Outcome {
+	peek(into: Uint8Array): SocketOutcome {
 		return this.available > 0 ? this.#in!.peek(into) : this.read(into);
 	}
 
 	/** Copies the bytes. */
-	write(bytes: Uint8Array): Outcome {
-		if (this.#error !== errno.success) return new Refusal(this.#takeError());
-		if (this.#hasFailed || this.#endsWriting) return new Refusal(errno.brokenPipe);
-		if (this.#state !== 'open') return new Refusal(errno.again);
+	write(bytes: Uint8Array): SocketOutcome {
+		if (this.#error !== errno.success) return new SocketRefusal(this.#takeError());
+		if (this.#hasFailed || this.#endsWriting) return new SocketRefusal(errno.brokenPipe);
+		if (this.#state !== 'open') return new SocketRefusal(errno.again);
 		if (bytes.length === 0) return 0;
-		if (this.#out.room <= 0) return new Refusal(errno.again);
+		if (this.#out.room <= 0) return new SocketRefusal(errno.again);
 		const count = this.#out.write(bytes, this.#environment.now());
 		this.#schedule();
 		return count;
 	}
 
-	isOtherEndOf(other: Connection): boolean {
+	isOtherEndOf(other: TcpConnection): boolean {
 		return this.#from === other.#to && this.#to === other.#from;
 	}
 
 	/** Whether both ends are open in this direction, and no data is in flight. */
-	canPass(reader: Connection): boolean {
+	canPass(reader: TcpConnection): boolean {
 		const reads = reader.#state === 'open' && !reader.#isClosed && !reader.#endsReading;
 		return reads && this.#state === 'open' && !this.#endsWriting && this.#out.end === reader.#in?.expected;
 	}
 
 	/** Copies the bytes to the other end on the same machine, without a packet. Returns false if they need `write`. */
-	pass(bytes: Uint8Array, reader: Connection): boolean {
+	pass(bytes: Uint8Array, reader: TcpConnection): boolean {
 		const stream = reader.#in!;
 		if (bytes.length === 0 || !this.canPass(reader)) return false;
 		if (bytes.length > Math.min(this.#out.room, stream.window - reader.settings.receiveBuffer / 2)) return false;

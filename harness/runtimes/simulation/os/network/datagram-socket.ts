@@ -1,7 +1,7 @@
 import { type Errno, errno } from '../errno.ts';
 import type { SocketAddress } from './addresses.ts';
 import type { SocketSettings } from './settings.ts';
-import { type Outcome, Refusal, type Socket } from './socket.ts';
+import { type Socket, type SocketOutcome, SocketRefusal } from './socket.ts';
 
 /** What Linux charges to the receive buffer for a datagram beside its bytes, approximately. */
 const overhead = 832;
@@ -25,7 +25,7 @@ export interface Datagram extends Omit<DatagramHeader, 'sourceIp'> {
 /** What a UDP socket needs from its network stack. */
 export interface DatagramEnvironment {
 	/** Returns the address that the socket gets. Port 0 asks for any free one. */
-	choose(address: SocketAddress, settings: SocketSettings): SocketAddress | Refusal;
+	choose(address: SocketAddress, settings: SocketSettings): SocketAddress | SocketRefusal;
 	bound(socket: DatagramSocket): void;
 	send(from: SocketAddress, to: SocketAddress, bytes: Uint8Array, header: DatagramHeader): void;
 	closed(socket: DatagramSocket): void;
@@ -70,9 +70,9 @@ export class DatagramSocket implements Socket {
 		return this.#queue[0]?.bytes.length ?? 0;
 	}
 
-	bind(address: SocketAddress): Refusal | undefined {
+	bind(address: SocketAddress): SocketRefusal | undefined {
 		const local = this.#environment.choose(address, this.settings);
-		if (local instanceof Refusal) return local;
+		if (local instanceof SocketRefusal) return local;
 		this.local = local;
 		this.#environment.bound(this);
 		return undefined;
@@ -102,40 +102,40 @@ export class DatagramSocket implements Socket {
 		return error;
 	}
 
-	receive(): Datagram | Refusal {
+	receive(): Datagram | SocketRefusal {
 		const datagram = this.peek();
-		if (datagram instanceof Refusal) return datagram;
+		if (datagram instanceof SocketRefusal) return datagram;
 		this.#queue.shift();
 		this.#queuedSize -= datagram.bytes.length + overhead;
 		return datagram;
 	}
 
 	/** Returns the next datagram without consuming it. */
-	peek(): Datagram | Refusal {
-		if (this.hasError) return new Refusal(this.takeError());
-		return this.#queue[0] ?? new Refusal(errno.again);
+	peek(): Datagram | SocketRefusal {
+		if (this.hasError) return new SocketRefusal(this.takeError());
+		return this.#queue[0] ?? new SocketRefusal(errno.again);
 	}
 
-	send(to: SocketAddress, bytes: Uint8Array, header: DatagramHeader = {}): Outcome {
+	send(to: SocketAddress, bytes: Uint8Array, header: DatagramHeader = {}): SocketOutcome {
 		if (bytes.length > (to.ip.includes(':') ? sizeMax.version6 : sizeMax.version4))
-			return new Refusal(errno.messageSize);
-		if (this.hasError) return new Refusal(this.takeError());
-		if (this.endsWriting) return new Refusal(errno.brokenPipe);
+			return new SocketRefusal(errno.messageSize);
+		if (this.hasError) return new SocketRefusal(this.takeError());
+		if (this.endsWriting) return new SocketRefusal(errno.brokenPipe);
 		this.#environment.send(this.local, to, bytes, header);
 		return bytes.length;
 	}
 
 	/** A datagram that does not fit into the buffer is truncated. */
-	read(into: Uint8Array): Outcome {
+	read(into: Uint8Array): SocketOutcome {
 		const datagram = this.receive();
-		if (datagram instanceof Refusal) return datagram;
+		if (datagram instanceof SocketRefusal) return datagram;
 		const part = datagram.bytes.subarray(0, into.length);
 		into.set(part);
 		return part.length;
 	}
 
-	write(bytes: Uint8Array): Outcome {
-		return this.remote === undefined ? new Refusal(errno.notConnected) : this.send(this.remote, bytes);
+	write(bytes: Uint8Array): SocketOutcome {
+		return this.remote === undefined ? new SocketRefusal(errno.notConnected) : this.send(this.remote, bytes);
 	}
 
 	close(): void {

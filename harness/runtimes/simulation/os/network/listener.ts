@@ -1,8 +1,8 @@
 import { errno } from '../errno.ts';
 import type { SocketAddress } from './addresses.ts';
-import type { Connection } from './connection.ts';
+import type { TcpConnection } from './connection.ts';
 import type { SocketSettings } from './settings.ts';
-import { type Outcome, Refusal, type Socket } from './socket.ts';
+import { type Socket, type SocketOutcome, SocketRefusal } from './socket.ts';
 
 /** `net.core.somaxconn` */
 export const backlogMax = 4096;
@@ -15,7 +15,7 @@ export class Listener implements Socket {
 	backlog: number = backlogMax;
 	readonly isWritable = false;
 	arrivals = 0;
-	readonly #queue: Connection[] = [];
+	readonly #queue: TcpConnection[] = [];
 	readonly #closed: (listener: Listener) => void;
 	#isClosed = false;
 
@@ -38,21 +38,21 @@ export class Listener implements Socket {
 		return this.#queue.length;
 	}
 
-	add(connection: Connection): void {
+	add(connection: TcpConnection): void {
 		this.arrivals++;
 		this.#queue.push(connection);
 	}
 
-	accept(): Connection | Refusal {
-		return this.#queue.shift() ?? new Refusal(this.#isClosed ? errno.invalid : errno.again);
+	accept(): TcpConnection | SocketRefusal {
+		return this.#queue.shift() ?? new SocketRefusal(this.#isClosed ? errno.invalid : errno.again);
 	}
 
-	read(): Outcome {
-		return new Refusal(errno.notConnected);
+	read(): SocketOutcome {
+		return new SocketRefusal(errno.notConnected);
 	}
 
-	write(): Outcome {
-		return new Refusal(errno.brokenPipe);
+	write(): SocketOutcome {
+		return new SocketRefusal(errno.brokenPipe);
 	}
 
 	/** Connections that were never accepted are reset. */

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { errno } from '../errno.ts';
-import type { Connection } from './connection.ts';
+import type { TcpConnection } from './connection.ts';
 import type { DatagramSocket } from './datagram-socket.ts';
 import { TwoMachines } from './fixtures/two-machines.ts';
 import type { Listener } from './listener.ts';
 import { SocketSettings } from './settings.ts';
-import { Refusal } from './socket.ts';
+import { SocketRefusal } from './socket.ts';
 
 const serverAddress = { ip: '10.0.0.2', port: 80 };
 
@@ -13,18 +13,18 @@ function listen(world: TwoMachines): Listener {
 	return world.get('n2').listen({ ip: '::', port: 80 }) as Listener;
 }
 
-function connect(world: TwoMachines): Connection {
-	return world.get('n1').connect(serverAddress) as Connection;
+function connect(world: TwoMachines): TcpConnection {
+	return world.get('n1').connect(serverAddress) as TcpConnection;
 }
 
-function openPair(world: TwoMachines): { client: Connection; server: Connection } {
+function openPair(world: TwoMachines): { client: TcpConnection; server: TcpConnection } {
 	const listener = listen(world);
 	const client = connect(world);
 	while (!listener.isReadable) world.pass(10);
-	return { client, server: listener.accept() as Connection };
+	return { client, server: listener.accept() as TcpConnection };
 }
 
-function readAll(connection: Connection): Buffer {
+function readAll(connection: TcpConnection): Buffer {
 	const parts: Buffer[] = [];
 	for (;;) {
 		const buffer = Buffer.alloc(100_000);
@@ -35,7 +35,7 @@ function readAll(connection: Connection): Buffer {
 }
 
 function codeOf(outcome: unknown): unknown {
-	return outcome instanceof Refusal ? outcome.code : outcome;
+	return outcome instanceof SocketRefusal ? outcome.code : outcome;
 }
 
 const text = (content: string) => Buffer.from(content);
@@ -185,7 +185,7 @@ describe('TCP', () => {
 		world.pass(until);
 		world.isCut = false;
 		while (!listener.isReadable) world.pass(1);
-		const server = listener.accept() as Connection;
+		const server = listener.accept() as TcpConnection;
 		expect(world.now).toBeGreaterThan(1_000);
 		expect(delayOfLoss(world, { client, server })).toBeLessThan(300);
 		expect(delayOfLoss(world, { client: server, server: client })).toBeLessThan(300);
@@ -306,8 +306,8 @@ describe('TCP', () => {
 		const address = { ip: '10.0.0.2', port: 80 };
 		world.get('n1').connect(address, { ip: '0.0.0.0', port: 5_000 });
 		world.pass(10);
-		const old = listener.accept() as Connection;
-		const again = world.start('n1').connect(address, { ip: '0.0.0.0', port: 5_000 }) as Connection;
+		const old = listener.accept() as TcpConnection;
+		const again = world.start('n1').connect(address, { ip: '0.0.0.0', port: 5_000 }) as TcpConnection;
 		world.pass(2_000);
 		expect(codeOf(old.read(new Uint8Array(1)))).toBe(errno.connectionReset);
 		expect(again.status).toBe(errno.success);
@@ -317,19 +317,19 @@ describe('TCP', () => {
 	it('connects programs of one machine', () => {
 		const world = new TwoMachines();
 		const listener = listen(world);
-		const client = world.get('n2').connect({ ip: '127.0.0.1', port: 80 }) as Connection;
+		const client = world.get('n2').connect({ ip: '127.0.0.1', port: 80 }) as TcpConnection;
 		world.pass(1);
 		expect(client.status).toBe(errno.success);
-		expect((listener.accept() as Connection).remote.ip).toBe('127.0.0.1');
+		expect((listener.accept() as TcpConnection).remote.ip).toBe('127.0.0.1');
 		expect(world.packets).toEqual([]);
 	});
 
 	it('sends the rest without a retransmission after bytes have passed directly', () => {
 		const world = new TwoMachines();
 		const listener = listen(world);
-		const client = world.get('n2').connect({ ip: '127.0.0.1', port: 80 }) as Connection;
+		const client = world.get('n2').connect({ ip: '127.0.0.1', port: 80 }) as TcpConnection;
 		world.pass(1);
-		const server = listener.accept() as Connection;
+		const server = listener.accept() as TcpConnection;
 		expect(client.pass(Buffer.alloc(131_072), server)).toBe(true);
 		expect(client.write(Buffer.alloc(262_144))).toBe(262_144);
 		let received = 0;

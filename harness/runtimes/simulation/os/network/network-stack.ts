@@ -11,12 +11,12 @@ import {
 	type SocketAddress,
 } from './addresses.ts';
 import { ClosedConnections } from './closed-connections.ts';
-import { Connection, type ConnectionEnvironment } from './connection.ts';
+import { type ConnectionEnvironment, TcpConnection } from './connection.ts';
 import { Listener } from './listener.ts';
 import type { Packet } from './packet.ts';
 import { conflicts, type PortHolder, Ports } from './ports.ts';
 import { SocketSettings } from './settings.ts';
-import { Refusal } from './socket.ts';
+import { SocketRefusal } from './socket.ts';
 import { Udp } from './udp.ts';
 
 const dynamicPorts = { first: 32_768, last: 60_999 } as const;
@@ -31,7 +31,7 @@ export interface Binding extends PortHolder {
 }
 
 /** What a network stack needs from the machine that it runs on. Times are in milliseconds. */
-export interface NetworkInterface {
+export interface NetworkDevice {
 	/** `n1`, or `c1` for a client. */
 	readonly name: string;
 	/** Default: `addressOf(name)`, at which clients reach the machine in any case. */
@@ -52,7 +52,7 @@ export interface NetworkInterface {
  */
 export class NetworkStack {
 	readonly address: string;
-	readonly #interface: NetworkInterface;
+	readonly #interface: NetworkDevice;
 	/** Called after anything that may have changed the readiness of sockets, except for the program's own syscalls. */
 	readonly #changed: () => void;
 	/** Incremented on each call of `#changed`. */
@@ -60,7 +60,7 @@ export class NetworkStack {
 	readonly udp: Udp;
 	readonly #bindings = new Ports<Binding>();
 	readonly #listeners = new Ports<Listener>();
-	readonly #connections = new Map<string, Connection>();
+	readonly #connections = new Map<string, TcpConnection>();
 	readonly #closed = new ClosedConnections();
 	readonly #loopback: Packet[] = [];
 	readonly #connectionEnvironment: ConnectionEnvironment;
@@ -69,7 +69,7 @@ export class NetworkStack {
 	#nextPort: number;
 	#alarm = Number.POSITIVE_INFINITY;
 
-	constructor(networkInterface: NetworkInterface, changed: () => void) {
+	constructor(networkInterface: NetworkDevice, changed: () => void) {
 		this.#interface = networkInterface;
 		this.#changed = () => {
 			this.changes++;
@@ -129,9 +129,9 @@ export class NetworkStack {
 	}
 
 	/** Reserves a TCP port. Port 0 asks for any free one. */
-	bind(address: SocketAddress, settings: SocketSettings): Binding | Refusal {
+	bind(address: SocketAddress, settings: SocketSettings): Binding | SocketRefusal {
 		const local = this.#choose(address, settings);
-		if (local instanceof Refusal) return local;
+		if (local instanceof SocketRefusal) return local;
 		const binding: Binding = { local, settings, release: () => this.#bindings.remove(binding) };
 		this.#bindings.add(binding);
 		return binding;
@@ -151,10 +151,10 @@ export class NetworkStack {
 	}
 
 	/** Port 0 asks for any free one. */
-	listen(address: SocketAddress, settings: SocketSettings = new SocketSettings()): Listener | Refusal {
+	listen(address: SocketAddress, settings: SocketSettings = new SocketSettings()): Listener | SocketRefusal {
 		this.#usesTcp = true;
 		const local = this.#choose(address, settings);
-		if (local instanceof Refusal) return local;
+		if (local instanceof SocketRefusal) return local;
 		const listener = new Listener(local, settings, () => this.#listeners.remove(listener));
 		this.#listeners.add(listener);
 		return listener;
@@ -169,16 +169,16 @@ export class NetworkStack {
 		remote: SocketAddress,
 		from?: SocketAddress,
 		settings: SocketSettings = new SocketSettings(),
-	): Connection | Refusal {
+	): TcpConnection | SocketRefusal {
 		const peer = this.#machineAt(remote.ip);
-		if (peer === undefined) return new Refusal(errno.hostUnreachable);
+		if (peer === undefined) return new SocketRefusal(errno.hostUnreachable);
 		const isLocal = peer === this.#interface.name;
 		const ip = from === undefined || isAnyAddress(from.ip) ? this.sourceFor(remote.ip) : from.ip;
-		if (isLoopback(ip) && !isLocal) return new Refusal(errno.invalid);
+		if (isLoopback(ip) && !isLocal) return new SocketRefusal(errno.invalid);
 		this.#usesTcp ||= !isLocal;
 		const isUnique = (port: number): boolean => !this.#connections.has(keyOf({ ip, port }, remote));
 		const port = from?.port || this.#freePort((free) => !this.#isBound(free) && isUnique(free));
-		if (port === undefined || !isUnique(port)) return new Refusal(errno.addressNotAvailable);
+		if (port === undefined || !isUnique(port)) return new SocketRefusal(errno.addressNotAvailable);
 		const connection = this.#add(peer, { ip, port }, remote, settings);
 		connection.connect();
 		return connection;
@@ -259,17 +259,17 @@ export class NetworkStack {
 		this.#send(machine, { type: 'reset', kind: 'reset', from: to, to: from, seq: ack, ack: seq + 1, window: 0 });
 	}
 
-	#add(peer: string, local: SocketAddress, remote: SocketAddress, settings: SocketSettings): Connection {
+	#add(peer: string, local: SocketAddress, remote: SocketAddress, settings: SocketSettings): TcpConnection {
 		// A clock that ticks every 4 µs.
 		const firstSeq = Math.floor(this.#interface.now() * 250);
 		const environment = this.#connectionEnvironment;
 		const isLocal = peer === this.#interface.name;
-		const connection = new Connection({ environment, peer, local, remote, isLocal, settings, firstSeq });
+		const connection = new TcpConnection({ environment, peer, local, remote, isLocal, settings, firstSeq });
 		this.#connections.set(keyOf(local, remote), connection);
 		return connection;
 	}
 
-	#forget(connection: Connection): void {
+	#forget(connection: TcpConnection): void {
 		const key = keyOf(connection.local, connection.remote);
 		this.#connections.delete(key);
 		this.#closed.add(key, connection, this.#interface.now());
@@ -309,11 +309,11 @@ export class NetworkStack {
 		this.#changed();
 	}
 
-	#choose({ ip, port: asked }: SocketAddress, settings: SocketSettings): SocketAddress | Refusal {
-		if (!this.isOwn(ip)) return new Refusal(errno.addressNotAvailable);
+	#choose({ ip, port: asked }: SocketAddress, settings: SocketSettings): SocketAddress | SocketRefusal {
+		if (!this.isOwn(ip)) return new SocketRefusal(errno.addressNotAvailable);
 		const isFree = (port: number): boolean => this.#isFree({ local: { ip, port }, settings });
 		const port = asked || this.#freePort((free) => !this.#isBound(free) && isFree(free));
-		return port !== undefined && isFree(port) ? { ip, port } : new Refusal(errno.addressInUse);
+		return port !== undefined && isFree(port) ? { ip, port } : new SocketRefusal(errno.addressInUse);
 	}
 
 	/** Connections hold their port too, also in TIME-WAIT. */

@@ -3,9 +3,9 @@ import type { Dialer, Stream, StreamEvents } from '../../../clients/connections/
 import { withoutStack } from '../../../shared/without-stack.ts';
 import { errno } from '../errno.ts';
 import { addressOf } from './addresses.ts';
-import type { Connection } from './connection.ts';
+import type { TcpConnection } from './connection.ts';
 import type { NetworkStack } from './network-stack.ts';
-import { Refusal } from './socket.ts';
+import { SocketRefusal } from './socket.ts';
 
 const codes: Readonly<Record<number, ConnectionErrorCode>> = {
 	[errno.connectionRefused]: 'ECONNREFUSED',
@@ -39,7 +39,7 @@ export class SimulatedDialer implements Dialer {
 
 	dial(node: NodeId, port: number, events: StreamEvents): Stream {
 		const connection = this.#stack().connect({ ip: addressOf(node), port });
-		if (connection instanceof Refusal) throw connectionError(connection.code);
+		if (connection instanceof SocketRefusal) throw connectionError(connection.code);
 		const stream = new SimulatedStream(connection, events, () => this.#streams.delete(stream));
 		this.#streams.add(stream);
 		return stream;
@@ -74,7 +74,7 @@ export class SimulatedDialer implements Dialer {
 }
 
 class SimulatedStream implements Stream {
-	readonly #connection: Connection;
+	readonly #connection: TcpConnection;
 	readonly #events: StreamEvents;
 	readonly #closed: () => void;
 	#isOpen = false;
@@ -82,7 +82,7 @@ class SimulatedStream implements Stream {
 	#unsent: Uint8Array[] = [];
 	#endsWriting = false;
 
-	constructor(connection: Connection, events: StreamEvents, closed: () => void) {
+	constructor(connection: TcpConnection, events: StreamEvents, closed: () => void) {
 		this.#connection = connection;
 		this.#events = events;
 		this.#closed = closed;
@@ -135,7 +135,7 @@ class SimulatedStream implements Stream {
 			const first = this.#unsent[0]!;
 			const count = this.#connection.write(first);
 			// An error is reported by the next read.
-			if (count instanceof Refusal) return;
+			if (count instanceof SocketRefusal) return;
 			if (count < first.length) this.#unsent[0] = first.subarray(count);
 			else this.#unsent.shift();
 		}
@@ -144,7 +144,7 @@ class SimulatedStream implements Stream {
 
 	#read(): void {
 		const count = this.#connection.read(arriving);
-		if (count instanceof Refusal) this.#fail(count.code);
+		if (count instanceof SocketRefusal) this.#fail(count.code);
 		else if (count > 0) this.#events.data(Buffer.from(arriving.subarray(0, count)));
 		else {
 			this.close();

@@ -12,16 +12,16 @@ export interface Socket {
 	/** Incremented whenever something arrives. */
 	readonly arrivals: number;
 	/** Fills the buffer as far as possible. 0 bytes mean the end of the stream. */
-	read(into: Uint8Array): Outcome;
-	write(bytes: Uint8Array): Outcome;
+	read(into: Uint8Array): SocketOutcome;
+	write(bytes: Uint8Array): SocketOutcome;
 	close(): void;
 }
 
 /** A byte count, or an error. */
-export type Outcome = number | Refusal;
+export type SocketOutcome = number | SocketRefusal;
 
 /** The errno of a failed socket call. */
-export class Refusal {
+export class SocketRefusal {
 	readonly code: Errno;
 	constructor(code: Errno) {
 		this.code = code;

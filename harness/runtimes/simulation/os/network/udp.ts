@@ -12,7 +12,7 @@ import { answerQuery, type HostEntry, nameInQuery, nameServer } from './name-ser
 import { bytesOf, type Packet, payloadOf } from './packet.ts';
 import { conflicts, Ports } from './ports.ts';
 import type { SocketSettings } from './settings.ts';
-import { Refusal } from './socket.ts';
+import { SocketRefusal } from './socket.ts';
 
 /** An ICMP error quotes at most this many bytes of the datagram (RFC 1812, section 4.3.2.3). */
 const quotedMax = 520;
@@ -76,12 +76,13 @@ export class Udp {
 		else respond(false);
 	}
 
-	#choose({ ip, port }: SocketAddress, settings: SocketSettings): SocketAddress | Refusal {
-		if (!this.#stack.isOwn(ip) && !isMulticast(ip) && !isBroadcast(ip)) return new Refusal(errno.addressNotAvailable);
+	#choose({ ip, port }: SocketAddress, settings: SocketSettings): SocketAddress | SocketRefusal {
+		if (!this.#stack.isOwn(ip) && !isMulticast(ip) && !isBroadcast(ip))
+			return new SocketRefusal(errno.addressNotAvailable);
 		this.isUsed ||= port !== 0;
 		const local = { ip, port: port || (this.#stack.freePort((free) => this.ports.at(free).length === 0) ?? 0) };
 		const isTaken = local.port === 0 || this.ports.at(port).some((other) => conflicts({ local, settings }, other));
-		return isTaken ? new Refusal(errno.addressInUse) : local;
+		return isTaken ? new SocketRefusal(errno.addressInUse) : local;
 	}
 
 	#send(local: SocketAddress, to: SocketAddress, bytes: Uint8Array, { sourceIp, ttl, tos }: DatagramHeader): void {

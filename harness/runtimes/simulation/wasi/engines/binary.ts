@@ -1,7 +1,7 @@
 /** The section ids of a WebAssembly binary. */
 export const sections = { custom: 0, import: 2, function: 3, export: 7, element: 9, code: 10 } as const;
 
-export interface Section {
+export interface WasmSection {
 	readonly id: number;
 	/** The section with its header. */
 	readonly whole: Uint8Array;
@@ -10,7 +10,7 @@ export interface Section {
 
 const headerSize = 8;
 
-export function* sectionsOf(binary: Uint8Array): Iterable<Section> {
+export function* sectionsOf(binary: Uint8Array): Iterable<WasmSection> {
 	let at = headerSize;
 	while (at < binary.length) {
 		const size = readNumber(binary, at + 1);
@@ -26,7 +26,10 @@ export function sectionOf(binary: Uint8Array, id: number): Uint8Array {
 }
 
 /** A copy with other content for some sections. @param contentOf returns undefined for a section that stays as it is */
-export function withSections(binary: Uint8Array, contentOf: (section: Section) => Uint8Array | undefined): Uint8Array {
+export function withSections(
+	binary: Uint8Array,
+	contentOf: (section: WasmSection) => Uint8Array | undefined,
+): Uint8Array {
 	const parts = [...sectionsOf(binary)].flatMap((section) => {
 		const content = contentOf(section);
 		if (content === undefined) return [section.whole];
@@ -126,7 +129,7 @@ export function numbersIn(section: Uint8Array, start: number): number[] {
 }
 
 /** The name of a custom section, and the position after it. */
-export function customName({ content }: Section): { readonly name: string; readonly end: number } {
+export function customName({ content }: WasmSection): { readonly name: string; readonly end: number } {
 	const length = readNumber(content, 0);
 	const end = length.end + length.value;
 	return { name: Buffer.from(content.subarray(length.end, end)).toString(), end };

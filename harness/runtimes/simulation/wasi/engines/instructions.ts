@@ -65,7 +65,7 @@ function codeStart(body: Uint8Array): number {
 	return at;
 }
 
-export interface Call {
+export interface CallInstruction {
 	readonly target: number;
 	/** The position after the instruction. */
 	readonly end: number;
@@ -77,8 +77,8 @@ const controlOpcodes: readonly number[] = [
 ];
 
 /** The calls that a function makes before its first branch. */
-export function callsOf(body: Uint8Array): Call[] {
-	const calls: Call[] = [];
+export function callsOf(body: Uint8Array): CallInstruction[] {
+	const calls: CallInstruction[] = [];
 	let at = codeStart(body);
 	while (!controlOpcodes.includes(body[at]!)) {
 		const end = instructionEnd(body, at);

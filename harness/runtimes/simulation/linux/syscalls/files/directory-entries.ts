@@ -4,7 +4,7 @@ import { DT_DIR, DT_UNKNOWN } from '../../../../shared/linux-abi/fs.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
 import { isLeftoverBytecode } from '../../machine/python-bytecode.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -22,7 +22,7 @@ const common = { d_ino: 0, d_reclen: 16 } as const;
 
 const listDirectory =
 	(layout: Layout) =>
-	(program: ProgramState, thread: Thread): Outcome =>
+	(program: ProgramState, thread: Thread): SyscallOutcome =>
 	(size) => {
 		if (size <= 0) return undefined;
 		const { tracee } = thread;

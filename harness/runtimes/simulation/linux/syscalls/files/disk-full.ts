@@ -10,7 +10,7 @@ import {
 } from '../../../../shared/linux-abi/fs.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { isVolatile } from '../../disk/disk-mirror.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handler, Handlers } from '../handler.ts';
@@ -21,7 +21,7 @@ const inlineTargetMax = 59;
 export const allocatesNothing: number = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE | FALLOC_FL_INSERT_RANGE;
 
 /** Adds a rule to the handler of a syscall. */
-type Guard = (program: ProgramState, thread: Thread, handle: Handler) => Outcome;
+type Guard = (program: ProgramState, thread: Thread, handle: Handler) => SyscallOutcome;
 
 /** The result of a syscall that needs a block of a full disk. */
 export function noSpace(program: ProgramState): number {
@@ -30,7 +30,7 @@ export function noSpace(program: ProgramState): number {
 }
 
 /** Runs `then` after the kernel has executed the syscall, or at once if the handler has answered it. */
-function after(outcome: Outcome, then: (result: number) => void): Outcome {
+function after(outcome: SyscallOutcome, then: (result: number) => void): SyscallOutcome {
 	if (typeof outcome === 'number') then(outcome);
 	if (typeof outcome !== 'function') return outcome;
 	return (result) => {

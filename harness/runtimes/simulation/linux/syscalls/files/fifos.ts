@@ -10,7 +10,7 @@ import {
 	O_WRONLY,
 } from '../../../../shared/linux-abi/fcntl.ts';
 import { O_DIRECTORY, O_NOFOLLOW } from '../../../../shared/linux-abi/x86-64/fcntl.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 
@@ -38,7 +38,12 @@ export function expectFifos({ machine }: ProgramState): void {
  *
  * @param path an absolute path in the machine
  */
-export function openFifo(program: ProgramState, thread: Thread, path: string, flags: number): Outcome | undefined {
+export function openFifo(
+	program: ProgramState,
+	thread: Thread,
+	path: string,
+	flags: number,
+): SyscallOutcome | undefined {
 	if (!program.machine.hasFifos || (flags & (O_PATH | O_EXCL | O_DIRECTORY)) !== 0) return undefined;
 	const { root } = thread.process;
 	const waiting = waitingOpens.get(thread);

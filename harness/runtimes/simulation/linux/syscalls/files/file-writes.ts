@@ -9,7 +9,7 @@ import { O_DIRECT } from '../../../../shared/linux-abi/x86-64/fcntl.ts';
 import type { RegularFile } from '../../../os/files/inode.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { noSpace } from './disk-full.ts';
@@ -33,7 +33,7 @@ export function waitForSync(
 	thread: Thread,
 	start: (then: (refusal?: DiskRefusal) => void) => boolean,
 	fd?: number,
-): Outcome {
+): SyscallOutcome {
 	const isStarted = start((refusal) => {
 		if (refusal !== undefined) spreadSyncErrors(program);
 		const hasFailed = (fd !== undefined && takeSyncError(thread.process, fd)) || refusal !== undefined;
@@ -59,7 +59,7 @@ export function writeToFile(
 	bytes: () => Uint8Array,
 	at?: number,
 	syncFlags = 0,
-): Outcome {
+): SyscallOutcome {
 	if (thread.isWoken) return thread.syncResult < 0 ? thread.syncResult : thread.written;
 	const { process, tracee } = thread;
 	const fd = tracee.int(0);

@@ -4,7 +4,7 @@ import { IPC_NOWAIT } from '../../../../shared/linux-abi/process.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { linux } from '../../kernel/errors.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -23,7 +23,7 @@ const semaphoreSize = 6;
 const isRefused = (result: number): boolean => result === -linux.EAGAIN || result === -linux.EACCES;
 
 /** `fcntl` with a lock of a part of a file; undefined for other commands. */
-export function lockPart(program: ProgramState, thread: Thread): Outcome | undefined {
+export function lockPart(program: ProgramState, thread: Thread): SyscallOutcome | undefined {
 	const { tracee } = thread;
 	const command = tracee.int(1);
 	if (releases.has(command)) return () => program.locks.happened();
@@ -52,7 +52,7 @@ function hasNoWait(tracee: Tracee): boolean {
 }
 
 /** @param timeoutAt the address of the longest time to wait; 0 for none */
-function changeSemaphores(program: ProgramState, thread: Thread, timeoutAt = 0): Outcome {
+function changeSemaphores(program: ProgramState, thread: Thread, timeoutAt = 0): SyscallOutcome {
 	const { tracee } = thread;
 	return retryUntilReady(program, thread, program.locks, {
 		isWaiting: !hasNoWait(tracee),
@@ -69,7 +69,7 @@ function changeSemaphores(program: ProgramState, thread: Thread, timeoutAt = 0):
 /** A message of System V: the argument with its flags. */
 const message =
 	(flags: number) =>
-	(program: ProgramState, thread: Thread): Outcome => {
+	(program: ProgramState, thread: Thread): SyscallOutcome => {
 		const { tracee } = thread;
 		return retryUntilReady(program, thread, program.locks, {
 			isWaiting: (tracee.int(flags) & IPC_NOWAIT) === 0,
@@ -82,7 +82,7 @@ const message =
 /** A queue of POSIX: `poll` says whether the syscall would wait. Its limit is a time on the wall clock. */
 const queue =
 	(event: number) =>
-	(program: ProgramState, thread: Thread): Outcome => {
+	(program: ProgramState, thread: Thread): SyscallOutcome => {
 		const { tracee, process } = thread;
 		const file = process.file(tracee.int(0));
 		if (file === undefined || file.isNonblocking) return passthrough;
@@ -97,7 +97,7 @@ export function locksAreAwaited({ scheduler }: ProgramState): boolean {
 	return scheduler.waiting.some((thread) => thread.call === call.flock || thread.call === call.fcntl);
 }
 
-export function releaseLocks(program: ProgramState): Outcome {
+export function releaseLocks(program: ProgramState): SyscallOutcome {
 	return locksAreAwaited(program) ? () => program.locks.happened() : passthrough;
 }
 

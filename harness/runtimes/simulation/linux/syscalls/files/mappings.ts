@@ -2,13 +2,13 @@ import { MAP_ANONYMOUS, MAP_SHARED, MS_INVALIDATE, MS_SYNC, PROT_WRITE } from '.
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { pageSize } from '../../../os/files/inode.ts';
 import { patchMapping } from '../../instructions/patch-code.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
 import { waitForSync } from './file-writes.ts';
 
-function map({ disk }: ProgramState, { tracee, process }: Thread): Outcome {
+function map({ disk }: ProgramState, { tracee, process }: Thread): SyscallOutcome {
 	if ((tracee.int(3) & (MAP_SHARED | MAP_ANONYMOUS)) !== MAP_SHARED) return passthrough;
 	const fd = tracee.int(4);
 	const isWritable = (tracee.int(2) & PROT_WRITE) !== 0;
@@ -18,13 +18,13 @@ function map({ disk }: ProgramState, { tracee, process }: Thread): Outcome {
 }
 
 /** The filter stops only at `PROT_WRITE`. */
-function protect({ disk: { mappings } }: ProgramState, { tracee, process }: Thread): Outcome {
+function protect({ disk: { mappings } }: ProgramState, { tracee, process }: Thread): SyscallOutcome {
 	if (mappings.hasReadOnly) mappings.madeWritable(process.pid, tracee.arg(0), tracee.arg(1));
 	return passthrough;
 }
 
 /** `MS_SYNC` is an `fdatasync` of the mapped ranges. `MS_ASYNC` does nothing on Linux. The kernel rejects bad arguments. */
-function syncMemory(program: ProgramState, thread: Thread): Outcome {
+function syncMemory(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	if (thread.isWoken) return thread.syncResult;
 	const address = tracee.arg(0);
@@ -57,7 +57,7 @@ export const mappingSyscalls: Handlers = {
 const PROT_EXEC = 4;
 
 /** Handles an `mmap` of a library's code: see `instructions/`. Returns undefined for other mappings. */
-function mapCode({ tracee }: Thread): Outcome | undefined {
+function mapCode({ tracee }: Thread): SyscallOutcome | undefined {
 	const size = tracee.arg(1);
 	const access = tracee.int(2);
 	const flags = tracee.int(3);

@@ -27,7 +27,7 @@ import type { InputOpen, Open, OutputOpen } from '../../descriptors/open-files.t
 import { absolutePath } from '../../disk/disk-mirror.ts';
 import { linux } from '../../kernel/errors.ts';
 import { isLeftoverBytecode } from '../../machine/python-bytecode.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { isTerminalMaster } from '../../program/terminals.ts';
@@ -45,13 +45,13 @@ import { noteChange } from './file-writes.ts';
 import { lockPart, releaseLocks } from './locks.ts';
 import { noteUnmirrored } from './path-arguments.ts';
 
-function open(program: ProgramState, thread: Thread, folder: number, pathAt: number, flags: number): Outcome {
+function open(program: ProgramState, thread: Thread, folder: number, pathAt: number, flags: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	const name = tracee.readText(pathAt);
 	if (name === '') return passthrough;
 	const path = absolutePath(process, folder, name);
 	const servedAs =
-		(served: Open): Outcome =>
+		(served: Open): SyscallOutcome =>
 		(fd) => {
 			if (fd >= 0) process.put(fd, served, (flags & O_CLOEXEC) !== 0);
 		};

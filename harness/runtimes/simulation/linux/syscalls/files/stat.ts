@@ -3,8 +3,8 @@ import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { timespec } from '../../../../shared/linux-abi/time.ts';
 import { stat } from '../../../../shared/linux-abi/x86-64/stat.ts';
 import type { FileTimes } from '../../descriptors/file-times.ts';
-import type { Credentials } from '../../process/credentials.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { ProcessCredentials } from '../../process/credentials.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -81,7 +81,7 @@ function writeDevice(facts: Buffer, { device, hasSplitDevice }: Layout, number: 
  * On a single-user machine, host files appear to belong to `nobody`. This shows them as root's, and the machine's own files as the
  * caller's, because servers refuse directories of other users.
  */
-function correctOwner(facts: Buffer, { owner }: Layout, { user, group }: Credentials): void {
+function correctOwner(facts: Buffer, { owner }: Layout, { user, group }: ProcessCredentials): void {
 	for (const [at, id] of [
 		[owner, user.effective],
 		[owner + 4, group.effective],
@@ -117,7 +117,7 @@ function writeTime(facts: Buffer, at: number, time: bigint): void {
 /** Replaces what differs between two runs: numbers of devices and of new files, and real times. */
 const corrected =
 	(buffer: number, layout: Layout) =>
-	({ machine }: ProgramState, { tracee, process }: Thread): Outcome => {
+	({ machine }: ProgramState, { tracee, process }: Thread): SyscallOutcome => {
 		return (result) => {
 			if (result !== 0) return;
 			const { size, inode, modified, times } = layout;
@@ -155,7 +155,7 @@ const space: readonly (readonly [at: number, value: bigint])[] = [
 ];
 
 /** The free space of the real disk changes all the time. */
-const withSameSpace = (_: ProgramState, { tracee }: Thread): Outcome => {
+const withSameSpace = (_: ProgramState, { tracee }: Thread): SyscallOutcome => {
 	return (result) => {
 		if (result !== 0) return;
 		const facts = Buffer.from(tracee.read(tracee.arg(1), statfs.sizeof));

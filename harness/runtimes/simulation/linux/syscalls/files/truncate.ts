@@ -9,7 +9,7 @@ import {
 import { syscall } from '../../../../shared/linux-abi/libc.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../../shared/linux-abi/x86-64/registers.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -17,7 +17,7 @@ import { notePathChange } from '../path-change.ts';
 import { noteChange } from './file-writes.ts';
 
 /** Gives a file at least this size. The kernel only has to change the size: to fill 64 MB with zeros takes it 25 ms. */
-function extend(program: ProgramState, thread: Thread, size: number): Outcome {
+function extend(program: ProgramState, thread: Thread, size: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	const fd = tracee.int(0);
 	const file = process.file(fd);
@@ -35,7 +35,7 @@ function extend(program: ProgramState, thread: Thread, size: number): Outcome {
 }
 
 /** The kernel's files are in tmpfs, which has no `FALLOC_FL_ZERO_RANGE` and needs memory for each allocated page. */
-function allocate(program: ProgramState, thread: Thread): Outcome {
+function allocate(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	const fd = tracee.int(0);
 	const mode = tracee.int(1);

@@ -1,6 +1,6 @@
 import { SCM_RIGHTS, SOL_SOCKET } from '../../../../shared/linux-abi/socket.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
-import type { Part } from './buffers.ts';
+import type { BufferPart } from './buffers.ts';
 
 /** `struct cmsghdr`: the size, the level and the type. */
 const headerSize = 16;
@@ -16,7 +16,7 @@ export interface ControlMessage {
 const aligned = (size: number): number => Math.ceil(size / 8) * 8;
 
 /** Returns undefined if a header has an impossible size. */
-export function readControlMessages(tracee: Tracee, { at, size }: Part): readonly ControlMessage[] | undefined {
+export function readControlMessages(tracee: Tracee, { at, size }: BufferPart): readonly ControlMessage[] | undefined {
 	if (at === 0 || size < headerSize) return [];
 	const bytes = Buffer.from(tracee.read(at, Math.min(size, sizeMax)));
 	const messages: ControlMessage[] = [];
@@ -33,7 +33,7 @@ export function readControlMessages(tracee: Tracee, { at, size }: Part): readonl
 /** Writes as much as fits, like `put_cmsg` in Linux. Returns the size used, and whether something was cut off. */
 export function writeControlMessages(
 	tracee: Tracee,
-	{ at, size }: Part,
+	{ at, size }: BufferPart,
 	messages: readonly ControlMessage[],
 ): { used: number; isTruncated: boolean } {
 	let used = 0;
@@ -54,7 +54,7 @@ export function writeControlMessages(
 }
 
 /** The descriptors that a message contains. */
-export function descriptorsIn(tracee: Tracee, control: Part): readonly number[] {
+export function descriptorsIn(tracee: Tracee, control: BufferPart): readonly number[] {
 	return (readControlMessages(tracee, control) ?? [])
 		.filter(({ level, type }) => level === SOL_SOCKET && type === SCM_RIGHTS)
 		.flatMap(({ data }) => Array.from({ length: data.length >> 2 }, (_, i) => data.readInt32LE(4 * i)));

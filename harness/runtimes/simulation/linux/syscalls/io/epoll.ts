@@ -20,7 +20,7 @@ import {
 	unaskedEvents,
 } from '../../descriptors/readiness.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -35,7 +35,7 @@ const eventsMax = eventMemorySize / epoll_event.sizeof;
 const notAnEpoll = ({ process, tracee }: Pick<Thread, 'process' | 'tracee'>): number =>
 	process.pathOf(tracee.int(0)) === undefined ? -linux.EBADF : -linux.EINVAL;
 
-function waitForEpoll(program: ProgramState, thread: Thread): Outcome {
+function waitForEpoll(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	const fd = tracee.int(0);
 	const open = process.open.get(fd);

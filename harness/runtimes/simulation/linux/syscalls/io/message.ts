@@ -1,21 +1,21 @@
 import { msghdr } from '../../../../shared/linux-abi/socket.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
-import { type Part, vector } from './buffers.ts';
+import { type BufferPart, vector } from './buffers.ts';
 
 /** The arguments of `send` and `recv` and their relatives beside the data. `read` and `write` have `plainMessage`. */
-export interface Message {
+export interface SocketMessage {
 	/** `MSG_PEEK` and others. */
 	readonly flags: number;
 	/** Where the peer's address is, or 0. */
 	readonly name: number;
 	/** To send: the size of that address. To receive: where its size is. */
 	readonly nameSize: number;
-	readonly control?: Part;
+	readonly control?: BufferPart;
 	/** Where the `struct msghdr` is. */
 	readonly header?: number;
 }
 
-export const plainMessage: Message = { flags: 0, name: 0, nameSize: 0 };
+export const plainMessage: SocketMessage = { flags: 0, name: 0, nameSize: 0 };
 
 /** Returns undefined if the program has no memory there. */
 export function readHeader(
@@ -23,7 +23,7 @@ export function readHeader(
 	header: number,
 	flags: number,
 	direction: 'send' | 'receive',
-): { message: Required<Message>; parts: () => readonly Part[] } | undefined {
+): { message: Required<SocketMessage>; parts: () => readonly BufferPart[] } | undefined {
 	const bytes = Buffer.from(tracee.read(header, msghdr.sizeof));
 	if (bytes.length < msghdr.sizeof) return undefined;
 	const number = (at: number): number => Number(bytes.readBigUInt64LE(at));
@@ -36,11 +36,11 @@ export function readHeader(
 }
 
 /** Reports the size of the control messages and the flags of a received message. Only `recvmsg` has a place for them. */
-export function finishHeader(tracee: Tracee, { header }: Message, controlSize: number, flags: number): void {
+export function finishHeader(tracee: Tracee, { header }: SocketMessage, controlSize: number, flags: number): void {
 	if (header !== undefined) tracee.writeNumbers(header + msghdr.msg_controllen, controlSize, flags);
 }
 
 /** The control messages that the kernel has delivered. */
-export function receivedControl(tracee: Tracee, { header, control }: Required<Message>): Part {
+export function receivedControl(tracee: Tracee, { header, control }: Required<SocketMessage>): BufferPart {
 	return { at: control.at, size: tracee.readNumber(header + msghdr.msg_controllen) };
 }

@@ -2,7 +2,7 @@ import { linux } from '../../../../shared/linux-abi/errno.ts';
 import { POLLERR, POLLHUP, POLLIN, POLLNVAL, POLLOUT, POLLPRI } from '../../../../shared/linux-abi/poll.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { isWatchable, readinessOf, unaskedEvents, withSynonyms } from '../../descriptors/readiness.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -45,7 +45,7 @@ function waitForAny(
 	watched: readonly Watched[],
 	delay: number,
 	report: (happened: readonly number[]) => number,
-): Outcome {
+): SyscallOutcome {
 	const happened = watched.map((one) => pollOne(thread, one));
 	const { shared } = program.machine;
 	for (const [i, { fd }] of watched.entries()) {
@@ -90,7 +90,7 @@ export function writeRemainingTimeout({ now }: ProgramState, { call: number, tra
 	tracee.unwritable = unwritable;
 }
 
-function poll(program: ProgramState, thread: Thread, delay: number): Outcome {
+function poll(program: ProgramState, thread: Thread, delay: number): SyscallOutcome {
 	const { tracee } = thread;
 	if (tracee.int(1) < 0) return -linux.EINVAL;
 	const at = tracee.arg(0);
@@ -114,7 +114,7 @@ function poll(program: ProgramState, thread: Thread, delay: number): Outcome {
 	);
 }
 
-function select(program: ProgramState, thread: Thread, delay: number): Outcome {
+function select(program: ProgramState, thread: Thread, delay: number): SyscallOutcome {
 	const { tracee } = thread;
 	if (tracee.int(0) < 0) return -linux.EINVAL;
 	// Linux reads no more bits than the descriptor table has, so programs may pass their limit of open files.

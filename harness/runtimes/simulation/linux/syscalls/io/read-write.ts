@@ -8,7 +8,7 @@ import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { InputOpen, NetlinkOpen, SignalOpen, TimerOpen } from '../../descriptors/open-files.ts';
 import { readinessOf, unaskedEvents } from '../../descriptors/readiness.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { writeToFile } from '../files/file-writes.ts';
@@ -16,13 +16,18 @@ import type { Handlers } from '../handler.ts';
 import { passthroughNow, transferInKernel } from '../kernel-io.ts';
 import { sendRouteRequest, writeRouteAddress } from '../network/netlink-sockets.ts';
 import { takeExpirations } from '../time/timerfd.ts';
-import { gather, type Part, scatter, sizeOf, vector } from './buffers.ts';
-import { type Message, plainMessage } from './message.ts';
+import { type BufferPart, gather, scatter, sizeOf, vector } from './buffers.ts';
+import { plainMessage, type SocketMessage } from './message.ts';
 import { receive } from './socket-receive.ts';
 import { send, sendable } from './socket-send.ts';
 import { receiveUnix, sendUnix } from './unix-sockets.ts';
 
-function readInput(program: ProgramState, thread: Thread, open: InputOpen, parts: readonly Part[]): Outcome {
+function readInput(
+	program: ProgramState,
+	thread: Thread,
+	open: InputOpen,
+	parts: readonly BufferPart[],
+): SyscallOutcome {
 	const { input } = open;
 	if (!input.poll()) {
 		open.drained++;
@@ -40,9 +45,9 @@ function readRoutes(
 	program: ProgramState,
 	thread: Thread,
 	open: NetlinkOpen,
-	parts: readonly Part[],
+	parts: readonly BufferPart[],
 	flags: number,
-): Outcome {
+): SyscallOutcome {
 	const answer = (flags & MSG_PEEK) === 0 ? open.answers.shift() : open.answers[0];
 	if (open.answers.length === 0) open.drained++;
 	if (answer === undefined) {
@@ -57,8 +62,8 @@ function readEvent(
 	program: ProgramState,
 	thread: Thread,
 	open: TimerOpen | SignalOpen,
-	parts: readonly Part[],
-): Outcome {
+	parts: readonly BufferPart[],
+): SyscallOutcome {
 	if (sizeOf(parts) < (open.kind === 'timer' ? 8 : 128)) return -linux.EINVAL;
 	const isReady = (): boolean => readinessOf(open, thread) !== 0;
 	open.drained++;
@@ -71,7 +76,7 @@ function readEvent(
 }
 
 /** The kernel would wait in the middle of a large write until others have read: writes it part by part. */
-function writeInKernel(program: ProgramState, thread: Thread, parts: readonly Part[]): Outcome {
+function writeInKernel(program: ProgramState, thread: Thread, parts: readonly BufferPart[]): SyscallOutcome {
 	thread.changesReadiness = true;
 	const file = thread.process.file(thread.tracee.int(0));
 	const events = file?.poll(POLLOUT) ?? 0;
@@ -96,9 +101,9 @@ function writeInKernel(program: ProgramState, thread: Thread, parts: readonly Pa
 export function read(
 	program: ProgramState,
 	thread: Thread,
-	parts: () => readonly Part[],
-	message: Message = plainMessage,
-): Outcome {
+	parts: () => readonly BufferPart[],
+	message: SocketMessage = plainMessage,
+): SyscallOutcome {
 	const { tracee, process } = thread;
 	const { shared } = program.machine;
 	const open = process.open.get(tracee.int(0));
@@ -132,9 +137,9 @@ export function read(
 export function write(
 	program: ProgramState,
 	thread: Thread,
-	parts: () => readonly Part[],
-	message: Message = plainMessage,
-): Outcome {
+	parts: () => readonly BufferPart[],
+	message: SocketMessage = plainMessage,
+): SyscallOutcome {
 	const { tracee, process } = thread;
 	const { shared } = program.machine;
 	const fd = tracee.int(0);
@@ -167,13 +172,13 @@ export function write(
 
 const single =
 	({ tracee }: Thread) =>
-	(): readonly Part[] => [{ at: tracee.arg(1), size: tracee.arg(2) }];
+	(): readonly BufferPart[] => [{ at: tracee.arg(1), size: tracee.arg(2) }];
 const several =
 	({ tracee }: Thread) =>
-	(): readonly Part[] =>
+	(): readonly BufferPart[] =>
 		vector(tracee, tracee.arg(1), tracee.int(2));
 /** The arguments of `recvfrom` and `sendto`. */
-const messageOf = ({ tracee }: Thread, nameSize: number): Message => ({
+const messageOf = ({ tracee }: Thread, nameSize: number): SocketMessage => ({
 	flags: tracee.int(3),
 	name: tracee.arg(4),
 	nameSize,
@@ -183,7 +188,7 @@ const messageOf = ({ tracee }: Thread, nameSize: number): Message => ({
 const usesOwnPosition = ({ tracee }: Thread): boolean => tracee.arg(3) >= 2 ** 63 && tracee.int(3) === -1;
 
 /** @param flags `RWF_*` */
-function writeVector(program: ProgramState, thread: Thread, flags: number): Outcome {
+function writeVector(program: ProgramState, thread: Thread, flags: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	if ((flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_APPEND)) !== 0)
 		return program.refused(thread, 'pwritev2 RWF_NOWAIT and later flags', 'EOPNOTSUPP');
@@ -198,14 +203,14 @@ function writeVector(program: ProgramState, thread: Thread, flags: number): Outc
 }
 
 /** The kernel serves files. The random devices ignore the position. */
-function readAt(program: ProgramState, thread: Thread, parts: () => readonly Part[]): Outcome {
+function readAt(program: ProgramState, thread: Thread, parts: () => readonly BufferPart[]): SyscallOutcome {
 	const open = thread.process.open.get(thread.tracee.int(0));
 	if (open === undefined) return passthrough;
 	return open.kind === 'random' ? read(program, thread, parts) : -linux.ESPIPE;
 }
 
 /** With the position -1, it is `readv`. */
-function readVectorAt(program: ProgramState, thread: Thread): Outcome {
+function readVectorAt(program: ProgramState, thread: Thread): SyscallOutcome {
 	// The result would depend on the host's page cache.
 	if ((thread.tracee.int(5) & RWF_NOWAIT) !== 0) return program.refused(thread, 'preadv2 RWF_NOWAIT', 'EOPNOTSUPP');
 	return usesOwnPosition(thread) ? read(program, thread, several(thread)) : readAt(program, thread, several(thread));

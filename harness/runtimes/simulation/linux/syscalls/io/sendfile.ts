@@ -3,7 +3,7 @@ import { POLLOUT } from '../../../../shared/linux-abi/poll.ts';
 import { call, nameOf } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { noteChange } from '../files/file-writes.ts';
@@ -18,7 +18,7 @@ const partMax = 131_072;
  *
  * @param positionAt the address of the position in the target; 0 for the target's own position
  */
-export function copyToFile(program: ProgramState, thread: Thread, target: number, positionAt = 0): Outcome {
+export function copyToFile(program: ProgramState, thread: Thread, target: number, positionAt = 0): SyscallOutcome {
 	const { tracee, process } = thread;
 	const file = process.file(target);
 	if (!file?.isRegular) return passthrough;
@@ -33,7 +33,7 @@ export function copyToFile(program: ProgramState, thread: Thread, target: number
 }
 
 /** The kernel would block in the middle of a copy to a pipe or a Unix socket, so the tracer writes what fits. */
-function sendInKernel(program: ProgramState, thread: Thread, target: KernelFile, bytes: Uint8Array): Outcome {
+function sendInKernel(program: ProgramState, thread: Thread, target: KernelFile, bytes: Uint8Array): SyscallOutcome {
 	const count = target.write(bytes);
 	if (count === -linux.EAGAIN && !target.isNonblocking)
 		return program.block(thread, { isReady: () => target.poll(POLLOUT) !== 0 });
@@ -41,7 +41,7 @@ function sendInKernel(program: ProgramState, thread: Thread, target: KernelFile,
 	return count === -linux.EPIPE ? passthrough : count;
 }
 
-function sendBytes(program: ProgramState, thread: Thread, target: number, bytes: Uint8Array): Outcome {
+function sendBytes(program: ProgramState, thread: Thread, target: number, bytes: Uint8Array): SyscallOutcome {
 	const open = thread.process.open.get(target);
 	if (open === undefined) return sendInKernel(program, thread, thread.process.file(target)!, bytes);
 	if (open.kind === 'socket') return send(program, thread, open, bytes, plainMessage);
@@ -51,7 +51,7 @@ function sendBytes(program: ProgramState, thread: Thread, target: number, bytes:
 }
 
 /** Without an address of a position, the file's own position counts and moves. */
-function sendFile(program: ProgramState, thread: Thread): Outcome {
+function sendFile(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	const target = tracee.int(0);
 	const source = tracee.int(1);

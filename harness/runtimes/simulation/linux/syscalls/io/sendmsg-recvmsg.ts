@@ -8,7 +8,7 @@ import {
 } from '../../../../shared/linux-abi/socket.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import { unsupported } from '../../process/unsupported.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -18,7 +18,7 @@ import { finishHeader, readHeader, receivedControl } from './message.ts';
 import { read, write } from './read-write.ts';
 import { sendUnix } from './unix-sockets.ts';
 
-function receiveMessage(program: ProgramState, thread: Thread, at: number, flags: number): Outcome {
+function receiveMessage(program: ProgramState, thread: Thread, at: number, flags: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	const header = readHeader(tracee, at, flags, 'receive');
 	if (header === undefined) return -linux.EFAULT;
@@ -34,7 +34,7 @@ function receiveMessage(program: ProgramState, thread: Thread, at: number, flags
 	};
 }
 
-function sendMessage(program: ProgramState, thread: Thread, at: number, flags: number): Outcome {
+function sendMessage(program: ProgramState, thread: Thread, at: number, flags: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	const header = readHeader(tracee, at, flags, 'send');
 	if (header === undefined) return -linux.EFAULT;
@@ -48,7 +48,7 @@ function sendMessage(program: ProgramState, thread: Thread, at: number, flags: n
 /** Handles messages as long as none has to wait, but at least one. Returns their number. */
 const many =
 	(handle: typeof receiveMessage) =>
-	(program: ProgramState, thread: Thread): Outcome => {
+	(program: ProgramState, thread: Thread): SyscallOutcome => {
 		const { tracee, process } = thread;
 		const open = process.open.get(tracee.int(0));
 		if (open === undefined) {

@@ -10,35 +10,35 @@ import {
 } from '../../../../shared/linux-abi/socket.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { errno } from '../../../os/errno.ts';
-import { Connection } from '../../../os/network/connection.ts';
+import { TcpConnection } from '../../../os/network/connection.ts';
 import { type Datagram, DatagramSocket } from '../../../os/network/datagram-socket.ts';
-import { Refusal } from '../../../os/network/socket.ts';
+import { SocketRefusal } from '../../../os/network/socket.ts';
 import type { SocketOpen } from '../../descriptors/open-files.ts';
 import { writeAddress } from '../../descriptors/socket-addresses.ts';
 import { optionOf } from '../../descriptors/socket-options.ts';
 import { linux, toLinux } from '../../kernel/errors.ts';
-import { blocked, type Outcome } from '../../process/outcome.ts';
+import { blocked, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { waitForSocket } from '../network/socket-timeouts.ts';
-import { type Part, scatter, sizeOf, skip } from './buffers.ts';
+import { type BufferPart, scatter, sizeOf, skip } from './buffers.ts';
 import { writeControlMessages } from './control-messages.ts';
 import { controlMessagesOf, portUnreachable } from './datagram-headers.ts';
-import { finishHeader, type Message } from './message.ts';
+import { finishHeader, type SocketMessage } from './message.ts';
 
 /** Reads from a TCP or UDP socket. */
 export function receive(
 	program: ProgramState,
 	thread: Thread,
 	open: SocketOpen,
-	parts: readonly Part[],
-	message: Message,
-): Outcome {
+	parts: readonly BufferPart[],
+	message: SocketMessage,
+): SyscallOutcome {
 	const { socket } = open;
 	const { flags, name, nameSize } = message;
 	if ((thread.call === call.read || thread.call === call.readv) && sizeOf(parts) === 0) return 0;
 	if (socket instanceof DatagramSocket) return receiveDatagram(program, thread, open, socket, parts, message);
-	if (!(socket instanceof Connection)) return -linux.ENOTCONN;
+	if (!(socket instanceof TcpConnection)) return -linux.ENOTCONN;
 	// There is never urgent data, and TCP queues no errors.
 	if ((flags & (MSG_OOB | MSG_ERRQUEUE)) !== 0) return (flags & MSG_ERRQUEUE) === 0 ? -linux.EINVAL : -linux.EAGAIN;
 	const outcome = receiveBytes(program, thread, open, socket, parts, flags);
@@ -53,10 +53,10 @@ function receiveBytes(
 	program: ProgramState,
 	thread: Thread,
 	open: SocketOpen,
-	socket: Connection,
-	parts: readonly Part[],
+	socket: TcpConnection,
+	parts: readonly BufferPart[],
 	flags: number,
-): Outcome {
+): SyscallOutcome {
 	const mayBlock = !open.isNonblocking && (flags & MSG_DONTWAIT) === 0;
 	const waitsForAll = mayBlock && (flags & MSG_WAITALL) !== 0;
 	const size = sizeOf(parts);
@@ -68,7 +68,7 @@ function receiveBytes(
 	while (thread.written === 0 || socket.available > 0) {
 		const into = transfer.bytes.subarray(0, Math.min(size - thread.written, transfer.bytes.length));
 		const count = (flags & MSG_PEEK) === 0 ? socket.read(into) : socket.peek(into);
-		if (count instanceof Refusal) {
+		if (count instanceof SocketRefusal) {
 			if (count.code !== errno.again) return -toLinux(count.code);
 			break;
 		}
@@ -86,7 +86,7 @@ function receiveBytes(
 }
 
 /** Copies the first bytes of `transfer` behind those that the program already has. */
-export function deliver({ tracee, written }: Thread, parts: readonly Part[], count: number): void {
+export function deliver({ tracee, written }: Thread, parts: readonly BufferPart[], count: number): void {
 	if (parts.length === 1) tracee.writeTransfer(parts[0]!.at + written, count);
 	else scatter(tracee, skip(parts, written), new Uint8Array(transfer.bytes.subarray(0, count)));
 }
@@ -96,9 +96,9 @@ function receiveDatagram(
 	thread: Thread,
 	open: SocketOpen,
 	socket: DatagramSocket,
-	parts: readonly Part[],
-	message: Message,
-): Outcome {
+	parts: readonly BufferPart[],
+	message: SocketMessage,
+): SyscallOutcome {
 	const { flags } = message;
 	if ((flags & MSG_ERRQUEUE) !== 0) {
 		const undelivered = socket.undelivered.shift();
@@ -107,7 +107,7 @@ function receiveDatagram(
 		return deliverDatagram(thread, open, undelivered, parts, message);
 	}
 	const datagram = (flags & MSG_PEEK) === 0 ? socket.receive() : socket.peek();
-	if (!(datagram instanceof Refusal)) return deliverDatagram(thread, open, datagram, parts, message);
+	if (!(datagram instanceof SocketRefusal)) return deliverDatagram(thread, open, datagram, parts, message);
 	if (datagram.code !== errno.again) return -toLinux(datagram.code);
 	open.drained++;
 	if (open.isNonblocking || (flags & MSG_DONTWAIT) !== 0) return -linux.EAGAIN;
@@ -122,8 +122,8 @@ function deliverDatagram(
 	{ tracee }: Thread,
 	open: SocketOpen,
 	datagram: Datagram,
-	parts: readonly Part[],
-	message: Message,
+	parts: readonly BufferPart[],
+	message: SocketMessage,
 ): number {
 	const { bytes, from, to } = datagram;
 	const { flags, name, nameSize, control } = message;

@@ -4,14 +4,14 @@ import { MSG_DONTWAIT, MSG_ERRQUEUE, MSG_OOB, MSG_PEEK, MSG_WAITALL } from '../.
 import { descriptorKinds } from '../../../../shared/linux-abi/stubs/layout.generated.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
 import { linux } from '../../kernel/errors.ts';
-import { blocked, type Outcome, passthrough } from '../../process/outcome.ts';
+import { blocked, passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { passthroughNow } from '../kernel-io.ts';
 import { unixTimeoutOf, waitForSocket } from '../network/socket-timeouts.ts';
 import { tryWithoutBlocking } from '../network/unix-connections.ts';
-import { gather, type Part, sizeOf, skip } from './buffers.ts';
-import { finishHeader, type Message } from './message.ts';
+import { type BufferPart, gather, sizeOf, skip } from './buffers.ts';
+import { finishHeader, type SocketMessage } from './message.ts';
 import { deliver } from './socket-receive.ts';
 
 /** A writable socket takes this much without blocking. `fast-path.c` has the same limit. */
@@ -28,9 +28,9 @@ export function receiveUnix(
 	program: ProgramState,
 	thread: Thread,
 	file: KernelFile,
-	parts: () => readonly Part[],
-	message: Message,
-): Outcome {
+	parts: () => readonly BufferPart[],
+	message: SocketMessage,
+): SyscallOutcome {
 	const { flags, control } = message;
 	if (!begin(program, thread, file, flags) || (flags & (MSG_OOB | MSG_ERRQUEUE)) !== 0) return passthrough;
 	const waitsForAll = (flags & MSG_WAITALL) !== 0;
@@ -49,9 +49,9 @@ function receiveAll(
 	program: ProgramState,
 	thread: Thread,
 	file: KernelFile,
-	parts: readonly Part[],
-	message: Message,
-): Outcome {
+	parts: readonly BufferPart[],
+	message: SocketMessage,
+): SyscallOutcome {
 	const size = sizeOf(parts);
 	while (thread.written < size && file.available > 0) {
 		const count = file.receive(Math.min(size - thread.written, transfer.bytes.length));
@@ -78,10 +78,10 @@ export function sendUnix(
 	program: ProgramState,
 	thread: Thread,
 	file: KernelFile,
-	parts: readonly Part[],
-	{ flags, name, control }: Message,
+	parts: readonly BufferPart[],
+	{ flags, name, control }: SocketMessage,
 	sent?: () => void,
-): Outcome {
+): SyscallOutcome {
 	// The kernel raises `SIGPIPE` if the peer has closed.
 	thread.process.signalCount++;
 	if (!begin(program, thread, file, flags))
@@ -98,7 +98,12 @@ export function sendUnix(
 }
 
 /** The kernel would block in the middle of a large write, so the tracer writes part by part. */
-function sendAll(program: ProgramState, thread: Thread, file: KernelFile, parts: readonly Part[]): Outcome {
+function sendAll(
+	program: ProgramState,
+	thread: Thread,
+	file: KernelFile,
+	parts: readonly BufferPart[],
+): SyscallOutcome {
 	while (thread.written < sizeOf(parts)) {
 		const { at, size } = skip(parts, thread.written)[0]!;
 		const count = file.write(gather(thread.tracee, [{ at, size: Math.min(size, transfer.bytes.length) }]));

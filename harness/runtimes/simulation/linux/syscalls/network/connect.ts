@@ -1,21 +1,21 @@
 import { errno } from '../../../os/errno.ts';
 import { isAnyAddress, isBroadcast, type SocketAddress } from '../../../os/network/addresses.ts';
-import { Connection } from '../../../os/network/connection.ts';
+import { TcpConnection } from '../../../os/network/connection.ts';
 import { DatagramSocket } from '../../../os/network/datagram-socket.ts';
 import { Listener } from '../../../os/network/listener.ts';
-import { Refusal } from '../../../os/network/socket.ts';
+import { SocketRefusal } from '../../../os/network/socket.ts';
 import type { SocketOpen } from '../../descriptors/open-files.ts';
 import { asTarget, readAddress } from '../../descriptors/socket-addresses.ts';
 import { optionOf } from '../../descriptors/socket-options.ts';
 import { linux, toLinux } from '../../kernel/errors.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { networkOf } from './new-socket.ts';
 import { waitForSocket } from './socket-timeouts.ts';
 
 /** connect(2). `AF_UNSPEC` dissolves the connection. */
-export function connect(program: ProgramState, thread: Thread, open: SocketOpen): Outcome {
+export function connect(program: ProgramState, thread: Thread, open: SocketOpen): SyscallOutcome {
 	const { tracee } = thread;
 	const { socket } = open;
 	const address = readAddress(tracee, tracee.arg(1), tracee.int(2), open.isVersion6);
@@ -25,10 +25,10 @@ export function connect(program: ProgramState, thread: Thread, open: SocketOpen)
 	if (error !== 0) return error;
 	if (socket instanceof DatagramSocket) return connectDatagrams(program, open, socket, remote);
 	if (remote === undefined) return disconnect(open);
-	if (socket instanceof Connection && open.isConnecting) return finishConnect(program, thread, open, socket);
+	if (socket instanceof TcpConnection && open.isConnecting) return finishConnect(program, thread, open, socket);
 	if (socket !== undefined) return -linux.EISCONN;
 	const connection = networkOf(program).connect(remote, open.local, open.settings);
-	if (connection instanceof Refusal) return -toLinux(connection.code);
+	if (connection instanceof SocketRefusal) return -toLinux(connection.code);
 	open.socket = connection;
 	open.local = connection.local;
 	open.isConnecting = true;
@@ -44,7 +44,12 @@ export function routeError(open: SocketOpen, { ip }: SocketAddress): number {
 	return !open.isDatagram ? -linux.ENETUNREACH : optionOf(open, 'SO_BROADCAST') === 0 ? -linux.EACCES : 0;
 }
 
-function finishConnect(program: ProgramState, thread: Thread, open: SocketOpen, connection: Connection): Outcome {
+function finishConnect(
+	program: ProgramState,
+	thread: Thread,
+	open: SocketOpen,
+	connection: TcpConnection,
+): SyscallOutcome {
 	if (connection.phase === 'connecting') {
 		if (open.isNonblocking) return -linux.EALREADY;
 		const outcome = waitForSocket(program, thread, optionOf(open, 'SO_SNDTIMEO'), () => connection.isWritable);
@@ -60,7 +65,7 @@ function finishConnect(program: ProgramState, thread: Thread, open: SocketOpen, 
 
 /** Returns a TCP socket to the state after `bind`. */
 export function disconnect(open: SocketOpen): number {
-	if (open.socket instanceof Connection) open.socket.abort();
+	if (open.socket instanceof TcpConnection) open.socket.abort();
 	else if (open.socket instanceof Listener) open.socket.close();
 	if (open.otherEnd !== undefined) open.otherEnd.otherEnd = undefined;
 	open.otherEnd = undefined;

@@ -5,7 +5,7 @@ import type { NetlinkOpen } from '../../descriptors/open-files.ts';
 import { writeSized } from '../../descriptors/socket-addresses.ts';
 import { linux } from '../../kernel/errors.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { openPlaceholder } from '../placeholder.ts';
@@ -13,7 +13,7 @@ import { interfacesOf } from './interfaces.ts';
 import { answerRouteRequest } from './netlink-messages.ts';
 
 /** `socket` for netlink(7). Only `NETLINK_ROUTE` exists: `getifaddrs`, Go's `net.Interfaces` and `ip` use it. */
-export function openRouteSocket(thread: Thread): Outcome {
+export function openRouteSocket(thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	if (tracee.int(2) !== NETLINK_ROUTE) return -linux.EPROTONOSUPPORT;
 	const type = tracee.int(1);
@@ -25,7 +25,7 @@ export function openRouteSocket(thread: Thread): Outcome {
 }
 
 /** The calls that set up the socket. The network never changes, so a subscription has no effect. */
-export function configureRouteSocket({ tracee, call: number }: Thread, open: NetlinkOpen): Outcome {
+export function configureRouteSocket({ tracee, call: number }: Thread, open: NetlinkOpen): SyscallOutcome {
 	if (number === call.getsockname) writeRouteAddress(tracee, tracee.arg(1), tracee.arg(2), open.port);
 	if (number === call.bind) open.port = tracee.readU32(tracee.arg(1) + 4) || open.port;
 	return number === call.getsockopt || number === call.listen ? passthrough : 0;

@@ -20,7 +20,7 @@ import type { SocketOpen } from '../../descriptors/open-files.ts';
 import { bufferLimit } from '../../descriptors/socket-option-table.ts';
 import { setOption } from '../../descriptors/socket-options.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { openPlaceholder } from '../placeholder.ts';
@@ -57,7 +57,7 @@ export function newSocket(
 }
 
 /** socket(2). The machine has TCP and UDP, and behaves like a kernel without MPTCP or SCTP. */
-export function openSocket(program: ProgramState, thread: Thread): Outcome {
+export function openSocket(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	const family = tracee.int(0);
 	const type = tracee.int(1);

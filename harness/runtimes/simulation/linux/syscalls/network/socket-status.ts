@@ -13,7 +13,7 @@ import {
 } from '../../../../shared/linux-abi/socket.ts';
 import { type SocketOptionName, tcpStates } from '../../../../shared/linux-abi/socket-options.ts';
 import { errno } from '../../../os/errno.ts';
-import { Connection } from '../../../os/network/connection.ts';
+import { TcpConnection } from '../../../os/network/connection.ts';
 import { DatagramSocket } from '../../../os/network/datagram-socket.ts';
 import { Listener } from '../../../os/network/listener.ts';
 import type { SocketOpen } from '../../descriptors/open-files.ts';
@@ -36,13 +36,13 @@ export const readOnlyOptions: Readonly<Partial<Record<SocketOptionName, (open: S
 
 function takeError({ socket }: SocketOpen): number {
 	if (socket instanceof DatagramSocket) return toLinux(socket.takeError());
-	const status = socket instanceof Connection ? socket.status : errno.success;
+	const status = socket instanceof TcpConnection ? socket.status : errno.success;
 	return status === errno.inProgress ? 0 : toLinux(status);
 }
 
 /** The state in `TCP_INFO` and in the tables of `/proc/net`, which use these numbers for UDP as well. */
 export function stateOf({ socket }: SocketOpen): number {
-	if (socket instanceof Connection) return tcpStates[socket.tcpState];
+	if (socket instanceof TcpConnection) return tcpStates[socket.tcpState];
 	if (socket instanceof Listener) return tcpStates.LISTEN;
 	return socket?.remote === undefined ? tcpStates.CLOSE : tcpStates.ESTABLISHED;
 }
@@ -71,7 +71,7 @@ function tcpInfoOf(open: SocketOpen): Buffer {
 	if (socket instanceof Listener) {
 		bytes.writeUInt32LE(socket.queued, info.unacked);
 		bytes.writeUInt32LE(socket.backlog, info.sacked);
-	} else if (socket instanceof Connection) {
+	} else if (socket instanceof TcpConnection) {
 		const { attempts, roundTrip, size, end, next } = socket.outgoing;
 		bytes.writeUInt8(Math.min(attempts, 255), info.retransmits);
 		bytes.writeUInt32LE(Math.round(roundTrip.timeout * 1000), info.rto);
@@ -89,11 +89,11 @@ function tcpInfoOf(open: SocketOpen): Buffer {
 export function answerSocketRequest(program: ProgramState, thread: Thread, { socket }: SocketOpen): number | undefined {
 	const { tracee } = thread;
 	const answer = (value: number): number => (tracee.writeU32(tracee.arg(2), value) ? 0 : -linux.EFAULT);
-	const outgoing = socket instanceof Connection && socket.phase !== 'connecting' ? socket.outgoing : undefined;
+	const outgoing = socket instanceof TcpConnection && socket.phase !== 'connecting' ? socket.outgoing : undefined;
 	switch (tracee.int(1)) {
 		case SIOCINQ:
 			if (socket instanceof Listener) return -linux.EINVAL;
-			return answer(socket instanceof Connection || socket instanceof DatagramSocket ? socket.available : 0);
+			return answer(socket instanceof TcpConnection || socket instanceof DatagramSocket ? socket.available : 0);
 		case SIOCOUTQ:
 			return socket instanceof Listener ? -linux.EINVAL : answer(outgoing?.size ?? 0);
 		case SIOCOUTQNSD:

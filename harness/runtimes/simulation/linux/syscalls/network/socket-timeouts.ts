@@ -1,7 +1,7 @@
 import { socketOptionName } from '../../../../shared/linux-abi/socket-options.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { timeoutIn } from './getsockopt-setsockopt.ts';
@@ -13,7 +13,12 @@ type TimeoutName = 'SO_RCVTIMEO' | 'SO_SNDTIMEO';
  *
  * @param timeout nanoseconds; 0 for none
  */
-export function waitForSocket(program: ProgramState, thread: Thread, timeout: number, isReady: () => boolean): Outcome {
+export function waitForSocket(
+	program: ProgramState,
+	thread: Thread,
+	timeout: number,
+	isReady: () => boolean,
+): SyscallOutcome {
 	const until = timeout > 0 ? program.deadline(thread, timeout) : Number.POSITIVE_INFINITY;
 	return program.now >= until ? -linux.EAGAIN : program.block(thread, { until, isReady });
 }
@@ -24,14 +29,14 @@ export function unixTimeoutOf({ unixTimeouts }: ProgramState, file: KernelFile, 
 }
 
 /** `getsockopt` on a Unix socket. */
-export function getUnixOption(program: ProgramState, thread: Thread): Outcome {
+export function getUnixOption(program: ProgramState, thread: Thread): SyscallOutcome {
 	const name = socketOptionName(thread.tracee.int(1), thread.tracee.int(2));
 	if (name === 'SO_COOKIE') program.hostDependent(thread, `${name} of a Unix socket`);
 	return passthrough;
 }
 
 /** `setsockopt` on a Unix socket. The tracer keeps the timeouts itself, because the kernel rounds them to the host's tick. */
-export function setUnixOption(program: ProgramState, thread: Thread): Outcome {
+export function setUnixOption(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { unixTimeouts } = program;
 	const { tracee, process } = thread;
 	const name = socketOptionName(tracee.int(1), tracee.int(2));

@@ -10,17 +10,17 @@ import {
 	SOCK_STREAM,
 } from '../../../../shared/linux-abi/socket.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
-import { Connection } from '../../../os/network/connection.ts';
+import { TcpConnection } from '../../../os/network/connection.ts';
 import { DatagramSocket } from '../../../os/network/datagram-socket.ts';
 import { backlogMax, Listener } from '../../../os/network/listener.ts';
-import { Refusal } from '../../../os/network/socket.ts';
+import { SocketRefusal } from '../../../os/network/socket.ts';
 import { scratchAddress } from '../../clock/clock-page.ts';
 import type { SocketOpen } from '../../descriptors/open-files.ts';
 import { readAddress, writeAddress } from '../../descriptors/socket-addresses.ts';
 import { optionOf } from '../../descriptors/socket-options.ts';
 import { pairUp } from '../../fast-path/loopback-pairs.ts';
 import { linux, toLinux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handler, Handlers } from '../handler.ts';
@@ -33,7 +33,7 @@ import { networkOf, newSocket, openSocket } from './new-socket.ts';
 import { getUnixOption, setUnixOption, waitForSocket } from './socket-timeouts.ts';
 import { acceptUnix, connectUnix } from './unix-connections.ts';
 
-type OnSocket = (program: ProgramState, thread: Thread, open: SocketOpen) => Outcome;
+type OnSocket = (program: ProgramState, thread: Thread, open: SocketOpen) => SyscallOutcome;
 
 /** @param inKernel handles a Unix socket, or a descriptor that is no socket */
 function onSocket(handle: OnSocket, inKernel: Handler = () => passthrough): Handler {
@@ -58,7 +58,7 @@ function bind(program: ProgramState, { tracee }: Thread, open: SocketOpen): numb
 		open.local = socket.local;
 	} else {
 		const binding = network.bind(address, open.settings);
-		if (binding instanceof Refusal) return -toLinux(binding.code);
+		if (binding instanceof SocketRefusal) return -toLinux(binding.code);
 		open.binding = binding;
 		open.local = binding.local;
 	}
@@ -68,7 +68,7 @@ function bind(program: ProgramState, { tracee }: Thread, open: SocketOpen): numb
 function listen(program: ProgramState, { tracee }: Thread, open: SocketOpen): number {
 	if (open.isDatagram) return -linux.EOPNOTSUPP;
 	const socket = open.socket ?? networkOf(program).listen(open.local, open.settings);
-	if (socket instanceof Refusal) return -toLinux(socket.code);
+	if (socket instanceof SocketRefusal) return -toLinux(socket.code);
 	if (!(socket instanceof Listener)) return -linux.EINVAL;
 	socket.backlog = Math.min(tracee.int(1) >>> 0, backlogMax);
 	open.socket = socket;
@@ -76,7 +76,7 @@ function listen(program: ProgramState, { tracee }: Thread, open: SocketOpen): nu
 	return 0;
 }
 
-function accept(program: ProgramState, thread: Thread, open: SocketOpen): Outcome {
+function accept(program: ProgramState, thread: Thread, open: SocketOpen): SyscallOutcome {
 	const { tracee, process } = thread;
 	const { socket, isVersion6 } = open;
 	const flags = thread.call === call.accept4 ? tracee.int(3) : 0;
@@ -92,7 +92,7 @@ function accept(program: ProgramState, thread: Thread, open: SocketOpen): Outcom
 	// The connection stays in the backlog if the process has no free descriptor.
 	thread.isUrgent = true;
 	return openPlaceholder(thread, SOCK_STREAM | flags, () => {
-		const connection = socket.accept() as Connection;
+		const connection = socket.accept() as TcpConnection;
 		writeAddress(tracee, addressAt, sizeAt, connection.remote, isVersion6);
 		const accepted = newSocket(SOCK_STREAM | flags, isVersion6, connection.settings);
 		accepted.socket = connection;
@@ -116,7 +116,7 @@ function shutdown(_: ProgramState, { tracee }: Thread, open: SocketOpen): number
 		socket.arrivals++;
 		return socket.remote === undefined ? -linux.ENOTCONN : 0;
 	}
-	if (!(socket instanceof Connection) || socket.tcpState === 'CLOSE') return -linux.ENOTCONN;
+	if (!(socket instanceof TcpConnection) || socket.tcpState === 'CLOSE') return -linux.ENOTCONN;
 	if (socket.phase === 'connecting') {
 		socket.cancelConnect();
 		return 0;
@@ -128,16 +128,18 @@ function shutdown(_: ProgramState, { tracee }: Thread, open: SocketOpen): number
 }
 
 function getPeerName(_: ProgramState, { tracee }: Thread, { socket, isVersion6 }: SocketOpen): number {
-	const isUnconnected = socket instanceof Connection && (socket.tcpState === 'CLOSE' || socket.tcpState === 'SYN_SENT');
+	const isUnconnected =
+		socket instanceof TcpConnection && (socket.tcpState === 'CLOSE' || socket.tcpState === 'SYN_SENT');
 	if (socket?.remote === undefined || isUnconnected) return -linux.ENOTCONN;
 	writeAddress(tracee, tracee.arg(1), tracee.arg(2), socket.remote, isVersion6);
 	return 0;
 }
 
 /** With `SO_LINGER`, the last `close` of a connection waits until the peer has all data. Returns undefined if it need not wait. */
-export function lingerBeforeClose(program: ProgramState, thread: Thread, open: SocketOpen): Outcome | undefined {
+export function lingerBeforeClose(program: ProgramState, thread: Thread, open: SocketOpen): SyscallOutcome | undefined {
 	const { socket, settings, references } = open;
-	if (!settings.linger || references > 1 || !(socket instanceof Connection) || socket.available > 0) return undefined;
+	if (!settings.linger || references > 1 || !(socket instanceof TcpConnection) || socket.available > 0)
+		return undefined;
 	const isDone = (): boolean => socket.tcpState === 'CLOSE' || socket.tcpState === 'FIN_WAIT2';
 	const until = program.deadline(thread, settings.linger * 1e6);
 	if (!socket.wasEstablished || isDone() || program.now >= until) return undefined;
@@ -167,7 +169,7 @@ const familySize = 2;
 const nameCount = 0x10_0000;
 
 /** `bind` of a socket that the kernel handles. */
-function bindUnix(program: ProgramState, thread: Thread): Outcome {
+function bindUnix(program: ProgramState, thread: Thread): SyscallOutcome {
 	if (thread.tracee.int(2) === familySize) return autobind(program, thread);
 	return (result) => {
 		if (result === 0) noteSocketFile(program, thread);
@@ -183,7 +185,7 @@ function noteSocketFile(program: ProgramState, { tracee, process }: Thread): voi
 }
 
 /** A `bind` without a name gets five hexadecimal digits in the abstract namespace: see unix(7). The kernel would choose them at random. */
-function autobind({ machine }: ProgramState, thread: Thread): Outcome {
+function autobind({ machine }: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	const family = Buffer.from(tracee.read(tracee.arg(1), familySize));
 	if (family.length !== familySize || family.readUInt16LE(0) !== AF_UNIX) return passthrough;

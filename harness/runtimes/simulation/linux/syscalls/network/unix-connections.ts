@@ -2,7 +2,7 @@ import { POLLIN, POLLOUT } from '../../../../shared/linux-abi/poll.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import { passthroughNow } from '../kernel-io.ts';
@@ -12,7 +12,7 @@ import { unixTimeoutOf, waitForSocket } from './socket-timeouts.ts';
 const retryNanos = 1e6;
 
 /** `accept` on a descriptor that the kernel serves. */
-export function acceptUnix(program: ProgramState, thread: Thread): Outcome {
+export function acceptUnix(program: ProgramState, thread: Thread): SyscallOutcome {
 	const file = thread.process.file(thread.tracee.int(0));
 	thread.changesReadiness = true;
 	if (!file?.isSocket || file.isNonblocking) return passthrough;
@@ -21,7 +21,7 @@ export function acceptUnix(program: ProgramState, thread: Thread): Outcome {
 }
 
 /** `connect` on a descriptor that the kernel serves. It would block there while the listener's backlog is full. */
-export function connectUnix(program: ProgramState, thread: Thread): Outcome {
+export function connectUnix(program: ProgramState, thread: Thread): SyscallOutcome {
 	const file = thread.process.file(thread.tracee.int(0));
 	if (!file?.isSocket || file.isNonblocking) return passthrough;
 	return tryWithoutBlocking(program, thread, file, (result) => result);
@@ -36,8 +36,8 @@ export function tryWithoutBlocking(
 	program: ProgramState,
 	thread: Thread,
 	file: KernelFile,
-	then: (result: number) => Outcome,
-): Outcome {
+	then: (result: number) => SyscallOutcome,
+): SyscallOutcome {
 	const timeout = unixTimeoutOf(program, file, 'SO_SNDTIMEO');
 	const deadline = timeout > 0 ? program.deadline(thread, timeout) : undefined;
 	// No other thread may see the flag.

@@ -2,7 +2,7 @@ import { readlinkSync, statSync } from 'node:fs';
 import { AT_FDCWD } from '../../../../shared/linux-abi/fcntl.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { absolutePath } from '../../disk/disk-mirror.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -12,7 +12,7 @@ import { processPathOf } from './proc-path.ts';
 const inodeNumber = /(?<=^\w+:\[)\d+(?=\]$)|(?<=\/#)\d+(?= \(deleted\)$)/;
 
 /** @param first the index of the path among the arguments; the buffer and its size follow */
-function readLink({ machine }: ProgramState, thread: Thread, folder: number, first: number): Outcome {
+function readLink({ machine }: ProgramState, thread: Thread, folder: number, first: number): SyscallOutcome {
 	const { tracee, process } = thread;
 	const path = absolutePath(process, folder, tracee.readText(tracee.arg(first)));
 	const link = processPathOf(thread, path.replace(/^\/dev\/fd\//, '/proc/self/fd/'));

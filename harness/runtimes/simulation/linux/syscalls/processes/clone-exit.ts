@@ -13,7 +13,7 @@ import {
 } from '../../../../shared/linux-abi/process.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { linux } from '../../kernel/errors.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import { unsupported } from '../../process/unsupported.ts';
 import { leaderExits } from '../../program/lifecycle.ts';
@@ -24,7 +24,7 @@ import type { Handlers } from '../handler.ts';
 const newNamespaces =
 	CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET;
 
-function clone(program: ProgramState, thread: Thread): Outcome {
+function clone(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	// The lower half alone: a number cannot hold all 64 bits.
 	const flags =
@@ -41,7 +41,7 @@ function clone(program: ProgramState, thread: Thread): Outcome {
 }
 
 /** With several threads, the tracer must see the end of a failed call too: see `tracer/threaded-exec.ts`. */
-function execute(_: ProgramState, { process }: Thread): Outcome {
+function execute(_: ProgramState, { process }: Thread): SyscallOutcome {
 	return process.threads.size > 1 ? () => {} : passthrough;
 }
 

@@ -3,15 +3,15 @@ import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { registers } from '../../../../shared/linux-abi/x86-64/registers.ts';
 import { linux } from '../../kernel/errors.ts';
 import { changeIds, type Ids } from '../../process/credentials.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handler, Handlers } from '../handler.ts';
 
 /** The kernel tracks credentials, except on a single-user machine. There the tracer emulates them. */
 const ifSingleUser =
-	(handler: (thread: Thread) => Outcome) =>
-	({ machine }: ProgramState, thread: Thread): Outcome =>
+	(handler: (thread: Thread) => SyscallOutcome) =>
+	({ machine }: ProgramState, thread: Thread): SyscallOutcome =>
 		machine.hasOneUser ? handler(thread) : passthrough;
 
 type Kind = 'user' | 'group';
@@ -40,7 +40,7 @@ const set = (kind: Kind, wanted: (thread: Thread, ids: Ids) => Ids): Handler =>
 	});
 
 /** Replaces the syscall with `prctl(PR_GET_KEEPCAPS)`. */
-function queryKeepCaps(thread: Thread): Outcome {
+function queryKeepCaps(thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	thread.changed = tracee.save();
 	tracee.set(registers.originalRax, call.prctl);

@@ -20,7 +20,7 @@ import {
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { linux } from '../../kernel/errors.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
-import type { Outcome } from '../../process/outcome.ts';
+import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { FutexWord, Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -45,7 +45,7 @@ function deadlineOf(program: ProgramState, thread: Thread): number {
 	return absoluteDeadline(program, thread, tracee.arg(3), isWallClock);
 }
 
-function wait(program: ProgramState, thread: Thread): Outcome {
+function wait(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	if (thread.isWoken) return 0;
 	const until = deadlineOf(program, thread);
@@ -162,7 +162,7 @@ export const futexSyscalls: Handlers = {
  *
  * @param until nanoseconds of the program's clock; undefined for `FUTEX_TRYLOCK_PI`
  */
-function lock(program: ProgramState, thread: Thread, until: number | undefined): Outcome {
+function lock(program: ProgramState, thread: Thread, until: number | undefined): SyscallOutcome {
 	const { tracee, namespacePid } = thread;
 	if (thread.isWoken) return 0;
 	const at = tracee.arg(0);

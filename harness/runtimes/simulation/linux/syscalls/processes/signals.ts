@@ -3,7 +3,7 @@ import { SIGCONT, SIGKILL, SIGSTOP } from '../../../../shared/linux-abi/signal.t
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { linux } from '../../kernel/errors.ts';
 import { readSignals } from '../../kernel/signals.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import { processOfPidfd } from '../../process/pidfd.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import { continueProcess, stopProcess } from '../../program/job-control.ts';
@@ -34,7 +34,7 @@ function targetsOf(program: ProgramState, sender: Process, pid: number): readonl
  *
  * @param argument the one with the signal
  */
-function send(program: ProgramState, thread: Thread, targets: readonly Process[], argument: number): Outcome {
+function send(program: ProgramState, thread: Thread, targets: readonly Process[], argument: number): SyscallOutcome {
 	const { process: sender, tracee } = thread;
 	const signal = tracee.int(argument);
 	if (signal === 0) return passthrough;
@@ -62,10 +62,10 @@ function send(program: ProgramState, thread: Thread, targets: readonly Process[]
 /** @param signal the argument with the signal */
 const toProcess =
 	(signal: number) =>
-	(program: ProgramState, thread: Thread): Outcome =>
+	(program: ProgramState, thread: Thread): SyscallOutcome =>
 		send(program, thread, targetsOf(program, thread.process, thread.tracee.int(0)), signal);
 
-function waitForSignal(program: ProgramState, thread: Thread): Outcome {
+function waitForSignal(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	if (tracee.arg(3) !== maskSize) return -linux.EINVAL;
 	const awaited = readSignals(tracee, tracee.arg(0));
@@ -76,7 +76,7 @@ function waitForSignal(program: ProgramState, thread: Thread): Outcome {
 }
 
 /** The kernel opens it, and shows the program the signals that it reads. */
-function openSignals(_: ProgramState, thread: Thread): Outcome {
+function openSignals(_: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee, process } = thread;
 	const signals = readSignals(tracee, tracee.arg(1));
 	const flags = thread.call === call.signalfd ? 0 : tracee.int(3);

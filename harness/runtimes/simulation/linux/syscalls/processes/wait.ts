@@ -13,7 +13,7 @@ import {
 import { SIGCHLD, SIGCONT } from '../../../../shared/linux-abi/signal.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { scratchAddress } from '../../clock/clock-page.ts';
-import { type Outcome, passthrough } from '../../process/outcome.ts';
+import { passthrough, type SyscallOutcome } from '../../process/outcome.ts';
 import { processOfPidfd } from '../../process/pidfd.ts';
 import type { Process, Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
@@ -76,7 +76,11 @@ interface WaitCall {
 }
 
 /** Waits for the exit of a child. The kernel knows which children have exited, but would report their CPU time on the host. */
-function waitForExit(program: ProgramState, thread: Thread, { options, usage, childOf, change }: WaitCall): Outcome {
+function waitForExit(
+	program: ProgramState,
+	thread: Thread,
+	{ options, usage, childOf, change }: WaitCall,
+): SyscallOutcome {
 	const { tracee, process } = thread;
 	const flags = tracee.int(options);
 	const retry = retryUntilReady(program, thread, process.childEvents, {

@@ -1,4 +1,4 @@
-import type { Family, Row } from './row.ts';
+import type { Family, SyscallRow } from './row.ts';
 
 const supports = ['simulated', 'passed', 'partial', 'refused'] as const;
 
@@ -16,12 +16,12 @@ function sectionOf({ title, rows }: Family): string {
 	return [`## ${title}`, '', '| syscalls | support | notes |', '| --- | --- | --- |', ...rows.map(lineOf)].join('\n');
 }
 
-function lineOf(row: Row): string {
+function lineOf(row: SyscallRow): string {
 	const note = row.isQuiet ? `${row.note} Verdicts do not list this.` : row.note;
 	return `| ${row.names.map((name) => `\`${name}\``).join(', ')} | ${supportOf(row)} | ${note.replaceAll('|', '\\|')} |`;
 }
 
-function supportOf({ support, answer }: Row): string {
+function supportOf({ support, answer }: SyscallRow): string {
 	if (support !== 'refused') return support;
 	return answer === 'end' ? 'ends the run' : `refused: \`${answer}\``;
 }

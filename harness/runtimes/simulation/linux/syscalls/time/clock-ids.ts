@@ -4,9 +4,9 @@ import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 
 /** A machine never suspends, and has no leap seconds, so all clocks of a kind agree. */
-export type Clock = 'wall' | 'monotonic' | CpuClock;
+export type LinuxClock = 'wall' | 'monotonic' | CpuClock;
 
-const kinds: ReadonlyMap<number, Clock> = new Map([
+const kinds: ReadonlyMap<number, LinuxClock> = new Map([
 	[time.CLOCK_REALTIME, 'wall'],
 	[time.CLOCK_REALTIME_COARSE, 'wall'],
 	[time.CLOCK_TAI, 'wall'],
@@ -26,7 +26,7 @@ export const clocksWithoutTimers: ReadonlySet<number> = new Set([
 ]);
 
 /** Returns undefined if the id is invalid. */
-export function clockWithId(program: ProgramState, thread: Thread, id: number): Clock | undefined {
+export function clockWithId(program: ProgramState, thread: Thread, id: number): LinuxClock | undefined {
 	if (id === time.CLOCK_PROCESS_CPUTIME_ID) return thread.process.cpuClock;
 	if (id === time.CLOCK_THREAD_CPUTIME_ID) return thread.cpuClock;
 	return id < 0 ? cpuClockWithId(program, thread, id) : kinds.get(id);

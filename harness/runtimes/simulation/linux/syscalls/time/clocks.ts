@@ -7,14 +7,14 @@ import type { Thread } from '../../process/process.ts';
 import { beforeCpuTimeRead } from '../../program/cpu-time.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
-import { type Clock, clockWithId } from './clock-ids.ts';
+import { clockWithId, type LinuxClock } from './clock-ids.ts';
 import { timeFields, type Unit, units } from './timespec.ts';
 
 const second = 1_000_000_000n;
 /** The fields of `struct rusage` after the user time. */
 const otherUsage: readonly number[] = new Array(16).fill(0);
 
-function readClock(program: ProgramState, thread: Thread, clock: Clock): bigint {
+function readClock(program: ProgramState, thread: Thread, clock: LinuxClock): bigint {
 	if (typeof clock === 'object') {
 		beforeCpuTimeRead(program, thread);
 		return BigInt(Math.floor(clock.nanos));

@@ -4,7 +4,7 @@ import { CLOCK_THREAD_CPUTIME_ID, TIMER_ABSTIME } from '../../../../shared/linux
 import { registers } from '../../../../shared/linux-abi/x86-64/registers.ts';
 import { isInVirtualClock } from '../../clock/clock-page.ts';
 import type { CpuClock } from '../../clock/cpu-clock.ts';
-import { blocked, type Outcome } from '../../process/outcome.ts';
+import { blocked, type SyscallOutcome } from '../../process/outcome.ts';
 import { readingsMax, shortSleepNanos, sleepOfSpinner } from '../../process/preemption.ts';
 import type { Thread } from '../../process/process.ts';
 import { SysmonSleep, sysmonSleepNanos } from '../../process/sysmon-sleep.ts';
@@ -18,12 +18,12 @@ const idleNanos = 100_000;
 const stretchedSleepNanos = 20_000_000;
 
 /** Waits until a time on the monotonic clock. */
-function sleep(program: ProgramState, thread: Thread, until: number): Outcome {
+function sleep(program: ProgramState, thread: Thread, until: number): SyscallOutcome {
 	return program.now >= until ? 0 : program.block(thread, { until });
 }
 
 /** Go's monitor polls with short sleeps, so they take longer unless another thread waits for the disk. */
-function shortSleep(program: ProgramState, thread: Thread, nanos: number): Outcome {
+function shortSleep(program: ProgramState, thread: Thread, nanos: number): SyscallOutcome {
 	const { now, scheduler } = program;
 	if (nanos === sysmonSleepNanos) thread.process.isGo = true;
 	// Go backs off for 3 µs before it steals work, and keeps its CPU meanwhile.
@@ -38,7 +38,7 @@ function shortSleep(program: ProgramState, thread: Thread, nanos: number): Outco
 }
 
 /** `thread.deadline` is a time of the CPU clock here. */
-function sleepOnCpuClock(program: ProgramState, thread: Thread, clock: CpuClock, isAbsolute: boolean): Outcome {
+function sleepOnCpuClock(program: ProgramState, thread: Thread, clock: CpuClock, isAbsolute: boolean): SyscallOutcome {
 	const { tracee } = thread;
 	if (clock === thread.cpuClock) return -linux.EINVAL;
 	thread.deadline ??= Number(readTime(tracee, tracee.arg(2))) + (isAbsolute ? 0 : clock.nanos);
@@ -47,7 +47,7 @@ function sleepOnCpuClock(program: ProgramState, thread: Thread, clock: CpuClock,
 	return isReady() ? 0 : program.block(thread, { isReady });
 }
 
-function clockNanosleep(program: ProgramState, thread: Thread): Outcome {
+function clockNanosleep(program: ProgramState, thread: Thread): SyscallOutcome {
 	const { tracee } = thread;
 	const id = tracee.int(0);
 	if (clocksWithoutTimers.has(id) || id === CLOCK_THREAD_CPUTIME_ID) return -linux.EOPNOTSUPP;

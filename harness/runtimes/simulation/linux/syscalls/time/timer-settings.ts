@@ -3,21 +3,21 @@ import type { Tracee } from '../../kernel/tracee.ts';
 import type { Thread } from '../../process/process.ts';
 import { beforeCpuTimeRead } from '../../program/cpu-time.ts';
 import type { ProgramState } from '../../program/program-state.ts';
-import type { Clock } from './clock-ids.ts';
+import type { LinuxClock } from './clock-ids.ts';
 import { readTime, timeFields, type Unit } from './timespec.ts';
 
 const never = Number.POSITIVE_INFINITY;
 
 /** An `itimerspec` or an `itimerval`, in nanoseconds. */
-export interface Setting {
+export interface TimerSetting {
 	readonly every: number;
 	/** 0 stops the timer. */
 	readonly value: bigint;
 }
 
-export const stopped: Setting = { every: 0, value: 0n };
+export const stopped: TimerSetting = { every: 0, value: 0n };
 
-export function readSetting(tracee: Tracee, at: number, unit: Unit): Setting {
+export function readSetting(tracee: Tracee, at: number, unit: Unit): TimerSetting {
 	return { every: Number(readTime(tracee, at, unit)), value: readTime(tracee, at + 16, unit) };
 }
 
@@ -26,11 +26,11 @@ export class TimerControl {
 	readonly #program: ProgramState;
 	readonly #tracee: Tracee;
 	readonly #timer: Timer;
-	readonly #clock: Clock;
+	readonly #clock: LinuxClock;
 	readonly #queue: Timers;
 	readonly #now: number;
 
-	constructor(program: ProgramState, thread: Thread, timer: Timer, clock: Clock) {
+	constructor(program: ProgramState, thread: Thread, timer: Timer, clock: LinuxClock) {
 		this.#program = program;
 		this.#tracee = thread.tracee;
 		this.#timer = timer;
@@ -53,7 +53,7 @@ export class TimerControl {
 	}
 
 	/** Starts or stops the timer. As on Linux, a step of the wall clock moves only absolute timers. */
-	set({ every, value }: Setting, isAbsolute = false): void {
+	set({ every, value }: TimerSetting, isAbsolute = false): void {
 		const followsWallClock = isAbsolute && this.#clock === 'wall';
 		const at = followsWallClock
 			? Number(value - this.#program.clock.real)

@@ -4,7 +4,7 @@ import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import * as time from '../../../../shared/linux-abi/time.ts';
 import { Timer } from '../../clock/timers.ts';
 import type { TimerOpen } from '../../descriptors/open-files.ts';
-import { type Outcome, SyscallError } from '../../process/outcome.ts';
+import { SyscallError, type SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handlers } from '../handler.ts';
@@ -14,7 +14,7 @@ import { units } from './timespec.ts';
 
 const settimeFlags = time.TFD_TIMER_ABSTIME | time.TFD_TIMER_CANCEL_ON_SET;
 
-function create(_: ProgramState, thread: Thread): Outcome {
+function create(_: ProgramState, thread: Thread): SyscallOutcome {
 	const id = thread.tracee.int(0);
 	const flags = thread.tracee.int(1);
 	if ((flags & ~(O_NONBLOCK | O_CLOEXEC)) !== 0) return -linux.EINVAL;

@@ -1,5 +1,5 @@
 /** A change to a file of Go's standard library. */
-export interface Edit {
+export interface GoSourceEdit {
 	/** Below `GOROOT/src`. */
 	readonly file: string;
 	/** The text to replace. It must occur exactly once. */
@@ -13,7 +13,7 @@ export interface LibraryChanges {
 	readonly name: string;
 	/** Files that are added, by their paths below `GOROOT/src`. */
 	readonly additions: Readonly<Record<string, string>>;
-	readonly edits: readonly Edit[];
+	readonly edits: readonly GoSourceEdit[];
 }
 
 /** On WASI, `signal.Notify` starts a busy loop that starves all other goroutines. No fault sends a signal, so it can block forever. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { UsageError } from '../../../../../model/index.ts';
 import { writeAtomically } from './cache.ts';
-import type { Edit, LibraryChanges } from './edits.ts';
+import type { GoSourceEdit, LibraryChanges } from './edits.ts';
 
 /** The installed toolchain. */
 export interface GoInstallation {
@@ -41,7 +41,7 @@ export function standardLibraryOverlay(
 	return Object.fromEntries(entries);
 }
 
-function apply({ file, anchor, replacement }: Edit, text: string, version: string): string {
+function apply({ file, anchor, replacement }: GoSourceEdit, text: string, version: string): string {
 	const count = text.split(anchor).length - 1;
 	if (count !== 1) throw unsupported(version, `\`${file}\` contains \`${anchor.trim()}\` ${count} times, not once`);
 	return text.replace(anchor, () => replacement);
