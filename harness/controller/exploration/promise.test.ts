@@ -82,7 +82,8 @@ it.each([
 it('a store can exclude a fault, and a field that does not exist is refused', () => {
 	const store = { name: 'store', command: ['store'] } as const;
 	expect(promiseOf(defineStore({ ...store, excludeFaults: ['power-failure'] })).has('power-failure')).toBe(false);
-	expect(() => defineStore({ ...store, excludeFault: [] })).toThrow('Did you mean `excludeFaults`?');
+	const misspelled = { ...store, excludeFault: [] };
+	expect(() => defineStore(misspelled)).toThrow('Did you mean `excludeFaults`?');
 });
 
 it('a power failure is refused where it would only be a kill', () => {

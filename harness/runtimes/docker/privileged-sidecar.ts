@@ -53,6 +53,9 @@ async function startAgent(options: PrivilegedSidecarOptions): Promise<AgentClien
 	return AgentClient.start(options.engine, container, nameOf(options.runId, 'privileged'));
 }
 
+/** This option is missing in the types of the engine's client. */
+const hostCgroups = { CgroupnsMode: 'host' };
+
 function createSidecar({ engine, runId, image, entersNetworks }: PrivilegedSidecarOptions): Promise<Container> {
 	return engine.createContainer({
 		...agentConfig([]),
@@ -62,8 +65,7 @@ function createSidecar({ engine, runId, image, entersNetworks }: PrivilegedSidec
 		HostConfig: {
 			NetworkMode: 'none',
 			PidMode: 'host',
-			// This option is missing in the types of the engine's client.
-			CgroupnsMode: 'host',
+			...hostCgroups,
 			CapDrop: ['ALL'],
 			CapAdd: ['SYS_ADMIN', 'SYS_PTRACE', 'DAC_OVERRIDE', 'KILL', ...(entersNetworks ? ['NET_ADMIN'] : [])],
 			// AppArmor's default profile for containers forbids mounting.

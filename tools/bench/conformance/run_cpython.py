@@ -1,6 +1,6 @@
 """run_cpython.py MODULE FILTER LAST: runs the tests of a module of CPython's suite that match FILTER and come after the test LAST.
 
-It prints a `Report` (see suite.ts) before and after each test, so that the caller knows which test ended the process.
+It prints a `SuiteReport` (see suite.ts) before and after each test, so that the caller knows which test ended the process.
 """
 import importlib, json, os, re, resource, sys, tempfile, unittest
 from test import support

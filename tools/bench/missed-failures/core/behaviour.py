@@ -1,4 +1,4 @@
-"""The list of behaviours. `Behaviour` in run-behaviour.ts describes the fields of an entry."""
+"""The list of behaviours. `BrokenBehaviour` in run-behaviour.ts describes the fields of an entry."""
 import os
 
 FIXED = os.environ.get("FIXED") == "1"

@@ -16,7 +16,7 @@ export interface Dirtiness {
 /** How a file system behaves with default mount options. `linux/disk/litmus.test.ts` measures it. */
 export interface FileSystemRules {
 	readonly name: FileSystemName;
-	/** Its bit in `Change.keptBy`. */
+	/** Its bit in `UnsyncedChange.keptBy`. */
 	readonly bit: number;
 	/** Whether an overwritten page needs no journal commit to survive, and can be torn. False for copy-on-write. */
 	readonly overwritesInPlace: boolean;
