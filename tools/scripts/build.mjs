@@ -1,4 +1,4 @@
-// Builds `dist/` from a checkout: the checker kernel, the report page, the library, and the bundled programs.
+// Builds `dist/` from a checkout: the checker kernel, the report page, the library, and the bundles.
 // `npm ci` runs it through `prepare`.
 import { execFile } from 'node:child_process';
 import { rm, symlink } from 'node:fs/promises';
@@ -8,9 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { buildKernel } from './build-kernel.mjs';
 import { buildReportPage } from './build-report-page.mjs';
-import { bundleCheckers } from './bundle-checkers.mjs';
 import { bundlePrograms } from './bundle-programs.mjs';
-import { bundleSharedFolders } from './share-folders.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 process.chdir(root);
@@ -18,11 +16,10 @@ process.chdir(root);
 await rm('dist', { recursive: true, force: true });
 await Promise.all([buildKernel(), buildReportPage()]);
 await compileLibrary();
-const libraryHash = `${await bundleCheckers('dist')} ${await bundleSharedFolders('dist')}`;
-await bundlePrograms('dist/bin', { libraryHash });
+await bundlePrograms('dist/bin');
 await linkProgram();
 
-/** One JavaScript file for each source file, with declarations: the library that `import 'faultline'` loads. */
+/** One JavaScript file for each source file, with declarations. Bundlers use these files, because they can leave out the unused ones. `npm test` checks the types. */
 async function compileLibrary() {
 	const require = createRequire(import.meta.url);
 	const tsc = join(dirname(require.resolve('@typescript/native/package.json')), 'bin', 'tsc');

@@ -1,29 +1,17 @@
 import { chmod, readFile } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { linkToLibrary, sharedFoldersOfLibrary } from './share-folders.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 
-/** The library and the programs share the checkers. Several programs use them, so the import ends up in `dist/bin/chunks`. */
-const checkersOfLibrary = {
-	name: 'checkers-of-library',
-	setup(bundler) {
-		bundler.onResolve({ filter: /\/checkers\/index\.ts$/ }, () => ({
-			path: '../../checkers/index.js',
-			external: true,
-		}));
-	},
-};
-
 /**
- * Bundles the command line and its worker threads, because a bundle starts faster than the library.
- * With `libraryHash`, it uses the library's bundles of the checkers and the shared folders. The hash then changes the names of the chunks, which identify a build.
+ * Bundles the command line, its worker threads and the exports of the package, because a bundle starts faster than a thousand modules.
+ * They share their chunks, so a command with a user's definition loads Faultline once.
  * `forCoverage` keeps every statement, and writes source maps.
  */
-export async function bundlePrograms(outdir, { forCoverage = false, libraryHash } = {}) {
-	const { peerDependencies } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
+export async function bundlePrograms(outdir, { forCoverage = false } = {}) {
+	const { peerDependencies, exports } = JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 	const clientLibraries = Object.keys(peerDependencies);
 	await build({
 		bundle: true,
@@ -38,15 +26,14 @@ export async function bundlePrograms(outdir, { forCoverage = false, libraryHash 
 		banner: {
 			js: "import { createRequire as createRequireOfBundle } from 'node:module'; const require = createRequireOfBundle(import.meta.url);",
 		},
-		...(libraryHash && { footer: { js: `// library ${libraryHash}` } }),
 		entryPoints: [
 			{ in: 'bin/faultline.ts', out: 'faultline' },
 			{ in: 'bin/campaign-worker.ts', out: 'campaign-worker' },
 			{ in: 'bin/queue-runner.ts', out: 'queue-runner' },
-			...(libraryHash ? [] : [{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' }]),
+			{ in: 'checkers/linearizability/search/search-thread.ts', out: 'search-thread' },
+			...Object.values(exports).map(entryOfExport),
 		],
 		splitting: true,
-		plugins: libraryHash ? [checkersOfLibrary, sharedFoldersOfLibrary(root)] : [],
 		chunkNames: 'chunks/[name]-[hash]',
 		// Packages with native parts, packages that load files next to them, and those that users install are not bundled.
 		external: [
@@ -63,6 +50,9 @@ export async function bundlePrograms(outdir, { forCoverage = false, libraryHash 
 			...clientLibraries,
 		],
 	});
-	if (libraryHash) await linkToLibrary(resolve(root, outdir), join(root, 'dist'));
 	await chmod(resolve(root, outdir, 'faultline.js'), 0o755);
+}
+
+function entryOfExport({ module, default: bundle }) {
+	return { in: module.replace(/^\.\/dist\/(.*)\.js$/, '$1.ts'), out: `library/${basename(bundle, '.js')}` };
 }

@@ -4,8 +4,8 @@ interface Class {
 }
 
 /**
- * Makes `value instanceof original` true for instances from every copy of the class. Several copies exist because the
- * programs in `dist/bin` are bundles, and because a project may have installed the package twice. Subclasses keep the
+ * Makes `value instanceof original` true for instances from every copy of the class. Several copies exist because a
+ * bundle may contain its own, and because a project may have installed the package twice. Subclasses keep the
  * ordinary `instanceof`, unless they are shared too.
  *
  * @param name identifies the class; the same in all copies
