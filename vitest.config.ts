@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig, type TestProjectConfiguration, type ViteUserConfig } from 'vitest/config';
-import { optimizeLate } from './tools/scripts/optimize-late.ts';
+import { loadSources, optimizeLate } from './tools/scripts/node-options.ts';
 import { DurationRecorder, TestOrder } from './tools/scripts/test-order.ts';
 
 const here = (file: string) => new URL(file, import.meta.url).pathname;
@@ -13,19 +13,16 @@ const real = [
 	'harness/runtimes/simulation/linux/**/*.test.ts',
 ];
 
-/** These tests mostly wait for containers and processes. They do not run beside simulations, which would starve their servers. */
+/** These tests mostly wait for containers and processes. `.ci/run` runs them beside the others, with a higher priority. */
 const realTime = ['**/*.{docker,process}.test.ts'];
 
-/** These tests judge liveness in real time, with timeouts of a few hundred milliseconds. They run last, without other load. */
-const quiet = ['systems/reference/every-system.{docker,process}.test.ts'];
+/** These tests look at what a killed controller has left, which any command of another test would remove. */
+const alone = ['harness/runtimes/contract/sweep.*.test.ts'];
 
 /** Tests that change their process: its working directory, environment, streams, timers or watchdog. */
-const isolated = [
-	'harness/cli/**/{help,wrong-calls}.test.ts',
-	'harness/runtimes/{shared/node-runner/inspection-reporter,clients/virtual-time/*}.test.ts',
-];
+const isolated = ['harness/runtimes/{shared/node-runner/inspection-reporter,clients/virtual-time/*}.test.ts'];
 const isolatedReal = [
-	'**/{go-service,shop,go,init,find-start,setup,tls}.*.test.ts',
+	'**/{go-service,shop,go,find-start,setup,tls}.*.test.ts',
 	'harness/runtimes/simulation/linux/**/{endless-programs,folders,path,postgresql,fast-path}.test.ts',
 ];
 
@@ -44,10 +41,9 @@ const env = {
 /** Groups run one after the other. */
 const groups = {
 	node: { maxWorkers: availableParallelism(), sequence: { groupOrder: 1 } },
-	// One more worker than cores uses the time in which a test waits for a download or a budget.
-	real: { maxWorkers: availableParallelism() + 1, sequence: { groupOrder: 2 } },
-	realTime: { maxWorkers: Math.max(3, availableParallelism() - 1), sequence: { groupOrder: 3 } },
-	quiet: { maxWorkers: 2, sequence: { groupOrder: 4 } },
+	real: { maxWorkers: availableParallelism(), sequence: { groupOrder: 2 } },
+	realTime: { maxWorkers: 2, sequence: { groupOrder: 3 } },
+	alone: { maxWorkers: 2, sequence: { groupOrder: 4 } },
 };
 
 /** Most files share a process, because loading and optimizing the harness costs seconds of CPU time in each new one. */
@@ -85,18 +81,13 @@ const config: ViteUserConfig = defineConfig({
 			project('node-isolated', 'node', true, isolated, real),
 			project('real', 'real', false, real, [...isolatedReal, ...realTime]),
 			project('real-isolated', 'real', true, isolatedReal),
-			project('real-time', 'realTime', false, realTime, quiet),
-			project('real-quiet', 'quiet', false, quiet),
+			project('real-time', 'realTime', false, realTime, alone),
+			project('real-alone', 'alone', false, alone),
 		],
 		env,
 		// Vitest transforms only the test files. Node loads the sources.
 		server: { deps: { external: [/(?<!\.test|\/scripts\/[\w-]+)\.tsx?$/] } },
-		execArgv: [
-			'--import',
-			here('./tools/scripts/load-sources/register.mjs'),
-			'--min-semi-space-size=32',
-			...optimizeLate,
-		],
+		execArgv: [...loadSources, '--min-semi-space-size=32', ...optimizeLate],
 		globalSetup: ['tools/scripts/vitest-setup.ts'],
 		setupFiles: ['tools/scripts/vitest-leaks.ts'],
 		reporters: ['default', './tools/scripts/closing-line.ts', new DurationRecorder()],

@@ -6,10 +6,23 @@ import { setUpProgram } from './testing/program.ts';
 
 /** An empty section of a WebAssembly module, with the name `a`. */
 const emptySection = Uint8Array.of(0, 2, 1, 97);
-const options = ['--workload', 'g-set', '--nodes', '1', '--nemesis', 'crash', '--time', '3s', '--seeds', '1..3'];
+const options = [
+	'--workload',
+	'g-set',
+	'--nodes',
+	'1',
+	'--schedule',
+	'at 500ms crash-lost n0 for 100ms',
+	'--time',
+	'1s',
+	'--recovery',
+	'1s',
+	'--seeds',
+	'1',
+];
 
 describe.skipIf(!hasGo)('builds of a program for WASI', () => {
-	const { folder, start } = setUpProgram();
+	const { folder, call } = setUpProgram();
 	beforeAll(async () => {
 		const module = await compileGo('durable-set');
 		copyFileSync(module, join(folder, 'set.wasm'));
@@ -17,14 +30,14 @@ describe.skipIf(!hasGo)('builds of a program for WASI', () => {
 	afterAll(() => rmSync(join(folder, 'set.wasm')));
 
 	it('have different hashes: `replay` refuses a repro of another build', async () => {
-		await start('campaign', './set.wasm no-sync', '--bail', '--jobs', '1', '--shrink-budget', '5s', ...options);
+		await call('campaign', './set.wasm no-sync', '--jobs', '1', '--shrink-budget', '1s', ...options);
 		const repro = 'runs/latest/repro.json';
-		expect(await start('replay', repro)).toMatchObject({ exitCode: 1 });
+		expect(await call('replay', repro)).toMatchObject({ exitCode: 1 });
 		appendFileSync(join(folder, 'set.wasm'), emptySection);
-		const refused = await start('replay', repro);
+		const refused = await call('replay', repro);
 		expect(refused.exitCode).toBe(254);
 		expect(refused.stderr).toContain('was written for a different build of `./set.wasm no-sync`');
 		expect(refused.stderr).toContain('with the same seed: set.wasm has changed.');
-		expect(await start('replay', repro, '--changed')).toMatchObject({ exitCode: 1 });
+		expect(await call('replay', repro, '--changed')).toMatchObject({ exitCode: 1 });
 	});
 });

@@ -5,9 +5,8 @@ import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { outputOf, setUpProgram, stderrOf } from './testing/program.ts';
 
-const { folder, start, write, masked } = setUpProgram();
+const { folder, write, masked, call, start } = setUpProgram();
 const out = join(folder, 'runs');
-const faultline = start;
 
 const written = [
 	'{"index":0,"time":0,"process":0,"type":"invoke","f":"write","value":1}',
@@ -19,30 +18,30 @@ const stale = write('stale.jsonl', ...written, '{"index":3,"time":9,"process":1,
 const torn = write('torn.jsonl', ...written, '{"index":3,"time":9,"proc');
 
 describe('a wrong call', () => {
-	test.concurrent('ends the process with 254 and a remedy', async () => {
-		const { exitCode, stdout, stderr } = await faultline('runn');
-		expect(String(stderr)).toContain('faultline: Expected a command, got `runn`. Did you mean `run`?');
-		expect(String(stderr)).not.toMatch(/^\s+at /m);
+	test('ends the process with 254 and a remedy', async () => {
+		const { exitCode, stdout, stderr } = await start('runn');
+		expect(stderr).toContain('faultline: Expected a command, got `runn`. Did you mean `run`?');
+		expect(stderr).not.toMatch(/^\s+at /m);
 		expect(stdout).toBe('');
 		expect(exitCode).toBe(254);
 	});
 
-	test.concurrent('shows its stack with --debug', async () => {
-		const { stderr } = await faultline('run', 'rft', '--debug');
-		expect(String(stderr)).toMatch(/^\s+at /m);
+	test('shows its stack with --debug', async () => {
+		const { stderr } = await call('run', 'rft', '--debug');
+		expect(stderr).toMatch(/^\s+at /m);
 	});
 });
 
 describe('the help', () => {
-	test.concurrent.each([[[]], [['-h']], [['help']], [['--help']]])('%j lists the commands', async (args) => {
-		const { exitCode, stdout, stderr } = await faultline(...args);
-		expect(String(stdout)).toContain('faultline run [system]');
+	test.each([[[]], [['-h']], [['help']], [['--help']]])('%j lists the commands', async (args) => {
+		const { exitCode, stdout, stderr } = await call(...args);
+		expect(stdout).toContain('faultline run [system]');
 		expect([stderr, exitCode]).toEqual(['', 0]);
 	});
 
-	test.concurrent('help run is run --help', async () => {
-		const { stdout } = await faultline('help', 'run');
-		expect(String(stdout)).toContain('--nemesis');
+	test('help run is run --help', async () => {
+		const { stdout } = await call('help', 'run');
+		expect(stdout).toContain('--nemesis');
 	});
 });
 
@@ -50,7 +49,7 @@ describe('run, report and replay', () => {
 	const short = ['--time', '5s', '--recovery', '3s', '--out', out] as const;
 
 	test('a correct system: prints the options, the verdict and the folder, and can be repeated', async () => {
-		const first = await faultline('run', 'raft', '--seed', '7', ...short);
+		const first = await call('run', 'raft', '--seed', '7', ...short);
 		expect(stderrOf(first)).toBe('');
 		expect(first.exitCode).toBe(0);
 		const text = masked(first.stdout);
@@ -59,33 +58,33 @@ describe('run, report and replay', () => {
 		expect(text).toContain(`report  <folder>/runs/raft-kv-7-<time>/report.html`);
 
 		rmSync(join(out, 'latest', 'report.html'));
-		expect(await faultline('report', join(out, 'latest'))).toMatchObject({ exitCode: 0 });
+		expect(await call('report', join(out, 'latest'))).toMatchObject({ exitCode: 0 });
 		expect(readFileSync(join(out, 'latest', 'report.html'), 'utf8')).toContain('<!doctype html>');
 
-		const replayed = await faultline('replay', join(out, 'latest'), '--json');
-		expect(JSON.parse(String(replayed.stdout))).toMatchObject({ identical: true, difference: null, valid: true });
+		const replayed = await call('replay', join(out, 'latest'), '--json');
+		expect(JSON.parse(replayed.stdout)).toMatchObject({ identical: true, difference: null, valid: true });
 		expect(replayed.exitCode).toBe(0);
 
 		const ask = ['--shell', 'n2', '--', 'grep -c entry raft.wal; exit 3'];
-		const asked = await faultline('replay', join(out, 'latest'), '--at', '2s', ...ask);
+		const asked = await start('replay', join(out, 'latest'), '--at', '2s', ...ask);
 		expect(stderrOf(asked)).toBe('');
 		expect(Number(asked.stdout)).toBeGreaterThan(10);
 		expect(asked.exitCode).toBe(3);
 	});
 
 	test('a changed history is not reported as a successful replay', async () => {
-		await faultline('run', 'raft', '--seed', '8', ...short, '--json');
+		await call('run', 'raft', '--seed', '8', ...short, '--json');
 		const file = join(out, 'latest', 'history.jsonl');
 		const lines = readFileSync(file, 'utf8').split('\n');
 		writeFileSync(file, lines.map((line) => line.replace('"index":1,"time":', '"index":1,"time":1')).join('\n'));
-		const { exitCode, stderr } = await faultline('replay', join(out, 'latest'));
-		expect(String(stderr)).toContain('The replay differs from the original run. Event 1 of the history was');
+		const { exitCode, stderr } = await call('replay', join(out, 'latest'));
+		expect(stderr).toContain('The replay differs from the original run. Event 1 of the history was');
 		expect(exitCode).toBe(255);
 	});
 
 	test('with --json only the verdict is on standard output', async () => {
-		const result = await faultline('run', 'raft', '--seed', '9', ...short, '--json');
-		const verdict = JSON.parse(String(result.stdout));
+		const result = await call('run', 'raft', '--seed', '9', ...short, '--json');
+		const verdict = JSON.parse(result.stdout);
 		expect(verdict).toMatchObject({ valid: true, system: 'raft', seed: 9, runtime: 'sim', mutant: null });
 		expect(readdirSync(verdict.directory)).toContain('verdict.json');
 		expect([stderrOf(result), result.exitCode]).toEqual(['', 0]);
@@ -97,30 +96,28 @@ describe('run, report and replay', () => {
 		running.kill('SIGINT');
 		setTimeout(() => running.kill('SIGINT'), 50);
 		const { exitCode, stderr } = await running;
-		expect(String(stderr)).toContain("Interrupted: healing faults and removing the run's resources.");
+		expect(stderr).toContain("Interrupted: healing faults and removing the run's resources.");
 		expect(exitCode).toBe(130);
 		expect(existsSync(join(out, 'latest', 'history.jsonl'))).toBe(true);
 	});
 });
 
 describe('check', () => {
-	test.concurrent('a valid history', async () => {
-		const { stdout, exitCode } = await faultline('check', good, '--model', 'register');
+	test('a valid history', async () => {
+		const { stdout, exitCode } = await call('check', good, '--model', 'register');
 		expect(masked(stdout)).toBe('good.jsonl: valid, 2 operations, <duration>');
 		expect(exitCode).toBe(0);
 	});
 
-	test.concurrent('a checker is a model too', async () => {
-		const { stdout, exitCode } = await faultline('check', good, '--model', 'echo');
-		expect(String(stdout)).toContain('Client 1 sent null and got 1 back.');
+	test('a checker is a model too', async () => {
+		const { stdout, exitCode } = await call('check', good, '--model', 'echo');
+		expect(stdout).toContain('Client 1 sent null and got 1 back.');
 		expect(exitCode).toBe(1);
 	});
 
-	test.concurrent('several files: one line each, and the worst verdict decides', async () => {
-		const { stdout, exitCode } = await faultline('check', good, stale, '--model', 'register', '--json');
-		const [first, second] = String(stdout)
-			.split('\n')
-			.map((line) => JSON.parse(line));
+	test('several files: one line each, and the worst verdict decides', async () => {
+		const { stdout, exitCode } = await call('check', good, stale, '--model', 'register', '--json');
+		const [first, second] = stdout.split('\n').map((line) => JSON.parse(line));
 		expect(first).toMatchObject({ file: good, valid: true, operations: 2, anomalies: [] });
 		expect(second).toMatchObject({ file: stale, valid: false, anomalies: [{ type: 'nonlinearizable' }] });
 		expect(Object.keys(first)).toEqual([
@@ -135,24 +132,24 @@ describe('check', () => {
 		expect(exitCode).toBe(1);
 	});
 
-	test.concurrent('the standard input, and the reason for an unknown verdict', async () => {
-		const checking = faultline('check', '-', '--model', 'register', '--json');
+	test('the standard input, and the reason for an unknown verdict', async () => {
+		const checking = start('check', '-', '--model', 'register', '--json');
 		checking.stdin?.write('{:process 0, :type :invoke, :f :write, :value 1}\n');
 		checking.stdin?.end('{:process 0, :type :fail, :f :write, :value 1}\n');
 		const { stdout, exitCode } = await checking;
 		const reason = 'no `write` succeeded: no reason recorded (1 of 1 operation)';
-		expect(JSON.parse(String(stdout))).toMatchObject({ valid: 'unknown', reason, operations: 1 });
+		expect(JSON.parse(stdout)).toMatchObject({ valid: 'unknown', reason, operations: 1 });
 		expect(exitCode).toBe(2);
 	});
 
-	test.concurrent('a malformed line is reported, and the other files are checked', async () => {
-		const { stdout, stderr, exitCode } = await faultline('check', torn, good, '--model', 'register');
-		expect(String(stderr)).toContain('faultline: torn.jsonl:4:21: expected a string that ends in its line');
-		expect(String(stdout)).toContain('good.jsonl: valid');
+	test('a malformed line is reported, and the other files are checked', async () => {
+		const { stdout, stderr, exitCode } = await call('check', torn, good, '--model', 'register');
+		expect(stderr).toContain('faultline: torn.jsonl:4:21: expected a string that ends in its line');
+		expect(stdout).toContain('good.jsonl: valid');
 		expect(exitCode).toBe(254);
 	});
 
-	test.concurrent('invalid files are rejected with the position and the expected text', async () => {
+	test('invalid files are rejected with the position and the expected text', async () => {
 		const bytes = (name: string, content: Uint8Array) => {
 			writeFileSync(join(folder, name), content);
 			return name;
@@ -169,18 +166,18 @@ describe('check', () => {
 			[write('third.jsonl', ...written.slice(0, 2), '{"index":2,"time":6}'), ':3:21: expected "process"'],
 		];
 		const files = refusals.map(([file]) => file);
-		const { exitCode, stdout, stderr } = await faultline('check', ...files, good, '--model', 'register', '--json');
+		const { exitCode, stdout, stderr } = await call('check', ...files, good, '--model', 'register', '--json');
 		const told = stderrOf({ stderr })
 			.split('\n')
 			.filter((line) => line.startsWith('faultline: '));
 		expect(told).toHaveLength(refusals.length);
 		for (const [i, [file, message]] of refusals.entries()) expect(told[i]).toContain(`faultline: ${file}${message}`);
-		expect(String(stderr)).not.toMatch(/^\s+at /m);
-		expect(JSON.parse(String(stdout))).toMatchObject({ file: good, valid: true });
+		expect(stderr).not.toMatch(/^\s+at /m);
+		expect(JSON.parse(stdout)).toMatchObject({ file: good, valid: true });
 		expect(exitCode).toBe(254);
 	});
 
-	test.concurrent('models without a sequential specification, and options', async () => {
+	test('models without a sequential specification, and options', async () => {
 		const transactions = write(
 			'transactions.edn',
 			'{:process 0, :type :invoke, :f :txn, :value [[:append :x 1]]}',
@@ -188,20 +185,20 @@ describe('check', () => {
 			'{:process 1, :type :invoke, :f :txn, :value [[:r :x nil]]}',
 			'{:process 1, :type :ok, :f :txn, :value [[:r :x nil]]}',
 		);
-		const strict = await faultline('check', transactions, '--model', 'list-append', '--json');
-		expect(JSON.parse(String(strict.stdout))).toMatchObject({ valid: false, operations: 2 });
+		const strict = await call('check', transactions, '--model', 'list-append', '--json');
+		expect(JSON.parse(strict.stdout)).toMatchObject({ valid: false, operations: 2 });
 		expect(strict.exitCode).toBe(1);
 		const options = ['--options', '{"level":"serializable"}'];
-		const { stdout, exitCode } = await faultline('check', transactions, '--model', 'list-append', ...options);
+		const { stdout, exitCode } = await call('check', transactions, '--model', 'list-append', ...options);
 		expect([masked(stdout), exitCode]).toEqual(['transactions.edn: valid, 2 operations, <duration>', 0]);
-		const initial = await faultline('check', stale, '--model', 'register', '--options', '{"initial":1}');
-		expect(String(initial.stdout)).toContain(`--model register --options '{"initial":1}'`);
-		const wrong = await faultline('check', transactions, '--model', 'list-append', '--options', '{"level":"x"}');
-		expect(String(wrong.stderr)).toContain('Expected the option level of list-append to be');
+		const initial = await call('check', stale, '--model', 'register', '--options', '{"initial":1}');
+		expect(initial.stdout).toContain(`--model register --options '{"initial":1}'`);
+		const wrong = await call('check', transactions, '--model', 'list-append', '--options', '{"level":"x"}');
+		expect(wrong.stderr).toContain('Expected the option level of list-append to be');
 		expect(wrong.exitCode).toBe(254);
 	});
 
-	test.concurrent('a compressed file of a million lines whose last line is incomplete', async () => {
+	test('a compressed file of a million lines whose last line is incomplete', async () => {
 		const lines: string[] = [];
 		for (let index = 0; index < 1_000_000; index++) {
 			const [type, value] = index % 2 === 0 ? ['invoke', index] : ['ok', index - 1];
@@ -209,12 +206,12 @@ describe('check', () => {
 		}
 		lines.push('{"index":1000000,"time":0,"process":0,"type":"invoke","f":"read"');
 		writeFileSync(join(folder, 'million.gz'), gzipSync(lines.join('\n'), { level: 1 }));
-		const { stderr, exitCode } = await faultline('check', 'million.gz', '--model', 'register');
-		expect(String(stderr)).toContain('faultline: million.gz:1000001:65: expected a `,` or the `}` of an object');
+		const { stderr, exitCode } = await call('check', 'million.gz', '--model', 'register');
+		expect(stderr).toContain('faultline: million.gz:1000001:65: expected a `,` or the `}` of an object');
 		expect(exitCode).toBe(254);
 	});
 
-	test.concurrent("a user's own model in TypeScript", async () => {
+	test("a user's own model in TypeScript", async () => {
 		const model = write(
 			'model.ts',
 			'type Operation = { f: string; input: unknown; output: unknown; type: string };',
@@ -224,39 +221,34 @@ describe('check', () => {
 			"	step: (state: unknown, { f, output }: Operation) => f === 'write' || output === null ? null : inconsistent,",
 			'};',
 		);
-		expect(await faultline('check', stale, '--model', `./${model}`)).toMatchObject({ exitCode: 0 });
-		const { stdout, exitCode } = await faultline('check', good, '--model', `./${model}`, '--html', 'good.html');
-		expect(String(stdout)).toContain('good.jsonl: invalid');
-		expect(String(stdout)).toContain(`again   npx faultline check good.jsonl --model ./${model}`);
+		expect(await call('check', stale, '--model', `./${model}`)).toMatchObject({ exitCode: 0 });
+		const { stdout, exitCode } = await call('check', good, '--model', `./${model}`, '--html', 'good.html');
+		expect(stdout).toContain('good.jsonl: invalid');
+		expect(stdout).toContain(`again   npx faultline check good.jsonl --model ./${model}`);
 		expect(exitCode).toBe(1);
 		expect(readFileSync(join(folder, 'good.html'), 'utf8')).toContain('good.jsonl');
 	});
 
-	test.concurrent('a module without a model is an error', async () => {
-		const { stderr, exitCode } = await faultline(
-			'check',
-			good,
-			'--model',
-			`./${write('none.ts', 'export default 5;')}`,
-		);
-		expect(String(stderr)).toContain('Expected ./none.ts to export a model');
+	test('a module without a model is an error', async () => {
+		const { stderr, exitCode } = await call('check', good, '--model', `./${write('none.ts', 'export default 5;')}`);
+		expect(stderr).toContain('Expected ./none.ts to export a model');
 		expect(exitCode).toBe(254);
 	});
 });
 
 describe('bench', () => {
-	const short = ['--before', '3s', '--during', '2s', '--after', '2s', '--repetitions', '2'];
-	const benchRaft = (...args: readonly string[]) =>
-		faultline('bench', '--system', 'raft', '--fault', 'none,crash-primary', ...short, ...args);
+	const short = ['--before', '1s', '--during', '1s', '--after', '1s', '--repetitions', '2'];
+	const raft = ['bench', '--system', 'raft', '--fault', 'none,crash-primary', ...short];
+	const benchRaft = (...args: readonly string[]) => call(...raft, ...args);
 
 	test('prints figures, writes a page and a file, is deterministic, and is no regression of itself', async () => {
-		const first = await benchRaft('--out', 'bench');
+		const first = await start(...raft, '--out', 'bench');
 		expect(first.exitCode).toBe(0);
 		expect(first.stdout).toMatch(/^raft +none +\d.*\n +crash-primary +\d/m);
 		expect(readFileSync(join(folder, 'bench/benchmark.html'), 'utf8')).toContain('crash-primary');
 		const baseline = readFileSync(join(folder, 'bench/benchmark.json'), 'utf8');
 		const again = await benchRaft('--out', 'bench-again', '--compare', 'bench/benchmark.json', '--json');
-		const { comparison, ...benchmark } = JSON.parse(String(again.stdout));
+		const { comparison, ...benchmark } = JSON.parse(again.stdout);
 		expect(benchmark).toEqual(JSON.parse(baseline));
 		expect(comparison).toMatchObject({ regressions: [], missing: [] });
 		expect(comparison.compared).toBeGreaterThan(20);
@@ -276,26 +268,26 @@ describe('bench', () => {
 
 	test('compares only the systems and faults that the call names', async () => {
 		const compare = ['--compare', 'bench/benchmark.json', '--out', 'bench-part', ...short];
-		const part = await faultline('bench', '--system', 'raft', '--fault', 'none', ...compare);
+		const part = await call('bench', '--system', 'raft', '--fault', 'none', ...compare);
 		expect(part.stdout).toMatch(/^\d+ figures compared, 0 worse/m);
 		expect(part.stdout).not.toContain('any more');
 		expect(part.exitCode).toBe(0);
-		const other = await faultline('bench', '--system', 'paxos', '--fault', 'none', ...compare);
+		const other = await call('bench', '--system', 'paxos', '--fault', 'none', ...compare);
 		expect(stderrOf(other)).toContain('to have a row of this benchmark, got raft under none, crash-primary');
 		expect(other.exitCode).toBe(254);
 	});
 
 	test('does not compare benchmarks of different runtimes or phases', async () => {
-		const result = await faultline('bench', '--compare', 'bench/benchmark.json');
+		const result = await call('bench', '--compare', 'bench/benchmark.json');
 		expect(stderrOf(result)).toContain('to have the same runtime and phases');
 		expect(result.exitCode).toBe(254);
 	});
 });
 
 describe('list and doctor', () => {
-	test.concurrent('everything has a name and a description', async () => {
-		const { stdout } = await faultline('list', '--json');
-		const inventory = JSON.parse(String(stdout));
+	test('everything has a name and a description', async () => {
+		const { stdout } = await call('list', '--json');
+		const inventory = JSON.parse(stdout);
 		expect(Object.keys(inventory)).toEqual(['systems', 'workloads', 'nemeses', 'checkers', 'models', 'mutants']);
 		for (const items of Object.values<{ name: string; description: string }[]>(inventory)) {
 			expect(items.length).toBeGreaterThan(0);
@@ -304,22 +296,22 @@ describe('list and doctor', () => {
 		}
 	});
 
-	test.concurrent('a closed pipe is not an error', async () => {
+	test('a closed pipe is not an error', async () => {
 		const running = start('list');
 		running.stdout.destroy();
 		const result = await running;
 		expect([stderrOf(result), result.exitCode]).toEqual(['', 0]);
 	});
 
-	test.concurrent('doctor answers in at most ten lines, each with a yes, or a no and its reason', async () => {
-		const lines = String((await faultline('doctor')).stdout).split('\n');
+	test('doctor answers in at most ten lines, each with a yes, or a no and its reason', async () => {
+		const lines = String((await call('doctor')).stdout).split('\n');
 		expect(lines.length).toBeLessThanOrEqual(10);
 		for (const line of lines) expect(line).toMatch(/^yes {2}\w|^no {3}.+: ./);
 	});
 
-	test.concurrent('doctor --json shows for each fault and runtime whether it is supported, or why not', async () => {
-		const { stdout, exitCode } = await faultline('doctor', '--json');
-		const { faults, docker } = JSON.parse(String(stdout));
+	test('doctor --json shows for each fault and runtime whether it is supported, or why not', async () => {
+		const { stdout, exitCode } = await call('doctor', '--json');
+		const { faults, docker } = JSON.parse(stdout);
 		expect(Object.keys(faults)).toEqual(['sim', 'process', 'docker']);
 		for (const support of Object.values<Record<string, { supported: boolean; reason?: string }>>(faults).flatMap(
 			Object.values,
@@ -330,7 +322,7 @@ describe('list and doctor', () => {
 		expect(exitCode).toBe(0);
 	});
 
-	test.concurrent('report --serve serves the page on the loopback interface until Ctrl-C', async () => {
+	test('report --serve serves the page on the loopback interface until Ctrl-C', async () => {
 		write('report.html', '<!doctype html><title>here</title>');
 		const running = start('report', '--serve', '.');
 		const url = await outputOf(running, /http:\/\/127\.0\.0\.1:\d+\//);

@@ -1,15 +1,21 @@
 import type { InferredOptionTypes, Options, PositionalOptions } from 'yargs';
-import type { Registry } from '../model/index.ts';
+import type { ExecutorOptions, JobExecutor } from '../campaign/workers/executor.ts';
+import type { Registry, RuntimeName } from '../model/index.ts';
 import type { Output } from './print/output.ts';
 
-/** The environment of a command. */
-export interface CommandEnvironment {
+/** What `bin/faultline.ts` gives to the command line. */
+export interface CliEnvironment {
 	readonly registry: Registry;
+	/** The module that runs one simulation of a campaign in a thread: `bin/campaign-worker`. */
+	readonly workerFile: string;
+	createExecutor(runtime: RuntimeName, options: ExecutorOptions): JobExecutor;
+}
+
+/** The environment of a command. */
+export interface CommandEnvironment extends CliEnvironment {
 	readonly output: Output;
 	/** Arguments after `--`: for the executable under test, or a command. */
 	readonly programArguments: readonly string[];
-	/** The module that runs one simulation of a campaign in a thread: `bin/campaign-worker`. */
-	readonly workerFile: string;
 }
 
 /** One CLI command. */

@@ -1,20 +1,15 @@
 import { readFileSync } from 'node:fs';
-import { afterEach, describe, expect, it, vi } from 'vitest';
-import { registry } from '../../registry.ts';
+import { describe, expect, it } from 'vitest';
 import { commands } from './commands/index.ts';
-import { runCli } from './run-cli.ts';
+import { callCli } from './testing/call-cli.ts';
 import { referenceOf } from './testing/reference.ts';
 
 const page = readFileSync(new URL('../../docs/cli.md', import.meta.url), 'utf8');
 
-afterEach(() => vi.restoreAllMocks());
-
 async function printed(...words: readonly string[]): Promise<string> {
-	// Each call of the CLI adds listeners to the process's streams.
-	for (const stream of [process.stdout, process.stderr]) vi.spyOn(stream, 'on').mockReturnThis();
-	const print = vi.spyOn(console, 'log').mockImplementation(() => {});
-	expect(await runCli(words, registry, '')).toBe(0);
-	return print.mock.calls.flat().join('\n');
+	const { stdout, exitCode } = await callCli(words);
+	expect(exitCode).toBe(0);
+	return stdout;
 }
 
 const optionsIn = (help: string) =>

@@ -1,16 +1,17 @@
 import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { writeParts } from './testing/parts.ts';
 import { setUpProgram, stderrOf } from './testing/program.ts';
 
-const { folder, start, write } = setUpProgram();
+const { folder, write, call, start } = setUpProgram();
+writeParts(folder);
 const aFile = write('a-file', 'text');
-const source = join(import.meta.dirname, '..');
 
 const config = write(
 	'endless.config.ts',
-	`import { defineSystem } from '${join(source, 'model/index.ts')}';`,
-	`import { repeat } from '${join(source, 'generator/index.ts')}';`,
+	"import { defineSystem } from './parts.mjs';",
+	"import { repeat } from './parts.mjs';",
 	'const endless = defineSystem({',
 	"	name: 'endless',",
 	"	createNode: (node) => (message) => node.reply(message, { type: 'ping_ok', value: null }),",
@@ -43,8 +44,8 @@ test.each([
 	['build', '.', '--output'],
 ])('%s refuses a place that cannot be written, before it starts', async (...words) => {
 	for (const place of [join(aFile, 'runs'), ...(process.platform === 'linux' ? ['/proc/runs'] : [])]) {
-		const { exitCode, stderr } = await start(...words, place);
-		expect(String(stderr)).toMatch(/Expected `--out(put)?` to be a (file|folder) that can be written, got/);
+		const { exitCode, stderr } = await call(...words, place);
+		expect(stderr).toMatch(/Expected `--out(put)?` to be a (file|folder) that can be written, got/);
 		expect(exitCode).toBe(254);
 	}
 });

@@ -3,16 +3,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { findingsIn } from '../campaign/findings/finding-files.ts';
 import { python, whyNoPython } from '../runtimes/simulation/linux/fixtures/python.ts';
+import { writeParts } from './testing/parts.ts';
 import { setUpProgram, stderrOf } from './testing/program.ts';
 
-const { folder, paste, start, write } = setUpProgram();
-const source = join(import.meta.dirname, '..');
+const { folder, write, call, callPrinted, paste } = setUpProgram();
+writeParts(folder);
 
 /** Each node answers from its own copy. */
 const module = write(
 	'lazy.faultline.ts',
-	`import { defineSystem } from '${join(source, 'model/index.ts')}';`,
-	`import { mix, repeat } from '${join(source, 'generator/index.ts')}';`,
+	"import { defineSystem } from './parts.mjs';",
+	"import { mix, repeat } from './parts.mjs';",
 	'export default defineSystem({',
 	"	name: 'lazy-register',",
 	'	createNode(node) {',
@@ -30,18 +31,18 @@ const module = write(
 );
 
 test('a run of a module can be shrunk and replayed without naming it again', { timeout: 300_000 }, async () => {
-	const run = await start('run', `./${module}`, '--seed', '1', '--time', '3s', '--recovery', '1s');
+	const run = await call('run', `./${module}`, '--seed', '1', '--time', '3s', '--recovery', '1s');
 	expect(run.exitCode, stderrOf(run)).toBe(1);
 	mkdirSync(join(folder, 'repros'));
-	const shrunk = await start('shrink', '--budget', '1ms', '--output', 'repros/stale.json');
+	const shrunk = await call('shrink', '--budget', '1ms', '--output', 'repros/stale.json');
 	expect(shrunk.exitCode, stderrOf(shrunk)).toBe(1);
-	expect(String(shrunk.stdout)).toContain('nonlinearizable found by linearizability, not shrunk: ');
-	expect(String(shrunk.stdout)).not.toContain('as small as possible');
-	const [, replay = ''] = /replay {2}(.*)/.exec(String(shrunk.stdout)) ?? [];
-	const replayed = await paste(replay);
-	expect(String(replayed.stdout), stderrOf(replayed)).toContain('identical event by event');
-	const campaign = await start('campaign', '--repros', 'repros');
-	expect([campaign.exitCode, String(campaign.stdout)], stderrOf(campaign)).toEqual([
+	expect(shrunk.stdout).toContain('nonlinearizable found by linearizability, not shrunk: ');
+	expect(shrunk.stdout).not.toContain('as small as possible');
+	const [, replay = ''] = /replay {2}(.*)/.exec(shrunk.stdout) ?? [];
+	const replayed = await callPrinted(replay);
+	expect(replayed.stdout, stderrOf(replayed)).toContain('identical event by event');
+	const campaign = await call('campaign', '--repros', 'repros');
+	expect([campaign.exitCode, campaign.stdout], stderrOf(campaign)).toEqual([
 		1,
 		expect.stringContaining('lazy-register · default · sim · repro'),
 	]);
@@ -63,7 +64,7 @@ const server = write(
 );
 const client = write(
 	'client.ts',
-	`import { asyncClient } from '${join(source, 'model/index.ts')}';`,
+	"import { asyncClient } from './parts.mjs';",
 	'export default asyncClient(({ home, http }) => ({',
 	"	invoke: async () => ({ type: 'ok', value: Number((await http(home, 'GET', '/')).text) }),",
 	'}));',
@@ -72,12 +73,12 @@ const client = write(
 test.skipIf(whyNoPython !== undefined)('a command line with a port and a client is a server', async () => {
 	const options = ['--port', '8080', '--workload', 'unique-ids', '--time', '1s', '--recovery', '1ms', '--seed', '1'];
 	const command = `FIRST=7 ${python} ${server}`;
-	const run = await start('run', command, '--client', client, '--nemesis', 'none', ...options, '--', '8080');
+	const run = await call('run', command, '--client', client, '--nemesis', 'none', ...options, '--', '8080');
 	expect(run.exitCode, stderrOf(run)).toBe(0);
-	const replayed = await start('replay');
-	expect(String(replayed.stdout), stderrOf(replayed)).toContain('Identical: ');
-	const without = await start('run', command, '--port', '8080', '--time', '1s', '--', '8080');
-	expect([without.exitCode, String(without.stderr)]).toEqual([254, expect.stringContaining('--learn-from')]);
+	const replayed = await call('replay');
+	expect(replayed.stdout, stderrOf(replayed)).toContain('Identical: ');
+	const without = await call('run', command, '--port', '8080', '--time', '1s', '--', '8080');
+	expect([without.exitCode, without.stderr]).toEqual([254, expect.stringContaining('--learn-from')]);
 });
 
 test.skipIf(whyNoPython !== undefined)(
@@ -85,7 +86,7 @@ test.skipIf(whyNoPython !== undefined)(
 	async () => {
 		const options = ['--port', '8080', '--workload', 'unique-ids', '--time', '1s', '--recovery', '1s', '--seed', '1'];
 		const crash = ['--schedule', 'at 300ms crash n1 for 500ms', '--json'];
-		const run = await start(
+		const run = await call(
 			'run',
 			`FIRST=7 ${python} ${server}`,
 			'--client',
@@ -95,7 +96,7 @@ test.skipIf(whyNoPython !== undefined)(
 			'--',
 			'8080',
 		);
-		expect(JSON.parse(String(run.stdout)).operations.fail, stderrOf(run)).toBeGreaterThan(10);
+		expect(JSON.parse(run.stdout).operations.fail, stderrOf(run)).toBeGreaterThan(10);
 	},
 );
 
@@ -107,7 +108,7 @@ test.skipIf(whyNoPython !== undefined)(
 		const campaign = await paste(
 			`FAULTLINE_EXPLAIN=on FAULTLINE_CONFIRM=script npx faultline campaign ${test} ${options}`,
 		);
-		const [told = '', listed] = String(campaign.stdout).split('Findings in found:');
+		const [told = '', listed] = campaign.stdout.split('Findings in found:');
 		const diagnosis = findingsIn(join(folder, 'found'))[0]?.finding.diagnosis;
 		expect(diagnosis, stderrOf(campaign)).toMatchObject({ confirmation: { result: 'not-tried' } });
 		expect(told.replaceAll(/\s+/g, ' ').split(diagnosis!.headline)).toHaveLength(2);
@@ -119,6 +120,6 @@ test.skipIf(whyNoPython !== undefined)(
 test.skipIf(whyNoPython !== undefined)('a run says so if it does not use its `--upgrade`', async () => {
 	const options = ['--port', '8080', '--workload', 'unique-ids', '--time', '300ms', '--recovery', '1ms', '--seed', '1'];
 	const command = [`FIRST=7 ${python} ${server} 8080`, '--client', client, ...options];
-	const run = await start('run', ...command, '--nemesis', 'none', '--upgrade', python);
+	const run = await call('run', ...command, '--nemesis', 'none', '--upgrade', python);
 	expect([run.exitCode, stderrOf(run)]).toEqual([0, expect.stringContaining('This run upgrades no node')]);
 });

@@ -1,10 +1,11 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, test } from 'vitest';
+import { deposedLeader } from '../../systems/reference/raft/testing/schedules.ts';
 import type { Verdict } from '../model/index.ts';
 import { setUpProgram } from './testing/program.ts';
 
-const { folder, start, paste, write } = setUpProgram();
+const { folder, write, call, callPrinted } = setUpProgram();
 /** A folder whose path needs quotes. */
 const out = join(folder, "Anna's runs");
 const short = ['--nodes', '3', '--time', '6s', '--recovery', '1s'];
@@ -17,9 +18,9 @@ interface Failure {
 
 /** Runs a printed command, and expects an identical run. */
 async function expectTheSame(command: string, traceHash: string): Promise<void> {
-	const { stdout, stderr, exitCode } = await paste(command);
-	expect(exitCode, String(stderr)).toBe(1);
-	expect(String(stdout)).toMatch(new RegExp(`trace (hash )?${traceHash}`));
+	const { stdout, stderr, exitCode } = await callPrinted(command);
+	expect(exitCode, stderr).toBe(1);
+	expect(stdout).toMatch(new RegExp(`trace (hash )?${traceHash}`));
 }
 
 /** All commands in a text, with any surrounding characters. */
@@ -39,22 +40,11 @@ describe('a printed command', () => {
 			['--nemesis', 'partition'],
 			['--schedule', 'schedule.txt'],
 		]) {
-			const run = await start(
-				'run',
-				'raft',
-				'--mutant',
-				'stale-reads',
-				'--seed',
-				'1',
-				...short,
-				...given,
-				'--out',
-				out,
-			);
-			const [command = ''] = commandsIn(String(run.stdout));
-			const again = await paste(`${command} --json`);
-			const { traceHash, valid } = JSON.parse(String(again.stdout)) as Verdict;
-			expect(String(run.stdout)).toContain(`trace ${traceHash}`);
+			const run = await call('run', 'raft', '--mutant', 'stale-reads', '--seed', '1', ...short, ...given, '--out', out);
+			const [command = ''] = commandsIn(run.stdout);
+			const again = await callPrinted(`${command} --json`);
+			const { traceHash, valid } = JSON.parse(again.stdout) as Verdict;
+			expect(run.stdout).toContain(`trace ${traceHash}`);
 			expect(again.exitCode).toBe(valid ? 0 : 1);
 		}
 	});
@@ -65,19 +55,10 @@ describe('a campaign that fails', () => {
 	const reports = join(folder, 'reports of a campaign');
 
 	beforeAll(async () => {
-		const matrix = [
-			'--system',
-			'raft',
-			'--mutant',
-			'reply-before-commit',
-			'--nemesis',
-			'partition',
-			'--seeds',
-			'1..30',
-		];
-		const telling = ['--reporter', 'list,junit,github,html', '--out', reports, '--shrink-budget', '20s'];
-		const campaign = await start('campaign', ...matrix, ...short, '--bail', '--jobs', '1', ...telling);
-		const printed = String(campaign.stdout);
+		const matrix = ['--system', 'raft', '--mutant', 'stale-reads', '--schedule', deposedLeader, '--seeds', '1'];
+		const telling = ['--reporter', 'list,junit,github,html', '--out', reports, '--shrink-budget', '2s'];
+		const campaign = await call('campaign', ...matrix, ...short, '--jobs', '1', ...telling);
+		const printed = campaign.stdout;
 		const [, traceHash = ''] = /trace ([0-9a-f]{16})/.exec(readFileSync(join(reports, 'junit.xml'), 'utf8')) ?? [];
 		failure = { traceHash, printed };
 	});
@@ -96,8 +77,8 @@ describe('a campaign that fails', () => {
 
 	test('prints a command for the shrunk run, also in the report of the run', async () => {
 		const command = commandsIn(failure.printed).find((one) => one.includes('repro.json')) ?? '';
-		const { stdout, exitCode } = await paste(command);
-		expect([exitCode, String(stdout)]).toEqual([1, expect.stringContaining('identical event by event')]);
+		const { stdout, exitCode } = await callPrinted(command);
+		expect([exitCode, stdout]).toEqual([1, expect.stringContaining('identical event by event')]);
 		const runs = readdirSync(reports).filter((name) => name.startsWith('raft-'));
 		const page = readFileSync(join(reports, runs[0]!, 'report.html'), 'utf8');
 		expect(page).toContain(command.replace("replay '", `replay '${folder}/`));
@@ -106,18 +87,15 @@ describe('a campaign that fails', () => {
 	test('a campaign of repros prints commands that replay them', async () => {
 		const repros = join(folder, 'my repros');
 		mkdirSync(repros);
-		const shrunk = await start('shrink', reports, '--budget', '20s', '--output', join(repros, 'lost write.json'));
-		expect(shrunk.exitCode, String(shrunk.stderr)).toBe(1);
-		expect(String(shrunk.stderr)).toContain('The newest run that failed: ');
-		const campaign = await start('campaign', '--repros', repros, '--reporter', 'list,junit', '--out', out);
-		const printed = String(campaign.stdout);
-		expect(printed).toMatch(/raft · kv · sim · repro with \d faults? · mutant reply-before-commit/);
+		const shrunk = await call('shrink', reports, '--budget', '2s', '--output', join(repros, 'lost write.json'));
+		expect(shrunk.exitCode, shrunk.stderr).toBe(1);
+		expect(shrunk.stderr).toContain('The newest run that failed: ');
+		const campaign = await call('campaign', '--repros', repros, '--reporter', 'list,junit', '--out', out);
+		const printed = campaign.stdout;
+		expect(printed).toMatch(/raft · kv · sim · repro with \d faults? · mutant stale-reads/);
 		const commands = commandsIn(`${printed}\n${readFileSync(join(out, 'junit.xml'), 'utf8')}`);
 		expect(commands).toEqual([expect.stringMatching(/^npx faultline replay '.*my repros\/lost write.json'$/)]);
-		const replayed = await paste(commands[0]!);
-		expect([replayed.exitCode, String(replayed.stdout)]).toEqual([
-			1,
-			expect.stringContaining('identical event by event'),
-		]);
+		const replayed = await callPrinted(commands[0]!);
+		expect([replayed.exitCode, replayed.stdout]).toEqual([1, expect.stringContaining('identical event by event')]);
 	});
 });

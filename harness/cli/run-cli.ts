@@ -7,15 +7,14 @@ import {
 	didYouMean,
 	maskError,
 	outcomeWith,
-	type Registry,
 	textOfError,
 	UsageError,
 } from '../model/index.ts';
-import { type Command, commonOptions, helpOf } from './command.ts';
+import { type CliEnvironment, type Command, commonOptions, helpOf } from './command.ts';
 import { commands } from './commands/index.ts';
 import { exitCodeOfError, exitCodes } from './exit-codes.ts';
 import { sweepLeftovers } from './lifecycle/sweep.ts';
-import { createOutput, ignoreEpipe } from './print/output.ts';
+import { createOutput } from './print/output.ts';
 import { printError } from './print/print-error.ts';
 
 const programName = 'npx faultline';
@@ -24,10 +23,8 @@ const programName = 'npx faultline';
  * Runs a command. Never throws: it prints an error and returns the exit code.
  *
  * @param words the arguments, without the program name
- * @param workerFile the module that runs one simulation of a campaign in a thread
  */
-export async function runCli(words: readonly string[], registry: Registry, workerFile: string): Promise<number> {
-	ignoreEpipe();
+export async function runCli(words: readonly string[], environment: CliEnvironment): Promise<number> {
 	const { argv, programArguments } = splitAtDashes(askForHelp(words));
 	let isCallRight = false;
 	try {
@@ -42,7 +39,7 @@ export async function runCli(words: readonly string[], registry: Registry, worke
 		refuseUnwritable(args);
 		await sweepLeftovers(output);
 		// yargs parsed `args` with the options from which `defineCommand` inferred their type.
-		return await command.run(args as never, { registry, output, programArguments, workerFile });
+		return await command.run(args as never, { ...environment, output, programArguments });
 	} catch (cause) {
 		// The error may quote arguments before the command has found the secrets in them.
 		argumentsWithoutSecrets(words);

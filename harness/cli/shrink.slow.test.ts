@@ -1,49 +1,48 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { deposedLeader } from '../../systems/reference/raft/testing/schedules.ts';
 import { setUpProgram, stderrOf } from './testing/program.ts';
 
-const { folder, start: faultline } = setUpProgram();
+const { folder, call } = setUpProgram();
 const out = join(folder, 'runs');
-const runOfABug = ['run', 'raft', '--mutant', 'stale-reads', '--nodes', '3', '--time', '20s', '--recovery', '2s'];
+const runOfABug = ['run', 'raft', '--mutant', 'stale-reads', '--nodes', '3', '--time', '5s', '--recovery', '1s'];
 const repro = join(folder, 'repro.json');
 
 describe('shrink and replay', () => {
 	test('shrinks a failing run to a story and a file that reproduces it', { timeout: 300_000 }, async () => {
-		const run = await faultline(...runOfABug, '--seed', '1', '--nemesis', 'partition-leader,crash', '--out', out);
+		const run = await call(...runOfABug, '--seed', '1', '--schedule', deposedLeader, '--out', out);
 		expect(run.exitCode).toBe(1);
-		const shrunk = await faultline('shrink', join(out, 'latest'), '--budget', '200s', '--output', repro);
+		const shrunk = await call('shrink', join(out, 'latest'), '--budget', '3s', '--output', repro);
 		expect(shrunk.exitCode).toBe(1);
-		expect(String(shrunk.stdout)).toMatch(/client \d+ reads \S+ = .* from n\d .*although/);
-		expect(String(shrunk.stdout)).toContain(`replay  npx faultline replay ${repro}`);
-		const again = await faultline('replay', repro);
-		expect(String(again.stdout)).toMatch(
-			/Reproduced: nonlinearizable, identical event by event, trace hash [0-9a-f]{16}/,
-		);
+		expect(shrunk.stdout).toMatch(/client \d+ reads \S+ = .* from n\d .*although/);
+		expect(shrunk.stdout).toContain(`replay  npx faultline replay ${repro}`);
+		const again = await call('replay', repro);
+		expect(again.stdout).toMatch(/Reproduced: nonlinearizable, identical event by event, trace hash [0-9a-f]{16}/);
 		expect(again.exitCode).toBe(1);
-		const json = await faultline('replay', repro, '--json');
-		expect(JSON.parse(String(json.stdout))).toMatchObject({ reproduced: true, identical: true, valid: false });
+		const json = await call('replay', repro, '--json');
+		expect(JSON.parse(json.stdout)).toMatchObject({ reproduced: true, identical: true, valid: false });
 		// The report of the run shows the shrunk run beside it.
 		const folderOfRun = join(out, 'latest');
 		writeFileSync(join(folderOfRun, 'repro.json'), readFileSync(repro));
-		expect((await faultline('report', folderOfRun)).exitCode).toBe(0);
+		expect((await call('report', folderOfRun)).exitCode).toBe(0);
 		const page = readFileSync(join(folderOfRun, 'report.html'), 'utf8');
 		expect(page).toMatch(/"isOwn":false,"hasCalls":false,"replay":"npx faultline replay [^"]*repro\.json"/);
 		// The same system without the bug.
 		writeFileSync(repro, readFileSync(repro, 'utf8').replace('"stale-reads"', 'null'));
-		const fixed = await faultline('replay', repro);
-		expect(String(fixed.stdout)).toContain('Not reproduced: linearizability does not find `nonlinearizable` any more');
+		const fixed = await call('replay', repro);
+		expect(fixed.stdout).toContain('Not reproduced: linearizability does not find `nonlinearizable` any more');
 		expect(fixed.exitCode).toBe(0);
 	});
 
 	test('a file that is not a repro, or is from another version, is rejected with a remedy', async () => {
 		writeFileSync(repro, '{"repro": 1}');
-		const damaged = await faultline('replay', repro);
+		const damaged = await call('replay', repro);
 		expect([damaged.exitCode, stderrOf(damaged)]).toEqual([254, expect.stringContaining('is damaged')]);
 		writeFileSync(repro, '{"valid": true}');
-		const other = await faultline('replay', repro);
+		const other = await call('replay', repro);
 		expect([other.exitCode, stderrOf(other)]).toEqual([254, expect.stringContaining('faultline shrink')]);
-		const budget = await faultline('shrink', out, '--budget', 'x');
+		const budget = await call('shrink', out, '--budget', 'x');
 		expect([budget.exitCode, stderrOf(budget)]).toEqual([254, expect.stringContaining('--budget')]);
 	});
 });

@@ -2,9 +2,11 @@ import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { whyNoLinuxSimulation } from '../runtimes/simulation/linux/index.ts';
+import { writeParts } from './testing/parts.ts';
 import { setUpProgram, stderrOf } from './testing/program.ts';
 
 const { folder, paste, write } = setUpProgram();
+writeParts(folder);
 
 write(
 	'service.mjs',
@@ -15,8 +17,8 @@ write(
 	'createServer((_, response) => response.end(String(process.env.OTHER === "twice" ? 1 : ++last))).listen(8080);',
 );
 const definition = [
-	`import { asyncClient, defineSystem } from '${join(import.meta.dirname, '../model/index.ts')}';`,
-	`import { repeat } from '${join(import.meta.dirname, '../generator/index.ts')}';`,
+	"import { asyncClient, defineSystem } from './parts.mjs';",
+	"import { repeat } from './parts.mjs';",
 	'const system = defineSystem({',
 	"	name: 'service', nodeCount: 1, nemeses: [],",
 	"	program: { port: 8080, command: () => ['node', 'service.mjs'] },",

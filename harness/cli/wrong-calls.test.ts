@@ -1,41 +1,21 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, inject, test, vi } from 'vitest';
-import { registry } from '../../registry.ts';
-import { runCli } from './run-cli.ts';
+import { describe, expect, test } from 'vitest';
+import { setUpProgram } from './testing/program.ts';
 
-const before = process.cwd();
-const folder = mkdtempSync(join(tmpdir(), 'faultline-wrong-calls-'));
-const workerFile = join(inject('programs'), 'campaign-worker.js');
-const good = 'good.jsonl';
+const { folder, call, write } = setUpProgram();
+const good = write(
+	'good.jsonl',
+	'{"index":0,"time":0,"process":0,"type":"invoke","f":"write","value":1}',
+	'{"index":1,"time":5,"process":0,"type":"ok","f":"write","value":1}',
+);
+write('package-like.json', '{"version": 2}');
 
-beforeAll(() => {
-	process.chdir(folder);
-	const events = [
-		'{"index":0,"time":0,"process":0,"type":"invoke","f":"write","value":1}',
-		'{"index":1,"time":5,"process":0,"type":"ok","f":"write","value":1}',
-	];
-	writeFileSync(good, `${events.join('\n')}\n`);
-	writeFileSync('package-like.json', '{"version": 2}');
-	// Each call adds listeners to the process and its streams.
-	for (const emitter of [process, process.stdout, process.stderr]) emitter.setMaxListeners(0);
-});
-afterAll(() => {
-	process.chdir(before);
-	rmSync(folder, { recursive: true });
-});
-
-/** Calls the command line in this process, which saves a second for each call, and expects it to refuse the arguments. */
 async function expectRefusal(args: readonly string[], message: string): Promise<void> {
-	using stdout = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-	using log = vi.spyOn(console, 'log').mockReturnValue();
-	using stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-	const exitCode = await runCli(args, registry, workerFile);
-	const printed = stderr.mock.calls.map(([text]) => text).join('');
-	expect(printed).toContain(message);
-	expect(printed).not.toMatch(/^\s+at /m);
-	expect([stdout.mock.calls, log.mock.calls, exitCode]).toEqual([[], [], 254]);
+	const { stdout, stderr, exitCode } = await call(...args);
+	expect(stderr).toContain(message);
+	expect(stderr).not.toMatch(/^\s+at /m);
+	expect([stdout, exitCode]).toEqual(['', 254]);
 }
 
 describe('a wrong call exits with 254 and a remedy', () => {
@@ -123,6 +103,6 @@ describe('a wrong call exits with 254 and a remedy', () => {
 		['none.config.ts', 'Expected a config in `none.config.ts`: there is no such file'],
 	])('campaign %s', async (words, message) => {
 		await expectRefusal(['campaign', '--out', 'never', ...words.split(' ')], message);
-		expect(existsSync('never')).toBe(false);
+		expect(existsSync(join(folder, 'never'))).toBe(false);
 	});
 });

@@ -1,16 +1,19 @@
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { TestProject } from 'vitest/node';
 import { buildKernel } from './build-kernel.mjs';
 import { buildReportPage } from './build-report-page.mjs';
 import { bundlePrograms } from './bundle-programs.mjs';
-import { optimizeLate } from './optimize-late.ts';
+import { optimizeLate } from './node-options.ts';
 
 declare module 'vitest' {
 	export interface ProvidedContext {
 		/** The folder with `faultline.js`, bundled like that of the package, and with `shims/npx`, which starts it. */
 		programs: string;
+		/** A folder outside the checkout that all test files share. It is removed after the last one. */
+		scratch: string;
 	}
 }
 
@@ -26,7 +29,13 @@ export default async function setup(project: TestProject): Promise<(() => void) 
 	await bundlePrograms(programs, { forCoverage: coverage !== undefined });
 	writeNpx(join(programs, 'shims'), join(programs, 'faultline.js'));
 	project.provide('programs', programs);
-	return () => rmSync(cache, { recursive: true, force: true });
+	// A simulated machine has its own `/tmp`, so its programs would not find the packages of a project there.
+	const parent = process.platform === 'linux' ? '/var/tmp' : tmpdir();
+	const scratch = realpathSync(mkdtempSync(join(parent, 'faultline-tests-')));
+	project.provide('scratch', scratch);
+	return () => {
+		for (const folder of [cache, scratch]) rmSync(folder, { recursive: true, force: true });
+	};
 }
 
 function writeNpx(folder: string, program: string): void {

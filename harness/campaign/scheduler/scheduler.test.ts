@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type CampaignRun, defaultThresholds, type PlannedRun } from '../../model/index.ts';
 import { runKey, testKey } from '../plan/plan.ts';
 import { endedRun, plannedRun } from '../testing/runs.ts';
@@ -137,7 +137,11 @@ test('after the budget, only the first failure of each kind is recorded, and all
 		await new Promise((resolve) => setTimeout(resolve, 600));
 		return seed === 3 ? other : lost;
 	};
-	const { runs } = await campaign({ seeds: 3, jobs: 3, budgetMs: 500, resultOf });
+	vi.useFakeTimers({ toFake: ['setTimeout', 'performance'] });
+	onTestFinished(() => void vi.useRealTimers());
+	const running = campaign({ seeds: 3, jobs: 3, budgetMs: 500, resultOf });
+	await vi.runAllTimersAsync();
+	const { runs } = await running;
 	expect(runs.map(({ result, directory }) => `${result} ${directory}`)).toEqual([
 		'invalid folder',
 		'invalid null',

@@ -5,7 +5,6 @@ import { readBenchmark } from '../../campaign/benchmark/read-benchmark.ts';
 import { type BenchmarkOptions, defaultPhasesMs, runBenchmark } from '../../campaign/benchmark/run-benchmark.ts';
 import { runRepetition } from '../../campaign/benchmark/run-repetition.ts';
 import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/plan/resolved-campaign.ts';
-import { createExecutor } from '../../campaign/workers/executor.ts';
 import { writeFileOf } from '../../campaign/write-file.ts';
 import { defaultRuntimeOf } from '../../controller/prepare/resolve-options.ts';
 import { makeOutputFolder } from '../../controller/store/output-folder.ts';
@@ -258,7 +257,7 @@ async function execute(options: BenchmarkOptions, environment: ExecutionEnvironm
 		runtime: options.runtime,
 		...(options.image !== undefined && { image: options.image }),
 	});
-	const executor = createExecutor(options.runtime, {
+	const executor = environment.createExecutor(options.runtime, {
 		registry,
 		versions,
 		signal,

@@ -8,7 +8,6 @@ import { jobsOf, type ResolvedCampaign } from '../../campaign/plan/resolved-camp
 import { Coordinator } from '../../campaign/queue/coordinator.ts';
 import { type CampaignSession, openSession } from '../../campaign/session.ts';
 import type { Shrinker } from '../../campaign/shrink-failures.ts';
-import { createExecutor } from '../../campaign/workers/executor.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
 	type CampaignBaseline,
@@ -226,8 +225,10 @@ async function execute(
 	resolved: ResolvedCampaign,
 	session: CampaignSession,
 	reporters: readonly CampaignReporter[],
-	{ output, signal, workerFile, queue, shrinker, onInterrupted, loaded: { registry, file } }: ExecutionEnvironment,
+	environment: ExecutionEnvironment,
 ): Promise<CampaignSummary> {
+	const { output, signal, workerFile, createExecutor, queue, shrinker, onInterrupted } = environment;
+	const { registry, file } = environment.loaded;
 	const { out, runTimeoutMs } = resolved;
 	const common = { registry, versions, out, signal, workerFile, configFile: file, runTimeoutMs };
 	const builds = session.header.builds ?? {};

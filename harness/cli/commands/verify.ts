@@ -10,7 +10,6 @@ import {
 } from '../../campaign/findings/finding-files.ts';
 import { type Conclusion, shows, type Verification, verify as verifyFinding } from '../../campaign/findings/verify.ts';
 import { jobsDefault, jobsMax, runTimeoutMsDefault } from '../../campaign/plan/resolved-campaign.ts';
-import { createExecutor } from '../../campaign/workers/executor.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { type CampaignRun, commandLine, type Outcome, outcomeWith } from '../../model/index.ts';
 import { withConfig } from '../../options/config.ts';
@@ -47,7 +46,7 @@ export const verify: Command = defineCommand({
 		['$0 verify my-queue-lost-element-3fa2b1c0', 'after a fix; the output is for the pull request'],
 		['$0 verify my-queue --json', 'the only finding whose id begins with my-queue'],
 	],
-	async run(args, { registry: builtIn, output, workerFile }) {
+	async run(args, { registry: builtIn, output, workerFile, createExecutor }) {
 		const config = (await withConfig(builtIn, args.config)).config;
 		const folder = args.findings ?? config.findings ?? defaultFolder;
 		const { finding, file } = readFinding(args.finding, folder);

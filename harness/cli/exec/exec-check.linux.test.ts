@@ -7,16 +7,16 @@ import type { CrashFinding, CrashReport } from '../../runtimes/simulation/exec/c
 import { whyNoLinuxSimulation } from '../../runtimes/simulation/linux/index.ts';
 import { setUpProgram, stderrOf } from '../testing/program.ts';
 
-const { folder, start, paste, write } = setUpProgram();
+const { folder, write, call, callPrinted } = setUpProgram();
 
 type Report = CrashReport & { readonly findings: readonly (CrashFinding & { readonly repeat: string })[] };
 
 /** Checks a shell script. The file `value` contains `old` before it. */
 async function check(script: string, ...options: readonly string[]): Promise<Report & { exitCode: unknown }> {
 	write('value', 'old');
-	const result = await start('exec', '--json', '--out', 'out', ...options, '--', 'sh', '-c', script);
+	const result = await call('exec', '--json', '--out', 'out', ...options, '--', 'sh', '-c', script);
 	expect(stderrOf(result)).toBe('');
-	return { ...JSON.parse(String(result.stdout)), exitCode: result.exitCode };
+	return { ...JSON.parse(result.stdout), exitCode: result.exitCode };
 }
 
 const isOldOrNew = ['--data', 'value', '--check', 'read -r line <value && test "$line" = old -o "$line" = new'];
@@ -37,7 +37,7 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 			others: expect.arrayContaining(['exit: power-failure names']),
 		});
 		expect([finding!.folder!, folder].map((one) => readFileSync(join(one, 'value'), 'utf8'))).toEqual(['', 'old\n']);
-		const repeated = await paste(finding!.repeat.replace(' -- ', ' --out out -- '));
+		const repeated = await callPrinted(finding!.repeat.replace(' -- ', ' --out out -- '));
 		expect([repeated.exitCode, repeated.stdout]).toEqual([1, expect.stringContaining('possible on xfs, btrfs')]);
 	});
 

@@ -1,10 +1,10 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { registry } from '../../../registry.ts';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { hasGo } from '../../runtimes/simulation/wasi/fixtures/toolchains.ts';
-import { runCli } from '../run-cli.ts';
+import { callCli } from '../testing/call-cli.ts';
+import { stderrOf } from '../testing/program.ts';
 
 const before = process.cwd();
 let folder: string;
@@ -14,22 +14,19 @@ beforeEach(() => {
 	folder = mkdtempSync(join(tmpdir(), 'faultline-init-'));
 	process.chdir(folder);
 	printed = '';
-	for (const stream of [process.stdout, process.stderr]) {
-		vi.spyOn(stream, 'on').mockReturnThis();
-		vi.spyOn(stream, 'write').mockImplementation((text) => {
-			printed += text;
-			return true;
-		});
-	}
 });
 
 afterEach(() => {
-	vi.restoreAllMocks();
 	process.chdir(before);
 	rmSync(folder, { recursive: true });
 });
 
-const call = (...args: string[]): Promise<number> => runCli(args, registry, '');
+async function call(...args: string[]): Promise<number> {
+	const { stdout, stderr, exitCode } = await callCli(args);
+	printed += stdout + stderrOf({ stderr });
+	return exitCode;
+}
+
 const read = (file: string): string => readFileSync(file, 'utf8');
 
 it('prepares a service, and never replaces a file', async () => {

@@ -1,5 +1,7 @@
 import { defect } from '../../runtimes/defect.ts';
+import { removeOwnMachines } from '../../runtimes/simulation/linux/machine/folders.ts';
 import { exitCodes } from '../exit-codes.ts';
+import { ignoreEpipe } from '../print/output.ts';
 import { printError } from '../print/print-error.ts';
 
 /**
@@ -12,6 +14,8 @@ export async function runProcess(command: () => Promise<number>): Promise<void> 
 		process.exit(exitCodes.failed);
 	};
 	const stuck = (): void => fail(defect('Faultline is deadlocked: it is waiting for a promise that can never settle'));
+	ignoreEpipe();
+	process.once('exit', removeOwnMachines);
 	process.on('uncaughtException', fail);
 	process.on('beforeExit', stuck);
 	process.exitCode = await command();

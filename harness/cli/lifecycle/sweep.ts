@@ -1,6 +1,6 @@
 import { endedEngineUsers } from '../../runtimes/shared/docker-engine/engine-users.ts';
 import { sweepProcesses } from '../../runtimes/shared/host/run-state.ts';
-import { removeOwnMachines, sweepMachines } from '../../runtimes/simulation/linux/machine/folders.ts';
+import { sweepMachines } from '../../runtimes/simulation/linux/machine/folders.ts';
 import type { Output } from '../print/output.ts';
 
 /**
@@ -8,7 +8,6 @@ import type { Output } from '../print/output.ts';
  * failure prints a note and does not stop the command.
  */
 export async function sweepLeftovers(output: Output): Promise<void> {
-	process.once('exit', removeOwnMachines);
 	try {
 		const removed = [...sweepProcesses(), ...(endedEngineUsers().length > 0 ? await sweepContainers() : [])];
 		const machines = sweepMachines();

@@ -3,7 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa, type ResultPromise } from 'execa';
 import { afterAll, inject } from 'vitest';
-import { optimizeLate } from '../../../tools/scripts/optimize-late.ts';
+import { optimizeLate } from '../../../tools/scripts/node-options.ts';
+import type { CliEnvironment } from '../command.ts';
+import { type CliResult, callCli } from './call-cli.ts';
 
 /** Resolves with a result, whatever the exit code. */
 export type RunningCli = ResultPromise<{ cwd: string; reject: false }>;
@@ -11,7 +13,13 @@ export type RunningCli = ResultPromise<{ cwd: string; reject: false }>;
 /** The CLI, run in a separate folder. */
 export interface CliProgram {
 	readonly folder: string;
-	/** Starts the program. Never rejects: the result contains the exit code. */
+	/** Calls the command line in this process: see `callCli`. */
+	call(...args: readonly string[]): Promise<CliResult>;
+	/** The same with another executor. */
+	callWith(createExecutor: CliEnvironment['createExecutor'], ...args: readonly string[]): Promise<CliResult>;
+	/** The same for a printed command, which a shell splits into words. */
+	callPrinted(command: string): Promise<CliResult>;
+	/** Starts a process, for tests of signals, stdin and secrets. Never rejects: the result contains the exit code. */
 	start(...args: readonly string[]): RunningCli;
 	/** Runs a printed command in a shell. `npx` finds the program as in a user's project. */
 	paste(command: string): RunningCli;
@@ -36,6 +44,13 @@ export function setUpProgram(env: Record<string, string> = {}): CliProgram {
 	};
 	return {
 		folder,
+		call: (...args) => callCli(args, options),
+		callWith: (createExecutor, ...args) => callCli(args, { ...options, createExecutor }),
+		async callPrinted(command) {
+			const npx = `npx() { [ "$1" = faultline ] && shift && printf '%s\\0' "$@"; }`;
+			const { stdout } = await execa('sh', ['-c', `${npx}; ${command}`], { cwd: folder });
+			return callCli(stdout.split('\0').slice(0, -1), options);
+		},
 		start: (...args) =>
 			execa(process.execPath, [...optimizeLate, join(programs, 'faultline.js'), ...args], options) as RunningCli,
 		paste: (command) =>

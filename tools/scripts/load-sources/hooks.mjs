@@ -20,6 +20,9 @@ const isSource = (url) => url.startsWith(root) && /\.tsx?$/.test(url) && !url.in
 
 /** Examples import the package by its name, as users do. They get the sources, not the build. */
 export function resolve(specifier, context, next) {
+	// Node's resolver would look at the file system for each of thousands of imports.
+	if (/^\.\.?\/.*\.tsx?$/.test(specifier) && isSource(context.parentURL ?? ''))
+		return { url: new URL(specifier, context.parentURL).href, shortCircuit: true };
 	if (!/^faultline(\/|$)/.test(specifier) || !isSource(context.parentURL ?? '')) return next(specifier, context);
 	const [path] = paths[specifier] ?? [paths['faultline/*'][0].replace('*', specifier.slice('faultline/'.length))];
 	return next(new URL(path, root).href, context);
@@ -43,11 +46,20 @@ async function compiled(file) {
 	} catch {
 		const { transform } = await import('esbuild');
 		const { code } = await transform(text, all);
-		// Other workers may read the file meanwhile.
-		const temporary = cache + randomUUID();
+		store(cached, code);
+		return code;
+	}
+}
+
+function store(file, code) {
+	// Other workers may read the file meanwhile.
+	const temporary = cache + randomUUID();
+	try {
 		mkdirSync(cache, { recursive: true });
 		writeFileSync(temporary, code);
-		renameSync(temporary, cached);
-		return code;
+		renameSync(temporary, file);
+	} catch (error) {
+		// Some tests run as another user.
+		if (error.code !== 'EACCES') throw error;
 	}
 }

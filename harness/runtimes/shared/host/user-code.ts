@@ -54,7 +54,8 @@ async function build(options: BuildOptions): Promise<BuildResult> {
 	// Loaded only on demand, because loading takes a while.
 	const esbuild = await import('esbuild');
 	const common = { bundle: true, platform: 'node', format: 'esm', target: 'node20', logLevel: 'silent' } as const;
-	return esbuild.build({ ...common, ...options, write: false });
+	// By default esbuild uses the working directory in which it was loaded.
+	return esbuild.build({ ...common, ...options, absWorkingDir: process.cwd(), write: false });
 }
 
 /**
