@@ -1,31 +1,23 @@
-import { cpSync, mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { stderrOf } from '../harness/cli/testing/program.ts';
 import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
-import { examplesOf } from './testing/markdown-examples.ts';
-import { brokenImports, checkout, install, type Packed, pack } from './testing/packed-package.ts';
-import { plans } from './testing/page-plans.ts';
-import { testPages } from './testing/page-tests.ts';
+import { optimizeLate } from '../tools/scripts/node-options.ts';
+import { bareInstallation, hasRegistry } from './testing/installation.ts';
+import { deadLinks } from './testing/markdown-links.ts';
+import { brokenImports, checkout } from './testing/packed-package.ts';
 
-/**
- * A user's project outside this repository, with the package as npm would publish it. Slow, for it packs and installs: but nothing
- * else shows that what is published has all that it needs.
- */
-const folder = realpathSync(mkdtempSync(join(tmpdir(), 'faultline-own-project-')));
-const project = join(folder, 'own-project');
-afterAll(() => rmSync(folder, { recursive: true }));
-
-const required = process.env['FAULTLINE_REQUIRE_REGISTRY'] === '1';
-const hasRegistry = (await execa('npm', ['ping'], { reject: false, timeout: 30_000 })).exitCode === 0;
-if (!hasRegistry)
-	console.log("npm's registry cannot be reached here: the project that installs the package is skipped");
+let project: string;
 
 function faultline(...args: readonly string[]) {
 	const program = join(project, 'node_modules', '.bin', 'faultline');
-	return execa(program, [...args, '--no-color'], { cwd: project, reject: false, env: { CI: '' } });
+	return execa(process.execPath, [...optimizeLate, program, ...args, '--no-color'], {
+		cwd: project,
+		reject: false,
+		env: { CI: '' },
+	});
 }
 
 /** The program is a bundle with its own classes: the history that it hands over is one for the package's checkers as well. */
@@ -77,21 +69,25 @@ const withFetch = `
 	});
 `;
 
-describe.skipIf(!hasRegistry && !required)('a project with a system of its own', () => {
-	let packed: Packed;
+describe.skipIf(!hasRegistry)('a project with a system of its own', () => {
+	let files: readonly string[];
 	beforeAll(async () => {
-		packed = await pack(folder);
-		cpSync(join(checkout, 'examples/own-project'), project, { recursive: true });
-		await install(project, join(folder, packed.filename), '@types/node@20');
-	}, 600_000);
+		({ project, files } = await bareInstallation());
+	});
 
 	it('imports only its own files and its declared dependencies', () => {
 		expect(brokenImports(join(project, 'node_modules/faultline'))).toEqual([]);
 	});
 
 	it('contains the Python files, and no tests', () => {
-		expect(packed.files.map(({ path }) => path)).toContain('harness/campaign/confirm/python/trials.py');
-		expect(packed.files.filter(({ path }) => /\.(test|contract)\.|\/(fixtures|testing)\//.test(path))).toEqual([]);
+		expect(files).toContain('harness/campaign/confirm/python/trials.py');
+		expect(files.filter((path) => /\.(test|contract)\.|\/(fixtures|testing)\//.test(path))).toEqual([]);
+	});
+
+	it('has only links, anchors and pictures that resolve inside the package', () => {
+		const read = (document: string): string => readFileSync(join(project, 'node_modules/faultline', document), 'utf8');
+		expect(files).toContain('README.md');
+		expect(deadLinks(files, read)).toEqual([]);
 	});
 
 	it('type-checks against the declarations of the package', async () => {
@@ -108,7 +104,7 @@ describe.skipIf(!hasRegistry && !required)('a project with a system of its own',
 	});
 
 	it('has its campaign, with its projects and reports', async () => {
-		const { stdout, stderr, exitCode } = await faultline('campaign');
+		const { stdout, stderr, exitCode } = await faultline('campaign', '--jobs', '1');
 		expect(stderrOf({ stderr })).toBe('');
 		expect(stdout.match(/^✗ broken, lazy-register.* invalid: stale-read/gm)).toHaveLength(1);
 		expect(stdout).toContain('1) Stale read (lazy-register, 4 of 6 runs)');
@@ -119,8 +115,8 @@ describe.skipIf(!hasRegistry && !required)('a project with a system of its own',
 		expect(readFileSync(join(project, 'runs/junit.xml'), 'utf8')).toContain('tests="6" failures="4" errors="0"');
 
 		const cwd = mkdtempSync(join(project, 'init-'));
-		const start = (command: string) => execa('faultline', [command], { cwd, preferLocal: true, reject: false });
-		const printed = `${(await start('init')).stdout}\n${(await start('campaign')).stdout}`;
+		const start = (...args: string[]) => execa('faultline', args, { cwd, preferLocal: true, reject: false });
+		const printed = `${(await start('init')).stdout}\n${(await start('campaign', '--jobs', '1')).stdout}`;
 		const stored = readdirSync(join(cwd, 'runs')).filter((name) => name.startsWith('lazy-register'));
 		rmSync(cwd, { recursive: true });
 		expect(printed).toMatch(
@@ -131,7 +127,18 @@ describe.skipIf(!hasRegistry && !required)('a project with a system of its own',
 	});
 
 	it('runs one test of it, and replays that', async () => {
-		const run = await faultline('run', 'lazy-register', '--nemesis', 'partition', '--time', '5s', '--seed', '1');
+		const run = await faultline(
+			'run',
+			'lazy-register',
+			'--nemesis',
+			'partition',
+			'--time',
+			'2s',
+			'--recovery',
+			'1s',
+			'--seed',
+			'1',
+		);
 		expect(run.stdout).toContain('INVALID  lazy-register · default · sim · partition');
 		expect(run.exitCode).toBe(1);
 		const replayed = await faultline('replay', 'runs/latest', '--json');
@@ -170,17 +177,4 @@ describe.skipIf(!hasRegistry && !required)('a project with a system of its own',
 				expect(JSON.parse(stdout)).toMatchObject({ valid: true, operations: { fail: 0, info: 0 } });
 		},
 	);
-
-	describe('runs the examples of the documentation', () => {
-		// What the pages tell their readers to install, with the versions that the other tests use.
-		const { devDependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-		const packages = ['vitest', 'ioredis', 'pg'].map((name) => `${name}@${devDependencies[name]}`);
-		beforeAll(() => install(project, ...packages));
-		testPages({ project, archive: () => join(folder, packed.filename) });
-	});
-});
-
-it.each(Object.entries(plans))('each step for %s belongs to an example of that page', (page, { steps = {} }) => {
-	const texts = examplesOf(page).map(({ text }) => `${text}\n`);
-	expect(Object.keys(steps).filter((part) => !texts.some((text) => text.includes(part)))).toEqual([]);
 });

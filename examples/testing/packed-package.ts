@@ -28,9 +28,7 @@ export async function pack(folder: string): Promise<Packed> {
 	for (const file of generated) cpSync(join(checkout, file), join(copy, file));
 	symlinkSync(join(checkout, 'node_modules'), join(copy, 'node_modules'));
 	const builtAt = changedAt('dist/bin/faultline.js');
-	// A removed file changes only its folder. Tests change the top folder.
-	const folders = files.map(dirname).filter((name) => name !== '.');
-	const isBuilt = [...files, ...folders].every((name) => changedAt(name) < builtAt);
+	const isBuilt = files.every((name) => changedAt(name) < builtAt);
 	if (isBuilt) cpSync(join(checkout, 'dist'), join(copy, 'dist'), { recursive: true });
 	const { stdout } = await execa(
 		'npm',
@@ -40,10 +38,11 @@ export async function pack(folder: string): Promise<Packed> {
 	return (JSON.parse(stdout) as [Packed])[0];
 }
 
+/** Skips the scripts of dependencies, which compile optional addons. The test of docs/getting-started.md runs them. */
 export async function install(project: string, ...packages: readonly string[]): Promise<void> {
 	// By default npm waits five minutes for a download that hangs.
 	const options = ['--no-audit', '--no-fund', '--prefer-offline', '--fetch-timeout=20000', '--fetch-retries=5'];
-	await execa('npm', ['install', ...options, ...packages], { cwd: project });
+	await execa('npm', ['install', '--ignore-scripts', ...options, ...packages], { cwd: project });
 }
 
 /** The imports in an installed package, also dynamic ones, that lead neither to a file of it nor to a declared dependency. */

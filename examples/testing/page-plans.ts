@@ -2,8 +2,9 @@
  * How the examples of README.md and docs/ run with the packed package. An example without a step here runs as it is written and must exit
  * with 0, so a new example is tested without a change to this file. An example that cannot run says why in `notRun`.
  */
+import { deposedLeader } from '../../systems/reference/raft/testing/schedules.ts';
 import type { Example } from './markdown-examples.ts';
-import { myQueue, store } from './readers-files.ts';
+import { historyWithBug, myQueue, store } from './readers-files.ts';
 
 export interface ExampleStep {
 	/** Why the example does not run in this test. */
@@ -26,7 +27,12 @@ export interface ExampleStep {
 	readonly run?: string;
 }
 
+/** The name of a test file in `docs/`. */
+export type PageGroup = 'start' | 'search' | 'servers' | 'services';
+
 export interface PagePlan {
+	/** Default: `start`. */
+	readonly group?: PageGroup;
 	/** The page installs the package itself. Other pages get it installed, and a copy of its `examples`. */
 	readonly installs?: true;
 	readonly files?: Readonly<Record<string, string>>;
@@ -51,7 +57,7 @@ const needsQueue = {
 };
 const invalid = { exitCode: 1, prints: 'INVALID' };
 const python = { needs: ['python3'] };
-const short = '--time 2s --recovery 3s';
+const short = '--time 1s --recovery 2s --rate 50';
 const oneSeed = `--seeds 1 ${short}`;
 const shortBench = '--repetitions 1 --before 1s --during 2s --after 2s';
 const archive = { replace: { '../faultline/faultline-0.1.0.tgz': '--prefer-offline --no-audit "$ARCHIVE"' } };
@@ -67,10 +73,13 @@ const failingSeeds: ExampleStep = {
 const cacheRun = '--time 1s --recovery 1s';
 const cacheCommand =
 	'npx faultline run "BUG=cache python3 items.py" --port 8080 --openapi openapi.json --nemesis none --seed 1';
+/** The next command loads this file. */
+const savedAs = (file: string): ExampleStep => ({ saveAs: file, run: `test -s ${file}` });
+const staleRead = `--nodes 3 --time 5s --recovery 1s --schedule '${deposedLeader}'`;
 const useConfig = { files: { 'my-queue.ts': myQueue } };
 const configStep = (file: string): ExampleStep => ({
 	saveAs: file,
-	run: `npx faultline campaign ${file} ${oneSeed} --nemesis none --runtime sim`,
+	run: `npx faultline campaign ${file} ${oneSeed} --nemesis none --runtime sim --jobs 1`,
 });
 
 const everywhere: Readonly<Record<string, ExampleStep>> = {
@@ -79,12 +88,6 @@ const everywhere: Readonly<Record<string, ExampleStep>> = {
 	'npm run ': inCheckout,
 	'apt-get install': { notRun: 'It changes the host' },
 	'faultline bench': { options: shortBench },
-	...Object.fromEntries(
-		['etcd', 'nats', 'mariadb', 'galera', 'zookeeper', 'rabbitmq'].map((server) => [
-			`faultline run ${server}`,
-			slowServer,
-		]),
-	),
 	'/opt/': otherRelease,
 };
 
@@ -97,6 +100,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 				needs: ['redis-server'],
 				before: 'export FAULTLINE_EXPLAIN=on',
 				exitCode: 1,
+				options: `--nemesis none --schedule 'at 600ms crash-lost for 100ms' --time 1s --recovery 1s --rate 20`,
 				prints: 'Likely cause',
 			},
 			uvicorn: ownProject,
@@ -105,17 +109,28 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/bugs-found.md': {
+		group: 'servers',
 		steps: {
-			'run redis': { ...invalid, needs: ['redis-server'] },
+			'faultline run': invalid,
+			'run redis': { needs: ['redis-server'], options: '--rate 10 --recovery 3s' },
+			'run nats': {
+				needs: ['nats-server'],
+				options: '--nodes 1 --time 5s --recovery 1s --recovery-limit 1s --rate 10',
+			},
+			'run etcd': { needs: ['etcd'], options: '--nodes 1 --time 12s --recovery 1s' },
+			'run mariadb': { needs: ['mariadbd'], options: '--time 1s --recovery 100ms' },
+			'run zookeeper': { notRun: 'The page says that no current seed shows this bug' },
+			'--runtime docker': slowServer,
 			'appendfsync-everysec': { notRun: 'README.md runs the same command' },
 			'reproduce.py': inCheckout,
 		},
 	},
 	'docs/campaigns.md': {
+		group: 'search',
 		...useConfig,
 		steps: {
 			'faultline campaign': { options: oneSeed },
-			'--mutant all': { exitCode: 1, options: '--seeds 1 --time 20s --shrink-budget 0s' },
+			'--mutant all': { exitCode: 1, options: `--seeds 1 ${staleRead} --shrink-budget 0s` },
 			'campaign redis': { needs: ['redis-server'], prints: ' fault points (syscalls of the program)' },
 			defineConfig: configStep('nightly.config.ts'),
 			'defineSystem({': fragment,
@@ -124,7 +139,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 	},
 	'docs/check-a-history.md': {
 		steps: {
-			'{"process": 0': { saveAs: 'history.jsonl', run: 'test -s history.jsonl' },
+			'{"process": 0': savedAs('history.jsonl'),
 			'check history.jsonl': { exitCode: 1, prints: 'invalid' },
 			'store/*': ownProject,
 			'atob(': {
@@ -143,11 +158,13 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/ci.md': {
+		group: 'search',
 		steps: {
 			FaultlineConfig: configStep('faultline.config.ts'),
 			'gh run': { notRun: 'It needs GitHub' },
 			'--last-failed': {
-				before: 'cd examples/own-project; npx faultline campaign --project broken --shrink-budget 0s || true',
+				before:
+					'cd examples/own-project; npx faultline campaign --project broken --seeds 1 --jobs 1 --shrink-budget 0s || true',
 				options: '--shrink-budget 0s',
 				exitCode: 1,
 			},
@@ -160,8 +177,12 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/deployments.md': {
+		group: 'services',
 		steps: {
-			shop: { notRun: 'It takes too long here. `examples/shop.linux.test.ts` runs the shop, also with this schedule' },
+			'defineSystem(': { notRun: 'The next commands run the same file from `examples/deployment`' },
+			'shop.faultline.ts': { needs: ['pg_ctlcluster', 'redis-server'] },
+			'faultline campaign': { options: '--seeds 1 --time 500ms --recovery 500ms --nemesis none' },
+			'BUG=double-charge': invalid,
 			'faultline run\n': ownProject,
 			'--compose': ownProject,
 		},
@@ -186,21 +207,24 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/failures.md': {
+		group: 'search',
 		steps: {
-			'--mutant stale-reads': invalid,
+			'--mutant stale-reads': { ...invalid, options: staleRead },
 			'faultline replay\n': { exitCode: 1, prints: 'Identical' },
-			'faultline shrink': { exitCode: 1, options: '--budget 2s' },
+			'faultline shrink': { exitCode: 1, options: '--budget 1s' },
 			'--repros': { exitCode: 1 },
 			'--seeds 1..10': {
 				exitCode: 1,
-				options: '--seeds 1..2 --time 20s --shrink-budget 1s',
+				options: `--seeds 1 ${staleRead} --shrink-budget 1s`,
 				prints: 'raft-stale-read',
 			},
-			'faultline verify': { exitCode: 1 },
-			'faultline bisect': ownProject,
+			'verify raft': { exitCode: 1 },
+			'cp findings': { before: historyWithBug },
+			'git bisect run': { prints: '    keep the first value' },
 		},
 	},
 	'docs/faults.md': {
+		group: 'search',
 		steps: {
 			'faultline run': { options: '--time 12s --rate 20' },
 			'run redis': { needs: ['redis-server'], options: '--time 3s --recovery 3s --rate 20 --seed 1' },
@@ -214,7 +238,7 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		installs: true,
 		steps: {
 			'npm init': { ...archive, before: 'git init -q' },
-			'./lazy-register.faultline.ts': invalid,
+			'./lazy-register.faultline.ts': { ...invalid, options: '--time 3s --recovery 1s' },
 			'docker run': { notRun: 'It pulls an image from a registry' },
 			"from 'vitest'": {
 				saveAs: 'lazy-register.test.ts',
@@ -232,11 +256,12 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/real-systems.md': {
+		group: 'servers',
 		files: { 'my-store': store },
 		steps: {
 			'run postgresql': { ...invalid, needs: ['pg_ctlcluster'], options: short },
-			"name: 'my-etcd'": { saveAs: 'etcd.faultline.ts' },
-			'./etcd.faultline.ts': { needs: ['etcd'], options: '--time 2s', prints: 'VALID' },
+			"name: 'my-etcd'": savedAs('etcd.faultline.ts'),
+			'./etcd.faultline.ts': { needs: ['etcd'], options: '--time 2s --rate 20', prints: 'VALID' },
 			'memcached.faultline.ts': { ...invalid, needs: ['memcached'], options: '--runtime sim --time 5s --recovery 1s' },
 			'# client.py': {
 				...python,
@@ -248,8 +273,9 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 		},
 	},
 	'docs/results.md': {
+		group: 'services',
 		steps: {
-			'--mutant stale-reads': { notRun: 'docs/failures.md runs the same command' },
+			'--mutant stale-reads': { notRun: 'README.md runs the same command' },
 			'BUG=cache': { ...python, options: cacheRun, exitCode: 2, prints: 'To review: stale-read in items' },
 			'--accept': {
 				// The second run shows that the behavior is accepted.
@@ -260,31 +286,36 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			},
 			'| jq': {
 				before: 'cd "$PAGE/examples/own-project"',
-				replace: { '| jq -r': '#' },
+				replace: { '| jq -r': '--seeds 1 --jobs 1 #' },
 				exitCode: 1,
 				prints: '"next":',
 			},
 		},
 	},
 	'docs/stores.md': {
+		group: 'services',
 		steps: {
 			sqlite3: { ...python, saveAs: 'store.py', run: 'echo get a | python3 store.py; rm store.db', prints: 'ok' },
 			'faultline run': { ...python, options: '--seed 1 --time 2s --recovery 2s --rate 20' },
-			'faultline campaign': { notRun: 'It takes a minute. `examples/stores.linux.test.ts` runs the workload' },
+			'faultline campaign': { ...python, options: oneSeed },
 		},
 	},
 	'docs/test-your-service.md': {
+		group: 'services',
 		steps: {
 			uvicorn: ownProject,
-			'items.py': { ...python, exitCode: 1 },
+			'items.py': { ...python, exitCode: 1, options: `${cacheRun} --nemesis none` },
 			'cp -r': { before: 'cd "$PAGE"' },
-			"name: 'shop'": { saveAs: 'shop.faultline.ts' },
-			'./shop.faultline.ts': { ...python, options: '--time 3s --recovery 1s' },
+			"name: 'shop'": savedAs('shop.faultline.ts'),
+			'./shop.faultline.ts': { ...python, options: '--time 2s --recovery 1s' },
 			'seat = sold + 1': fragment,
 			'--at anomaly': python,
 			'crash-lost': { ...invalid, before: 'sed -i /fsync/d shop.py' },
-			'faultline campaign': { before: 'cp fixed/* .', options: '--seeds 1 --time 3s --recovery 1s' },
-			'export default asyncClient': { saveAs: 'client.ts' },
+			'faultline campaign': {
+				before: 'cp fixed/* .',
+				options: '--seeds 1 --time 1s --recovery 1s --rate 20 --fault-points off',
+			},
+			'export default asyncClient': savedAs('client.ts'),
 			'"python3 shop.py"': { ...python, options: '--time 2s --recovery 1s' },
 		},
 	},

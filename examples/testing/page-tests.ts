@@ -4,29 +4,29 @@ import { basename, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { whyNoLinuxSimulation } from '../../harness/runtimes/simulation/linux/index.ts';
-import { optimizeLate } from '../../tools/scripts/optimize-late.ts';
+import { optimizeLate } from '../../tools/scripts/node-options.ts';
+import { hasRegistry, type Installation, readersInstallation } from './installation.ts';
 import { type Example, examplesOf, pages } from './markdown-examples.ts';
 import { checkout } from './packed-package.ts';
-import { type ExampleStep, type PagePlan, plans, stepOf } from './page-plans.ts';
-
-export interface Installation {
-	/** A project in which the package is installed. */
-	readonly project: string;
-	archive(): string;
-}
+import { type ExampleStep, type PageGroup, type PagePlan, plans, stepOf } from './page-plans.ts';
 
 const isRequired = process.env['FAULTLINE_REQUIRE_SERVERS'] === '1';
 
-/** Declares a test for each example that `plans` does not exclude. The examples of a page run in order, in their own folder. */
-export function testPages(installation: Installation): void {
+/** Declares a test for each example of these pages that `plans` does not exclude. The examples of a page run in order, in their own folder. */
+export function testPages(group: PageGroup): void {
 	for (const page of pages) {
 		const plan = plans[page] ?? {};
+		if ((plan.group ?? 'start') !== group) continue;
 		const steps = examplesOf(page).map((example) => [example, stepOf(example, plan)] as const);
 		const runnable = steps.filter(([, { notRun }]) => notRun === undefined);
 		if (runnable.length === 0) continue;
-		describe(page, () => {
-			const reader = new Reader(join(installation.project, 'pages', basename(page, '.md')), installation);
-			beforeAll(() => reader.prepare(plan));
+		describe.skipIf(!hasRegistry)(page, () => {
+			let reader: Reader;
+			beforeAll(async () => {
+				const installation = await readersInstallation();
+				reader = new Reader(join(installation.project, 'pages', basename(page, '.md')), installation);
+				reader.prepare(plan);
+			});
 			for (const [example, step] of runnable) {
 				it(example.text.split('\n')[0] as string, async ({ skip }) => {
 					const reason = isRequired ? undefined : whatIsMissing(step);
@@ -109,7 +109,7 @@ class Reader {
 		);
 		const env = {
 			PAGE: this.#home,
-			ARCHIVE: this.#installation.archive(),
+			ARCHIVE: this.#installation.archive,
 			CI: '',
 			GITHUB_STEP_SUMMARY: '',
 			NO_COLOR: '1',
@@ -136,5 +136,7 @@ function adapted(command: string, { replace = {}, options = '' }: ExampleStep): 
 	for (const [from, to] of Object.entries(replace)) text = text.replace(from, () => to);
 	for (const [name] of options.matchAll(/--[\w-]+/g)) text = text.replace(new RegExp(` ${name} \\S+`), '');
 	const seed = /^npx faultline run\b/.test(text) && !`${text} ${options}`.includes('--seed') ? '--seed 1' : '';
-	return [text, options, seed].join(' ');
+	// Each thread would load and compile Faultline again.
+	const jobs = /^npx faultline campaign\b/.test(text) && !text.includes('--repros') ? '--jobs 1' : '';
+	return [text, options, seed, jobs].join(' ');
 }
