@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { benchmarkHtml } from './benchmark/html.tsx';
 import { campaignPage } from './campaign/page/page.tsx';
 import { benchmark } from './fixtures/benchmark.ts';
@@ -16,6 +16,7 @@ describe.runIf(hasBrowser)('every text can be read at every width', () => {
 	beforeAll(async () => {
 		browser = await ReportBrowser.launch();
 	});
+	afterEach(() => browser.releasePages());
 	afterAll(() => browser?.close());
 
 	it.each([

@@ -22,7 +22,7 @@ describe.runIf(hasBrowser)('a report in a browser', () => {
 	beforeAll(async () => {
 		browser = await ReportBrowser.launch();
 	});
-	afterEach(() => browser.closePages());
+	afterEach(() => browser.releasePages());
 	afterAll(() => browser?.close());
 
 	const open = (run: RunRecord, text = html(run)): Promise<Opened> => browser.open(text, '.uplot canvas');

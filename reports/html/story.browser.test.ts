@@ -11,7 +11,7 @@ describe.runIf(hasBrowser)('the report of a explained service', async () => {
 	beforeAll(async () => {
 		browser = await ReportBrowser.launch();
 	});
-	afterEach(() => browser.closePages());
+	afterEach(() => browser.releasePages());
 	afterAll(() => browser?.close());
 
 	const open = (record = run) => browser.open(html(record), '.event-list time');

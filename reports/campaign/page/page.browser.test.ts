@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { hasBrowser, type Opened, ReportBrowser, seriousBarriers } from '../../fixtures/browser.ts';
 import { error, invalid, nasty, summaryOf, unknown, valid } from '../../fixtures/campaign.ts';
 import { campaignPage } from './page.tsx';
@@ -16,6 +16,7 @@ describe.runIf(hasBrowser)('the page of a campaign in a browser', () => {
 	beforeAll(async () => {
 		browser = await ReportBrowser.launch();
 	});
+	afterEach(() => browser.releasePages());
 	afterAll(() => browser?.close());
 
 	const open = (hash = '', shown = runs): Promise<Opened> =>
