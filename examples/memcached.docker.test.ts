@@ -1,6 +1,6 @@
 import { it } from 'vitest';
 import { describeWithEngine } from '../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect, expectFound } from '../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectFound, expectSurvived } from '../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../library/run.ts';
 import memcached from './memcached.faultline.ts';
 
@@ -8,8 +8,7 @@ describeWithEngine('memcached', () => {
 	const test = { system: memcached, runtime: 'docker', time: '6s', recovery: '2s' } as const;
 
 	it('is a linearizable register while it runs', async () => {
-		const { verdict } = await run({ ...test, nemesis: 'pause' });
-		expectCorrect(verdict);
+		expectSurvived(await run({ ...test, nemesis: 'pause' }));
 	});
 
 	it('forgets its value in a crash', async () => {

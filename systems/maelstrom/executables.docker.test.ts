@@ -11,9 +11,9 @@ import { versions } from '../../harness/controller/store/versions.ts';
 import { ensureBaseImage } from '../../harness/runtimes/docker/base-image.ts';
 import { tar } from '../../harness/runtimes/docker/tar.ts';
 import { describeWithEngine, engine } from '../../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect, expectFound } from '../../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectFound, expectSurvived } from '../../harness/runtimes/fixtures/expect-verdict.ts';
 import { createRuntime } from '../../harness/runtimes/index.ts';
-import { run } from '../../library/run.ts';
+import { run, type TestDefinition } from '../../library/run.ts';
 import type { TestRun } from '../../library/test-run.ts';
 import { registry } from '../../registry.ts';
 
@@ -34,16 +34,9 @@ async function buildImage(): Promise<void> {
 	});
 }
 
-function test(program: string, workload: string): Promise<TestRun> {
-	const options = { runtime: 'docker', image, nodes: 3, nemesis: 'partition', time: '5s', seed: 1 } as const;
-	return run({ system: `${programs}${program}`, workload, ...options });
-}
-
-/** Timing decides which anomalies a run in real time has. A lost update needs only two transactions, so it repeats best. */
-async function runWithLostUpdate(tries = 5): Promise<TestRun> {
-	const found = await test('txn-rw-register.mjs buggy', 'txn-rw-register');
-	const hasIt = found.verdict.checkers['rw-register']?.anomalies.some(({ type }) => type === 'lost-update');
-	return hasIt || tries === 1 ? found : runWithLostUpdate(tries - 1);
+function test(program: string, faults: Partial<TestDefinition>): Promise<TestRun> {
+	const options = { runtime: 'docker', image, workload: 'txn-rw-register', nodes: 3, seed: 1 } as const;
+	return run({ system: `${programs}${program}`, ...options, ...faults });
 }
 
 describeWithEngine('executables in an image of the user', () => {
@@ -54,16 +47,17 @@ describeWithEngine('executables in an image of the user', () => {
 	});
 
 	it('use services, and are valid', async () => {
-		const { verdict } = await test('txn-rw-register.mjs', 'txn-rw-register');
-		expectCorrect(verdict);
+		expectSurvived(await test('txn-rw-register.mjs', { nemesis: 'partition', time: '5s' }));
 	});
 
 	it('have bugs that are shrunk, and repeated without a seed', async () => {
-		const found = await runWithLostUpdate();
+		// The bug needs no fault, but many transactions that overlap. A lost update needs only two, so it repeats best.
+		const load = { nemesis: 'none', nodes: 1, time: '3s', recovery: '0s', rate: 200, concurrency: 10 };
+		const found = await test('txn-rw-register.mjs buggy', load);
 		expectFound(found.verdict, 'rw-register');
 		const environment = { registry, runtime: createRuntime(found.options), versions };
 		const { repro, share, before, after } = await shrink(found, environment, {
-			budgetMs: 80_000,
+			budgetMs: 40_000,
 			anomaly: 'lost-update',
 		});
 		expect(after.operations).toBeLessThan(before.operations);

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Verdict } from '../../harness/model/index.ts';
 import { expectCorrect } from '../../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../../library/run.ts';
+import { isolatedNode } from './testing/schedules.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-executables-'));
 const sources = new URL('testing/executables/', import.meta.url).pathname;
@@ -43,8 +44,8 @@ const runCount = Number(process.env['FAULTLINE_RUNS'] ?? 1);
 const timeMs = Number(process.env['FAULTLINE_RUN_MS'] ?? 6_000);
 
 /** One run of a program under partitions. */
-async function test(workload: string, mode: 'correct' | 'buggy', seed: number): Promise<Verdict> {
-	const system = `${programs[workload]} ${mode}`;
+async function test(workload: string, seed: number): Promise<Verdict> {
+	const system = `${programs[workload]} correct`;
 	const options = { workload, runtime: 'process', time: `${timeMs}ms`, nemesis: 'partition', seed: `${seed}` } as const;
 	return (await run({ system, ...options })).verdict;
 }
@@ -55,18 +56,17 @@ describe('correct programs', () => {
 	const options = { concurrent: true, timeout: 600_000 * runCount };
 	it.skipIf(!canRun).each(workloads)('%s', options, async (workload) => {
 		for (let seed = 1; seed <= runCount; seed++) {
-			expectCorrect(await test(workload, 'correct', seed));
+			expectCorrect(await test(workload, seed));
 		}
 	});
 });
 
-describe('programs with a bug are found within five runs', () => {
-	it.skipIf(!canRun).each(workloads)('%s', { concurrent: true, timeout: 600_000 }, async (workload) => {
-		for (let seed = 1; seed <= 5; seed++) {
-			// The checker of the workload must find the bug.
-			const { progress: _, ...checkers } = (await test(workload, 'buggy', seed)).checkers;
-			if (Object.values(checkers).some(({ valid }) => valid === false)) return;
-		}
-		expect.fail('five runs found nothing');
+describe('programs with a bug are found', () => {
+	it.skipIf(!canRun).each(workloads)('%s', { concurrent: true }, async (workload) => {
+		const options = { workload, runtime: 'process', time: '3s', rate: 300, schedule: isolatedNode, seed: 1 } as const;
+		const { verdict } = await run({ system: `${programs[workload]} buggy`, ...options });
+		// The checker of the workload must find the bug.
+		const { progress: _, ...checkers } = verdict.checkers;
+		expect(Object.values(checkers).map(({ valid }) => valid)).toContain(false);
 	});
 });

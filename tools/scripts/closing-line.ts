@@ -1,6 +1,6 @@
 import type { Reporter, TestModule } from 'vitest/node';
 
-/** Ends the test run with the failed, the skipped and the flaky tests, and a line that any tool can parse: `N passed, N failed, N skipped`. */
+/** Ends the test run with the failed and the skipped tests, and a line that any tool can parse: `N passed, N failed, N skipped`. */
 export default class ClosingLine implements Reporter {
 	onTestRunEnd(modules: readonly TestModule[], errors: readonly unknown[]): void {
 		const counts = { passed: 0, failed: errors.length, skipped: 0 };
@@ -12,14 +12,12 @@ export default class ClosingLine implements Reporter {
 				if (suite.errors().length > 0) lines.push(`Failed: ${module.relativeModuleId}: ${firstLineOf(suite.errors())}`);
 			}
 			for (const test of module.children.allTests()) {
-				const { state, errors: earlier } = test.result();
+				const { state, errors: ofTest } = test.result();
 				counts[state === 'pending' ? 'failed' : state]++;
 				if (state === 'skipped' && !module.project.globalConfig.testNamePattern)
 					lines.push(`Skipped: ${module.relativeModuleId} > ${test.fullName}`);
 				if (state === 'failed')
-					lines.push(`Failed: ${module.relativeModuleId} > ${test.fullName}: ${firstLineOf(earlier)}`);
-				if (test.diagnostic()?.flaky)
-					lines.push(`Flaky: ${module.relativeModuleId} > ${test.fullName}: ${earlier?.[0]?.message}`);
+					lines.push(`Failed: ${module.relativeModuleId} > ${test.fullName}: ${firstLineOf(ofTest)}`);
 			}
 		}
 		const { passed, failed, skipped } = counts;

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Registry, RunRecord, System } from '../../model/index.ts';
+import { expectCorrect } from '../../runtimes/fixtures/expect-verdict.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
@@ -28,6 +29,11 @@ export function describeSchedules(runtime: Runtime, raft: System, registry: Regi
 		if (runtime.traits.deterministic) expect(actual).toBeLessThan(expected + 1);
 	};
 
+	const expectValid = ({ verdict }: RunRecord): void => {
+		if (runtime.traits.deterministic) expect(verdict.valid).toBe(true);
+		else expectCorrect(verdict);
+	};
+
 	describe(`a schedule on ${runtime.name}`, () => {
 		it('injects at a time, and heals at another', async () => {
 			const run = await play('at 500ms cut n1 from n2,n3; at 1s pause n2 for 400ms; at 2s heal cut; at 3s crash n3');
@@ -43,7 +49,7 @@ export function describeSchedules(runtime: Runtime, raft: System, registry: Regi
 			near(crash?.to ?? 0, 4_000);
 			expect(crash?.to).toBeLessThan(Infinity);
 			expect(cut?.to).toBeLessThan(crash?.to ?? 0);
-			expect(run.verdict.valid).toBe(true);
+			expectValid(run);
 		});
 
 		it('injects repeatedly', async () => {
@@ -59,7 +65,7 @@ export function describeSchedules(runtime: Runtime, raft: System, registry: Regi
 			const run = await play('when a node becomes leader: crash it for 100ms', 6_000);
 			expect(spans(run).length).toBeGreaterThanOrEqual(2);
 			for (const { fault } of spans(run)) expect(fault.kind === 'crash' && fault.nodes).toHaveLength(1);
-			expect(run.verdict.valid).toBe(true);
+			expectValid(run);
 		});
 
 		it('hits only once with `once`', async () => {

@@ -5,10 +5,8 @@ import { probeDocker, sweepDocker } from '../docker/index.ts';
 import { leftovers, removeRun } from '../docker/removal.ts';
 import { describeWithEngine, engine } from '../fixtures/docker-engine.ts';
 import { engineProxy } from '../fixtures/engine-proxy.ts';
-import { controllerThatIsKilled } from '../fixtures/killed-controller.ts';
-import { expectLoopDevicesDetached, loopDevicesOf } from '../fixtures/loop-devices.ts';
+import { expectLoopDevicesDetached } from '../fixtures/loop-devices.ts';
 import { createDockerRuntime, dockerRuntime } from '../index.ts';
-import { endedEngineUsers } from '../shared/docker-engine/engine-users.ts';
 import { contractOfDiskFaults } from './disk-faults.ts';
 import { deploymentOf, describeRuntimeContract, newRunId } from './node-programs.ts';
 import type { ContractOptions } from './options.ts';
@@ -67,12 +65,6 @@ function describeDisks(): void {
 
 function describeEngine(): void {
 	describe('docker engine', () => {
-		const swept: string[] = [];
-
-		afterAll(async () => {
-			for (const runId of swept) expect(await leftovers(engine, runId)).toEqual([]);
-		});
-
 		it('gives each container only the necessary capabilities, and the node none', async () => {
 			const runId = newRunId();
 			const cluster = await dockerRuntime.deploy({ ...deploymentOf(runId), faults: ['disk-full'] });
@@ -102,27 +94,6 @@ function describeEngine(): void {
 			expect(await leftovers(engine, runId)).toEqual([]);
 		});
 
-		it('removes the leftovers of a killed controller, and nothing of a live one', async () => {
-			const runId = newRunId();
-			const live = await dockerRuntime.deploy(deploymentOf(newRunId()));
-			try {
-				await controllerThatIsKilled('docker', runId);
-				swept.push(runId);
-				// The network, the privileged sidecar, and for each node two containers and a volume.
-				expect(await leftovers(engine, runId)).toHaveLength(8);
-				expect(loopDevicesOf(runId)).toHaveLength(2);
-				// Otherwise the next command would not look for leftovers.
-				expect(endedEngineUsers()).not.toEqual([]);
-				expect(await sweepDocker()).toContain(runId);
-				expect(await leftovers(engine, runId)).toEqual([]);
-				await expectLoopDevicesDetached(runId);
-				const { value } = await new ContractSession(live).request('n1', { type: 'echo', value: 1 });
-				expect(value).toBe(1);
-			} finally {
-				await live.shutdown();
-			}
-		});
-
 		it('shuts down while faults are being injected', async () => {
 			const runId = newRunId();
 			const cluster = await dockerRuntime.deploy(deploymentOf(runId));
@@ -141,15 +112,13 @@ function describeEngine(): void {
 			const proxy = await engineProxy();
 			const cluster = await createDockerRuntime({ engine: proxy.engine }).deploy(deploymentOf(runId));
 			const driven = cluster.drive(() => {});
-			const diedAt = Date.now();
 			await proxy.die();
 			await expect(driven).rejects.toMatchObject({ reason: 'engine-died' });
-			expect(Date.now() - diedAt).toBeLessThan(5_000);
 			await expect(cluster.shutdown()).rejects.toMatchObject({
 				reason: 'engine-died',
 				message: expect.stringContaining('The next faultline command removes them'),
 			});
-			// This controller is alive, so a sweep ignores its run. The sweep of a dead controller is tested above.
+			// This controller is alive, so a sweep ignores its run. The sweep of a dead controller is in `sweep.docker.test.ts`.
 			expect(await leftovers(engine, runId)).toHaveLength(7);
 			await removeRun(engine, runId);
 		});

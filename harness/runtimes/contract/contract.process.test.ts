@@ -1,12 +1,9 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { controllerThatIsKilled, mayLoseTheSweep } from '../fixtures/killed-controller.ts';
-import { processesNaming } from '../fixtures/processes-naming.ts';
+import { leftovers } from '../fixtures/process-leftovers.ts';
 import { createProcessRuntime, processRuntime } from '../index.ts';
-import { sweepProcesses } from '../shared/host/run-state.ts';
-import { stateFolder } from '../shared/host/state-folder.ts';
 import { deploymentOf, describeRuntimeContract, newRunId } from './node-programs.ts';
 
 describeRuntimeContract('process', {
@@ -40,28 +37,3 @@ it('writes the logs of nodes to the folder of the run, and keeps the last lines'
 	);
 	rmSync(directory, { recursive: true });
 });
-
-it(
-	'ends the processes of a killed controller, including paused ones, and nothing of a live one',
-	mayLoseTheSweep,
-	async () => {
-		const runId = newRunId();
-		const live = await processRuntime.deploy(deploymentOf(newRunId()));
-		try {
-			await controllerThatIsKilled('process', runId);
-			expect(processesNaming(runId)).not.toEqual([]);
-			expect(sweepProcesses()).toContain(runId);
-			await expect.poll(() => leftovers(runId)).toEqual([]);
-			await live.drive((finish) => {
-				live.connect('c9', () => finish()).send('n1', { type: 'echo', msg_id: 1 });
-			});
-		} finally {
-			await live.shutdown();
-		}
-	},
-);
-
-function leftovers(runId: string): readonly string[] {
-	const folder = join(stateFolder('runs'), runId);
-	return [...processesNaming(runId), ...[folder, `${folder}.json`].filter((path) => existsSync(path))];
-}

@@ -1,10 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Cluster } from '../cluster.ts';
-import { controllerThatIsKilled, mayLoseTheSweep } from '../fixtures/killed-controller.ts';
-import { processesNaming } from '../fixtures/processes-naming.ts';
 import { createProcessRuntime, processRuntime } from '../index.ts';
 import { isRunning } from '../shared/host/process-identity.ts';
-import { sweepProcesses } from '../shared/host/run-state.ts';
 import { describeExecutableContract, ExecutableSession, executableDeployment } from './executables.ts';
 import { newRunId } from './node-programs.ts';
 
@@ -42,22 +39,6 @@ describe('a misbehaving executable', () => {
 		for (let i = 0; i < 20; i++) await session.during({ kind: 'pause', nodes: ['n0'] }, async () => {});
 		expect(await session.ask('n0', 'state')).toBeDefined();
 	});
-
-	it(
-		'is ended by the next command if the controller was killed, with its child processes',
-		mayLoseTheSweep,
-		async () => {
-			const runId = newRunId();
-			const { program } = executableDeployment(runId);
-			const file = program.kind === 'executable' ? program.command[0] : '';
-			// The background process does not read stdin, so it outlives the controller.
-			const script = `sleep 1000.${process.pid} & exec ${file} ${runId}`;
-			await controllerThatIsKilled('process', runId, ['sh', '-c', script]);
-			expect(processesNaming(`sleep 1000.${process.pid}`)).toHaveLength(2);
-			expect(sweepProcesses()).toContain(runId);
-			await expect.poll(() => [...processesNaming(`sleep 1000.${process.pid}`), ...processesNaming(runId)]).toEqual([]);
-		},
-	);
 
 	it.each([
 		[

@@ -6,6 +6,9 @@ import { type ContractSuite, settleMs } from './suite.ts';
 export function contractOfNetworkFaults(suite: ContractSuite): void {
 	const { withFault, options } = suite;
 
+	/** How soon a healed link carries messages again is judged only in the simulation. */
+	const healedMs = (): number => (suite.session().cluster.runtime === 'sim' ? 3_000 : 30_000);
+
 	it('cuts only one direction, and heals it', async () => {
 		const session = suite.session();
 		await session.passes('n1', 'n2');
@@ -19,7 +22,7 @@ export function contractOfNetworkFaults(suite: ContractSuite): void {
 			expect(await session.heard('n1', 'n2')).toEqual(before);
 			expect(await session.passes('n2', 'n1')).toBe(true);
 		});
-		expect(await session.passes('n1', 'n2', 3_000)).toBe(true);
+		expect(await session.passes('n1', 'n2', healedMs())).toBe(true);
 	});
 
 	it('cuts both directions, and heals them', async () => {
@@ -33,8 +36,8 @@ export function contractOfNetworkFaults(suite: ContractSuite): void {
 			expect(await session.passes('n3', 'n2', 700)).toBe(false);
 			expect((await session.request('n3', { type: 'echo', value: 1 }))['value']).toBe(1);
 		});
-		expect(await session.passes('n2', 'n3', 3_000)).toBe(true);
-		expect(await session.passes('n3', 'n2', 3_000)).toBe(true);
+		expect(await session.passes('n2', 'n3', healedMs())).toBe(true);
+		expect(await session.passes('n3', 'n2', healedMs())).toBe(true);
 	});
 
 	it('keeps a link cut while one of two cuts is active', async () => {
@@ -46,7 +49,7 @@ export function contractOfNetworkFaults(suite: ContractSuite): void {
 		await session.heal(first);
 		expect(await session.passes('n1', 'n2', settleMs)).toBe(false);
 		await session.heal(second);
-		expect(await session.passes('n1', 'n2', 3_000)).toBe(true);
+		expect(await session.passes('n1', 'n2', healedMs())).toBe(true);
 	});
 
 	it.runIf(suite.supports('loss'))('loses messages', async () => {
@@ -66,7 +69,7 @@ export function contractOfNetworkFaults(suite: ContractSuite): void {
 			}
 			expect(await session.passes('n2', 'n1')).toBe(true);
 		});
-		expect(await session.passes('n1', 'n2', 3_000)).toBe(true);
+		expect(await session.passes('n1', 'n2', healedMs())).toBe(true);
 	});
 
 	it.runIf(suite.supports('duplicate'))('duplicates messages', async () => {

@@ -1,15 +1,9 @@
 import { existsSync } from 'node:fs';
-import { networkInterfaces } from 'node:os';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { ServerProgram } from '../../model/index.ts';
 import { fileServer } from '../fixtures/file-server.ts';
-import { controllerThatIsKilled, mayLoseTheSweep } from '../fixtures/killed-controller.ts';
-import { processesNaming } from '../fixtures/processes-naming.ts';
+import { leftovers } from '../fixtures/process-leftovers.ts';
 import { processRuntime } from '../index.ts';
-import { sweepProcesses } from '../shared/host/run-state.ts';
-import { stateFolder } from '../shared/host/state-folder.ts';
-import { sweepMachines } from '../simulation/linux/machine/folders.ts';
 import { newRunId } from './node-programs.ts';
 import { describeServerContract } from './servers.ts';
 
@@ -48,17 +42,6 @@ describe.skipIf(!support.supported && !isRequired)('servers as processes', { tim
 		await cluster.shutdown();
 		expect(existsSync('copied.json')).toBe(false);
 	});
-
-	it('end with a killed controller, and the next command removes their files', mayLoseTheSweep, async () => {
-		const runId = newRunId();
-		const before = interfaces();
-		await controllerThatIsKilled('server', runId);
-		await expect.poll(() => processesNaming(runId)).toEqual([]);
-		await expect.poll(() => interfaces().filter((name) => !before.includes(name))).toEqual([]);
-		expect(sweepProcesses()).toContain(runId);
-		expect(sweepMachines()).toBeGreaterThan(0);
-		expect(leftovers(runId)).toEqual([]);
-	});
 });
 
 describe('faults of servers as processes', () => {
@@ -77,12 +60,3 @@ describe('faults of servers as processes', () => {
 		expect(processRuntime.runs(silent as ServerProgram)).toMatchObject({ reason: 'its definition has no `command`' });
 	});
 });
-
-function interfaces(): readonly string[] {
-	return Object.keys(networkInterfaces()).filter((name) => name.startsWith('faultline'));
-}
-
-function leftovers(runId: string): readonly string[] {
-	const folder = join(stateFolder('runs'), runId);
-	return [folder, `${folder}.json`].filter(existsSync);
-}

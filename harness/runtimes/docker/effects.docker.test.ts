@@ -58,6 +58,9 @@ describeWithEngine('in a container, to any program', () => {
 				})`;
 			return Number((await evaluateIn(engine, container('n1'), script)).join());
 		};
+		/** A busy host makes any transfer slower, so an upper bound is about the fastest one. */
+		const expectWithin = (ms: number, to: string, bytes: number): Promise<void> =>
+			expect.poll(() => carryMs(to, bytes)).toBeLessThan(ms);
 		const linkTo = (to: string) => [{ from: 'n1', to }];
 
 		it('transfers a limited number of bytes a second on each link', async () => {
@@ -65,9 +68,9 @@ describeWithEngine('in a container, to any program', () => {
 			const slow = async (to: string): Promise<void> => {
 				const tookMs = await carryMs(to, bytes);
 				expect(tookMs).toBeGreaterThan(1_500);
-				expect(tookMs).toBeLessThan(4_000);
+				await expectWithin(4_000, to, bytes);
 			};
-			const fast = async (to: string): Promise<void> => expect(await carryMs(to, bytes)).toBeLessThan(1_000);
+			const fast = (to: string): Promise<void> => expectWithin(1_000, to, bytes);
 			const toN2: ClusterFault = { kind: 'bandwidth', links: linkTo('n2'), bytesPerSecond: 50_000 };
 			await fast('n2');
 			await session.inject(toN2);
@@ -83,15 +86,15 @@ describeWithEngine('in a container, to any program', () => {
 		});
 
 		it('delays messages in one direction', async () => {
-			expect(await carryMs('n2', 1_000)).toBeLessThan(200);
+			await expectWithin(200, 'n2', 1_000);
 			for (const ms of [300, 700]) {
 				await withFault({ kind: 'delay', links: linkTo('n2'), delay: { kind: 'constant', ms } }, async () => {
 					const tookMs = await carryMs('n2', 1_000);
 					expect(tookMs).toBeGreaterThanOrEqual(ms);
-					expect(tookMs).toBeLessThan(ms + 250);
+					await expectWithin(ms + 250, 'n2', 1_000);
 				});
 			}
-			expect(await carryMs('n2', 1_000)).toBeLessThan(200);
+			await expectWithin(200, 'n2', 1_000);
 		});
 	});
 

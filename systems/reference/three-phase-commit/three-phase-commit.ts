@@ -1,7 +1,7 @@
 import type { NodeContext, NodeProgram } from '../../../harness/model/index.ts';
 import { coordinatorOf } from '../transactions/placement.ts';
 import { Coordinator } from './coordinator.ts';
-import { defaultOptions } from './options.ts';
+import { defaultOptions, type ThreePhaseOptions } from './options.ts';
 import { Participant } from './participant.ts';
 
 /**
@@ -29,7 +29,7 @@ import { Participant } from './participant.ts';
  * Recovery in Database Systems*, 1987, sections 7.5 (for failures of sites only) and 7.3. Section numbers refer to
  * this book.
  */
-export function createNode(context: NodeContext): NodeProgram {
+export function createNode(context: NodeContext, options: ThreePhaseOptions = defaultOptions): NodeProgram {
 	const isCoordinator = coordinatorOf([context.id, ...context.peers]) === context.id;
-	return isCoordinator ? new Coordinator(context, defaultOptions) : new Participant(context, defaultOptions);
+	return isCoordinator ? new Coordinator(context, options) : new Participant(context, options);
 }

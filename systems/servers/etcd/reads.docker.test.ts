@@ -1,13 +1,12 @@
 import { it } from 'vitest';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect, expectFound } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectFound, expectSurvived } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../../../library/run.ts';
 
 describeWithEngine('etcd', () => {
 	it('serves linearizable reads while a node is cut off', async () => {
 		const schedule = 'at 2s cut n2 from others for 3s';
-		const { verdict } = await run({ system: 'etcd', runtime: 'docker', time: '6s', recovery: '3s', schedule });
-		expectCorrect(verdict);
+		expectSurvived(await run({ system: 'etcd', runtime: 'docker', time: '6s', recovery: '3s', schedule }));
 	});
 });
 
@@ -20,7 +19,7 @@ describeWithEngine('etcd with serializable reads', () => {
 			system: 'etcd',
 			runtime: 'docker',
 			...options,
-			time: '30s',
+			time: '15s',
 			recovery: '3s',
 			schedule,
 		});

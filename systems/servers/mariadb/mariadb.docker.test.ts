@@ -1,14 +1,13 @@
 import { it } from 'vitest';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect, expectFound } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectFound, expectSurvived } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../../../library/run.ts';
 
 describeWithEngine('MariaDB', () => {
 	const test = { system: 'mariadb', runtime: 'docker', time: '6s', recovery: '5s' } as const;
 
 	it('keeps every commit through a power failure, and its transactions are serializable', async () => {
-		const { verdict } = await run({ ...test, schedule: 'at 3s crash-lost for 500ms' });
-		expectCorrect(verdict);
+		expectSurvived(await run({ ...test, schedule: 'at 3s crash-lost for 500ms' }));
 	});
 
 	it('loses updates under repeatable read', async () => {
@@ -20,7 +19,6 @@ describeWithEngine('MariaDB', () => {
 describeWithEngine('Galera', () => {
 	it('serves linearizable registers while one server is cut off', async () => {
 		const schedule = 'at 2s cut n2 from others for 4s';
-		const { verdict } = await run({ system: 'galera', runtime: 'docker', time: '8s', recovery: '10s', schedule });
-		expectCorrect(verdict);
+		expectSurvived(await run({ system: 'galera', runtime: 'docker', time: '8s', recovery: '10s', schedule }));
 	});
 });

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { realContext } from '../../../harness/runtimes/clients/connections/real-context.ts';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect, expectFound } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectFound, expectSurvived } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
 import { ServerSession } from '../../../harness/runtimes/fixtures/server-session.ts';
 import { run } from '../../../library/run.ts';
 import { natsServer } from './program.ts';
@@ -25,12 +25,19 @@ describeWithEngine('a cluster of NATS', () => {
 });
 
 describeWithEngine('NATS', () => {
-	const test = { system: 'nats', runtime: 'docker', workload: 'set', nodes: 1, time: '5s', recovery: '10s' } as const;
+	const test = {
+		system: 'nats',
+		runtime: 'docker',
+		workload: 'set',
+		nodes: 1,
+		time: '5s',
+		recovery: '10s',
+		rate: 40,
+	} as const;
 	const schedule = 'at 3s crash-lost for 500ms';
 
 	it('keeps every acknowledged message through a power failure when it syncs always', async () => {
-		const { verdict } = await run({ ...test, schedule });
-		expectCorrect(verdict);
+		expectSurvived(await run({ ...test, schedule }));
 	});
 
 	// The server also loses the stream. Without a limit, the run would wait for it 60 times as long as the start took.

@@ -1,14 +1,13 @@
 import { expect, it } from 'vitest';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
-import { expectCorrect } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
+import { expectSurvived } from '../../../harness/runtimes/fixtures/expect-verdict.ts';
 import { run } from '../../../library/run.ts';
 
 describeWithEngine('PostgreSQL', () => {
 	const test = { system: 'postgresql', runtime: 'docker', time: '5s', recovery: '3s' } as const;
 
 	it('serves its clients again after a power failure, with every commit', async () => {
-		const { verdict } = await run({ ...test, schedule: 'at 2s crash-lost for 500ms' });
-		expectCorrect(verdict);
+		expectSurvived(await run({ ...test, schedule: 'at 2s crash-lost for 500ms' }));
 	});
 
 	it.each([

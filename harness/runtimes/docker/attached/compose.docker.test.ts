@@ -6,10 +6,8 @@ import { newRunId } from '../../contract/node-programs.ts';
 import { TestProject } from '../../fixtures/compose-project.ts';
 import { describeWithEngine, engine } from '../../fixtures/docker-engine.ts';
 import { askFileServer } from '../../fixtures/file-server.ts';
-import { controllerThatIsKilled } from '../../fixtures/killed-controller.ts';
 import { dockerRuntime } from '../../index.ts';
 import { leftovers } from '../removal.ts';
-import { sweepDocker } from '../sweep.ts';
 
 const nodes = ['db', 'api'];
 const cutBoth: ClusterFault = {
@@ -77,26 +75,6 @@ describeWithEngine('a Compose project that runs already', () => {
 			reason: 'target-in-use',
 			message: expect.stringContaining(`the Faultline process ${process.pid} tests it`),
 		});
-		expect(await reach('api', 'db')).toBe('yes');
-	});
-
-	it('is free when the controller is killed', async () => {
-		await cluster.shutdown();
-		const killed = newRunId();
-		await controllerThatIsKilled('compose', killed, [project.file]);
-		// Only the lock is gone. The service that the run has paused is healed by the next command.
-		await expect(deploy(project, newRunId())).rejects.toThrow(/`db` to run/);
-		await sweepDocker(engine);
-		cluster = await deploy(project, runId);
-	});
-
-	it('is healed by the next command when the controller is killed', async () => {
-		await cluster.shutdown();
-		const killed = newRunId();
-		await controllerThatIsKilled('compose', killed, [project.file]);
-		expect(await project.states()).toMatchObject({ db: 'paused' });
-		expect(await sweepDocker(engine)).toContain(killed);
-		cluster = await deploy(project, runId);
 		expect(await reach('api', 'db')).toBe('yes');
 	});
 });
