@@ -13,7 +13,6 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 		readonly seed: string;
 		readonly time?: string;
 		readonly mutant?: string;
-		readonly nemesis?: string;
 		readonly schedule?: string;
 	}) {
 		const { default: system } = await import('./go-service/service.faultline.ts');
@@ -28,9 +27,9 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 	});
 
 	it('keeps what it has written when it is killed, and needs a sync only for power failures', async () => {
-		const unsynced = { mutant: 'no-sync', seed: '1' };
-		expect(await judge({ ...unsynced, nemesis: 'crash-one' })).toMatchObject({ valid: true });
-		expect(await judge({ ...unsynced, nemesis: 'crash-lost' })).toMatchObject({ valid: false });
+		const unsynced = { mutant: 'no-sync', seed: '1', time: '3s' };
+		expect(await judge({ ...unsynced, schedule: 'at 2s crash-one for 200ms' })).toMatchObject({ valid: true });
+		expect(await judge({ ...unsynced, schedule: 'at 2s crash-lost all for 200ms' })).toMatchObject({ valid: false });
 	});
 
 	it('answers wrongly with the bug old-cache, when a leader is elected again', async () => {
@@ -40,6 +39,7 @@ describe.skipIf(!hasGo || whyNoLinuxSimulation() !== undefined)('a Go service wi
 	});
 
 	it('answers wrongly with the bug no-fence', async () => {
-		expect(await judge({ seed: '1', mutant: 'no-fence' })).toMatchObject({ valid: false });
+		const schedule = 'every 1500ms pause-leader for 1s';
+		expect(await judge({ seed: '1', time: '6s', schedule, mutant: 'no-fence' })).toMatchObject({ valid: false });
 	});
 });

@@ -31,7 +31,13 @@ async function expectLoss(language: string): Promise<void> {
 	const system = ordersIn(folder).find(({ name }) => name === `orders-${language}`);
 	if (system === undefined) throw new Error(`There is no service in ${language}`);
 	const judge = async () => {
-		const options = { runtime: 'sim', nemesis: 'crash-lost', time: '1s', recovery: '300ms', seed: 1 } as const;
+		const options = {
+			runtime: 'sim',
+			schedule: 'every 300ms crash-lost all for 10ms',
+			time: '1s',
+			recovery: '300ms',
+			seed: 1,
+		} as const;
 		return (await run({ system, mutant: 'early', ...options })).verdict;
 	};
 	const verdict = await judge();

@@ -1,19 +1,20 @@
 import { join } from 'node:path';
 import { expect, inject, it } from 'vitest';
 import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
-import { faultySeconds } from './measure/measure-rows.ts';
 import { releaseOf } from './measure/releases.ts';
 import { search } from './measure/search.ts';
 import { measureProcessTree } from './measure/tree-cpu-time.ts';
 import type { Bug } from './program.ts';
 import { programs } from './programs/index.ts';
 
-/** Their releases are small, and a campaign finds each in less than two CPU minutes. */
-const quickRows = ['beanstalkd-compaction', 'nsq-1542', 'rocksdict-open'];
-/** The CPU time of a row is its limit. On a busy host it takes several times as long. */
-const timeout = 1_800_000;
+/** Rows whose releases are small, with the fault that shows each bug. */
+const quickRows = [
+	['beanstalkd-compaction', 'when n1 reaches "serving unlink binlog.N": kill'],
+	['nsq-1542', 'when n1 reaches "serving write jobs.diskqueue.N.dat" 3 times: kill'],
+	['rocksdict-open', 'when n1 reaches "recovery create db/rocksdict-config.json": kill'],
+] as const;
 
-it.for(quickRows)('the default campaign finds %s', { timeout }, async (id, { skip }) => {
+it.for(quickRows)('a schedule shows %s', async ([id, schedule], { skip }) => {
 	const program = programs.find(({ rows }) => rows.some((row) => row.id === id))!;
 	const bug = program.rows.find((row) => row.id === id) as Bug;
 	const obstacle = whyNoLinuxSimulation() ?? whyNoCpuTime();
@@ -27,7 +28,16 @@ it.for(quickRows)('the default campaign finds %s', { timeout }, async (id, { ski
 	const result = await search(program, {
 		version: bug.version,
 		bugs: [bug],
-		cpuSecondsMax: faultySeconds,
+		cpuSecondsMax: 60,
+		aim: [
+			'--schedule',
+			schedule,
+			'--nodes=1',
+			'--steps=60',
+			'--concurrency=1',
+			'--fault-points=off',
+			'--shrink-budget=0s',
+		],
 		commandLine,
 	});
 

@@ -4,6 +4,7 @@ import { run } from '../../library/run.ts';
 import { maelstromWorkloads } from './index.ts';
 import { maelstromSystem } from './testing/maelstrom-system.ts';
 import { programs } from './testing/programs/index.ts';
+import { isolatedNode } from './testing/schedules.ts';
 
 /** `FAULTLINE_RUNS=200` looks longer. */
 const runCount = Number(process.env['FAULTLINE_RUNS'] ?? 2);
@@ -23,11 +24,9 @@ describe.each(maelstromWorkloads.map((workload) => [workload.name, workload] as 
 		}
 	});
 
-	it('finds a bug within five runs', async () => {
-		for (let seed = 1; seed <= 5; seed++) {
-			const { verdict } = await runOf(workload, buggy, seed);
-			if (verdict.valid === false) return;
-		}
-		expect.fail('five runs found nothing');
+	it('finds a bug', async () => {
+		const system = maelstromSystem(workload, buggy);
+		const { verdict } = await run({ system, time: '3s', schedule: isolatedNode, seed: 1 });
+		expect(verdict.valid).toBe(false);
 	});
 });

@@ -31,7 +31,7 @@ const createClient = asyncClient(({ home, http }) => ({
 
 function serviceOf(name: string, fixed = ''): System {
 	const file = fileURLToPath(new URL(`fixtures/${name}.py`, import.meta.url));
-	const program = { command: () => [python, file], port: 8080, env: { FIXED: fixed }, dataFolder: '/data' };
+	const program = { command: () => [python, '-S', file], port: 8080, env: { FIXED: fixed }, dataFolder: '/data' };
 	const traits = { description: name, nodeCount: 1, nemeses: ['crash'], mutants: [], hasLeader: false };
 	return { name, program, createClient, workloads: [set], defaultWorkload: 'set', ...traits };
 }
@@ -44,6 +44,8 @@ async function search(system: System, config: FaultlineConfig = {}) {
 		out: join(folder, 'runs'),
 		seeds: 1,
 		faultPoints: 'all',
+		steps: 3,
+		recoveryLimit: '5s',
 		...short,
 		...config,
 	});

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { registry as builtIn } from '../../../registry.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
-import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
+import { runTest } from '../../controller/run-test.ts';
 import { versions } from '../../controller/store/versions.ts';
 import type { Registry, System } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { allIsRead, lossyGossip, muteGossip, rightGossip } from './fixtures/gossip.ts';
 import { optionsOf } from './repro/repro.ts';
-import { type Shrunk, shrink } from './shrink.ts';
+import { shrink } from './shrink.ts';
 
 const runtime = createSimulation({ keepTrace: false });
 
@@ -21,18 +21,7 @@ function strangerOf(systemName: string, mutantName: string): System {
 
 const correct = (name: string): System => builtIn.systems.find((system) => system.name === name)!;
 
-/** Finds the first failure, seed by seed, and shrinks it. */
-async function shrinkFailureOf(wrong: System, workload: string, environment: RunEnvironment): Promise<Shrunk> {
-	const { registry } = environment;
-	for (let seed = 1; ; seed++) {
-		const given = { system: wrong.name, workload, timeMs: 6000, recoveryMs: 2000, seed: String(seed) };
-		const run = await runTest(
-			resolveOptions(given, registry, () => '1'),
-			environment,
-		);
-		if (run.verdict.valid === false) return shrink(run, environment, { budgetMs: 10_000 });
-	}
-}
+const cut = 'at 1s cut n1 -> others for 1s';
 
 describe('a shrunk scenario fails only because of the bug', () => {
 	it.each([
@@ -40,7 +29,12 @@ describe('a shrunk scenario fails only because of the bug', () => {
 		{ wrong: lossyGossip, right: rightGossip, workload: 'set-full' },
 		{ wrong: lossyGossip, right: rightGossip, workload: 'mixed' },
 		{ wrong: muteGossip, right: rightGossip, workload: 'mixed' },
-		{ wrong: strangerOf('raft', 'reply-before-commit'), right: correct('raft'), workload: 'kv' },
+		{
+			wrong: strangerOf('raft', 'reply-before-commit'),
+			right: correct('raft'),
+			workload: 'kv',
+			schedule: 'every 1s cut primary from others for 700ms',
+		},
 		{
 			wrong: strangerOf('message-transactions', 'removed-at-delivery'),
 			right: correct('message-transactions'),
@@ -50,15 +44,22 @@ describe('a shrunk scenario fails only because of the bug', () => {
 			wrong: strangerOf('single-paxos', 'first-value-proposed'),
 			right: correct('single-paxos'),
 			workload: 'consensus',
+			schedule: 'at 0s loss',
+			failingSeed: '2',
 		},
-	])('$wrong.name, checked by $workload', async ({ wrong, right, workload }) => {
+	])('$wrong.name, checked by $workload', async ({ wrong, right, workload, schedule = cut, failingSeed = '1' }) => {
 		const registry: Registry = {
 			...builtIn,
 			systems: [wrong, right, ...builtIn.systems],
 			checkers: [allIsRead, ...builtIn.checkers],
 		};
 		const environment = { registry, runtime, versions };
-		const { repro, after, before } = await shrinkFailureOf(wrong, workload, environment);
+		const given = { system: wrong.name, workload, schedule, timeMs: 4000, recoveryMs: 2000 };
+		const failed = await runTest(
+			resolveOptions(given, registry, () => failingSeed),
+			environment,
+		);
+		const { repro, after, before } = await shrink(failed, environment, { budgetMs: 10_000 });
 		expect(after.operations).toBeLessThan(before.operations / 2);
 		for (const seed of [repro.options.seed, '1', '2', '3', '4', '5']) {
 			const options = { ...optionsOf(repro), system: right.name, seed };

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
+import { deposedLeader } from '../../../systems/reference/raft/testing/schedules.ts';
 import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { type Checker, type RunRecord, signedAnomalies } from '../../model/index.ts';
+import type { Checker, RunRecord } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { formatRepro } from './repro/repro.ts';
 import { shrink } from './shrink.ts';
@@ -18,21 +19,17 @@ function runOf(given: PartialTestOptions): Promise<RunRecord> {
 	);
 }
 
-/** Finds the first seed whose run has this anomaly. */
-async function failingRun(mutant: string, nemeses: readonly string[], anomaly = 'nonlinearizable'): Promise<RunRecord> {
-	for (let seed = 1; ; seed++) {
-		const run = await runOf({ system: 'raft', mutant, nemeses, seed: String(seed), timeMs: 8000, recoveryMs: 2000 });
-		if (signedAnomalies(run).some(({ signature }) => signature.type === anomaly)) return run;
-	}
+function failingRun(mutant: string, schedule: string): Promise<RunRecord> {
+	return runOf({ system: 'raft', mutant, schedule, timeMs: 4000, recoveryMs: 1000, seed: '2' });
 }
 
 describe('shrink', () => {
 	it('always finds the same few events, byte by byte', { timeout: 300_000 }, async () => {
-		const run = await failingRun('stale-reads', ['partition', 'crash']);
+		const run = await failingRun('stale-reads', deposedLeader);
 		const first = await shrink(run, environment, { budgetMs });
 		const second = await shrink(run, environment, { budgetMs });
 		expect(formatRepro(second.repro)).toBe(formatRepro(first.repro));
-		expect(first).toMatchObject({ ended: 'effort', needsAllFaults: false });
+		expect(first).toMatchObject({ ended: 'smallest', needsAllFaults: true });
 		expect(first.after.faults).toBeLessThanOrEqual(3);
 		expect(first.after.operations).toBeLessThanOrEqual(6);
 		expect(first.after.nodes).toBeLessThanOrEqual(3);
@@ -42,7 +39,7 @@ describe('shrink', () => {
 	});
 
 	it('keeps the failure of an invariant', { timeout: 300_000 }, async () => {
-		const run = await failingRun('quorum-too-small', ['partition'], 'election-safety');
+		const run = await failingRun('quorum-too-small', 'at 0s cut n1,n2 from n3,n4,n5');
 		const { repro, after } = await shrink(run, environment, { budgetMs, anomaly: 'election-safety' });
 		expect(repro.found).toEqual({ checker: 'invariants', type: 'election-safety', f: null });
 		expect(after.operations).toBeLessThanOrEqual(1);
@@ -50,9 +47,9 @@ describe('shrink', () => {
 	});
 
 	it('returns the best result so far after the time limit or an interruption', async () => {
-		const run = await failingRun('stale-reads', ['partition', 'crash']);
+		const run = await failingRun('stale-reads', deposedLeader);
 		const hurried = await shrink(run, environment, { budgetMs: 0 });
-		expect(hurried).toMatchObject({ ended: 'budget', candidates: 0 });
+		expect(hurried).toMatchObject({ ended: 'budget', candidates: 0, needsAllFaults: false });
 		expect(hurried.after).toEqual(hurried.before);
 		const controller = new AbortController();
 		const onProgress = (): void => controller.abort();
@@ -64,7 +61,7 @@ describe('shrink', () => {
 	});
 
 	it('begins no control run after the time limit', async () => {
-		const run = await failingRun('stale-reads', ['partition', 'crash']);
+		const run = await failingRun('stale-reads', deposedLeader);
 		let runs = 0;
 		const original = registry.checkers.find(({ name }) => name === 'linearizability')!;
 		const counting: Checker = {
@@ -82,7 +79,7 @@ describe('shrink', () => {
 	it('reports why it cannot shrink a run', async () => {
 		const valid = await runOf({ system: 'raft', nemeses: [], timeMs: 1000, recoveryMs: 0, seed: '1' });
 		await expect(shrink(valid, environment, { budgetMs })).rejects.toThrow(/Expected a run that failed/);
-		const run = await failingRun('stale-reads', ['partition', 'crash']);
+		const run = await failingRun('stale-reads', deposedLeader);
 		await expect(shrink(run, environment, { budgetMs, anomaly: 'G0' })).rejects.toThrow(/Choices: nonlinearizable/);
 		const repaired = { ...run, options: { ...run.options, mutant: null } };
 		await expect(shrink(repaired, environment, { budgetMs })).rejects.toThrow(

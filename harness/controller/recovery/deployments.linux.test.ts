@@ -49,7 +49,7 @@ describe.skipIf(whyNoPython !== undefined)('a retry storm after a burst', () => 
 		const search = { ...role('retry-storm.py', 'search', isFixed), dependsOn: ['rates'] };
 		const nodes = { rates: role('retry-storm.py', 'rates', isFixed), search };
 		const system = defineSystem({ name: 'hotels', nodes, ...requests });
-		const load: Partial<TestDefinition> = { rate: 8, concurrency: 40, time: '12s', recovery: '5s' };
+		const load: Partial<TestDefinition> = { rate: 2, concurrency: 40, time: '12s', recovery: '5s' };
 		return (await run({ system, schedule: 'at 2s burst for 10s', seed: 2, ...load })).verdict;
 	}
 

@@ -44,7 +44,8 @@ const options = { seed: 1, schedule, time: '600ms', recovery: '300ms', rate: 15 
 
 describeInSimulation(outbox(), () => {
 	it('shows two commits out of order, and the poll between them at its line', async () => {
-		const { steps, likelyCause } = (await explain(await run({ system: outbox(), ...options }))).story!;
+		const failed = await run({ system: outbox(), ...options });
+		const { steps, likelyCause } = (await explain(failed, { budget: '0s' })).story!;
 		expect(steps.map(({ text }) => text).join('\n')).toMatch(
 			/api-1 → db: INSERT INTO outbox.*api-2 → db: COMMIT.*relay → db: SELECT.*api-1 → db: COMMIT.*does not return.*ends/s,
 		);

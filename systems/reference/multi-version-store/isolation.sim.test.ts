@@ -3,16 +3,19 @@ import type { System, Verdict } from '../../../harness/model/index.ts';
 import { run } from '../../../library/run.ts';
 import { type Isolation, multiVersionStore, multiVersionStoreWith } from './index.ts';
 
-async function judge(system: System, seed: number, mutant?: string): Promise<Verdict> {
-	const options = { system, seed: String(seed), time: '8s', ...(mutant !== undefined && { mutant }) };
-	return (await run(options)).verdict;
+async function judge(system: System, seed: number): Promise<Verdict> {
+	return (await run({ system, seed, time: '8s' })).verdict;
 }
 
-/** The first seed of ten that finds something. */
-async function firstFinding(system: System, mutant?: string): Promise<number | undefined> {
-	for (let seed = 1; seed <= 10; seed++) if ((await judge(system, seed, mutant)).valid === false) return seed;
-	return undefined;
-}
+/** Many transactions overlap, and power failures hit some of them. */
+const contended = {
+	schedule: 'every 200ms crash-lost all for 10ms',
+	operationTimeout: '100ms',
+	time: '3s',
+	recovery: '1s',
+	rate: 300,
+	seed: 1,
+};
 
 describe('isolation of the multi-version store', () => {
 	it.each<[Isolation]>([['read-committed'], ['snapshot-isolation'], ['serializable']])(
@@ -26,10 +29,12 @@ describe('isolation of the multi-version store', () => {
 		['read-committed', 'read-atomic'],
 		['snapshot-isolation', 'serializable'],
 	])('%s is accused where %s is asked for', async (isolation, level) => {
-		expect(await firstFinding(multiVersionStoreWith(isolation, level))).toBeLessThanOrEqual(3);
+		const { verdict } = await run({ system: multiVersionStoreWith(isolation, level), ...contended });
+		expect(verdict.valid).toBe(false);
 	});
 
 	it.each(multiVersionStore.mutants.map(({ name }) => [name]))('the mutant %s is found', async (mutant) => {
-		expect(await firstFinding(multiVersionStore, mutant)).toBeDefined();
+		const { verdict } = await run({ system: multiVersionStore, mutant, ...contended });
+		expect(verdict.valid).toBe(false);
 	});
 });

@@ -135,6 +135,6 @@ describe("Raft's five guarantees (figure 3) and its indices (figure 2)", () => {
 			const { broken } = await run(seed, planned, Node as typeof RaftNode);
 			return !broken.some((sentence) => sentence.startsWith(`${invariant}: `));
 		});
-		expect((await fc.check(property, { numRuns: 500, endOnFailure: true })).failed).toBe(true);
+		expect((await fc.check(property, { seed: 1, numRuns: 500, endOnFailure: true })).failed).toBe(true);
 	});
 });

@@ -8,14 +8,15 @@ describeInSimulation(etcd, () => {
 
 	it('keeps acknowledged writes through power failures, also in a backup, and does the same again with the same seed', async () => {
 		const schedule = 'at 1s crash-torn all for 200ms; at 3s crash-torn n1 for 200ms; at 4500ms backup';
-		const judge = async () => (await run({ ...options, schedule, time: '5s' })).verdict;
+		const judge = async () => (await run({ ...options, schedule, time: '5s', rate: 30 })).verdict;
 		const first = await judge();
 		expect(first).toMatchObject({ valid: true, checkers: { backups: { valid: true } } });
 		expect((await judge()).traceHash).toBe(first.traceHash);
 	}, 300_000);
 
 	it('loses them without `fsync`', async () => {
-		const { verdict } = await run({ ...options, nemesis: 'crash-torn', time: '8s', mutant: 'unsafe-no-fsync' });
+		const test = { nodes: 1, schedule: 'at 500ms crash-lost all for 100ms', time: '1s', recoveryLimit: '5s' };
+		const { verdict } = await run({ ...options, ...test, mutant: 'unsafe-no-fsync' });
 		expect(verdict.valid).toBe(false);
 	}, 300_000);
 

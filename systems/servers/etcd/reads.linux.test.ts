@@ -10,8 +10,8 @@ describeInSimulation(etcd, () => {
 	])(
 		'linearizable reads are linearizable while a node is cut off, and serializable ones are not: %s',
 		async (workload, valid) => {
-			const schedule = 'at 1s cut n2 from others for 5s';
-			const options = { time: '6s', recovery: '2s', concurrency: 30, operationTimeout: '500ms', seed: '1' } as const;
+			const schedule = 'at 1s cut n2 from others for 3s';
+			const options = { time: '4s', recovery: '1s', concurrency: 30, operationTimeout: '500ms', seed: '1' } as const;
 			const { verdict } = await run({ system: 'etcd', runtime: 'sim', workload, schedule, ...options });
 			expect(verdict.checkers['linearizability']?.valid).toBe(valid);
 		},

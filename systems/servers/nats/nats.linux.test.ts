@@ -15,7 +15,7 @@ describeInSimulation(nats, () => {
 	});
 
 	it('loses messages with the default settings', async () => {
-		const { verdict } = await run({ ...options, schedule, mutant: 'sync-interval-2m' });
+		const { verdict } = await run({ ...options, schedule, recoveryLimit: '5s', mutant: 'sync-interval-2m' });
 		expect(verdict.checkers['set-full']?.anomalies?.[0]).toMatchObject({ type: 'lost-element' });
 	});
 });

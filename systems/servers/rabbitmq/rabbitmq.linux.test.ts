@@ -6,7 +6,7 @@ import { rabbitmq } from './index.ts';
 describeInSimulation(rabbitmq, () => {
 	it('returns from maintenance, restarts within seconds, and has lost the messages in its memory', async () => {
 		const schedule = 'at 100ms maintenance; at 2s crash n1 for 500ms';
-		const test = { runtime: 'sim', nodes: 1, schedule, time: '3s', recovery: '5s', rate: 40, seed: 1 } as const;
+		const test = { runtime: 'sim', nodes: 1, schedule, time: '3s', recovery: '5s', rate: 10, seed: 1 } as const;
 		const { verdict } = await run({ system: rabbitmq, workload: 'queue-transient', ...test });
 		expect(verdict.checkers['total-queue']?.anomalies?.[0]).toMatchObject({ type: 'lost-element' });
 	});

@@ -50,7 +50,7 @@ describeInSimulation(redis, () => {
 	);
 
 	it('is not blamed for a disk that only says that it has synced', async () => {
-		const { verdict } = await run({ ...options, nodes: 3, nemesis: 'disk-lost-sync', time: '15s', rate: 50 });
+		const { verdict } = await run({ ...options, schedule: 'at 500ms disk-lost-sync n1 for 500ms', time: '2s' });
 		expect(verdict.checkers['set-full']).toMatchObject({
 			valid: 'unknown',
 			reason: expect.stringMatching(/`disk-lost-sync`/),

@@ -24,8 +24,8 @@ function serviceWith(bug: string): System {
 	return describedService({ name: 'library', program, description: 'served' });
 }
 
-function test(bug: string): Promise<TestRun> {
-	return run({ system: serviceWith(bug), runtime: 'sim', time: '5s', recovery: '100ms', nemesis: 'none', seed: 1 });
+function test(bug: string, time = '5s'): Promise<TestRun> {
+	return run({ system: serviceWith(bug), runtime: 'sim', time, recovery: '100ms', nemesis: 'none', seed: 1 });
 }
 
 describe.skipIf(isMissing)('a service that describes itself (needs Python and the simulation)', () => {
@@ -37,7 +37,7 @@ describe.skipIf(isMissing)('a service that describes itself (needs Python and th
 	});
 
 	it('gives one title to two books, and the two requests remain after shrinking', async () => {
-		const failed = await test('unique');
+		const failed = await test('unique', '2s');
 		expect(failed.verdict.checkers['api-objects']?.anomalies[0]).toMatchObject({ type: 'duplicated-value' });
 		const { repro, after, ended } = await shrink(failed);
 		expect([after.operations, ended, repro.options.scenario.preparation?.length]).toEqual([2, 'smallest', 2]);

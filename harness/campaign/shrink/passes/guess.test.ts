@@ -16,26 +16,23 @@ import { guessFromProof } from './guess.ts';
 const budget = { budgetMs: 1, usedMs: () => 0 };
 const runtime = createSimulation({ keepTrace: false });
 
-/** The trials of the first seed that fails. */
-async function trialsOf(system: System): Promise<Trials> {
+/** The trials of a run that fails. */
+async function trialsOf(system: System, schedule: string | undefined, nodeSecondsMax = Infinity): Promise<Trials> {
 	const environment = { registry: { ...builtIn, systems: [system] }, runtime, versions };
-	for (let seed = 1; ; seed++) {
-		const given = { system: system.name, seed: String(seed) };
-		const run = await runTest(
-			resolveOptions(given, environment.registry, () => '1'),
-			environment,
-		);
-		if (run.verdict.valid !== false) continue;
-		const signature = chooseFailure(run, undefined);
-		const judge = judgeOnce(signature, environment, []);
-		return new Trials(
-			new RunObjects(run, environment.registry),
-			shortest(failuresIn(run, signature)),
-			{ judge, seedStep: 1 },
-			environment,
-			budget,
-		);
-	}
+	const given = { system: system.name, ...(schedule && { schedule }) };
+	const run = await runTest(
+		resolveOptions(given, environment.registry, () => '1'),
+		environment,
+	);
+	const signature = chooseFailure(run, undefined);
+	const judge = judgeOnce(signature, environment, []);
+	return new Trials(
+		new RunObjects(run, environment.registry),
+		shortest(failuresIn(run, signature)),
+		{ judge, seedStep: 1, nodeSecondsMax },
+		environment,
+		budget,
+	);
 }
 
 describe('a few guesses shrink a whole run', () => {
@@ -45,7 +42,7 @@ describe('a few guesses shrink a whole run', () => {
 		{ bug: 'race', faults: 0, operationsMax: 4 },
 	] as const)('$bug to $operationsMax', async ({ bug, faults, operationsMax }) => {
 		const system = cartWith(bug);
-		const trials = await trialsOf(system);
+		const trials = await trialsOf(system, faults > 0 ? 'at 2500ms crash-lost n1 for 500ms' : undefined);
 		trials.keepsFinalOperations = true;
 		expect(sizeOf(trials.best).operations).toBeGreaterThan(50);
 		const objects = new RunObjects(trials.failure.record, { ...builtIn, systems: [system] });
@@ -53,4 +50,15 @@ describe('a few guesses shrink a whole run', () => {
 		expect(sizeOf(trials.best).faults).toBe(faults);
 		expect(sizeOf(trials.best).operations).toBeLessThanOrEqual(operationsMax);
 	});
+});
+
+it('trials end at their limit of simulated time, whatever the budget', async () => {
+	const system = cartWith('race');
+	const trials = await trialsOf(system, undefined, 0);
+	const objects = new RunObjects(trials.failure.record, { ...builtIn, systems: [system] });
+	const search = async (): Promise<void> => {
+		await guessFromProof(trials, { objects, contactCount: 1, guessesMax: 10 });
+		trials.assertTimeLeft();
+	};
+	await expect(search()).rejects.toMatchObject({ reason: 'effort' });
 });

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { expect, it } from 'vitest';
+import { loadSources } from '../../../../tools/scripts/node-options.ts';
 import { simulate, whyNoPython } from './fixtures/python.ts';
 import type { ProgramRun } from './fixtures/run-programs.ts';
 
@@ -8,7 +9,7 @@ const nobody = ['--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=
 
 async function simulateAsNobody(script: string): Promise<ProgramRun> {
 	const runner = fileURLToPath(new URL('fixtures/run-script.ts', import.meta.url));
-	const command = [process.execPath, '--import', 'tsx', runner, script];
+	const command = [process.execPath, ...loadSources, runner, script];
 	const { stdout } = await execa('setpriv', [...nobody, ...command], { env: { HOME: '/nonexistent' } });
 	return JSON.parse(stdout);
 }

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { isolatedNode } from '../../../../systems/maelstrom/testing/schedules.ts';
 import { WasiBatchRunner } from './fixtures/batch-runner.ts';
 import { type LanguageProgram, languagePrograms } from './fixtures/languages.ts';
 import type { WasiOutcome } from './fixtures/run-batches.ts';
@@ -10,8 +11,6 @@ import { hasNode24 } from './fixtures/toolchains.ts';
 const canRun = languagePrograms.length > 0 && (await hasNode24());
 /** Runs of each correct program. `FAULTLINE_RUNS=500` runs more of them. */
 const runCount = Number(process.env['FAULTLINE_RUNS'] ?? 1);
-/** A program with a bug must fail within this number of seeds. */
-const seedsMax = 50;
 
 describe.skipIf(!canRun)('programs for WASI, in virtual time', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-languages-'));
@@ -31,12 +30,11 @@ describe.skipIf(!canRun)('programs for WASI, in virtual time', () => {
 					definition: {
 						system: `${fileOf(program)} ${version}`,
 						workload: program.workload,
-						nemesis: 'partition',
 						time: '3s',
-						rate: 20,
 						recovery: '1s',
+						...(version === 'correct' ? { nemesis: 'partition', rate: 20 } : { schedule: isolatedNode, rate: 150 }),
 					},
-					seeds: version === 'correct' ? runCount : seedsMax,
+					seeds: version === 'correct' ? runCount : 1,
 				})),
 			);
 			for (const [i, outcome] of (await runner.run(batches, 24)).entries()) {
@@ -55,7 +53,7 @@ describe.skipIf(!canRun)('programs for WASI, in virtual time', () => {
 
 		it('fails if it has a bug', () => {
 			const { valid, anomalies } = outcomes.get(`${fileOf(program)} buggy`)!;
-			expect(valid).toBeLessThan(seedsMax);
+			expect(valid).toBe(0);
 			expect(anomalies).not.toEqual([]);
 		});
 	});

@@ -20,8 +20,8 @@ describe.skipIf(!hasGo)('a Go program that keeps a set in a file', () => {
 		expect(await verdicts('sync')).toEqual([true, true, true]);
 	});
 
-	const runWith = (schedule: string) =>
-		run({ system: `${file} sync`, workload: 'g-set', nodes: 1, schedule, time: '3s', seed: '1' });
+	const runWith = (schedule: string, mode = 'sync') =>
+		run({ system: `${file} ${mode}`, workload: 'g-set', nodes: 1, schedule, time: '3s', seed: '1' });
 
 	it.each(['at 0s disk-full n0 for 1s', 'at 500ms disk-write-error n0 for 1s'])(
 		'exits at the error, and loses nothing in a later power failure: %s',
@@ -41,6 +41,6 @@ describe.skipIf(!hasGo)('a Go program that keeps a set in a file', () => {
 	});
 
 	it.each(['no-sync', 'replace'])('loses acknowledged elements in the mode %s', async (mode) => {
-		expect(await verdicts(mode)).toContain(false);
+		expect((await runWith('every 500ms crash-lost n0 for 100ms', mode)).verdict.valid).toBe(false);
 	});
 });

@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { loadSources } from '../../../../../tools/scripts/node-options.ts';
 import { whyNoPython } from '../fixtures/python.ts';
 import { attackLimits, attacks } from './fixtures/attacks.ts';
 import type { AttackOutcome } from './fixtures/run-attacks.ts';
@@ -26,7 +27,7 @@ describe.skipIf(whyNoPython !== undefined).each(users)('hostile programs as $nam
 	beforeAll(async () => {
 		using victims = await makeVictims(user.uid, user.gid);
 		before = victims.state();
-		const [file = '', ...args] = [...user.prefix, process.execPath, '--import', 'tsx', runner, victims.folder];
+		const [file = '', ...args] = [...user.prefix, process.execPath, ...loadSources, runner, victims.folder];
 		// Detached, so that a signal to the process group could hit only the runner.
 		const { stdout } = await execa(file, args, { env: { HOME: '/nonexistent', ...attackLimits }, detached: true });
 		outcomes = JSON.parse(stdout);

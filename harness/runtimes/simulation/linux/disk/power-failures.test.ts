@@ -32,9 +32,7 @@ describe.skipIf(whyNoPython !== undefined)('a power failure of a Linux program',
 
 	it('finds a server that relies on the order of pages, and names the file systems', async () => {
 		// About one power failure in six loses only the middle page.
-		let { verdict, faults } = await run({ ...test, system: twoCopies('order') });
-		for (let seed = 2; verdict.valid !== false && seed <= 5; seed++)
-			({ verdict, faults } = await run({ ...test, seed, system: twoCopies('order') }));
+		const { verdict, faults } = await run({ ...test, system: twoCopies('order') });
 		expect(verdict.checkers['set-full']?.anomalies[0]?.type).toBe('lost-element');
 		expect(faults[0]?.fileSystems?.['n1']).toEqual(expect.arrayContaining(['ext4', 'xfs']));
 		expect(describeFault(faults[0]!, ['n1'])).toContain('a part of its unsynced writes (possible on ext4');
