@@ -19,6 +19,7 @@ import {
 	showsFailure,
 	traitsOf,
 } from '../../model/index.ts';
+import { countOf } from '../../model/support/words.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { FaultPointSearch } from '../fault-points/fault-point-search.ts';
 import { runCampaign } from '../scheduler/run-campaign.ts';
@@ -117,7 +118,7 @@ function conclude({
 	}
 	const unclear = [
 		...(fresh.others.length > 0 ? ['New runs show a different anomaly, which the change may have caused.'] : []),
-		...(fresh.undecided.length > 0 ? [`${fresh.undecided.length} new runs ended without a verdict.`] : []),
+		...(fresh.undecided.length > 0 ? [`${countOf(fresh.undecided.length, 'new run')} ended without a verdict.`] : []),
 		...(fresh.clean < fresh.needed ? [`Too few new runs: ${fresh.clean} of ${fresh.needed}.`] : []),
 	];
 	return unclear.length > 0 ? { conclusion: 'unclear', reasons: unclear } : { conclusion: 'fixed', reasons: [] };

@@ -41,7 +41,7 @@ function rowsOf({
 	if (recorded !== undefined) {
 		rows.push([
 			'the recorded run, replayed',
-			recorded.shown > 0 ? 'still fails' : `passes ${countOf(recorded.runs, 'time')}`,
+			recorded.shown > 0 ? 'still fails' : `${countOf(recorded.runs, 'run')} without it`,
 		]);
 	} else if (fresh.clean > 0)
 		rows.push(['the recorded run', 'not replayed: recorded by a different version of Faultline']);
