@@ -41,7 +41,9 @@ export function readersInstallation(): Promise<Installation> {
 		const { devDependencies } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
 		await install(
 			project,
-			...['vitest', 'ioredis', 'pg', 'bullmq', 'nats', 'mysql2'].map((name) => `${name}@${devDependencies[name]}`),
+			...['vitest', 'ioredis', 'pg', 'bullmq', 'nats', 'mysql2', 'amqplib'].map(
+				(name) => `${name}@${devDependencies[name]}`,
+			),
 		);
 		return { ...bare, project };
 	});

@@ -51,7 +51,6 @@ const fragment = { notRun: 'It is a fragment of a program' };
 const ownProject = { notRun: "It needs the reader's own project" };
 const inCheckout = { notRun: 'It is for a checkout of the repository' };
 const otherRelease = { notRun: 'It needs a release of a server that Debian does not have' };
-const slowServer = { notRun: 'Its cluster takes too long here. The tests in `systems/` cover this server' };
 const needsQueue = {
 	notRun: 'It needs a Redis server and other hosts. `harness/campaign/queue` tests the queue with local ones',
 };
@@ -119,8 +118,20 @@ export const plans: Readonly<Record<string, PagePlan>> = {
 			},
 			'run etcd': { needs: ['etcd'], options: '--nodes 1 --time 12s --recovery 1s' },
 			'run mariadb': { needs: ['mariadbd'], options: '--time 1s --recovery 100ms' },
-			'run zookeeper': { notRun: 'The page says that no current seed shows this bug' },
-			'--runtime docker': slowServer,
+			'zookeeper --runtime sim': { notRun: 'The page says that no current seed shows this bug' },
+			// These clusters show their anomaly in every run only in the simulation.
+			'run galera': { needs: ['mariadbd'], options: '--runtime sim --nodes 2 --time 500ms --recovery 100ms' },
+			'register-local': {
+				needs: ['java'],
+				replace: { 'every 8s': 'at 1s' },
+				options: '--runtime sim --time 4s --recovery 1s --rate 30',
+			},
+			'run rabbitmq': {
+				needs: ['rabbitmq-server'],
+				replace: { 'at 3s': 'at 1s' },
+				options: '--runtime sim --nodes 2 --time 13s --recovery 15s --rate 10',
+				prints: 'Lost element',
+			},
 			'appendfsync-everysec': { notRun: 'README.md runs the same command' },
 			'reproduce.py': inCheckout,
 		},
