@@ -19,11 +19,13 @@ describeWithEngine('Redis', () => {
 		expectSurvived(await run({ ...test, schedule }));
 	});
 
-	// One power failure may come right after a sync.
+	// A power failure right after a sync loses nothing, so they come at different parts of a second.
 	it('loses acknowledged elements in a power failure when it syncs once a second', async () => {
 		const { verdict } = await run({
 			...test,
-			schedule: 'every 1900ms crash-lost for 100ms',
+			schedule: 'every 3400ms crash-lost for 100ms',
+			time: '18s',
+			rate: 100,
 			mutant: 'appendfsync-everysec',
 		});
 		expectFound(verdict, 'set-full', 'lost-element');
