@@ -34,6 +34,9 @@ const env = {
 	// Each takes up to a minute after a failure. The tests of these features turn them on.
 	FAULTLINE_CONFIRM: 'off',
 	FAULTLINE_EXPLAIN: 'off',
+	// By default npm waits five minutes for a download that hangs.
+	npm_config_fetch_timeout: '20000',
+	npm_config_fetch_retries: '5',
 	// Node.js parses these certificates at each start, which triples its cost. Only npm needs them.
 	...(certificates && { NODE_EXTRA_CA_CERTS: '', npm_config_cafile: certificates }),
 };

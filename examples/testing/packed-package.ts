@@ -40,8 +40,7 @@ export async function pack(folder: string): Promise<Packed> {
 
 /** Skips the scripts of dependencies, which compile optional addons. The test of docs/getting-started.md runs them. */
 export async function install(project: string, ...packages: readonly string[]): Promise<void> {
-	// By default npm waits five minutes for a download that hangs.
-	const options = ['--no-audit', '--no-fund', '--prefer-offline', '--fetch-timeout=20000', '--fetch-retries=5'];
+	const options = ['--no-audit', '--no-fund', '--prefer-offline'];
 	await execa('npm', ['install', '--ignore-scripts', ...options, ...packages], { cwd: project });
 }
 
