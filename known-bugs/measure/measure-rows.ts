@@ -5,7 +5,7 @@ import { type RowSearchResult, readResult, writeAimedResult, writeResult } from 
 import { type ReleaseSearch, search } from './search.ts';
 
 /** The CPU seconds for a version with a bug. */
-export const faultySeconds = 300;
+const faultySeconds = 300;
 /** The same for a corrected version, for an aimed search, and for a hunt. */
 const correctedSeconds = 120;
 const aimedSeconds = 120;

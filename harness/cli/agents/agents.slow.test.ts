@@ -58,7 +58,7 @@ describe('in the shell of a coding agent', () => {
 			state: 'new',
 			next: `npx faultline verify ${outcome?.finding}`,
 		});
-		expect(outcome?.schedule[0]?.fault).toMatch(/^(cut|pause) /);
+		expect(outcome?.schedule.map(({ fault }) => fault)).toContainEqual(expect.stringMatching(/^cut /));
 		const verified = await callPrinted(outcome?.next as string);
 		expect(verified.stdout).toMatch(/^INVALID .* finding raft-[\w-]+ \(new\)\nThe recorded run still fails/);
 		const run = await call('run', ...wrong, '--seed', outcome?.seed as string);
