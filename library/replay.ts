@@ -1,5 +1,5 @@
 import { replayRepro } from '../harness/campaign/shrink/repro/replay-repro.ts';
-import { replayRun } from '../harness/controller/replay.ts';
+import { replayRun } from '../harness/controller/replay/replay.ts';
 import { loadRun } from '../harness/controller/store/load-run.ts';
 import { versions } from '../harness/controller/store/versions.ts';
 import { type RunRecord, showsFailure, signedAnomalies } from '../harness/model/index.ts';

@@ -1,4 +1,4 @@
-import { resolveDrawn } from '../harness/controller/exploration/resolve-drawn.ts';
+import { resolveDrawn } from '../harness/controller/prepare/exploration/resolve-drawn.ts';
 import { type RunEnvironment, runTest } from '../harness/controller/run-test.ts';
 import { drawSeed, versions } from '../harness/controller/store/versions.ts';
 import {

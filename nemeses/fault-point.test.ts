@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { viewOf } from '../harness/controller/fixtures/cluster-view.ts';
 import type { FaultPointCall, Nemesis, Novelty, ReachedCall } from '../harness/model/index.ts';
 import { faultPointError, faultPointKill } from './fault-point.ts';
+import { viewOf } from './fixtures/cluster-view.ts';
 
 function callOf(call: FaultPointCall, errors: ReachedCall['errors'] = [], node = 'n1'): ReachedCall {
 	return { node, at: { phase: 'serving', call, target: 'log', occurrence: 1 }, errors };

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { viewOf } from '../harness/controller/fixtures/cluster-view.ts';
 import { type Fault, type Link, type Nemesis, type NodeId, nodeNames } from '../harness/model/index.ts';
 import { coups } from './coup.ts';
+import { viewOf } from './fixtures/cluster-view.ts';
 import {
 	crashAll,
 	crashLeader,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { viewOf } from '../harness/controller/fixtures/cluster-view.ts';
 import type { NodeId } from '../harness/model/index.ts';
+import { viewOf } from './fixtures/cluster-view.ts';
 import { traitorBridge, traitorConspiracy } from './traitor.ts';
 
 it('a conspiracy pauses loyal leaders until a traitor leads, who contradicts itself and then crashes with others', () => {

@@ -1,6 +1,6 @@
 import { dirname, join } from 'node:path';
 import { prepareTest } from '../controller/prepare/prepare-test.ts';
-import { repetitionsOf } from '../controller/repetitions.ts';
+import { repetitionsOf } from '../controller/replay/repetitions.ts';
 import { type RunEnvironment, setupOf } from '../controller/run-test.ts';
 import { storyName } from '../controller/store/load-run.ts';
 import { makeFolder } from '../controller/store/output-folder.ts';

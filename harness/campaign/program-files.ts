@@ -1,4 +1,4 @@
-import { flatten, withHostFiles } from '../controller/identity/host-files.ts';
+import { flatten, withHostFiles } from '../controller/store/identity/host-files.ts';
 import type { CampaignRun } from '../model/index.ts';
 import type { Journal } from './journal/journal.ts';
 import { type Builds, noBuild, programKey } from './plan/builds.ts';

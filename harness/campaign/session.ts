@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { describeChanges } from '../controller/identity/changes.ts';
+import { describeChanges } from '../controller/store/identity/changes.ts';
 import { versions } from '../controller/store/versions.ts';
 import { type CampaignHeader, type CampaignRun, type PlannedRun, type Registry, UsageError } from '../model/index.ts';
 import { countOf } from '../model/support/words.ts';

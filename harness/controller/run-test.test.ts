@@ -6,9 +6,9 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { type HistoryEvent, type Nemesis, UsageError } from '../model/index.ts';
 import { createSimulation, simulation } from '../runtimes/index.ts';
 import type { Runtime } from '../runtimes/runtime.ts';
-import { registry } from './fixtures/primary-system.ts';
+import { registry } from './execute/fixtures/primary-system.ts';
 import { type PartialTestOptions, resolveOptions } from './prepare/resolve-options.ts';
-import { replay } from './replay.ts';
+import { replay } from './replay/replay.ts';
 import { AbortedError, type RunEnvironment, runTest } from './run-test.ts';
 import { loadRun, loadTrace } from './store/load-run.ts';
 

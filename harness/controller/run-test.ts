@@ -19,16 +19,16 @@ import { cached, type RunEnvironment, unobserved } from './execute/environment.t
 import { execute, type RecordedRun } from './execute/execute.ts';
 import { withSeparateLearning } from './execute/learning-run.ts';
 import { RunCache } from './execute/run-cache.ts';
-import type { RunSpec } from './execute/run-spec.ts';
-import { withHostFiles } from './identity/host-files.ts';
-import { hasHashes, identifyProgram } from './identity/program-identity.ts';
 import type { Results } from './judge/check.ts';
 import { judge } from './judge/judge.ts';
 import type { JudgeEnvironment } from './judge/judge-environment.ts';
 import { unusualErrorsOf } from './judge/unusual-logs.ts';
+import type { RunSpec } from './plan/run-spec.ts';
 import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
-import { maskRun } from './secrets/mask-run.ts';
+import { withHostFiles } from './store/identity/host-files.ts';
+import { hasHashes, identifyProgram } from './store/identity/program-identity.ts';
 import { RunFolder } from './store/run-folder.ts';
+import { maskRun } from './store/secrets/mask-run.ts';
 
 export { AbortedError } from '../runtimes/runtime-error.ts';
 export type { RecordedEvents, RunEnvironment } from './execute/environment.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { registry } from '../../registry.ts';
+import { lacksLogStore, useLogStore } from '../controller/plan/steps/fixtures/log-store.ts';
 import { resolveOptions } from '../controller/prepare/resolve-options.ts';
-import { repetitionsOf } from '../controller/repetitions.ts';
+import { repetitionsOf } from '../controller/replay/repetitions.ts';
 import { runTest } from '../controller/run-test.ts';
-import { lacksLogStore, useLogStore } from '../controller/steps/fixtures/log-store.ts';
 import { versions } from '../controller/store/versions.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { traceCalls } from './trace-calls.ts';

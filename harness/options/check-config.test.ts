@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { primary } from '../controller/fixtures/primary-system.ts';
+import { primary } from '../controller/execute/fixtures/primary-system.ts';
 import { checkConfig } from './check-config.ts';
 
 const check = (config: unknown) => () => checkConfig(config, 'my.config.ts');

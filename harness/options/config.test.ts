@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { registry } from '../controller/fixtures/primary-system.ts';
+import { registry } from '../controller/execute/fixtures/primary-system.ts';
 import { withConfig } from './config.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'faultline-config-'));

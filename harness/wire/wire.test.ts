@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maskTrace } from '../controller/secrets/mask-trace.ts';
+import { maskTrace } from '../controller/store/secrets/mask-trace.ts';
 import {
 	columns,
 	connection,

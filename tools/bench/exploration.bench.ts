@@ -1,4 +1,4 @@
-import { strategies } from '../../harness/controller/exploration/strategies.ts';
+import { strategies } from '../../harness/controller/prepare/exploration/strategies.ts';
 import type { Mutant, System } from '../../harness/model/index.ts';
 import { registry } from '../../registry.ts';
 import { cpuSecondsMax, type Find, MutantHunt, runsMax } from './hunt.ts';

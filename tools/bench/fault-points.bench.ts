@@ -1,6 +1,6 @@
-import type { RunSpec } from '../../harness/controller/execute/run-spec.ts';
+import type { RunSpec } from '../../harness/controller/plan/run-spec.ts';
 import { resolveOptions } from '../../harness/controller/prepare/resolve-options.ts';
-import { recordVisits } from '../../harness/controller/record-visits.ts';
+import { recordVisits } from '../../harness/controller/replay/record-visits.ts';
 import { type RunEnvironment, runTest } from '../../harness/controller/run-test.ts';
 import { versions } from '../../harness/controller/store/versions.ts';
 import { findByName, type ServerProgram } from '../../harness/model/index.ts';

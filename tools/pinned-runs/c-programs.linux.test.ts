@@ -7,7 +7,7 @@ import { pin } from './pin.ts';
 const host = obstaclesTo(['cc'], ['gcc-12']);
 useWorkingDirectory('stores');
 const built = useCompiled({
-	log: 'harness/controller/steps/fixtures/log-store.c',
+	log: 'harness/controller/plan/steps/fixtures/log-store.c',
 	snapshot: 'harness/explain/causes/fixtures/snapshot-store.c',
 	file: 'tools/pinned-runs/fixtures/file-store.c',
 	server: 'tools/pinned-runs/fixtures/dies-once.c',

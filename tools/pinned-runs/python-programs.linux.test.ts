@@ -1,6 +1,6 @@
-import { deployed } from '../../harness/controller/faults/fixtures/deployed.ts';
-import { ask, ledger } from '../../harness/controller/faults/fixtures/ledger.ts';
-import { serverWith } from '../../harness/controller/recovery/fixtures/systems.ts';
+import { deployed } from '../../harness/controller/drive/faults/fixtures/deployed.ts';
+import { ask, ledger } from '../../harness/controller/drive/faults/fixtures/ledger.ts';
+import { serverWith } from '../../harness/controller/recover/fixtures/systems.ts';
 import type { ActionContext } from '../../harness/model/index.ts';
 import { python } from '../../harness/runtimes/simulation/linux/fixtures/python.ts';
 import type { System, TestDefinition } from '../../index.ts';
@@ -16,7 +16,7 @@ const test = (system: System, schedule?: string, more: Partial<TestDefinition> =
 
 const powerFailure = 'at 1s crash-lost n1 for 100ms';
 const counter = (mode: string) => {
-	const script = pathOf('harness/controller/recovery/fixtures/counter.py');
+	const script = pathOf('harness/controller/recover/fixtures/counter.py');
 	return serverWith(mode, { program: { command: () => [python, '-IS', script, mode] } });
 };
 const killAtCount = 'when n1 reaches "serving create count": kill';

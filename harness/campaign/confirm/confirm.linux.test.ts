@@ -6,8 +6,8 @@ import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vites
 import { explain } from '../../../library/explain.ts';
 import { run, type TestDefinition } from '../../../library/run.ts';
 import { serviceWorkloads } from '../../../systems/index.ts';
-import { secretsBelow } from '../../controller/secrets/fixtures/find-leaks.ts';
-import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
+import { lacksLogStore, useLogStore } from '../../controller/plan/steps/fixtures/log-store.ts';
+import { secretsBelow } from '../../controller/store/secrets/fixtures/find-leaks.ts';
 import { asyncClient, type Confirmation, defineSystem } from '../../model/index.ts';
 import { writeLibrary } from './folder.ts';
 import { runScript } from './run-script.ts';

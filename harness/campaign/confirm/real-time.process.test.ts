@@ -5,7 +5,7 @@ import { run } from '../../../library/run.ts';
 import type { TestRun } from '../../../library/test-run.ts';
 import { registry } from '../../../registry.ts';
 import { serviceWorkloads } from '../../../systems/index.ts';
-import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
+import { lacksLogStore, useLogStore } from '../../controller/plan/steps/fixtures/log-store.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { asyncClient, defineSystem, type System } from '../../model/index.ts';
 import { whyNoServers } from '../../runtimes/process/servers/supports.ts';

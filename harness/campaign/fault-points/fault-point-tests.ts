@@ -1,4 +1,4 @@
-import { effectKindsOf } from '../../controller/exploration/effect-kinds.ts';
+import { effectKindsOf } from '../../controller/prepare/exploration/effect-kinds.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
 import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import {

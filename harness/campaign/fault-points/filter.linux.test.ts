@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
 import { RunCache } from '../../controller/execute/run-cache.ts';
+import { lacksLogStore, useLogStore } from '../../controller/plan/steps/fixtures/log-store.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { describeTriggeredFault, type FaultPointReport, statementOf } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';

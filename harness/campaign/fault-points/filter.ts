@@ -1,10 +1,10 @@
 /** The recovery from a disk state of one node is a filter. It accuses nobody: a whole run must confirm a failure. */
 import { createHash } from 'node:crypto';
 import { cached } from '../../controller/execute/environment.ts';
-import type { RecordedCrash } from '../../controller/execute/recorded-crash.ts';
-import type { RunSpec } from '../../controller/execute/run-spec.ts';
+import type { RecordedCrash } from '../../controller/plan/recorded-crash.ts';
+import type { RunSpec } from '../../controller/plan/run-spec.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
-import { recordVisits } from '../../controller/record-visits.ts';
+import { recordVisits } from '../../controller/replay/record-visits.ts';
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import {
 	actionOf,

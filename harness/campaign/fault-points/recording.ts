@@ -1,10 +1,10 @@
 import { cached } from '../../controller/execute/environment.ts';
-import type { VisitMoment } from '../../controller/execute/recorded-crash.ts';
-import type { RunSpec } from '../../controller/execute/run-spec.ts';
+import type { VisitMoment } from '../../controller/plan/recorded-crash.ts';
+import type { RunSpec } from '../../controller/plan/run-spec.ts';
+import type { Patience } from '../../controller/plan/steps/step.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
-import { recordVisits } from '../../controller/record-visits.ts';
+import { recordVisits } from '../../controller/replay/record-visits.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import type { Patience } from '../../controller/steps/step.ts';
 import { externalNodesOf, type TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { FaultPointVisit } from '../../runtimes/fault-point-observer.ts';

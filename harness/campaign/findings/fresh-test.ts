@@ -1,6 +1,6 @@
-import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
-import { strategies } from '../../controller/exploration/strategies.ts';
-import { swarmName } from '../../controller/exploration/swarm.ts';
+import { resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
+import { strategies } from '../../controller/prepare/exploration/strategies.ts';
+import { swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import type { PlannedRun, Registry, RuntimeName, TestOptions } from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';

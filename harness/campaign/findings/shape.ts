@@ -1,4 +1,4 @@
-import { swarmName } from '../../controller/exploration/swarm.ts';
+import { swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {

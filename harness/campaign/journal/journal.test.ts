@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
-import { describeChanges } from '../../controller/identity/changes.ts';
+import { describeChanges } from '../../controller/store/identity/changes.ts';
 import { changedBuilds, changesDuring, currentBuilds, joinChanges, programKey } from '../plan/builds.ts';
 import { runKey } from '../plan/plan.ts';
 import { ProgramFiles } from '../program-files.ts';

@@ -1,4 +1,4 @@
-import { type BuildChanges, describeChanges } from '../../controller/identity/changes.ts';
+import { type BuildChanges, describeChanges } from '../../controller/store/identity/changes.ts';
 import {
 	type CampaignHeader,
 	type CampaignRun,

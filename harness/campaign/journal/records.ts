@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { folderHashesSchema, identitySchema } from '../../controller/identity/identity-schema.ts';
+import { folderHashesSchema, identitySchema } from '../../controller/store/identity/identity-schema.ts';
 import {
 	type CampaignHeader,
 	type CampaignRun,

@@ -1,5 +1,10 @@
-import { type BuildChanges, changesBetween, describeChanges, presentBuild } from '../../controller/identity/changes.ts';
-import { hasHashes, identifyProgram, type ProgramChoice } from '../../controller/identity/program-identity.ts';
+import {
+	type BuildChanges,
+	changesBetween,
+	describeChanges,
+	presentBuild,
+} from '../../controller/store/identity/changes.ts';
+import { hasHashes, identifyProgram, type ProgramChoice } from '../../controller/store/identity/program-identity.ts';
 import { type CampaignHeader, describeSystem, type PlannedRun, type Registry, systemOf } from '../../model/index.ts';
 import type { CampaignMatrix } from './plan.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { registry } from '../../controller/fixtures/primary-system.ts';
+import { registry } from '../../controller/execute/fixtures/primary-system.ts';
 import { defineConfig, type FaultlineConfig } from '../../options/define-config.ts';
 import { checkPlan, planFrom } from './campaign-plan.ts';
 

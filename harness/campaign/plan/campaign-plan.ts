@@ -1,5 +1,5 @@
-import { strategies } from '../../controller/exploration/strategies.ts';
-import { swarmName } from '../../controller/exploration/swarm.ts';
+import { strategies } from '../../controller/prepare/exploration/strategies.ts';
+import { swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { defaultRuntimeOf, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import {

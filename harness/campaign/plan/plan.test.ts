@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { primary, registry } from '../../controller/fixtures/primary-system.ts';
+import { primary, registry } from '../../controller/execute/fixtures/primary-system.ts';
 import type { System } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
 import { type CampaignMatrix, countRuns, planRuns, planTests, runKey } from './plan.ts';

@@ -1,4 +1,4 @@
-import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
+import { resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import {
 	defaultMix,

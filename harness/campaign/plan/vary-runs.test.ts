@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { registry as builtIn } from '../../../registry.ts';
 import { defineStore, describedService } from '../../../systems/index.ts';
-import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
+import { resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { optionWords, type System, type TestOptions } from '../../model/index.ts';
 import type { CampaignArguments } from '../../options/campaign-arguments.ts';

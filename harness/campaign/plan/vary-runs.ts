@@ -11,10 +11,10 @@
  *
  * Options that the user has set are kept. Every choice ends up in the options of the run, so its replay command needs no campaign.
  */
-import { effectKindsOf } from '../../controller/exploration/effect-kinds.ts';
-import { promisedNemeses } from '../../controller/exploration/promised-nemeses.ts';
-import { type DrawEnvironment, resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
-import { loadsOf, swarmName } from '../../controller/exploration/swarm.ts';
+import { effectKindsOf } from '../../controller/prepare/exploration/effect-kinds.ts';
+import { promisedNemeses } from '../../controller/prepare/exploration/promised-nemeses.ts';
+import { type DrawEnvironment, resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
+import { loadsOf, swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
 import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { settingsOf } from '../../controller/prepare/settings.ts';

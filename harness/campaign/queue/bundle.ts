@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path';
-import { withNamedFiles } from '../../controller/identity/named-files.ts';
+import { withNamedFiles } from '../../controller/store/identity/named-files.ts';
 import { UsageError } from '../../model/index.ts';
 import { importsOfModule, isFaultline } from '../../runtimes/shared/host/user-code.ts';
 import type { Builds } from '../plan/builds.ts';

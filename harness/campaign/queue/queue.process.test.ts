@@ -6,7 +6,7 @@ import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type RunningCli, setUpProgram, stderrOf } from '../../cli/testing/program.ts';
-import { secretsIn } from '../../controller/secrets/fixtures/find-leaks.ts';
+import { secretsIn } from '../../controller/store/secrets/fixtures/find-leaks.ts';
 import { readRecord } from '../journal/read-record.ts';
 import { endedRun } from '../testing/runs.ts';
 import { pack } from './archive.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { identifyProgram } from '../../controller/identity/program-identity.ts';
+import { identifyProgram } from '../../controller/store/identity/program-identity.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { type PlannedRun, type Registry, type RuntimeName, textOfError, traitsOf } from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';

@@ -1,7 +1,7 @@
 import { RunCache } from '../../controller/execute/run-cache.ts';
-import { changesSince, describeChanges } from '../../controller/identity/changes.ts';
+import { littlePatience, type Patience } from '../../controller/plan/steps/step.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { littlePatience, type Patience } from '../../controller/steps/step.ts';
+import { changesSince, describeChanges } from '../../controller/store/identity/changes.ts';
 import {
 	type Registry,
 	type RunRecord,

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { PrimaryNode, primary, registry } from '../../controller/fixtures/primary-system.ts';
+import { PrimaryNode, primary, registry } from '../../controller/execute/fixtures/primary-system.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import type { Checker, NodeContext, PlannedRun, Registry, System, Validity } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { judgeAnswers } from '../../controller/answers/judge-answers.ts';
+import { judgeAnswers } from '../../controller/judge/answers/judge-answers.ts';
 import { faultsName, historyName, loadFaults } from '../../controller/store/load-run.ts';
 import { HistoryFileError } from '../../histories/history-file-error.ts';
 import { lineOf } from '../../histories/lines.ts';

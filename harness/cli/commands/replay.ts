@@ -1,13 +1,13 @@
 import { explainRun } from '../../campaign/explain-failure.ts';
 import { replayRepro } from '../../campaign/shrink/repro/replay-repro.ts';
 import { optionsOf, type Repro, readRepro } from '../../campaign/shrink/repro/repro.ts';
-import { firstDifferentSyscall } from '../../controller/first-different-syscall.ts';
-import { changesSince, describeChanges } from '../../controller/identity/changes.ts';
-import { processorChange } from '../../controller/identity/processor-change.ts';
-import { replay as replayRun } from '../../controller/replay.ts';
+import { firstDifferentSyscall } from '../../controller/replay/first-different-syscall.ts';
+import { replay as replayRun } from '../../controller/replay/replay.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { maskTrace } from '../../controller/secrets/mask-trace.ts';
+import { changesSince, describeChanges } from '../../controller/store/identity/changes.ts';
+import { processorChange } from '../../controller/store/identity/processor-change.ts';
 import { loadRun, loadTest } from '../../controller/store/load-run.ts';
+import { maskTrace } from '../../controller/store/secrets/mask-trace.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
 	outcomeWith,

@@ -1,4 +1,4 @@
-import { changesSince, describeChanges } from '../../controller/identity/changes.ts';
+import { changesSince, describeChanges } from '../../controller/store/identity/changes.ts';
 import { type ProgramIdentity, type Registry, type TestOptions, traitsOf, UsageError } from '../../model/index.ts';
 
 interface Recorded {

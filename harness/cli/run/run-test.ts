@@ -1,5 +1,5 @@
 import type { RunCache } from '../../controller/execute/run-cache.ts';
-import { resolveDrawn } from '../../controller/exploration/resolve-drawn.ts';
+import { resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import { type PreparedTest, prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runTest as runInEnvironment } from '../../controller/run-test.ts';

@@ -1,8 +1,8 @@
 import { contactsOf } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
-import { driveCall } from '../clients/call-once.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { driveCall } from './clients/call-once.ts';
 
 /** Some clusters take a minute to form, because they wait for a periodic task. */
 const timeoutMs = 120_000;

@@ -12,10 +12,10 @@ import {
 } from '../../model/index.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
-import { type ClientEnvironment, ClientProcess } from '../clients/client-process.ts';
-import type { Load, LoadTarget } from '../clients/load.ts';
-import type { NemesisProcess } from '../faults/nemesis-process.ts';
-import type { TriggeredFaults } from '../faults/triggered-faults.ts';
+import type { TriggeredFaults } from '../plan/triggered-faults.ts';
+import { type ClientEnvironment, ClientProcess } from './clients/client-process.ts';
+import type { Load, LoadTarget } from './clients/load.ts';
+import type { NemesisProcess } from './faults/nemesis-process.ts';
 
 export interface DriverEnvironment {
 	readonly clock: Clock;

@@ -1,6 +1,6 @@
 import { describeFaultPoint } from '../../model/fault/fault-point.ts';
 import { countOf } from '../../model/support/words.ts';
-import type { MissedFault } from '../faults/triggered-faults.ts';
+import type { MissedFault } from '../plan/triggered-faults.ts';
 
 const nearestMax = 8;
 

@@ -1,9 +1,9 @@
 import { type CallText, matchesCall } from '../../model/fault/fault-point.ts';
 import type { Inspection, NodeId } from '../../model/index.ts';
 import type { Cluster, ClusterObserver } from '../../runtimes/cluster.ts';
-import type { NemesisOutcome, NemesisProcess } from '../faults/nemesis-process.ts';
-import type { EventPattern } from '../schedule/fault-schedule.ts';
-import type { FaultTrigger, Participants } from '../schedule/plan-schedule.ts';
+import type { EventPattern } from '../prepare/schedule/fault-schedule.ts';
+import type { FaultTrigger, Participants } from '../prepare/schedule/plan-schedule.ts';
+import type { NemesisOutcome, NemesisProcess } from './faults/nemesis-process.ts';
 
 const nanosPerMs = 1e6;
 

@@ -1,17 +1,17 @@
 /** What the executor does after the last operation: it waits for a system that does not work yet, and reads its replicas and backups. */
 import type { Cluster } from '../../runtimes/cluster.ts';
-import { type AfterRun, checkAfterRun } from '../after-run/after-run.ts';
 import type { Driven } from '../drive/drive-test.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
-import { isQuiet } from '../prepare/silence.ts';
-import { attemptsIn, type RecoveryAttempt } from '../recovery/attempts.ts';
-import { awaitEndOfErrors, type ProbedErrors } from '../recovery/await-errors.ts';
-import { awaitRecovery, type RecoveryOutcome } from '../recovery/await-recovery.ts';
-import { staysOverloaded } from '../recovery/open-loop.ts';
-import { Prober } from '../recovery/prober.ts';
+import type { RunPlan } from '../plan/plan-run.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
+import { isQuiet } from '../plan/silence.ts';
+import { type AfterRun, checkAfterRun } from '../recover/after-run.ts';
+import { attemptsIn, type RecoveryAttempt } from '../recover/attempts.ts';
+import { awaitEndOfErrors, type ProbedErrors } from '../recover/await-errors.ts';
+import { awaitRecovery, type RecoveryOutcome } from '../recover/await-recovery.ts';
+import { staysOverloaded } from '../recover/open-loop.ts';
+import { Prober } from '../recover/prober.ts';
 import { isWanted, type RecordedEvents, type RunEnvironment } from './environment.ts';
-import type { RunPlan } from './plan-run.ts';
-import type { RunSpec } from './run-spec.ts';
 
 export interface AfterOperations {
 	/** The operations of the history. Empty unless the result `recovery` is wanted. */

@@ -4,10 +4,10 @@ import type { Cluster } from '../../runtimes/cluster.ts';
 import type { Deployment, SimulationSettings } from '../../runtimes/deployment.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import { bootstrap } from '../drive/bootstrap.ts';
+import type { RunPlan } from '../plan/plan-run.ts';
 import { adviseOtherRuntimes } from '../prepare/other-runtimes.ts';
 import { fileNameOf } from '../store/file-name.ts';
 import { isWanted, type RunEnvironment } from './environment.ts';
-import type { RunPlan } from './plan-run.ts';
 
 export type EventLimits = Pick<SimulationSettings, 'eventRealMs' | 'sampledEvent'>;
 

@@ -3,11 +3,11 @@ import type { Cluster } from '../../runtimes/cluster.ts';
 import type { DiskObserver } from '../../runtimes/disk-observer.ts';
 import type { FaultPointObserver } from '../../runtimes/fault-point-observer.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
-import type { TestPlan } from '../prepare/test-plan.ts';
-import type { Patience } from '../steps/step.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
+import type { Patience } from '../plan/steps/step.ts';
+import type { TestPlan } from '../plan/test-plan.ts';
 import type { Versions } from '../store/run-folder.ts';
 import type { RunCache } from './run-cache.ts';
-import type { RunSpec } from './run-spec.ts';
 
 /** Where a run is executed, and how much of it the caller wants to know. */
 export interface RunEnvironment extends RunObservers {

@@ -16,14 +16,14 @@ import { hostProcessor } from '../../runtimes/shared/host/processor.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { type Driven, driveTest } from '../drive/drive-test.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
+import { planRun, type RunPlan } from '../plan/plan-run.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';
 import { type RecordedEvents, type RunEnvironment, unobserved } from './environment.ts';
 import { type Logs, logsOf } from './logged-errors.ts';
-import { planRun, type RunPlan } from './plan-run.ts';
-import type { RunSpec } from './run-spec.ts';
 
 /** Everything that the executor has recorded about a run. Secrets are not masked. */
 export interface RecordedRun extends RecordedEvents, ClusterFacts, AfterOperations {

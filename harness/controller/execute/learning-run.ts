@@ -14,12 +14,12 @@ import type { Cluster } from '../../runtimes/cluster.ts';
 import { crashOf, type Exit } from '../../runtimes/exits.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
-import { idleKill, idlePowerFailure } from '../faults/idle-crashes.ts';
+import { idleKill, idlePowerFailure } from '../plan/idle-crashes.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import { type RecordedEvents, type RunEnvironment, unobserved } from './environment.ts';
 import type { RunCache } from './run-cache.ts';
-import type { RunSpec } from './run-spec.ts';
 
 type RunTest = (spec: RunSpec, environment: RunEnvironment) => Promise<RunRecord>;
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { simulation } from '../../runtimes/index.ts';
-import { registry } from '../fixtures/primary-system.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import { AbortedError, type RunEnvironment, runTest } from '../run-test.ts';
+import { registry } from './fixtures/primary-system.ts';
 import { RunCache } from './run-cache.ts';
 
 const options = resolveOptions({ system: 'primary', timeMs: 500, recoveryMs: 500 }, registry, () => '1');

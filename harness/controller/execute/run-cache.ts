@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import type { Patience } from '../steps/step.ts';
-import type { RunSpec } from './run-spec.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
+import type { Patience } from '../plan/steps/step.ts';
 
 interface Entry {
 	readonly result: Promise<unknown>;

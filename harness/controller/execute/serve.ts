@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { AssertionLog } from '../../model/assertions/assertion-log.ts';
 import { type ByteConnection, contactsOf, type TestOptions } from '../../model/index.ts';
-import { ClientNetwork } from '../clients/client-network.ts';
+import { ClientNetwork } from '../drive/clients/client-network.ts';
+import { planRun } from '../plan/plan-run.ts';
 import { prepareTest } from '../prepare/prepare-test.ts';
 import { deploy } from './deploy.ts';
 import type { RunEnvironment } from './environment.ts';
-import { planRun } from './plan-run.ts';
 
 /** A deployed system whose clients are outside Faultline. */
 export interface ServedSystem {

@@ -17,7 +17,7 @@ import { listOf } from '../../model/support/words.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { RecordedEvents } from '../execute/environment.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import { attemptsIn } from '../recovery/attempts.ts';
+import { attemptsIn } from '../recover/attempts.ts';
 import { type Results, unknown } from './check.ts';
 import { type JudgeEnvironment, tryRun } from './judge-environment.ts';
 

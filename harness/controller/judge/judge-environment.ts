@@ -1,7 +1,7 @@
 import type { Registry, RunRecord } from '../../model/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { RunEnvironment } from '../execute/environment.ts';
-import type { RunSpec } from '../execute/run-spec.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 
 /** What the judge needs beside the recorded run. It never touches a cluster. */
 export interface JudgeEnvironment {

@@ -11,14 +11,14 @@ import {
 	statusIn,
 } from '../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../model/support/words.ts';
-import { frequentErrors } from '../answers/frequent-errors.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import type { RunSpec } from '../execute/run-spec.ts';
-import { attemptsIn } from '../recovery/attempts.ts';
-import type { ProbedErrors } from '../recovery/await-errors.ts';
-import { ErrorBaseline } from '../recovery/baseline.ts';
-import { changeOf } from '../recovery/calm-periods.ts';
-import { findSuspectErrors, type SuspectErrors } from '../recovery/suspect-errors.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
+import { attemptsIn } from '../recover/attempts.ts';
+import type { ProbedErrors } from '../recover/await-errors.ts';
+import { ErrorBaseline } from '../recover/baseline.ts';
+import { changeOf } from '../recover/calm-periods.ts';
+import { findSuspectErrors, type SuspectErrors } from '../recover/suspect-errors.ts';
+import { frequentErrors } from './answers/frequent-errors.ts';
 import type { Results } from './check.ts';
 import { withoutFaults } from './control-runs.ts';
 import { type JudgeEnvironment, tryRun } from './judge-environment.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { defineSystem, run, type TestDefinition } from '../../../index.ts';
 import { repeat } from '../../generator/index.ts';
 import { asyncClient, type Verdict } from '../../model/index.ts';
-import { lacksLogStore, useLogStore } from '../steps/fixtures/log-store.ts';
+import { lacksLogStore, useLogStore } from '../plan/steps/fixtures/log-store.ts';
 
 const pause = 'at 100ms pause api for 10ms';
 const crash = 'at 500ms crash api for 100ms';

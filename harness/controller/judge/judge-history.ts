@@ -1,11 +1,11 @@
 import { type CheckerInput, contactsOf, type Registry, systemOf, timed } from '../../model/index.ts';
-import { judgeAnswers } from '../answers/judge-answers.ts';
 import type { Driven } from '../drive/drive-test.ts';
-import { finalChecksName } from '../drive/final-checks.ts';
 import { isWanted } from '../execute/environment.ts';
 import type { RecordedRun } from '../execute/execute.ts';
+import { isQuiet } from '../plan/silence.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { isQuiet } from '../prepare/silence.ts';
+import { finalChecksName } from '../recover/final-checks.ts';
+import { judgeAnswers } from './answers/judge-answers.ts';
 import { check, type Results } from './check.ts';
 import { confirmByControlRun } from './control-runs.ts';
 import type { JudgeEnvironment } from './judge-environment.ts';

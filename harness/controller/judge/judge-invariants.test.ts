@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Checker, Invariant, Registry, System, Usage } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
-import { primary, registry } from '../fixtures/primary-system.ts';
+import { primary, registry } from '../execute/fixtures/primary-system.ts';
 import { type PartialTestOptions, resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
 

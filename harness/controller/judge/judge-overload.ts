@@ -1,12 +1,12 @@
 /** A system that recovers only after its clients have stopped may stay down for as long as they send requests. */
 import { type Anomaly, type CheckerResult, usualRecoveryMs } from '../../model/index.ts';
 import { formatSeconds } from '../../model/support/words.ts';
-import { frequentErrors } from '../answers/frequent-errors.ts';
-import { defaultSuccessMin } from '../answers/success-share.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import { groupBy, hasFailed, type RecoveryAttempt } from '../recovery/attempts.ts';
-import { waitsMsOf } from '../recovery/await-recovery.ts';
-import type { OpenLoop } from '../recovery/open-loop.ts';
+import { groupBy, hasFailed, type RecoveryAttempt } from '../recover/attempts.ts';
+import { waitsMsOf } from '../recover/await-recovery.ts';
+import type { OpenLoop } from '../recover/open-loop.ts';
+import { frequentErrors } from './answers/frequent-errors.ts';
+import { defaultSuccessMin } from './answers/success-share.ts';
 import type { Results } from './check.ts';
 import { type JudgeEnvironment, tryRun } from './judge-environment.ts';
 import { causeOf } from './judge-recovery.ts';

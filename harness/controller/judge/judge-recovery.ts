@@ -8,14 +8,14 @@ import {
 	slowRecovery,
 } from '../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../model/support/words.ts';
-import { frequentErrors } from '../answers/frequent-errors.ts';
-import { isServerError } from '../answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { symptomOf } from '../recovery/attempts.ts';
-import type { RecoveryOutcome } from '../recovery/await-recovery.ts';
-import type { OperationOutage } from '../recovery/operation-outages.ts';
-import type { HistoryAndFaults } from '../recovery/outage.ts';
-import { restartedBy } from '../recovery/outage.ts';
+import { symptomOf } from '../recover/attempts.ts';
+import type { RecoveryOutcome } from '../recover/await-recovery.ts';
+import type { OperationOutage } from '../recover/operation-outages.ts';
+import type { HistoryAndFaults } from '../recover/outage.ts';
+import { restartedBy } from '../recover/outage.ts';
+import { frequentErrors } from './answers/frequent-errors.ts';
+import { isServerError } from './answers/refusals.ts';
 import { type Results, unknown } from './check.ts';
 import { judgeProgram } from './judge-programs.ts';
 import { nodesWithTellingLogs } from './telling-logs.ts';

@@ -1,8 +1,8 @@
 /** The judge: the only code that turns a recorded run into results. Every run gets all of it, also a quick one. */
 import { type ReviewDecisions, withDecisions } from '../../model/index.ts';
-import { afterRunChecks } from '../after-run/after-run.ts';
 import { isWanted } from '../execute/environment.ts';
 import type { RecordedRun } from '../execute/execute.ts';
+import { afterRunChecks } from '../recover/after-run.ts';
 import type { Results } from './check.ts';
 import { confirmErrorsOfCalls, confirmOutage } from './control-runs.ts';
 import type { JudgeEnvironment } from './judge-environment.ts';

@@ -3,7 +3,7 @@ import { run } from '../../../index.ts';
 import { jobs } from '../../../tools/pinned-runs/fixtures/servers.ts';
 import type { Nemesis } from '../../model/index.ts';
 import { whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
-import { lacksLogStore, useLogStore } from '../steps/fixtures/log-store.ts';
+import { lacksLogStore, useLogStore } from '../plan/steps/fixtures/log-store.ts';
 
 describe.skipIf(lacksLogStore())('a fault outside the promise', () => {
 	const fileStore = useLogStore(new URL('../../../tools/pinned-runs/fixtures/file-store.c', import.meta.url));

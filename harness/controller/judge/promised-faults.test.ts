@@ -10,7 +10,7 @@ import {
 } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import type { RunSpec } from '../execute/run-spec.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 import { prepareTest } from '../prepare/prepare-test.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import type { Results } from './check.ts';

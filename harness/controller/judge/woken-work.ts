@@ -1,7 +1,7 @@
 import { behaviorName, type ReviewItem } from '../../model/index.ts';
 import { formatSeconds } from '../../model/support/words.ts';
-import { finalChecksName, retriesMs, unfinishedAfterSilence } from '../drive/final-checks.ts';
 import type { RecordedRun } from '../execute/execute.ts';
+import { finalChecksName, retriesMs, unfinishedAfterSilence } from '../recover/final-checks.ts';
 import type { Results } from './check.ts';
 import type { JudgeEnvironment } from './judge-environment.ts';
 import { repeat } from './promised-faults.ts';

@@ -1,6 +1,6 @@
 import { type NodeId, type Program, programTraitsOf, serversOf, UsageError } from '../../model/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
-import type { PlannedSchedule } from '../schedule/plan-schedule.ts';
+import type { PlannedSchedule } from './schedule/plan-schedule.ts';
 
 /** Throws a `UsageError` if a statement waits for an event that the runtime cannot see, or for a node that does not exist. */
 export function assertTriggers(

@@ -27,16 +27,16 @@ import {
 } from '../../model/index.ts';
 import { type DeployedProgram, deployedProgram } from '../../runtimes/deployment.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
-import { parseSchedule } from '../schedule/parse-schedule.ts';
-import { type PlannedSchedule, planSchedule } from '../schedule/plan-schedule.ts';
-import { withSecrets } from '../secrets/program-secrets.ts';
+import { isQuiet } from '../plan/silence.ts';
 import { assertTriggers } from './assert-triggers.ts';
 import { assertUpgradeFirst, whyNoRestart, withUpgrade } from './deployment-faults.ts';
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
+import { withSecrets } from './program-secrets.ts';
 import { expectedRecoveryOf, recoveryLimitOf, withExpectedRecovery, withRecoveryLimit } from './recovery-limit.ts';
+import { parseSchedule } from './schedule/parse-schedule.ts';
+import { type PlannedSchedule, planSchedule } from './schedule/plan-schedule.ts';
 import { withSetting } from './settings.ts';
-import { isQuiet } from './silence.ts';
 import { passedVariables, type Variables, withVariables } from './variables.ts';
 
 /** A test with all names resolved and all parts validated. */

@@ -18,9 +18,9 @@ import {
 } from '../../model/index.ts';
 import { withCurrentNames } from '../../model/run/former-names.ts';
 import { statusOf } from '../../runtimes/shared/host/status-of.ts';
-import { identitySchema } from '../identity/identity-schema.ts';
-import { branchesSchema, delaysSchema, scenarioSchema, schemaOf } from '../recorded-run/scenario-schema.ts';
-import { refuseOptionsInName, serverSchema } from '../recorded-run/server-schema.ts';
+import { branchesSchema, delaysSchema, scenarioSchema, schemaOf } from '../plan/scenario/scenario-schema.ts';
+import { refuseOptionsInName, serverSchema } from '../plan/scenario/server-schema.ts';
+import { identitySchema } from './identity/identity-schema.ts';
 import { readVerdict } from './read-verdict.ts';
 import type { TestRecord } from './run-folder.ts';
 

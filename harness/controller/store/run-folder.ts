@@ -22,10 +22,10 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import type { ServerImage } from '../../runtimes/cluster.ts';
-import { maskTrace } from '../secrets/mask-trace.ts';
 import { fileNameOf } from './file-name.ts';
 import { gzipPieces } from './gzip-pieces.ts';
 import { makeOutputFolder } from './output-folder.ts';
+import { maskTrace } from './secrets/mask-trace.ts';
 
 /** The run's folder cannot be written, for example because the disk is full. Exit code 255; existing files stay. */
 export class RunFolderError extends Error {

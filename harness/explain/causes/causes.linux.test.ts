@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
 import { explainRun } from '../../campaign/explain-failure.ts';
+import { lacksLogStore, useLogStore } from '../../controller/plan/steps/fixtures/log-store.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
 import { versions } from '../../controller/store/versions.ts';
 import type { Story } from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { explain } from '../../../library/explain.ts';
 import { run } from '../../../library/run.ts';
-import { lacksLogStore, useLogStore } from '../../controller/steps/fixtures/log-store.ts';
+import { lacksLogStore, useLogStore } from '../../controller/plan/steps/fixtures/log-store.ts';
 import { racySet } from '../fixtures/racy-set.ts';
 
 describe.skipIf(lacksLogStore())('a change that reached no file', { timeout: 120_000 }, () => {

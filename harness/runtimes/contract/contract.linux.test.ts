@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isUnreachable } from '../../controller/answers/refusals.ts';
-import { driveCall } from '../../controller/clients/call-once.ts';
+import { driveCall } from '../../controller/drive/clients/call-once.ts';
+import { isUnreachable } from '../../controller/judge/answers/refusals.ts';
 import type { Deployment } from '../deployment.ts';
 import { simulation } from '../index.ts';
 import type { Runtime } from '../runtime.ts';

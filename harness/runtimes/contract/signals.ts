@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { driveCall } from '../../controller/clients/call-once.ts';
+import { driveCall } from '../../controller/drive/clients/call-once.ts';
 import type { ClusterFault, ScriptContext } from '../../model/index.ts';
 import { outside } from '../clients/virtual-time/world.ts';
 import type { Cluster } from '../cluster.ts';

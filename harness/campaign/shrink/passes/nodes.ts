@@ -1,4 +1,4 @@
-import { renameNodes } from '../../../controller/recorded-run/rename-nodes.ts';
+import { renameNodes } from '../../../controller/plan/scenario/rename-nodes.ts';
 import { type NodeId, nodeNames, type ScenarioFault } from '../../../model/index.ts';
 import { type Candidate, withScenario } from '../trials/candidate.ts';
 import type { Trials } from '../trials/trials.ts';

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { refuseOptionsInName, serverSchema } from '../../../controller/recorded-run/server-schema.ts';
+import { refuseOptionsInName, serverSchema } from '../../../controller/plan/scenario/server-schema.ts';
 import {
 	type Confirmation,
 	eventTypes,

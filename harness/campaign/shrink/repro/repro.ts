@@ -1,19 +1,19 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
-import { afterRunChecks } from '../../../controller/after-run/after-run.ts';
-import { finalChecksName } from '../../../controller/drive/final-checks.ts';
-import { withHostFiles } from '../../../controller/identity/host-files.ts';
-import { identitySchema } from '../../../controller/identity/identity-schema.ts';
-import { hasHashes, identifyProgram } from '../../../controller/identity/program-identity.ts';
-import { partsOf } from '../../../controller/prepare/prepare-test.ts';
-import { resolveOptions } from '../../../controller/prepare/resolve-options.ts';
 import {
 	branchesSchema,
 	delaysSchema,
 	scenarioSchema,
 	schemaOf,
-} from '../../../controller/recorded-run/scenario-schema.ts';
-import { refuseOptionsInName, serverSchema } from '../../../controller/recorded-run/server-schema.ts';
+} from '../../../controller/plan/scenario/scenario-schema.ts';
+import { refuseOptionsInName, serverSchema } from '../../../controller/plan/scenario/server-schema.ts';
+import { partsOf } from '../../../controller/prepare/prepare-test.ts';
+import { resolveOptions } from '../../../controller/prepare/resolve-options.ts';
+import { afterRunChecks } from '../../../controller/recover/after-run.ts';
+import { finalChecksName } from '../../../controller/recover/final-checks.ts';
+import { withHostFiles } from '../../../controller/store/identity/host-files.ts';
+import { identitySchema } from '../../../controller/store/identity/identity-schema.ts';
+import { hasHashes, identifyProgram } from '../../../controller/store/identity/program-identity.ts';
 import {
 	defaultTestOptions,
 	fieldOf,

@@ -1,4 +1,4 @@
-import { recordScenario } from '../../../controller/recorded-run/record-scenario.ts';
+import { recordScenario } from '../../../controller/plan/scenario/record-scenario.ts';
 import { AbortedError, type RunEnvironment, runTest } from '../../../controller/run-test.ts';
 import { type RunRecord, type Signature, showsFailure, signedAnomalies } from '../../../model/index.ts';
 import type { Candidate } from './candidate.ts';

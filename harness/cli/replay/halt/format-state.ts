@@ -1,4 +1,4 @@
-import type { HaltState } from '../../../controller/halt/halt-state.ts';
+import type { HaltState } from '../../../controller/replay/halt-state.ts';
 import { describeFault } from '../../../explain/describe-fault.ts';
 import { describePending, formatValue } from '../../../explain/describe-operation.ts';
 import {

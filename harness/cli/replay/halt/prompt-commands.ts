@@ -1,5 +1,5 @@
-import { activeFaults, pendingOperations, stateOf, viewOf } from '../../../controller/halt/halt-state.ts';
-import { compare } from '../../../controller/replay.ts';
+import { activeFaults, pendingOperations, stateOf, viewOf } from '../../../controller/replay/halt-state.ts';
+import { compare } from '../../../controller/replay/replay.ts';
 import { didYouMean, type NodeId, type Registry, type RunRecord, UsageError } from '../../../model/index.ts';
 import { parseDurationMs } from '../../../options/parse.ts';
 import { exitCodeOf, exitCodes } from '../../exit-codes.ts';

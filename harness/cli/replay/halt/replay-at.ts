@@ -1,6 +1,6 @@
 import { createInterface } from 'node:readline';
-import { stateOf } from '../../../controller/halt/halt-state.ts';
-import { compareHistories } from '../../../controller/replay.ts';
+import { stateOf } from '../../../controller/replay/halt-state.ts';
+import { compareHistories } from '../../../controller/replay/replay.ts';
 import { versions } from '../../../controller/store/versions.ts';
 import { type Registry, type RunRecord, UsageError } from '../../../model/index.ts';
 import { simulation } from '../../../runtimes/index.ts';

@@ -1,5 +1,5 @@
-import { type Halt, HaltedRun } from '../../../controller/halt/halted-run.ts';
-import { withFault } from '../../../controller/halt/with-fault.ts';
+import { type Halt, HaltedRun } from '../../../controller/replay/halted-run.ts';
+import { withFault } from '../../../controller/replay/with-fault.ts';
 import type { RunEnvironment } from '../../../controller/run-test.ts';
 import { type RunRecord, type TestOptions, UsageError } from '../../../model/index.ts';
 import { defaultOut } from '../../arguments/newest.ts';

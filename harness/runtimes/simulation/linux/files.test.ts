@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { exec, run } from '../../../../index.ts';
-import { serverWith } from '../../../controller/recovery/fixtures/systems.ts';
+import { serverWith } from '../../../controller/recover/fixtures/systems.ts';
 import { pathOf, python, whyNoPython } from './fixtures/python.ts';
 import { runPrograms } from './fixtures/run-programs.ts';
 

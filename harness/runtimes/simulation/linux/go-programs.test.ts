@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { ClientNetwork } from '../../../controller/clients/client-network.ts';
+import { ClientNetwork } from '../../../controller/drive/clients/client-network.ts';
 import type { ClusterFault, NodeId, ServerProgram } from '../../../model/index.ts';
 import { compiled } from '../../fixtures/compiled.ts';
 import { createSimulation } from '../../index.ts';

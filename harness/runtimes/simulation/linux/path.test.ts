@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { filesOfProgram } from '../../../controller/identity/program-files.ts';
+import { filesOfProgram } from '../../../controller/store/identity/program-files.ts';
 import type { ServerProgram } from '../../../model/index.ts';
 import { createRuntime } from '../../index.ts';
 import { standardFolders } from '../../shared/host/search-path.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { ClientNetwork } from '../../../controller/clients/client-network.ts';
+import { ClientNetwork } from '../../../controller/drive/clients/client-network.ts';
 import { createSimulation } from '../../index.ts';
 import { pathOf, python } from './fixtures/python.ts';
 import { whyNoLinuxSimulation } from './index.ts';

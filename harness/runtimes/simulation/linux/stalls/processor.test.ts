@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { run } from '../../../../../library/run.ts';
 import { registry } from '../../../../../registry.ts';
 import { redis } from '../../../../../systems/servers/redis/index.ts';
-import { changesSince, describeChanges } from '../../../../controller/identity/changes.ts';
+import { changesSince, describeChanges } from '../../../../controller/store/identity/changes.ts';
 import { loadTest } from '../../../../controller/store/load-run.ts';
 import { describeUnsimulated } from '../../../../model/index.ts';
 import { describeInSimulation } from '../../../fixtures/installed-server.ts';

@@ -1,0 +1,111 @@
+import { describe, expect, it } from 'vitest';
+import { registry } from '../../../../registry.ts';
+import { repeat } from '../../../generator/index.ts';
+import { defineSystem, type RunRecord, type System } from '../../../model/index.ts';
+import { createSimulation } from '../../../runtimes/index.ts';
+import { type PartialTestOptions, resolveOptions } from '../../prepare/resolve-options.ts';
+import { runTest } from '../../run-test.ts';
+import { versions } from '../../store/versions.ts';
+import { recordScenario } from '../scenario/record-scenario.ts';
+
+/** Answers its first `answers` requests after each start. */
+function echo(name: string, answers = Number.POSITIVE_INFINITY): System {
+	return defineSystem({
+		name,
+		createNode(node) {
+			let left = answers;
+			return {
+				start() {},
+				receive(message) {
+					if (left-- > 0) node.reply(message, { type: 'touch_ok' });
+				},
+				inspect: () => ({}),
+			};
+		},
+		operations: () => repeat({ f: 'touch', value: null }),
+		check: [{ checker: 'progress', options: { boundMs: 3_000 } }],
+	});
+}
+
+function runOf(given: PartialTestOptions): Promise<RunRecord> {
+	const own = { ...registry, systems: [echo('echo'), echo('tiring', 12), echo('mute', 0), ...registry.systems] };
+	const usual = { pace: 'progress', nodeCount: 3, timeMs: 10_000, recoveryMs: 10_000, rate: 1000, seed: '1' } as const;
+	const options = resolveOptions({ ...usual, ...given }, own, () => '1');
+	return runTest(options, { registry: own, runtime: createSimulation({ keepTrace: false }), versions });
+}
+
+const injectionsOf = ({ faults }: RunRecord) => faults.filter(({ type }) => type === 'inject');
+const timesOf = ({ history }: RunRecord, type: string) =>
+	[...history.events()].filter((event) => event.type === type).map(({ time }) => time);
+const nemeses = ['partition', 'crash-one', 'pause'];
+
+describe('--pace progress', () => {
+	it('lets most faults follow an acknowledgement, with few operations for each', async () => {
+		const run = await runOf({ system: 'raft', nemeses, rate: 100 });
+		const faults = injectionsOf(run);
+		const successes = timesOf(run, 'ok');
+		const afterProgress = faults.filter(({ time }, index) =>
+			successes.some((success) => success > (faults[index - 1]?.time ?? 0) && success <= time),
+		);
+		expect(run.verdict.valid).toBe(true);
+		expect(afterProgress.length).toBeGreaterThan(Math.max(8, faults.length / 2));
+		expect(timesOf(run, 'invoke').length).toBeLessThan(1000);
+		expect((await runOf({ system: 'raft', nemeses, rate: 100 })).verdict.traceHash).toBe(run.verdict.traceHash);
+	});
+
+	it.each([[[]], [nemeses]])('does work in proportion to --time: %s', async (nemeses) => {
+		const operationsIn = async (timeMs: number) =>
+			timesOf(await runOf({ system: 'echo', nemeses, timeMs }), 'invoke').filter((time) => time < timeMs * 1e6).length;
+		const factor = (await operationsIn(80_000)) / (await operationsIn(10_000));
+		expect(factor).toBeGreaterThan(4);
+		expect(factor).toBeLessThan(16);
+	});
+
+	it('has more operations at a rate above the usual one', async () => {
+		const operationsAt = async (rate: number) =>
+			timesOf(await runOf({ system: 'echo', nemeses: [], rate }), 'invoke').length;
+		expect(await operationsAt(800)).toBeGreaterThan(4 * (await operationsAt(100)));
+	});
+
+	it('has mostly short faults, and now and then one for most of the run', async () => {
+		const durations: number[] = [];
+		for (let seed = 1; seed <= 20; seed++) {
+			const run = await runOf({ system: 'echo', nemeses: ['partition'], seed: String(seed) });
+			durations.push(...recordScenario(run).faults.map(({ atMs, untilMs }) => untilMs! - atMs));
+		}
+		expect(durations.filter((ms) => ms < 500).length).toBeGreaterThan(durations.length / 2);
+		expect(Math.max(...durations)).toBeGreaterThan(5_000);
+	});
+
+	it('gives each nemesis its turn in a system that acknowledges nothing', async () => {
+		const run = await runOf({ system: 'mute', nemeses, timeMs: 2_000 });
+		expect(new Set(injectionsOf(run).map(({ nemesis }) => nemesis))).toEqual(new Set(nemeses));
+		expect(run.verdict.valid).not.toBe(true);
+	});
+
+	it('slows the clients down after a recovery, but still sees a later outage', async () => {
+		const test = { nemeses: [], schedule: 'at 90ms crash all for 10ms', timeMs: 101, operationTimeoutMs: 500 };
+		const correct = await runOf({ system: 'echo', ...test });
+		expect(correct.verdict.valid).toBe(true);
+		expect(timesOf(correct, 'invoke').filter((time) => time > 1e9).length).toBeLessThan(50);
+		expect(timesOf(correct, 'invoke').at(-1)).toBeGreaterThan(9e9);
+		expect((await runOf({ system: 'tiring', ...test })).verdict.valid).not.toBe(true);
+	});
+});
+
+describe('a request that a fault has lost', () => {
+	const given = { system: 'echo', nemeses: ['crash-one'], nodeCount: 1, concurrency: 1, operationTimeoutMs: 30_000 };
+
+	it('does not block its client for the rest of the run', async () => {
+		const run = await runOf(given);
+		expect(run.verdict.valid).toBe(true);
+		expect(timesOf(run, 'info').filter((time) => time < 10e9).length).toBeGreaterThan(2);
+		expect(timesOf(run, 'ok').filter((time) => time < 10e9).length).toBeGreaterThan(50);
+	});
+
+	it('is given up in the scenario too', async () => {
+		const run = await runOf(given);
+		const again = await runOf({ ...given, nemeses: [], pace: undefined, scenario: recordScenario(run) });
+		expect(again.verdict.operations).toEqual(run.verdict.operations);
+	});
+});

@@ -1,0 +1,88 @@
+import { type Completion, contactsOf, type History, type NodeId } from '../../model/index.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
+import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-process.ts';
+import { Load } from '../drive/clients/load.ts';
+import type { Patience } from '../plan/steps/step.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { invocationOf, type RecoveryAttempt } from './attempts.ts';
+
+/** What the waits after the end of the history work with. */
+export interface Probing {
+	readonly test: PreparedTest;
+	readonly cluster: Cluster;
+	readonly prober: Prober;
+	readonly attempts: readonly RecoveryAttempt[];
+	readonly patience: Patience | undefined;
+}
+
+/**
+ * Repeats operations after the end of the history, without recording them. It has clients of its own, so that a broken
+ * connection of an old client cannot count against the system.
+ */
+export class Prober {
+	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
+	readonly #history: History;
+	readonly #busy = new Set<ClientProcess>();
+	#idle: { readonly client: ClientProcess; readonly home: NodeId }[] = [];
+	#nextProcess: number;
+	#fail: (error: Error) => void = () => {};
+
+	constructor(test: PreparedTest, cluster: Cluster, history: History) {
+		const { options, createClient: create, program, nodes } = test;
+		const { operationTimeoutMs } = options;
+		const contacts = contactsOf(program, nodes);
+		const load = new Load(cluster.random('probes'));
+		const failed = (error: Error): void => this.#fail(error);
+		this.#environment = { cluster, create, operationTimeoutMs, concurrency: contacts.length, load, contacts, failed };
+		this.#history = history;
+		const highest = Array.from(history.columns.processes).reduce((a, b) => Math.max(a, b), 0);
+		this.#nextProcess = highest + options.concurrency + 1;
+	}
+
+	/** `Cluster.drive` for code that sends probes. At its end, all clients are closed. */
+	async drive(begin: (finish: (error?: Error) => void) => void): Promise<void> {
+		try {
+			await this.#environment.cluster.drive((finish) => {
+				this.#fail = finish;
+				begin(finish);
+			});
+		} finally {
+			for (const client of this.#busy) client.close();
+			this.#busy.clear();
+			this.closeIdle();
+		}
+	}
+
+	/**
+	 * Sends a probe with an idle client, or with a new one.
+	 *
+	 * @param node the node that the client contacts first. By default, new clients rotate through the nodes
+	 */
+	send(probe: RecoveryAttempt, done: (completion: Completion) => void, node?: NodeId): void {
+		const index = this.#idle.findIndex(({ home }) => home === (node ?? home));
+		const { client, home } = index === -1 ? this.#open(node) : this.#idle.splice(index, 1)[0]!;
+		this.#busy.add(client);
+		client.invoke(invocationOf(probe, this.#history), (completion) => {
+			// A client may complete inside `invoke`.
+			this.#environment.cluster.clock.setTimer(0, () => {
+				if (!this.#busy.delete(client)) return;
+				if (completion.type === 'info') client.close();
+				else this.#idle.push({ client, home });
+				done(completion);
+			});
+		});
+	}
+
+	/** The next probes get new connections. */
+	closeIdle(): void {
+		for (const { client } of this.#idle) client.close();
+		this.#idle = [];
+	}
+
+	#open(node: NodeId | undefined): { readonly client: ClientProcess; readonly home: NodeId } {
+		const { contacts } = this.#environment;
+		const process = this.#nextProcess++;
+		const home = node ?? contacts[process % contacts.length]!;
+		return { client: new ClientProcess(process, this.#environment, home), home };
+	}
+}

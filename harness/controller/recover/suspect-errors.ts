@@ -1,0 +1,230 @@
+/**
+ * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
+ * not the system's ordinary errors.
+ */
+import { type FaultEvent, statusIn, type Workload } from '../../model/index.ts';
+import { isElection, isServerError } from '../judge/answers/refusals.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { groupBy, hasFailed, kindAtNode, noAnswer, type RecoveryAttempt, symptomOf } from './attempts.ts';
+import { ErrorBaseline } from './baseline.ts';
+import { type CalmPeriod, calmPeriodsOf, changeOf } from './calm-periods.ts';
+import { delayedUntilOf } from './outage.ts';
+
+/** A system has recovered when it has served for this long without an error. */
+const recoveredNanos = 1e9;
+/** The errors before the first fault clear the later ones, unless they differ from them with this significance. */
+const suspicionLevel = 0.05;
+/**
+ * A working system rejects an operation now and then, for example in a deadlock. Fewer rejections may all fall into this run and none
+ * into the control run by chance: 0.5⁷ is below 1%.
+ */
+const rejectionsMin = 7;
+/** These refusals do not depend on the data of a request (RFC 9110, section 15.5; RFC 6585, section 4). */
+const statusesOfServer: readonly number[] = [401, 403, 408, 429];
+/** Errors have ended after so many successes that errors at the earlier rate would have come with this probability. */
+const certainty = 0.999;
+/** Errors that are too rare for this many probes are not probed. */
+const successesMax = 500;
+
+/** Errors with the same symptom, of one kind of operation, in one period. */
+export interface SuspectErrors {
+	/**
+	 * - `returned`: they came after the system had recovered.
+	 * - `late`: they lasted longer than a recovery may take.
+	 * - `change`: only upgrades or actions came before them.
+	 * - `refused`: a kind that had worked gets nothing but refusals after the last fault, or refusals that no request deserves.
+	 * - `unfinished`: the run ended before it showed that they are over. They are at one node.
+	 */
+	readonly type: 'returned' | 'late' | 'change' | 'refused' | 'unfinished';
+	readonly kind: string;
+	readonly symptom: string;
+	readonly failed: readonly [RecoveryAttempt, ...RecoveryAttempt[]];
+	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
+	readonly among: number;
+	readonly period: CalmPeriod;
+	/** The injections since the system last worked. */
+	readonly causes: readonly FaultEvent[];
+	/** For `unfinished`: the number of consecutive successes that show that they are over, and the time that these must span. */
+	readonly proof?: { readonly successes: number; readonly nanos: number };
+}
+
+/** What a run has recorded. */
+export interface Events {
+	readonly attempts: readonly RecoveryAttempt[];
+	readonly faults: readonly FaultEvent[];
+	/** See `calmPeriodsOf`. */
+	readonly exitTimes: readonly number[];
+}
+
+export function findSuspectErrors(
+	test: PreparedTest,
+	{ attempts, faults, exitTimes }: Events,
+): readonly SuspectErrors[] {
+	if (attempts.every(({ isOk }) => isOk)) return [];
+	const suspects: SuspectErrors[] = [];
+	let causes: readonly FaultEvent[] = [];
+	let isRecovered = true;
+	for (const period of calmPeriodsOf(faults, delayedUntilOf(test.options), exitTimes)) {
+		if (period.after.length > 0) causes = [...(isRecovered ? [] : causes), ...period.after];
+		const view = new PeriodView(attempts, period, causes);
+		isRecovered = view.isRecovered;
+		// Without faults, the run is its own control run.
+		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
+		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
+		if (period.to === Number.POSITIVE_INFINITY)
+			suspects.push(...(faults.length > 0 ? view.refused(test.workload) : []), ...view.unfinished());
+	}
+	if (suspects.length === 0) return [];
+	const firstFaultAt = faults[0]?.orderedAt ?? faults[0]?.time;
+	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt);
+	return suspects.filter((errors) => !mayBeChance(errors) && !beforeFaults.hasShareOf(errors, suspicionLevel));
+}
+
+/** Probes decide about unfinished errors. */
+function mayBeChance({ type, failed }: SuspectErrors): boolean {
+	return type !== 'unfinished' && failed.length < rejectionsMin && !isServerError(failed[0].error ?? '');
+}
+
+/** The attempts of one calm period. */
+class PeriodView {
+	/** Whether the system was seen to recover, or had no error. */
+	readonly isRecovered: boolean;
+	readonly #all: readonly RecoveryAttempt[];
+	readonly #period: CalmPeriod;
+	readonly #causes: readonly FaultEvent[];
+	readonly #inside: readonly RecoveryAttempt[];
+	readonly #returned = new Set<RecoveryAttempt>();
+
+	constructor(all: readonly RecoveryAttempt[], period: CalmPeriod, causes: readonly FaultEvent[]) {
+		this.#all = all;
+		this.#period = period;
+		this.#causes = causes;
+		this.#inside = attemptsInside(all, period);
+		const overlapping = all.filter((one) => hasFailed(one) && one.from < period.from && one.to > period.from);
+		let cleanSince = overlapping.reduce((latest, { to }) => Math.max(latest, to), period.from);
+		let isRecovered = false;
+		let servedAt = Number.NEGATIVE_INFINITY;
+		const firstServedAt = new Map<string, number>();
+		for (const attempt of this.#inside) {
+			isRecovered ||= servedAt >= cleanSince && attempt.from >= cleanSince + recoveredNanos;
+			const key = kindAtNode(attempt);
+			if (hasFailed(attempt)) {
+				cleanSince = Math.max(cleanSince, attempt.to);
+				if (isRecovered && attempt.from >= (firstServedAt.get(key) ?? Number.POSITIVE_INFINITY))
+					this.#returned.add(attempt);
+			} else {
+				servedAt = attempt.from;
+				if (!firstServedAt.has(key)) firstServedAt.set(key, attempt.to);
+			}
+		}
+		this.isRecovered = isRecovered;
+	}
+
+	returned(): readonly SuspectErrors[] {
+		const failed = [...this.#returned].filter(({ error = '' }) => !isElection(error));
+		return this.#grouped('returned', failed, this.#inside);
+	}
+
+	late(expectedNanos: number): readonly SuspectErrors[] {
+		const isLate = (one: RecoveryAttempt): boolean =>
+			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
+		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside);
+	}
+
+	/** That the changed nodes themselves give no answer needs no control run: a restart does the same. */
+	aroundChanges(): readonly SuspectErrors[] {
+		const [first] = this.#period.after;
+		if (first === undefined || !this.#causes.every(({ fault }) => changeOf(fault) !== undefined)) return [];
+		const around = attemptsInside(this.#all, { from: first.orderedAt ?? first.time, to: this.#period.to });
+		const changed = this.#causes.flatMap(({ fault }) => ('nodes' in fault ? fault.nodes : []));
+		const failed = around.filter((one) => {
+			if (one.error === undefined || isElection(one.error) || this.#returned.has(one)) return false;
+			return symptomOf(one.error) !== noAnswer || !changed.includes(one.node);
+		});
+		return this.#grouped('change', failed, around);
+	}
+
+	refused({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
+		const worked = new Set(this.#all.filter(({ isOk }) => isOk).map(({ kind }) => kind));
+		const settled = this.#inside.filter(({ from }) => from >= this.#period.from + recoveredNanos);
+		const working = new Set(settled.filter(({ isOk }) => isOk).map(({ kind }) => kind));
+		const refused = settled.filter(({ f, kind, refusal }) => {
+			if (refusal === undefined || !worked.has(kind) || mayAlwaysFail.includes(f)) return false;
+			return !working.has(kind) || statusesOfServer.includes(statusIn(refusal) ?? 0);
+		});
+		return this.#grouped('refused', refused, this.#inside);
+	}
+
+	unfinished(): readonly SuspectErrors[] {
+		const worked = new Set(this.#all.filter(({ isOk }) => isOk).map(kindAtNode));
+		const streams = groupBy(this.#inside, kindAtNode).filter(([first]) => worked.has(kindAtNode(first)));
+		return streams.flatMap((stream) => {
+			// The errors before the first answer are part of the recovery.
+			const firstServed = stream.findIndex((one) => !hasFailed(one));
+			const sinceServed = stream.slice(Math.max(0, firstServed));
+			const failed = sinceServed.filter(({ error }) => error !== undefined && !isElection(error));
+			const last = failed.at(-1);
+			if (last === undefined) return [];
+			const proof = proofOfEnd(failed, sinceServed);
+			const later = sinceServed.slice(sinceServed.indexOf(last) + 1);
+			const isOver = later.length >= proof.successes && later.at(-1)!.from - last.from >= proof.nanos;
+			if (isOver || proof.successes > successesMax) return [];
+			const alike = failed.filter(({ error }) => symptomOf(error!) === symptomOf(last.error!));
+			return this.#grouped('unfinished', alike, stream).map((errors) => ({ ...errors, proof }));
+		});
+	}
+
+	#grouped(
+		type: SuspectErrors['type'],
+		failed: readonly RecoveryAttempt[],
+		all: readonly RecoveryAttempt[],
+	): readonly SuspectErrors[] {
+		const symptomIn = ({ error, refusal }: RecoveryAttempt): string => symptomOf(error ?? refusal!);
+		return groupBy(failed, (one) => `${one.kind} ${symptomIn(one)}`).map((group) => {
+			const first = group[0];
+			const last = group.at(-1)!;
+			const nodes = new Set(group.map(({ node }) => node));
+			const { length: among } = all.filter(
+				({ kind, node, invoked }) =>
+					kind === first.kind && nodes.has(node) && invoked >= first.invoked && invoked <= last.invoked,
+			);
+			const where = { period: this.#period, causes: this.#causes };
+			return { type, kind: first.kind, symptom: symptomIn(first), failed: group, among, ...where };
+		});
+	}
+}
+
+/**
+ * The attempts that began and ended within a time. A client that is older may find its connection broken, however late it uses it,
+ * so its first attempt is left out if it gets no answer.
+ */
+function attemptsInside(
+	all: readonly RecoveryAttempt[],
+	{ from, to }: Pick<CalmPeriod, 'from' | 'to'>,
+): readonly RecoveryAttempt[] {
+	const oldClients = new Set<number>();
+	const inside: RecoveryAttempt[] = [];
+	for (const attempt of all) {
+		if (attempt.from >= to) break;
+		if (attempt.from < from) oldClients.add(attempt.process);
+		else {
+			const isStale = oldClients.delete(attempt.process) && symptomOf(attempt.error ?? '') === noAnswer;
+			if (!isStale && attempt.to <= to) inside.push(attempt);
+		}
+	}
+	return inside;
+}
+
+/**
+ * What shows that errors are over. One success is enough if the node has served nothing since the first error. Otherwise it takes as
+ * many as rule out errors at the earlier rate, over twice the longest time between two errors.
+ */
+function proofOfEnd(
+	failed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+): NonNullable<SuspectErrors['proof']> {
+	if (attempts.slice(attempts.indexOf(failed[0]!)).every(hasFailed)) return { successes: 1, nanos: 0 };
+	const successes = Math.ceil(Math.log(1 - certainty) / Math.log(1 - failed.length / attempts.length));
+	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
+	return { successes, nanos: 2 * gap };
+}

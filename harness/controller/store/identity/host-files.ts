@@ -1,0 +1,58 @@
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import type { FolderHashes, Hashes, ProgramIdentity } from '../../../model/index.ts';
+import { hashOf, nameOf } from '../../../runtimes/shared/host/hashes.ts';
+import { isFile } from '../../../runtimes/shared/host/status-of.ts';
+import { isWithin } from '../../../runtimes/shared/host/user-code.ts';
+
+/** Short, but long enough to tell two files apart. */
+const digits = 16;
+
+/** Adds the host files that a run used, except those that the build already has. */
+export async function withHostFiles(build: ProgramIdentity, paths: Iterable<string>): Promise<ProgramIdentity> {
+	const known = new Set([build.program, build.definition].flatMap((hashes) => Object.keys(hashes)).map(placeOf));
+	const files = new Set([...paths].map(sourceOf).filter(isFile).map(placeOf));
+	const computer: Record<string, Record<string, string>> = {};
+	for (const path of [...files].filter((file) => !known.has(file)).sort()) {
+		const name = isWithin(path, process.cwd()) ? nameOf(path) : path;
+		computer[dirname(name)] = { ...computer[dirname(name)], [basename(name)]: await shortHash(path) };
+	}
+	return Object.keys(computer).length === 0 ? build : { ...build, computer };
+}
+
+/** The current hashes of these files. Missing files are omitted. */
+export async function presentFiles(before: FolderHashes): Promise<FolderHashes> {
+	const now: Record<string, Hashes> = {};
+	for (const [folder, hashes] of Object.entries(before)) {
+		const files = Object.keys(hashes).filter((name) => isFile(join(folder, name)));
+		now[folder] = Object.fromEntries(
+			await Promise.all(files.map(async (name) => [name, await shortHash(join(folder, name))] as const)),
+		);
+	}
+	return now;
+}
+
+/** Flattens the hashes into one map by path. */
+export function flatten(folders: FolderHashes = {}): Hashes {
+	const files = Object.entries(folders).flatMap(([folder, hashes]) =>
+		Object.entries(hashes).map(([name, hash]) => [join(folder, name), hash] as const),
+	);
+	return Object.fromEntries(files);
+}
+
+async function shortHash(path: string): Promise<string> {
+	return (await hashOf(resolve(path))).slice(0, digits);
+}
+
+/** Python recompiles modules on each host, so only the source file is stable. */
+function sourceOf(path: string): string {
+	const [, folder = '', module = ''] = /^(.*)\/__pycache__\/([^/.]+)\.[^/]*\.pyc$/.exec(path) ?? [];
+	const source = `${folder}/${module}.py`;
+	return module !== '' && existsSync(source) ? source : path;
+}
+
+/** `/lib` is often a symlink to `/usr/lib`. */
+function placeOf(path: string): string {
+	const folder = resolve(dirname(path));
+	return existsSync(folder) ? join(realpathSync(folder), basename(path)) : resolve(path);
+}
