@@ -123,7 +123,6 @@ export {
 	isConnectionKind,
 	isDnsKind,
 	needsExternalNode,
-	needsLongDuration,
 	needsPeer,
 } from './fault/connection-fault.ts';
 export type { Distribution } from './fault/distribution.ts';
@@ -138,7 +137,6 @@ export type {
 	DiskFault,
 	Fault,
 	FaultEvent,
-	FaultFamily,
 	FaultKind,
 	FaultName,
 	FileSystemName,
@@ -152,8 +150,6 @@ export type {
 	TraitorFault,
 } from './fault/fault.ts';
 export {
-	familyOf,
-	faultKinds,
 	isAimed,
 	isClusterFault,
 	isConnectionFault,
@@ -179,6 +175,16 @@ export {
 	powerOutcomes,
 	statementOf,
 } from './fault/fault-point.ts';
+export {
+	type FaultFamily,
+	familyOf,
+	faultKinds,
+	faultTraits,
+	isDiskError,
+	needsLongDuration,
+	restartedBy,
+	takesNodesDown,
+} from './fault/fault-traits.ts';
 export type { ClusterView, Nemesis, NodeChoice } from './fault/nemesis.ts';
 export {
 	chosenNodes,

@@ -1,4 +1,11 @@
-import { type ClusterFault, isConnectionFault, type Link, type LinkFault, type NodeId } from '../model/index.ts';
+import {
+	type ClusterFault,
+	faultTraits,
+	isConnectionFault,
+	type Link,
+	type LinkFault,
+	type NodeId,
+} from '../model/index.ts';
 import {
 	type ClockCondition,
 	type ConditionChange,
@@ -198,7 +205,7 @@ function nodeChanges(
 /** Damage is visible at the next read, and a lost sync at a power failure, so these faults restart the node. */
 function restartsNodes({ kind }: NodeFault, turn: Turn): boolean {
 	if (turn === 'heal') return kind === 'disk-lost-sync';
-	return kind === 'disk-read-error' || kind === 'disk-bit-flip' || kind === 'disk-truncate' || kind === 'disk-wipe';
+	return faultTraits[kind].restart === 'at-once';
 }
 
 function endsNodes({ kind }: NodeFault): boolean {

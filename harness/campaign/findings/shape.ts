@@ -3,6 +3,7 @@ import { type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
 	type Fault,
+	faultTraits,
 	isSameFailure,
 	type Nemesis,
 	type NodeId,
@@ -142,36 +143,13 @@ function strongest({ scenario }: Candidate): Need {
 }
 
 function needOf({ kind }: Pick<Fault, 'kind'>): Need {
-	switch (kind) {
-		case 'traitor':
-		case 'twins':
-			return 'a traitor';
-		case 'disk-truncate':
-		case 'disk-wipe':
-		case 'disk-lost-sync':
-		case 'member-replace':
-			return 'a damaged disk';
-		case 'crash':
-		case 'crash-loop':
-		case 'stop':
-		case 'new-address':
-		case 'syscall-error':
-		case 'disk-full':
-		case 'disk-write-error':
-		case 'disk-read-error':
-		case 'disk-bit-flip':
-		case 'member-remove':
-			return 'a restart';
-		case 'clock-step':
-		case 'clock-skew':
-		case 'clock-drift':
-		case 'clock-strobe':
-			return 'a wrong clock';
-		case 'burst':
-			return 'load';
-		default:
-			return 'lost time';
-	}
+	const { family, restart, disk } = faultTraits[kind];
+	if (family === 'traitor') return 'a traitor';
+	// The storage of `NodeContext` detects a flipped bit, and only restarts.
+	if (disk === 'damage' && kind !== 'disk-bit-flip') return 'a damaged disk';
+	if (restart !== 'never') return 'a restart';
+	if (family === 'clock') return 'a wrong clock';
+	return kind === 'burst' ? 'load' : 'lost time';
 }
 
 type Substitute = (nodes: readonly NodeId[], all: readonly NodeId[]) => Fault;

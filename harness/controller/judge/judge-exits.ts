@@ -4,9 +4,9 @@ import {
 	type CheckerResult,
 	decisionOn,
 	type FaultEvent,
-	type FaultKind,
 	isConnectionFault,
 	isDamage,
+	isDiskError,
 	quoted,
 	type ReviewDecisions,
 	type ReviewItem,
@@ -24,7 +24,6 @@ import { type JudgeEnvironment, tryRun } from './judge-environment.ts';
 
 /** A process that exits later than this after a disk error, while the disk works again, has survived that error. */
 const afterDiskErrorNanos = 2e9;
-const diskErrors: readonly FaultKind[] = ['disk-full', 'disk-write-error', 'disk-read-error', 'syscall-error'];
 
 /** The rows of the table. */
 const rows = {
@@ -116,7 +115,7 @@ function rowOf(exit: Exit, run: RecordedRun): Row {
 /** In real time, nobody sees the results of a server's syscalls. An error is assumed while its disk is faulty. */
 function followsDiskError({ time, sinceDiskError }: Exit, onNode: readonly FaultEvent[], run: RecordedRun): boolean {
 	const faultyUntil = Math.max(
-		...onNode.filter(({ fault }) => diskErrors.includes(fault.kind)).map((event) => endOf(event, run)),
+		...onNode.filter(({ fault }) => isDiskError(fault.kind)).map((event) => endOf(event, run)),
 	);
 	if (sinceDiskError !== undefined) return sinceDiskError <= afterDiskErrorNanos || time <= faultyUntil;
 	return !traitsOf(run.test.options.runtime).deterministic && time <= faultyUntil + afterDiskErrorNanos;

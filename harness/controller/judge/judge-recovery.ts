@@ -5,6 +5,7 @@ import {
 	type CheckerResult,
 	type NodeId,
 	type ReviewItem,
+	restartedBy,
 	slowRecovery,
 } from '../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../model/support/words.ts';
@@ -13,7 +14,6 @@ import { symptomOf } from '../recover/attempts.ts';
 import type { RecoveryOutcome } from '../recover/await-recovery.ts';
 import type { OperationOutage } from '../recover/operation-outages.ts';
 import type { HistoryAndFaults } from '../recover/outage.ts';
-import { restartedBy } from '../recover/outage.ts';
 import { frequentErrors } from './answers/frequent-errors.ts';
 import { isServerError } from './answers/refusals.ts';
 import { type Results, unknown } from './check.ts';

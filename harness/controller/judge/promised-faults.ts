@@ -17,13 +17,13 @@ import {
 	namesOfFault,
 	type ReviewItem,
 	replicaGroupsOf,
+	restartedBy,
 	traitsOf,
 } from '../../model/index.ts';
 import { formatSeconds, listOf } from '../../model/support/words.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { declareKind, isUndeclared, passedLate } from '../recover/final-checks.ts';
-import { restartedBy } from '../recover/outage.ts';
 import { canWaitForClocks, clockErrorMs, clockErrorsOf, hasBackgroundWork } from '../recover/postponed-work.ts';
 import { type Results, unknown } from './check.ts';
 import { type JudgeEnvironment, tryRun } from './judge-environment.ts';

@@ -1,6 +1,6 @@
-import type { NodeId } from '../../model/index.ts';
+import { type NodeId, restartedBy } from '../../model/index.ts';
 import { withoutTime } from '../../model/support/log-excerpt.ts';
-import { type Outage, restartedBy } from '../recover/outage.ts';
+import type { Outage } from '../recover/outage.ts';
 
 const isComplaint = /error|exception|panic|fatal|fail|refused|timed? ?out|unreachable/i;
 

@@ -1,5 +1,5 @@
 import { clients, nemesis, once, phases, sequence, sleepMs, timetable } from '../../generator/index.ts';
-import type { FaultKind, Generator, Nemesis, Workload } from '../../model/index.ts';
+import { faultTraits, type Generator, type Nemesis, type Workload } from '../../model/index.ts';
 
 /** Kills all nodes while the clients are idle. */
 export const idleKill: Nemesis = {
@@ -21,8 +21,6 @@ export const idlePowerFailure: Nemesis = {
 /** Many servers flush their memory to disk once a second, so wait longer than that. */
 const idleMs = 2000;
 const downMs = 50;
-/** A program may exit on an injected error. */
-const restarting: readonly FaultKind[] = ['crash', 'crash-loop', 'stop', 'new-address', 'syscall-error'];
 
 /**
  * The idle crashes that correspond to a run's nemeses. Data that survives them is expected to survive the other crashes
@@ -33,7 +31,7 @@ export function idleCrashesOf(
 	nemeses: readonly Nemesis[],
 ): readonly Nemesis[] {
 	if (preparation?.afterCrash === undefined) return [];
-	if (!nemeses.some(({ kinds }) => kinds.some((kind) => restarting.includes(kind)))) return [];
+	if (!nemeses.some(({ kinds }) => kinds.some((kind) => faultTraits[kind].restart !== 'never'))) return [];
 	const cutPower = nemeses.some((nemesis) => nemesis.cutsPower ?? nemesis.withoutPowerFailures !== undefined);
 	return cutPower ? [idleKill, idlePowerFailure] : [idleKill];
 }

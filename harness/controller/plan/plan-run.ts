@@ -4,8 +4,8 @@ import { clients, nothing, phases, timetable } from '../../generator/index.ts';
 import {
 	type Fault,
 	type FaultEvent,
-	type FaultKind,
 	type FaultName,
+	faultTraits,
 	finalChecksOf,
 	type HistoryEvent,
 	isAimed,
@@ -122,15 +122,12 @@ function planRecovery(crash: RecordedCrash, given: PreparedTest, patience: Patie
 /** A fault that changes nothing. It takes the turn of one that is left out, so that the later faults keep their times. */
 const noFault: Fault = { kind: 'burst', factor: 1 };
 
-/** These begin with the end of the program, which a kill has too. A disk that ignores syncs lets it run. */
-const restarting: readonly FaultKind[] = ['crash', 'disk-bit-flip', 'disk-truncate', 'disk-wipe'];
-
 function withoutFaults(plan: RunPlan, names: readonly FaultName[]): RunPlan {
 	const { test, triggeredFaults } = plan;
 	const mayKill = test.promise.has('crash') && !names.includes('crash');
 	const milder = (fault: Fault): Fault => {
 		if (!namesOfFault(fault).some((name) => names.includes(name))) return fault;
-		const restarts = restarting.includes(fault.kind);
+		const restarts = ['at-once', 'at-healing'].includes(faultTraits[fault.kind].restart);
 		if (!mayKill || !restarts || !('nodes' in fault)) return noFault;
 		return { kind: 'crash', nodes: fault.nodes, ...(isAimed(fault) && { at: fault.at }) };
 	};

@@ -3,9 +3,9 @@ import {
 	type Completion,
 	errorPattern,
 	type FaultEvent,
-	type FaultKind,
 	isAimed,
 	type NodeId,
+	restartedBy,
 	type TestOptions,
 } from '../../model/index.ts';
 import { isServed, isUnreachable } from '../judge/answers/refusals.ts';
@@ -107,26 +107,6 @@ export class Outage {
 			this.#errors.get(kind)?.every((error) => isUnreachable(error) || known.has(shapeOf(error))),
 		);
 	}
-}
-
-const restarting: readonly FaultKind[] = [
-	'crash',
-	'crash-loop',
-	'stop',
-	'new-address',
-	'syscall-error',
-	'disk-write-error',
-	'disk-read-error',
-	'disk-bit-flip',
-	'disk-truncate',
-	'disk-wipe',
-	'disk-lost-sync',
-	'member-replace',
-];
-
-/** The nodes that a fault restarts, or that may exit on it, or refuse to work until their next start. */
-export function restartedBy({ fault }: FaultEvent): readonly NodeId[] {
-	return restarting.includes(fault.kind) && 'nodes' in fault ? fault.nodes : [];
 }
 
 /** The injections of the faults that were active at this time or later. */

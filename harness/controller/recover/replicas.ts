@@ -5,6 +5,7 @@
 import {
 	type Anomaly,
 	type CheckerResult,
+	isDiskError,
 	isSameJson,
 	maskText,
 	type NodeId,
@@ -37,7 +38,7 @@ export async function judgeReplicas(run: RecoveredRun): Promise<CheckerResult | 
 	const replicas = run.system.replicaData;
 	if (replicas === undefined || nodesOfAction(replicas, run.cluster.nodes).length < 2) return undefined;
 	const result = await compare(replicas, run);
-	const stopped = nodesAfterError(run.faults, ['syscall-error', 'disk-write-error', 'disk-read-error']);
+	const stopped = nodesAfterError(run.faults, isDiskError);
 	const [anomaly] = result.anomalies;
 	if (anomaly === undefined || anomaly.details?.['position'] !== undefined || stopped.length === 0) return result;
 	// A replica may stop on purpose after an I/O error. The restart may also hide a bug, so the user decides.

@@ -1,5 +1,5 @@
 /** Explains where the trail of a lost or half-done job ends. */
-import type { FaultEvent } from '../../model/index.ts';
+import { type FaultEvent, takesNodesDown } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { isCommitted } from '../overlap/accesses.ts';
 import { type Hop, roleOf } from './hops.ts';
@@ -213,7 +213,7 @@ function hasCrashed(node: string, since: number, faults: readonly FaultEvent[]):
 /** When a node was killed or stopped. */
 function crashTimes(node: string, faults: readonly FaultEvent[]): readonly number[] {
 	return faults.flatMap(({ type, time, fault }) => {
-		const isDown = type === 'inject' && ['crash', 'crash-loop', 'stop', 'new-address'].includes(fault.kind);
+		const isDown = type === 'inject' && takesNodesDown(fault.kind);
 		return isDown && 'nodes' in fault && fault.nodes?.includes(node) ? [time] : [];
 	});
 }

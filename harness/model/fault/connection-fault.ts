@@ -43,11 +43,6 @@ export function needsPeer(kind: string): boolean {
 	return kind.startsWith('connection-truncated-') || isDnsKind(kind);
 }
 
-/** Whether faults of this kind show something only if they outlast a timeout or a retry. */
-export function needsLongDuration(kind: string): boolean {
-	return kind.startsWith('connection-late-') || kind === 'connection-outage' || kind === 'dns-slow';
-}
-
 export function isDnsKind(kind: string): boolean {
 	return kind === 'dns-error' || kind === 'dns-slow';
 }

@@ -1,4 +1,4 @@
-import { faultKinds } from '../fault/fault.ts';
+import { faultKinds } from '../fault/fault-traits.ts';
 import { didYouMean, UsageError } from '../support/errors.ts';
 import type { Action, ReplicaData } from './actions.ts';
 import { noWasmServers, type Program, type Setting, type Upgrade } from './program.ts';

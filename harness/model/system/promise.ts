@@ -1,5 +1,6 @@
 /** The faults that a system promises to survive. Campaigns draw only these, and the judge accuses a system only under these. */
-import { type Fault, type FaultKind, type FaultName, familyOf, faultKinds, needsOf } from '../fault/fault.ts';
+import { type Fault, type FaultKind, type FaultName, needsOf } from '../fault/fault.ts';
+import { familyOf, faultKinds, faultTraits } from '../fault/fault-traits.ts';
 import type { Nemesis } from '../fault/nemesis.ts';
 import { didYouMean, UsageError } from '../support/errors.ts';
 import { programOf } from './program.ts';
@@ -37,7 +38,7 @@ function partsOf(name: FaultName): readonly FaultName[] {
  */
 export function isDamage(name: FaultName, system: System): boolean {
 	if (name === 'disk-bit-flip') return programTraitsOf(programOf(system)).hasOwnFiles;
-	return ['disk-truncate', 'disk-wipe', 'disk-lost-sync', 'member-replace'].includes(name);
+	return name !== 'power-failure' && faultTraits[name].disk === 'damage';
 }
 
 /** The names that a promise needs to cover this fault. */

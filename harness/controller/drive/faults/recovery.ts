@@ -1,4 +1,4 @@
-import type { Fault, HistoryEvent, Nemesis, Random } from '../../../model/index.ts';
+import { type Fault, type HistoryEvent, type Nemesis, type Random, takesNodesDown } from '../../../model/index.ts';
 
 /** The share of kills that do not wait: many bugs need a second fault before the system has recovered. */
 const immediateShare = 1 / 2;
@@ -48,7 +48,7 @@ export class RecoveryTimer {
 
 	/** A fault was injected or healed. */
 	changed({ kind }: Fault, time: number): void {
-		if (!kills(kind)) return;
+		if (!takesNodesDown(kind)) return;
 		this.#changedAt = time;
 		this.#askedSince.clear();
 		this.#calmUntil = undefined;
@@ -57,7 +57,7 @@ export class RecoveryTimer {
 	/** Whether a nemesis may inject a fault now. */
 	permits({ name, kinds }: Nemesis, time: number): boolean {
 		const { nemeses, timeMs } = this.#options;
-		if (!kinds.some(kills) || !nemeses.some((nemesis) => nemesis.name === name)) return true;
+		if (!kinds.some(takesNodesDown) || !nemeses.some((nemesis) => nemesis.name === name)) return true;
 		// A system that never serves a client is killed too.
 		if (!this.#waits.has(name) && time >= (timeMs * 1e6) / 2) return true;
 		if (this.#waits.get(name) === false) return true;
@@ -68,8 +68,4 @@ export class RecoveryTimer {
 	onInjected(nemesis: string): void {
 		if (this.#options.nemeses.length > 0) this.#waits.set(nemesis, !this.#options.random.chance(immediateShare));
 	}
-}
-
-function kills(kind: Fault['kind']): boolean {
-	return kind === 'crash' || kind === 'crash-loop' || kind === 'stop' || kind === 'new-address';
 }

@@ -1,4 +1,11 @@
-import type { FaultEvent, FaultKind, HistoryEvent, NodeId, Workload } from '../../../model/index.ts';
+import {
+	type FaultEvent,
+	type FaultKind,
+	type HistoryEvent,
+	type NodeId,
+	takesNodesDown,
+	type Workload,
+} from '../../../model/index.ts';
 import type { Clock } from '../../../runtimes/cluster.ts';
 import { isServed } from '../../judge/answers/refusals.ts';
 
@@ -6,18 +13,22 @@ import { isServed } from '../../judge/answers/refusals.ts';
 const failuresMin = 3;
 const refusingNanosMin = 1e9;
 
-/** The nodes that got an error of these kinds, and have not been restarted by a fault since. */
-export function nodesAfterError(faults: readonly FaultEvent[], kinds?: readonly FaultKind[]): readonly NodeId[] {
+const isInjectedError = (kind: FaultKind): boolean => kind === 'syscall-error';
+
+/** The nodes that got an error, and have not been restarted by a fault since. */
+export function nodesAfterError(
+	faults: readonly FaultEvent[],
+	isError: (kind: FaultKind) => boolean = isInjectedError,
+): readonly NodeId[] {
 	const nodes = new Set<NodeId>();
-	for (const event of faults) track(nodes, event, kinds);
+	for (const event of faults) track(nodes, event, isError);
 	return [...nodes];
 }
 
-function track(nodes: Set<NodeId>, { type, fault }: FaultEvent, kinds: readonly FaultKind[] = ['syscall-error']): void {
-	if (type !== 'inject') return;
-	if (kinds.includes(fault.kind) && 'nodes' in fault) for (const node of fault.nodes) nodes.add(node);
-	if (fault.kind === 'crash' || fault.kind === 'stop' || fault.kind === 'new-address')
-		for (const node of fault.nodes) nodes.delete(node);
+function track(nodes: Set<NodeId>, { type, fault }: FaultEvent, isError = isInjectedError): void {
+	if (type !== 'inject' || !('nodes' in fault)) return;
+	if (isError(fault.kind)) for (const node of fault.nodes) nodes.add(node);
+	if (takesNodesDown(fault.kind)) for (const node of fault.nodes) nodes.delete(node);
 }
 
 /** For a run whose next fault waits for the node: how long it may refuse, and how long it may be silent, in nanoseconds. */

@@ -10,6 +10,7 @@ import {
 	type Next,
 	needsLongDuration,
 	type Random,
+	takesNodesDown,
 } from '../../../model/index.ts';
 import type { ClientProgress } from './progress.ts';
 import type { PaceScale } from './scale.ts';
@@ -207,7 +208,7 @@ export class FaultTurns implements Generator {
 
 	#injected(turn: Turn, fault: Fault, time: number): void {
 		const { beat } = this.#scale;
-		const restarts = restarting.includes(fault.kind);
+		const restarts = takesNodesDown(fault.kind);
 		this.#requeue(turn);
 		turn.state = 'active';
 		turn.since = time;
@@ -232,5 +233,3 @@ export class FaultTurns implements Generator {
 		return Math.min(ratio * median, ((until - from) * 3) / 4);
 	}
 }
-
-const restarting: readonly Fault['kind'][] = ['crash', 'crash-loop', 'stop', 'new-address'];

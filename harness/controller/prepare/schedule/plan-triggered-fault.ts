@@ -1,5 +1,5 @@
 import { triggerCalls } from '../../../model/fault/fault-point.ts';
-import { type AimedFault, connectionActions, type Nemesis } from '../../../model/index.ts';
+import { type AimedFault, connectionActions, faultTraits, type Nemesis } from '../../../model/index.ts';
 import type { FaultPointStatement, ScheduleStatement } from './fault-schedule.ts';
 
 /** A triggered fault, with the name of its nemesis. */
@@ -14,16 +14,6 @@ export interface TriggeredFault {
 
 /** The default time from an injection to its healing, in milliseconds. */
 const defaultForMs = 100;
-/**
- * A late message outlasts the common timeouts of up to 10 s, and a slow lookup ends before the resolver gives up. An outage outlasts
- * most retries. After a longer one, a correct exponential backoff would take longer than a workload waits.
- */
-const longerForMs: Partial<Record<AimedFault['kind'], number>> = {
-	'connection-late-answer': 12_000,
-	'connection-late-request': 12_000,
-	'dns-slow': 4_000,
-	'connection-outage': 60_000,
-};
 
 /** The fault of a statement that waits for a fault point, and a nemesis that describes it. */
 export function planTriggeredFault(
@@ -36,7 +26,7 @@ export function planTriggeredFault(
 		triggered: {
 			name,
 			fault,
-			forMs: statement.forMs ?? longerForMs[fault.kind] ?? defaultForMs,
+			forMs: statement.forMs ?? Math.max(faultTraits[fault.kind].needsMs, defaultForMs),
 		},
 		nemesis: {
 			name,
