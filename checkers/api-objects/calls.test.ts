@@ -1,17 +1,27 @@
 import { expect, it } from 'vitest';
-import { History, type JsonValue } from '../../harness/model/index.ts';
+import { type Completion, History, type JsonValue, outcomeOfStatus } from '../../harness/model/index.ts';
 import { judgeCalls, unrepeatedFailuresIn, whyCallsTestNothing } from './calls.ts';
 
-function historyWith(error: string | undefined): History {
+const unanswered: Completion = {
+	type: 'fail',
+	outcome: 'unavailable',
+	error: 'the connection ended before the response',
+};
+
+function answered(status: number): Completion {
+	return { type: 'fail', outcome: outcomeOfStatus(status), status, error: `status ${status}` };
+}
+
+function historyWith(error: Completion | undefined): History {
 	const history = new History();
-	const add = (f: string, rest: { key?: string; value: JsonValue }, failure?: string): void => {
+	const add = (f: string, rest: { key?: string; value: JsonValue }, failure?: Completion): void => {
 		history.append({ process: 0, time: 0, f, type: 'invoke', ...rest });
 		history.append({
 			process: 0,
 			time: 0,
 			f,
 			...rest,
-			...(failure ? { type: 'fail', error: failure } : { type: 'ok' }),
+			...(failure ?? { type: 'ok' }),
 		});
 	};
 	add('learn', { value: { harmful: 'POST /import', symptom: 'the service has crashed' } });
@@ -21,10 +31,10 @@ function historyWith(error: string | undefined): History {
 
 it.each([
 	[undefined, 1],
-	['status 409: busy', 1],
-	['status 500: corrupt', 0],
-	['the connection ended before the response', 0],
-])('leaves a crash during learning to review unless the run repeats it (%s)', (error, count) => {
+	[answered(409), 1],
+	[answered(500), 0],
+	[unanswered, 0],
+])('leaves a crash during learning to review unless the run repeats it (%j)', (error, count) => {
 	expect(unrepeatedFailuresIn(historyWith(error))).toHaveLength(count);
 });
 
@@ -41,7 +51,7 @@ it('is not valid if an operation stops working, unless it also does in the contr
 		for (let i = 0; i <= refusals; i++) {
 			const call = { process: 0, time: i, f: 'POST', key: '/render', value: null };
 			history.append({ ...call, type: 'invoke' });
-			history.append({ ...call, ...(i === 0 ? { type: 'ok' } : { type: 'fail', error: 'status 400: locked' }) });
+			history.append({ ...call, ...(i === 0 ? { type: 'ok' } : answered(400)) });
 		}
 		return history;
 	};
@@ -55,5 +65,5 @@ it('is not valid if an operation stops working, unless it also does in the contr
 });
 
 it('does not take the errors after a fault for the crash during learning', () => {
-	expect(unrepeatedFailuresIn(historyWith('the connection ended before the response'), 0)).toHaveLength(1);
+	expect(unrepeatedFailuresIn(historyWith(unanswered), 0)).toHaveLength(1);
 });

@@ -9,7 +9,6 @@ import {
 	lessonsIn,
 	type Operation,
 	type ReviewItem,
-	statusIn,
 } from '../../harness/model/index.ts';
 
 /** The judge's own rules cover the refusals after a fault. */
@@ -20,13 +19,33 @@ export function judgeCalls(
 	const refusals = refusalsBeyond(controlRun, faults.length === 0 ? lastingRefusalsIn(history) : []);
 	const reason =
 		whyCallsTestNothing(coverage) ?? (refusals[0] && `an operation stopped working: ${refusals[0].message}`);
-	const toReview = unrepeatedFailuresIn(history, faults[0]?.time);
+	const toReview = [...unrepeatedFailuresIn(history, faults[0]?.time), ...missingModelIn(history)];
 	return {
 		anomalies: [],
 		...(reason === undefined ? { valid: true } : { valid: 'unknown', reason }),
 		...(toReview.length > 0 && { toReview }),
 		...(controlRun === undefined && refusals.length > 0 && { unconfirmed: refusals }),
 	};
+}
+
+/** Calls alone show crashes and outages, but no wrong answer. */
+function missingModelIn(history: History): readonly ReviewItem[] {
+	const skipped = lessonsIn(history.events()).find((lesson) => 'withoutModel' in lesson)?.withoutModel;
+	if (skipped === undefined) return [];
+	const reasons = skipped.map(({ subject, reason }) => `Skipped ${subject}: ${reason}`);
+	const lines = reasons.length > 0 ? reasons : ['The API has no resource whose objects can be created and then read.'];
+	const message = [
+		'No operation was checked against a model, so lost and wrong data would go unnoticed.',
+		...lines,
+	].join('\n');
+	return [
+		{
+			behavior: 'no operation checked against a model',
+			anomaly: { type: 'nothing-checked', message, operations: [] },
+			reason: 'The calls still find crashes and outages, which may be all that you need',
+			count: 1,
+		},
+	];
 }
 
 /** Reads alone, such as that of a health check, do not test a service that has other operations. */
@@ -53,8 +72,7 @@ export function unrepeatedFailuresIn(
 		const operations = [...history.operations()].filter(({ completedAt }) => completedAt < faultAt);
 		const first = operations.findIndex(({ f, key }) => `${f} ${key}` === harmful);
 		const isRepeated =
-			first !== -1 &&
-			operations.slice(first).some(({ type, error }) => type !== 'ok' && (statusIn(error) ?? 500) >= 500);
+			first !== -1 && operations.slice(first).some(({ type, status = 500 }) => type !== 'ok' && status >= 500);
 		if (isRepeated) return [];
 		return {
 			behavior: `failure after ${harmful}`,
@@ -78,7 +96,7 @@ function lastingRefusalsIn(history: History): readonly Operation[] {
 	const byOperation = new Map<string, Operation[]>();
 	for (const call of calls)
 		if (byOperation.get(nameOf(call))?.push(call) === undefined) byOperation.set(nameOf(call), [call]);
-	const isRefused = ({ error }: Operation): boolean => (statusIn(error) ?? 500) < 500 && statusIn(error) !== 429;
+	const isRefused = ({ status = 500 }: Operation): boolean => status < 500 && status !== 429;
 	return [...byOperation.values()].flatMap((all) => {
 		const hasWorked = all.slice(0, -refusalsMin).some(({ type }) => type === 'ok');
 		return hasWorked && all.slice(-refusalsMin).every(isRefused) ? all.slice(-1) : [];

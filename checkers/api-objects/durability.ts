@@ -1,4 +1,11 @@
-import { type ApiResource, type FaultEvent, isAimed, isSameJson } from '../../harness/model/index.ts';
+import {
+	type ApiResource,
+	type FaultEvent,
+	isAimed,
+	isSameJson,
+	type Operation,
+	type ReviewItem,
+} from '../../harness/model/index.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 
 /** What crashes may do to the objects of a resource. */
@@ -48,6 +55,38 @@ export function durabilityOf(
 			resets.set(field, [...(resets.get(field) ?? []), ...ofKind.map(({ from }) => from)]);
 	}
 	return { losses, resets, survived };
+}
+
+/** A resource that has never shown to be durable may keep its data in memory on purpose. Only the user can say so. */
+export function lostDataOf(
+	{ name, requirements }: ApiResource,
+	requests: readonly ObjectRequest[],
+	{ losses }: Durability,
+): readonly ReviewItem[] {
+	if (requirements?.durable !== undefined || losses.length === 0) return [];
+	const deleted = new Set(requests.filter(({ kind }) => kind === 'delete').map(({ id }) => id));
+	const created = new Map<string | undefined, Operation>();
+	for (const request of requests.filter(({ id }) => !deleted.has(id))) {
+		const { id, operation } = request;
+		if (request.kind === 'create' && request.outcome === 'done') created.set(id, operation);
+		const creation = request.kind === 'read' && request.fields === null ? created.get(id) : undefined;
+		const crash = creation && losses.find(({ from, to }) => to >= creation.completedAt && from <= operation.invokedAt);
+		if (creation === undefined || crash === undefined) continue;
+		return [
+			{
+				behavior: `${name} lost in a ${crash.kind}`,
+				anomaly: {
+					type: 'lost-data',
+					message: `\`GET ${operation.key}\` found nothing after a ${crash.kind}, although its creation had been acknowledged.`,
+					meaning: 'The service does not keep this resource across a restart.',
+					operations: [creation.invoked, operation.invoked],
+				},
+				reason: `A service may keep data only in memory. Declare that with the hint \`${name} not durable\`, or \`not durable\` for all resources`,
+				count: 1,
+			},
+		];
+	}
+	return [];
 }
 
 function crashesIn(faults: readonly FaultEvent[]): readonly ServiceCrash[] {

@@ -1,4 +1,4 @@
-import { type Anomaly, statusIn } from '../../harness/model/index.ts';
+import type { Anomaly } from '../../harness/model/index.ts';
 import type { ObjectRequest } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 
@@ -18,11 +18,11 @@ export function finalRefusalIn(requests: readonly ObjectRequest[]): ObjectReques
 		({ operation }, i) => (changes[i - 1]?.operation.completed ?? 0) < operation.invoked,
 	);
 	if (creation.outcome !== 'done' || !isSequential) return undefined;
-	return changes.find((change) => isRefused(change) && statusIn(change.operation.error) !== 404);
+	return changes.find((change) => isRefused(change) && change.operation.status !== 404);
 }
 
-function isRefused({ operation: { type, error } }: ObjectRequest): boolean {
-	return type === 'fail' && ![undefined, 429].includes(statusIn(error));
+function isRefused({ operation: { type, status } }: ObjectRequest): boolean {
+	return type === 'fail' && ![undefined, 429].includes(status);
 }
 
 /** The text for a final refusal. */

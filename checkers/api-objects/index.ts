@@ -15,6 +15,7 @@ import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
 import { type Classification, classificationsOf } from './control-run.ts';
+import { lostDataOf } from './durability.ts';
 import { describeRefusal, refusalAnomaly } from './final-refusal.ts';
 import { judgeResources } from './judge-resource.ts';
 import type { ObjectRequest } from './object-requests.ts';
@@ -51,7 +52,10 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 		...unconfirmed.anomalies,
 		...(input.controlRun === undefined ? refusals.map(refusalAnomaly) : []),
 	];
-	const toReview = resources.flatMap(reviewItemsOf);
+	const toReview = resources.flatMap((one) => [
+		...reviewItemsOf(one),
+		...lostDataOf(one.resource, one.requests, one.durability),
+	]);
 	const coverage = coverageOf(input.history, resources);
 	const undecided = resources.reduce((sum, resource) => sum + resource.undecided, 0);
 	const survived = resources

@@ -14,7 +14,6 @@ import {
 	type Operation,
 	objectIn,
 	type ResourceRules,
-	statusIn,
 } from '../../harness/model/index.ts';
 
 /**
@@ -98,15 +97,14 @@ export function writtenTo(request: ObjectRequest | undefined, field: string): Js
 
 /** Undefined for a failed read. */
 function outcomeOf(
-	{ f, type, output, error }: Operation,
+	{ f, type, output, outcome, status }: Operation,
 	{ responseForms, objectFields }: ApiResource,
 ): RequestOutcome | undefined {
 	if (f === 'GET') return type === 'ok' ? 'done' : undefined;
 	const isFamiliar = (): boolean => output === null || responseForms.includes(formOf(output, objectFields));
 	if (type === 'ok') return !isAcceptedResult(output) && isFamiliar() ? 'done' : 'unknown';
 	if (type === 'info') return 'unknown';
-	const status = statusIn(error);
-	return status === undefined || status === 401 || status === 429 ? 'rejected' : 'refused';
+	return outcome === 'unavailable' || status === 401 || status === 429 ? 'rejected' : 'refused';
 }
 
 /** Where clients choose the ids, each `PUT` of an id is a creation until one has succeeded. */

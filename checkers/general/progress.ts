@@ -7,7 +7,7 @@ import {
 	type FaultEvent,
 	type History,
 	type HistoryEvent,
-	slowRecovery,
+	lateItem,
 	UsageError,
 	usualRecoveryMs,
 } from '../../harness/model/index.ts';
@@ -55,7 +55,7 @@ function judge(input: CheckerInput, { boundMs, isRequired }: Limit, only: readon
 	const healedAt = quorumHealedAt ?? healedAtOf(input);
 	const endedAt = history.length === 0 ? 0 : history.event(history.length - 1).time;
 	const all = waitedFor(history, endedAt, only);
-	const operations = all.filter(({ endsAt }) => endsAt > healedAt);
+	const operations = sinceHealing(all, healedAt);
 	if (operations.length === 0) return unknown('clients issued no operation after the last fault was healed');
 
 	const outage = longestOutage(operations, healedAt, (boundMs / 2) * nanosPerMs);
@@ -76,7 +76,7 @@ function judge(input: CheckerInput, { boundMs, isRequired }: Limit, only: readon
 			return { valid: false as const, anomalies: [anomalyOf(outage, operations, healedAt, boundMs)], statistics };
 		const hasEnded = operations.some(({ succeeded, endsAt }) => succeeded && endsAt >= outage.to);
 		if (hasEnded) {
-			const toReview = [slowRecovery(outageMs, anomalyOf(outage, operations, healedAt))];
+			const toReview = [lateItem('recovery', outageMs, anomalyOf(outage, operations, healedAt))];
 			return { valid: true as const, anomalies: [], toReview, statistics };
 		}
 		const reason = `no operation succeeded for ${seconds(outage.to - outage.from)}, from ${seconds(outage.from)} of the run, although no fault was active`;
@@ -87,6 +87,15 @@ function judge(input: CheckerInput, { boundMs, isRequired }: Limit, only: readon
 		`no operation succeeded after the last fault was healed, but clients had pending operations for only ${Math.round(outageMs)} ms, ` +
 		`and the limit is ${boundMs} ms`;
 	return { ...unknown(reason), statistics };
+}
+
+/** A request that a fault has lost stays pending until its timeout. It shows no outage once a later operation has succeeded. */
+function sinceHealing(all: readonly PendingInterval[], healedAt: number): readonly PendingInterval[] {
+	const recovered = all.find(({ succeeded, beginsAt }) => succeeded && beginsAt >= healedAt);
+	const isLost = ({ beginsAt, succeeded }: PendingInterval): boolean => beginsAt < healedAt && !succeeded;
+	return all
+		.filter(({ endsAt }) => endsAt > healedAt)
+		.map((one) => (recovered && isLost(one) ? { ...one, endsAt: Math.min(one.endsAt, recovered.endsAt) } : one));
 }
 
 function earliestEnd(earliest: number, { endsAt }: PendingInterval): number {
@@ -143,7 +152,10 @@ function waitedFor(history: History, endedAt: number, only: readonly string[] | 
 			open.set(event.process, event);
 			continue;
 		}
-		close(open.get(event.process)!, event.time, event.type === 'ok');
+		const invocation = open.get(event.process)!;
+		// A final read may wait for background work, which is no outage.
+		const hasWaited = event.type === 'ok' && event.f.startsWith('final-');
+		close(invocation, hasWaited ? invocation.time : event.time, event.type === 'ok');
 		open.delete(event.process);
 	}
 	for (const event of open.values()) close(event, endedAt, false);

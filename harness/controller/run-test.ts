@@ -16,12 +16,12 @@ import {
 import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import { claimOwnException, withBugReport } from '../runtimes/defect.ts';
 import { cached, type RunEnvironment, unobserved } from './execute/environment.ts';
-import { execute, type RecordedRun } from './execute/execute.ts';
+import { execute, type RecordedRun, withoutCluster } from './execute/execute.ts';
 import { withSeparateLearning } from './execute/learning-run.ts';
 import { RunCache } from './execute/run-cache.ts';
 import type { Results } from './judge/check.ts';
+import type { JudgeEnvironment } from './judge/control-runs.ts';
 import { judge } from './judge/judge.ts';
-import type { JudgeEnvironment } from './judge/judge-environment.ts';
 import { unusualErrorsOf } from './judge/unusual-logs.ts';
 import type { RunSpec } from './plan/run-spec.ts';
 import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
@@ -42,20 +42,14 @@ export function runTest(run: TestOptions | RunSpec, environment: RunEnvironment)
 }
 
 async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord> {
-	// Several rules ask for the same control run, and further runs have the same learning run.
+	// Further runs have the same learning run.
 	const environment = { ...given, cache: given.cache ?? new RunCache() };
 	let folder: RunFolder | undefined;
 	try {
-		const prepared = await prepareWithClients(spec, environment);
-		const test = await withSeparateLearning(spec, prepared, environment, runTest);
+		const test = await prepare(spec, environment);
 		folder = await openFolder(spec.options, environment);
 		const startedAt = performance.now();
-		let run = await execute(spec, test, environment, folder);
-		const other = await withSeparateLearning(spec, test, environment, runTest, run.history);
-		if (other !== test) {
-			folder?.restart();
-			run = await execute(spec, other, environment, folder);
-		}
+		const run = await executeTest(spec, test, environment, folder);
 		environment.onRemoved?.();
 		const forJudge = judgeEnvironmentOf(environment, folder);
 		const results = await judge(run, forJudge);
@@ -78,16 +72,35 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 	}
 }
 
-/** A simulation must not depend on what earlier runs have left in a client library. */
-async function prepareWithClients({ options }: RunSpec, { registry, runtime }: RunEnvironment): Promise<PreparedTest> {
-	const reload = runtime.traits.deterministic ? registry.withFreshParts : undefined;
-	const prepared = prepareTest(
-		options,
-		reload ? await loadForClients(async () => reload(registry)) : registry,
-		runtime,
-	);
-	await loadForClients(async () => prepared.system.loadClient?.());
-	return prepared;
+type CachingEnvironment = RunEnvironment & { readonly cache: RunCache };
+
+/** A run must not depend on what earlier runs have left in a definition or in a client library. */
+async function prepare(spec: RunSpec, environment: CachingEnvironment): Promise<PreparedTest> {
+	const { registry, runtime } = environment;
+	const reload = registry.withFreshParts;
+	const test = prepareTest(spec.options, reload ? await loadForClients(() => reload(registry)) : registry, runtime);
+	await loadForClients(async () => test.system.loadClient?.());
+	return withSeparateLearning(spec, test, environment, runTest);
+}
+
+/** A run that could learn no model of its API is executed again with calls. */
+async function executeTest(
+	spec: RunSpec,
+	test: PreparedTest,
+	environment: CachingEnvironment,
+	folder?: RunFolder,
+): Promise<RecordedRun> {
+	const run = await execute(spec, test, environment, folder);
+	const other = await withSeparateLearning(spec, test, environment, runTest, run.history);
+	if (other === test) return run;
+	folder?.restart();
+	return execute(spec, other, environment, folder);
+}
+
+/** Executes a control run. The result may stay in a cache, so it keeps no reference to the cluster. */
+async function observe(spec: RunSpec, environment: CachingEnvironment): Promise<RecordedRun> {
+	const run = await executeTest(spec, await prepare(spec, environment), environment);
+	return withoutCluster(run);
 }
 
 /** Identifies the program only for a run that is stored: no other run is compared with a later build. */
@@ -104,11 +117,24 @@ async function openFolder(options: TestOptions, environment: RunEnvironment): Pr
 	return folder;
 }
 
-function judgeEnvironmentOf(environment: RunEnvironment, folder: RunFolder | undefined): JudgeEnvironment {
+function judgeEnvironmentOf(environment: CachingEnvironment, folder: RunFolder | undefined): JudgeEnvironment {
+	const { registry, runtime, checkers, patience, signal } = environment;
+	const further = { ...unobserved(environment), cache: environment.cache };
+	// In real time, only the rules of one run share a control run.
+	const cache = runtime.traits.deterministic ? environment.cache : new RunCache();
 	return {
-		registry: environment.registry,
-		checkers: environment.checkers,
-		run: (spec, changes) => runTest(spec, { ...unobserved(environment), ...changes }),
+		registry,
+		checkers,
+		observe(spec, steps) {
+			const context = { identities: [observe, registry, runtime], settings: { checkers: steps, patience }, signal };
+			return cache.once(
+				spec,
+				context,
+				() => observe(spec, { ...further, checkers: steps }),
+				({ history }) => history.length,
+			);
+		},
+		repeat: async (spec) => (await runTest(spec, further)).verdict.checkers,
 		writeFile: (name, content) => folder?.writeFile(name, content),
 	};
 }
@@ -131,13 +157,12 @@ export function setupOf({ system, program, nodes, options }: PreparedTest): Stor
 	};
 }
 
-/** Throws if an action or requested damage did not work, unless the system has failed, which may be the reason and matters more. */
+/** Throws if requested damage did not work, unless the system has failed, which may be the reason and matters more. */
 function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verdict {
-	const { spec, end, history, traceHash, unsimulated, afterRun } = run;
+	const { spec, end, history, traceHash, unsimulated } = run;
 	const { system, workload, runtime, nemeses, mutant, seed } = spec.options;
 	const valid = worst(Object.values(checkers).map((result) => result.valid));
 	if ('idle' in end && end.missedDamage !== undefined && valid !== false) throw end.missedDamage;
-	if (afterRun.brokenAction !== undefined && valid === true) throw afterRun.brokenAction;
 	return {
 		valid,
 		system,

@@ -63,6 +63,7 @@ export function withProcesses(
 		concurrency: context.concurrency,
 		random: context.random,
 		rateFactor: context.rateFactor ?? 1,
+		hasOpenRequests: context.hasOpenRequests ?? false,
 	};
 }
 

@@ -5,7 +5,9 @@ import {
 	HistoryError,
 	type HistoryEvent,
 	type JsonValue,
+	type OperationOutcome,
 	type OperationReader,
+	operationOutcomes,
 	type Version,
 } from '../model/index.ts';
 import { Clients } from './clients.ts';
@@ -21,8 +23,8 @@ const OPEN_OBJECT = 0x7b;
 
 /** Formats an event as a line of `history.jsonl`, without the line break. */
 export function formatEvent(event: HistoryEvent): string {
-	const { index, time, process, type, f, key, value, error, version } = event;
-	return JSON.stringify({ index, time, process, type, f, key, value, error, version });
+	const { index, time, process, type, f, key, value, error, outcome, status, version } = event;
+	return JSON.stringify({ index, time, process, type, f, key, value, error, outcome, status, version });
 }
 
 /** Reads `history.jsonl`: one event per line, numbered from 0. Throws a `MalformedText`. */
@@ -65,10 +67,9 @@ function historyOf(columns: EventColumns): History {
 
 /** Fields of an event, each with a bit that marks it as read. Other fields are ignored. */
 const bits: ReadonlyMap<string, number> = new Map(
-	['index', 'time', 'process', 'type', 'f', 'key', 'value', 'error', 'version'].map((name, position) => [
-		name,
-		1 << position,
-	]),
+	['index', 'time', 'process', 'type', 'f', 'key', 'value', 'error', 'outcome', 'status', 'version'].map(
+		(name, position) => [name, 1 << position],
+	),
 );
 const required = ['index', 'time', 'process', 'type', 'f'];
 const requiredBits = required.reduce((all, name) => all | bits.get(name)!, 0);
@@ -89,6 +90,8 @@ class JsonLines {
 	#key: JsonValue = null;
 	#value: JsonValue = null;
 	#error: string | undefined;
+	#outcome: OperationOutcome | undefined;
+	#status: number | undefined;
 	#version: Version | undefined;
 	readonly #visit = (name: string, value: JsonValue): void => this.#setField(name, value);
 
@@ -113,6 +116,8 @@ class JsonLines {
 		this.#key = null;
 		this.#value = null;
 		this.#error = undefined;
+		this.#outcome = undefined;
+		this.#status = undefined;
 		this.#version = undefined;
 		reader.readFields(this.#visit);
 		if ((this.#named & requiredBits) !== requiredBits) throw this.#incomplete();
@@ -120,6 +125,7 @@ class JsonLines {
 		if (!reader.take(NEWLINE) && reader.peek() !== END) throw reader.malformed('one JSON object in the line');
 		const functionId = columns.functionId(this.#f);
 		columns.add(this.#time, this.#process, this.#type, functionId, this.#key, this.#value, this.#error, this.#version);
+		if (this.#outcome !== undefined) columns.setOutcome(this.#index, { outcome: this.#outcome, status: this.#status });
 		this.#index++;
 	}
 
@@ -154,8 +160,14 @@ class JsonLines {
 			case 'value':
 				this.#value = value;
 				break;
+			// The logs of other programs may use the next three names for something else.
+			case 'outcome':
+				this.#outcome = operationOutcomes.find((outcome) => outcome === value);
+				break;
+			case 'status':
+				if (typeof value === 'number') this.#status = value;
+				break;
 			case 'version':
-				// The logs of other programs may use this name for something else.
 				if ([value].flat().every((part) => typeof part === 'number')) this.#version = value as Version;
 				break;
 			case 'error':

@@ -35,7 +35,10 @@ export interface Generator {
 }
 
 /** An event of the history, or an event of the nemesis, which is not part of the history. */
-export type GeneratorEvent = Pick<HistoryEvent, 'time' | 'type' | 'f' | 'key' | 'value' | 'error'> & {
+export type GeneratorEvent = Pick<
+	HistoryEvent,
+	'time' | 'type' | 'f' | 'key' | 'value' | 'error' | 'outcome' | 'status'
+> & {
 	readonly process: ProcessId;
 };
 
@@ -50,6 +53,8 @@ export interface GeneratorContext {
 	/** The number of client processes at any time. Process `p` runs on thread `p % concurrency`. */
 	readonly concurrency: number;
 	readonly random: Random;
+	/** Whether a retired process still waits for an answer. @internal */
+	readonly hasOpenRequests?: boolean;
 	/** The factor by which a burst speeds up clients; 1 by default. */
 	readonly rateFactor?: number;
 }

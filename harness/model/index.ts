@@ -19,7 +19,6 @@ export {
 	forbiddenBehaviorOf,
 	type ReviewDecisions,
 	reviewReason,
-	withDecisions,
 } from './checker/review.ts';
 export {
 	anomaliesLike,
@@ -82,7 +81,6 @@ export {
 	isRequest,
 	itemsIn,
 	objectIn,
-	statusIn,
 } from './client/api-messages.ts';
 export {
 	type ApiBehavior,
@@ -94,7 +92,14 @@ export {
 } from './client/api-resource.ts';
 export { type AsyncClient, asyncClient } from './client/async-client.ts';
 export { ChangePattern } from './client/change-pattern.ts';
-export type { Client, ClientContext, ClientProgram, ClientProgramEvents, CreateClient } from './client/client.ts';
+export type {
+	Client,
+	ClientContext,
+	ClientProgram,
+	ClientProgramEvents,
+	ClientWait,
+	CreateClient,
+} from './client/client.ts';
 export {
 	type ByteConnection,
 	ConnectionError,
@@ -104,6 +109,7 @@ export {
 	type SendRequest,
 } from './client/connection.ts';
 export type { DescribedTraffic, HttpExchange } from './client/http-exchange.ts';
+export { isConnectionFailure, outcomeOfCode, outcomeOfStatus, refusal } from './client/outcomes.ts';
 export { createRpcClient } from './client/rpc-client.ts';
 export type { ScriptContext } from './client/script.ts';
 export type {
@@ -149,12 +155,7 @@ export type {
 	RepeatedFault,
 	TraitorFault,
 } from './fault/fault.ts';
-export {
-	isAimed,
-	isClusterFault,
-	isConnectionFault,
-	needsOf,
-} from './fault/fault.ts';
+export { changeOf, isAimed, isClusterFault, isConnectionFault, needsOf } from './fault/fault.ts';
 export type {
 	FaultAtPoint,
 	FaultPoint,
@@ -203,8 +204,10 @@ export { eventTypes } from './history/event-columns.ts';
 export { History, type HistoryColumns, HistoryError } from './history/history.ts';
 export { mapHistory } from './history/map-operations.ts';
 export type { Completion, EventType, HistoryEvent, Invocation, Operation, Version } from './history/operation.ts';
+export { type OperationOutcome, type OutcomeFields, operationOutcomes } from './history/operation.ts';
 export type { MapFunction, MappedOperation, OperationMap, UnmappedOperation } from './history/operation-map.ts';
 export type { LoggedOperation, OperationReader, Reading } from './history/operation-reader.ts';
+export { isAnswer, outcomeOf } from './history/outcome-of.ts';
 export { type Assertions, noAssertions, type ReachedAssertions } from './node/assertions.ts';
 export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './node/message.ts';
 export { errorCodes, homeOf, isDefinite, isError, nodeNames } from './node/message.ts';
@@ -290,7 +293,7 @@ export {
 } from './run/fault-point-search.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from './run/program-identity.ts';
-export { allowedRecoveryMs, slowRecovery, usualRecoveryMs } from './run/recovery-limit.ts';
+export { allowedDelayMs, lateItem, usualDeadlineMs, usualRecoveryMs } from './run/recovery-limit.ts';
 export type {
 	HistorySource,
 	RunRecord,
@@ -387,6 +390,7 @@ export {
 } from './system/compose.ts';
 export { ControlRunError, type SuspectedRun } from './system/control-run.ts';
 export { defineSystem } from './system/define-system.ts';
+export type { FinalCheckContext } from './system/final-check.ts';
 export { type FinalCheck, finalChecksOf, type NamedFinalCheck } from './system/final-check.ts';
 export { assertSystemFields } from './system/known-fields.ts';
 export {

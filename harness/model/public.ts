@@ -23,7 +23,7 @@ export { chosenNodes, leaderOf, majorityOf, minorityOf } from './fault/node-choi
 // Operations and histories
 export type { Generator, GeneratorContext } from './generator.ts';
 export { History } from './history/history.ts';
-export type { Completion, HistoryEvent, Invocation, Operation } from './history/operation.ts';
+export type { Completion, HistoryEvent, Invocation, Operation, OperationOutcome } from './history/operation.ts';
 export type { Assertions } from './node/assertions.ts';
 // Systems
 export { type ErrorBody, errorCodes, isError, type Message, type MessageBody, type NodeId } from './node/message.ts';
@@ -31,7 +31,7 @@ export type { CreateNode, Inspection, NodeContext, NodeProgram, Storage } from '
 export type { Random } from './random.ts';
 export type { JsonValue } from './support/json.ts';
 export type { Action, ActionContext, ActionDefinition, Actions, ReplicaData, ReplicaState } from './system/actions.ts';
-export type { FinalCheck, FindViolations } from './system/final-check.ts';
+export type { FinalCheck, FinalCheckContext, FindViolations } from './system/final-check.ts';
 export type { ServerContext, ServerProgram } from './system/program.ts';
 export type { CommandRole, RoleDefinition, RoleDefinitions, ServerRole } from './system/role-definition.ts';
 export type { WorkloadOptions } from './system/run-properties.ts';

@@ -25,7 +25,7 @@ export interface Registry {
 	/** The path of the config or module that some of the parts come from, if any. */
 	readonly config?: string;
 	/** Returns a registry whose parts from `config` no run has used yet, so that their libraries have no state. */
-	readonly withFreshParts?: (registry: Registry) => Registry;
+	readonly withFreshParts?: (registry: Registry) => Promise<Registry>;
 	/** The workloads and services for executables that speak Maelstrom's protocol. */
 	readonly protocol: { readonly workloads: readonly Workload[]; readonly services: readonly Service[] };
 	/** Returns the system for a program that `--workload store` tests. */

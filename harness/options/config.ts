@@ -54,12 +54,11 @@ export async function withConfig(
 			? withClient(base, given as CreateClient, path)
 			: joinConfig(base, checkConfig(given, file), path);
 	const loaded = join(registry, exported);
-	if (reload === undefined) return loaded;
 	let isUsed = false;
-	const withFreshParts = (base: Registry): Registry => {
-		const fresh = isUsed ? join(base, reload()).registry : base;
+	const withFreshParts = async (base: Registry): Promise<Registry> => {
+		if (isUsed) return join(base, await reload()).registry;
 		isUsed = true;
-		return fresh;
+		return base;
 	};
 	return { ...loaded, registry: { ...loaded.registry, withFreshParts } };
 }

@@ -11,8 +11,8 @@ import { reloaderOf } from './reload-module.ts';
 export interface UserModule {
 	/** Its default export. */
 	readonly exported: unknown;
-	/** Evaluates it and its packages again, and returns the default export. Absent if that is needless or impossible. */
-	reload?(): unknown;
+	/** Evaluates it again, with its packages if possible, and returns the default export. */
+	reload(): Promise<unknown>;
 }
 
 /** The default export of `loadModule`. */
@@ -46,17 +46,22 @@ interface Module {
 async function importAny(path: string): Promise<UserModule> {
 	// Errors then name the user's file and line instead of those of the bundle.
 	process.setSourceMapsEnabled(true);
-	const code = await bundleUserCode(path);
+	return importBundle(path, await bundleUserCode(path));
+}
+
+/** A module that cannot be a script is imported again under a new name. */
+async function importBundle(path: string, code: string, mayBeScript = true): Promise<UserModule> {
+	const importAgain = async (): Promise<unknown> => (await importBundle(path, code, false)).exported;
 	const temporary = join(dirname(path), `.${basename(path)}.${randomUUID().slice(0, 8)}.mjs`);
 	try {
 		writeFileSync(temporary, `${code}\nexport const ${importBeside} = (specifier) => import(specifier);`);
 	} catch {
-		return { exported: unwrapDefault(await importInPlace(path)) };
+		return { exported: unwrapDefault(await importInPlace(path)), reload: importAgain };
 	}
 	try {
 		const module = await import(pathToFileURL(temporary).href);
-		const reload = await reloaderOf(temporary, module[importBeside]);
-		return { exported: unwrapDefault(module), ...(reload && { reload: () => unwrapDefault(reload()) }) };
+		const reload = mayBeScript ? await reloaderOf(temporary, module[importBeside]) : undefined;
+		return { exported: unwrapDefault(module), reload: reload ? async () => unwrapDefault(reload()) : importAgain };
 	} finally {
 		rmSync(temporary, { force: true });
 	}

@@ -28,12 +28,13 @@ it('resets the state of CommonJS packages, ES packages and the module itself', a
 	const { exported, reload } = await loadModule(file, 'client');
 	const first = [1, 1, 'new/index.js', 1];
 	expect([(exported as Count)(), (exported as Count)()]).toEqual([first, [2, 2, 'new/index.js', 2]]);
-	expect([(reload!() as Count)(), (reload!() as Count)()]).toEqual([first, first]);
+	expect([((await reload()) as Count)(), ((await reload()) as Count)()]).toEqual([first, first]);
 });
 
 it.each([
-	['imports no package', "import { sep } from 'node:path'; export default sep;"],
-	['awaits at its top level', "import old from 'old'; export default await old();"],
-])('loads a module only once if it %s', async (name, text) => {
-	expect(await loadModule(write(`${name.length}.ts`, text), 'client')).toEqual({ exported: expect.anything() });
+	['imports no package', 'let own = 0; export default () => ++own;'],
+	['awaits at its top level', 'let own = await 0; export default () => ++own;'],
+])('resets a module that %s', async (name, text) => {
+	const { exported, reload } = await loadModule(write(`${name.length}.ts`, text), 'client');
+	expect([exported, await reload(), await reload()].map((count) => (count as Count)())).toEqual([1, 1, 1]);
 });

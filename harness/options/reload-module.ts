@@ -1,6 +1,6 @@
 /*
- * Client libraries keep state in their modules, such as a counter or a pool of random bytes. A run must not see what an earlier one has
- * left there, so a user's module that imports packages is evaluated again for each run, together with these packages.
+ * Definitions and client libraries keep state in their modules, such as a list or a counter. A run must not see what an earlier one has
+ * left there, so a user's module is evaluated again for each run, together with its packages.
  *
  * Node.js never unloads an ES module. So the module and the ES modules of its packages become one script. CommonJS files stay in their
  * places, and are removed from the cache of `require`.
@@ -15,7 +15,7 @@ import { modulePathDefinitions, withModulePaths } from '../runtimes/shared/host/
 type Exports = { readonly default?: unknown };
 
 /**
- * Returns a function that evaluates a module again. Returns undefined if it imports no package, or cannot be a script, for example
+ * Returns a function that evaluates a module again. Returns undefined if it cannot be a script, for example
  * because of a top-level `await`.
  *
  * @param bundle the path of the result of `bundleUserCode`
@@ -47,13 +47,12 @@ interface Script {
 	readonly commonJsFiles: ReadonlySet<string>;
 }
 
-async function scriptOf(bundle: string): Promise<Script | undefined> {
+async function scriptOf(bundle: string): Promise<Script> {
 	const { build } = await import('esbuild');
 	const ownImports = new Set<string>();
 	const commonJsFiles = new Set<string>();
 	const common = { bundle: true, platform: 'node', target: 'node20', logLevel: 'silent', write: false } as const;
 	const resolving = Symbol('resolving');
-	let importsPackage = false;
 	const withEsModules: Plugin = {
 		name: 'with-es-modules',
 		setup({ onResolve, resolve }) {
@@ -61,7 +60,6 @@ async function scriptOf(bundle: string): Promise<Script | undefined> {
 				if (pluginData === resolving || kind === 'entry-point') return undefined;
 				if (/^faultline(\/|$)/.test(path)) ownImports.add(path);
 				if (ownImports.has(path) || isBuiltin(path)) return { path, external: true };
-				importsPackage = true;
 				const file = await resolve(path, { kind, resolveDir, pluginData: resolving });
 				if (file.errors.length > 0 || isEsModule(file.path)) return file;
 				commonJsFiles.add(file.path);
@@ -80,7 +78,7 @@ async function scriptOf(bundle: string): Promise<Script | undefined> {
 		supported: { 'dynamic-import': false },
 		plugins: [withEsModules, withModulePaths],
 	});
-	return importsPackage ? { code: outputFiles![0]!.text, ownImports, commonJsFiles } : undefined;
+	return { code: outputFiles![0]!.text, ownImports, commonJsFiles };
 }
 
 function isEsModule(file: string): boolean {

@@ -27,6 +27,8 @@ export interface NodeExit extends ProcessEnd {
 	readonly program?: string;
 	/** Set if it had not come up yet: the nanoseconds since its start. */
 	readonly failedStartAfter?: number | undefined;
+	/** Set if the node depends on another one whose readiness nobody checks, so that it may have started too early. */
+	readonly mayLackDependency?: true;
 	/** Set if the node is not restarted, so that the run ends with a `RuntimeError`. */
 	readonly endsRun?: true;
 }

@@ -34,6 +34,7 @@ const basesByType: ReadonlyMap<string, Basis> = new Map([
 	['failed-start', 'failed-start'],
 	['node-crashed', 'crash'],
 	['no-recovery', 'no-recovery'],
+	['failed-action', 'limit'],
 	...limits.map((type) => [type, 'limit'] as const),
 ]);
 

@@ -37,7 +37,7 @@ function conclusionOf(verdict: Verdict): string {
 		return `${toReview === 1 ? 'One behavior is' : `${toReview} behaviors are`} suspicious, but may be intended: the verdict is unknown until you decide.`;
 	if (verdict.checkers['programs']?.valid === 'unknown')
 		return 'A node refused files that a fault had damaged. That is not a bug, but it ended the test early.';
-	if (verdict.checkers['recovery'] !== undefined)
+	if (verdict.checkers['recovery']?.valid === 'unknown')
 		return 'Inconclusive: the system did not recover while the clients ran, which does not prove a bug.';
 	if (verdict.checkers['answers'] !== undefined)
 		return 'Too few operations succeeded, so this run does not show that the system works.';

@@ -42,12 +42,12 @@ describe('an operation without a valid reply', () => {
 		],
 		['a reply of another type', { type: 'read_ok' }, 'n0 answered `read_ok`, expected `add_ok`'],
 	])('has an unknown outcome: %s', (_, reply, error) => {
-		expect(completionOf('g-set', add, reply)).toEqual({ type: 'info', error });
+		expect(completionOf('g-set', add, reply)).toMatchObject({ type: 'info', error });
 	});
 
 	it('fails if it only reads, and names the missing field', () => {
 		const completion = completionOf('g-set', { f: 'read', value: null }, { type: 'read_ok' });
-		expect(completion).toEqual({ type: 'fail', error: 'n0: `read_ok` has no field `value`' });
+		expect(completion).toEqual({ type: 'fail', outcome: 'error', error: 'n0: `read_ok` has no field `value`' });
 	});
 });
 

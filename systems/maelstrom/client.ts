@@ -9,6 +9,7 @@ import {
 	type Message,
 	type MessageBody,
 	type NodeId,
+	outcomeOfCode,
 	unknownOperation,
 } from '../../harness/model/index.ts';
 import { MessageClient } from '../message-client.ts';
@@ -77,7 +78,7 @@ class MaelstromClient extends MessageClient {
 	protected timeOut({ f }: Invocation): void {
 		const stray = this.#stray === undefined ? '' : `; ${this.#stray}, expected ${this.lastId}`;
 		const error = `no reply within ${this.context.operationTimeoutMs} ms${stray}`;
-		this.finish({ type: this.#rpcs[f]?.isRead ? 'fail' : 'info', error });
+		this.finish({ type: this.#rpcs[f]?.isRead ? 'fail' : 'info', outcome: 'unavailable', error });
 	}
 }
 
@@ -86,15 +87,19 @@ function completionOf(rpc: Rpc, invocation: Invocation, body: MessageBody, node:
 	if (isError(body)) {
 		const answer = rpc.answers?.[body.code];
 		if (answer !== undefined) return { type: 'ok', value: answer };
-		return { type: isDefinite(body.code) ? 'fail' : failed, error: `${body.code}: ${body.text}` };
+		return {
+			type: isDefinite(body.code) ? 'fail' : failed,
+			outcome: outcomeOfCode(body.code),
+			error: `${body.code}: ${body.text}`,
+		};
 	}
 	const expected = `${rpc.request(invocation).type}_ok`;
 	if (body.type !== expected)
-		return { type: failed, error: `${node} answered \`${body.type}\`, expected \`${expected}\`` };
+		return { type: failed, outcome: 'error', error: `${node} answered \`${body.type}\`, expected \`${expected}\`` };
 	try {
 		return { type: 'ok', value: rpc.result(new MaelstromReply(body), invocation) };
 	} catch (error) {
-		if (error instanceof ReplyError) return { type: failed, error: `${node}: ${error.message}` };
+		if (error instanceof ReplyError) return { type: failed, outcome: 'error', error: `${node}: ${error.message}` };
 		throw error;
 	}
 }

@@ -21,7 +21,7 @@ const pace = process.env['FAULTLINE_BENCH_PACE'] === 'progress' ? 'progress' : '
 /** Runs a test in the simulation. Never rejects. */
 export async function judgedRun(definition: TestDefinition): Promise<Judged> {
 	try {
-		const { verdict } = await run({ ...definition, pace, runtime: 'sim' });
+		const { verdict } = await run({ pace, ...definition, runtime: 'sim' });
 		const toReview = reviewItemsOf(verdict).map(({ behavior }) => behavior);
 		const result = verdict.valid === 'unknown' && toReview.length > 0 ? 'to review' : resultOf(verdict.valid);
 		return { result, toReview, reason: reasonOf(verdict), verdict };

@@ -8,6 +8,7 @@ import {
 	type JsonValue,
 	type Lesson,
 	learn,
+	outcomeOfStatus,
 } from '../../../harness/model/index.ts';
 
 /** Items with a unique name, a color and a stock. */
@@ -62,7 +63,9 @@ export class ApiHistory {
 			if (!(response instanceof Error)) this.history.append({ ...event, type: 'ok', value: response, time });
 			else {
 				const type = /^status 4|refused/.test(response.message) ? 'fail' : 'info';
-				this.history.append({ ...event, type, error: response.message, time });
+				const status = Number(/^status (\d+)/.exec(response.message)?.[1]) || undefined;
+				const outcome = status === undefined ? 'unavailable' : (outcomeOfStatus(status) ?? 'refused');
+				this.history.append({ ...event, type, error: response.message, outcome, status, time });
 			}
 			return this;
 		};

@@ -1,12 +1,18 @@
-import { type Checker, type CheckerResult, defineChecker, type History } from '../../../harness/model/index.ts';
+import {
+	type Checker,
+	type CheckerResult,
+	defineChecker,
+	type History,
+	UsageError,
+} from '../../../harness/model/index.ts';
 import { finalCounterForms } from '../../forms/built-in-forms.ts';
 import { requireOneObject } from '../../forms/one-object.ts';
 import { judgeInForm } from '../../forms/read-forms.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
-import { refuseOptions } from '../../shared/refuse-options.ts';
+import { allowOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { evidenceOf } from './evidence.ts';
-import { impossibleReads, wrongFinalReads } from './rules.ts';
+import { impossibleReads, lossesAfterReads, wrongFinalReads } from './rules.ts';
 import { SubsetSums } from './subset-sums.ts';
 
 /**
@@ -16,17 +22,24 @@ import { SubsetSums } from './subset-sums.ts';
  * - `wrong-sum`: a final read is not the sum of all acknowledged additions and any of those with an unknown
  *   outcome. Its kind is `lost-update` if an acknowledged addition is missing.
  * - `impossible-value`: no choice of the additions that had begun gives the value of a read.
+ *
+ * With the option `durableReads`, an addition that a read has seen must not be lost either.
  */
 export const counter: Checker = defineChecker({
 	name: 'counter',
 	description: 'every final read is the sum of the acknowledged additions, and of any with an unknown result',
 	prepare(options) {
-		refuseOptions('counter', options);
-		return ({ history }) => judgeInForm(finalCounterForms, history, judge);
+		allowOptions('counter', options, ['durableReads']);
+		const { durableReads = false } = options;
+		if (typeof durableReads !== 'boolean')
+			throw new UsageError(
+				`Expected the option durableReads of counter to be true or false, got ${JSON.stringify(durableReads)}`,
+			);
+		return ({ history }) => judgeInForm(finalCounterForms, history, (read) => judge(read, durableReads));
 	},
 });
 
-function judge(history: History): Omit<CheckerResult, 'millis'> {
+function judge(history: History, durableReads: boolean): Omit<CheckerResult, 'millis'> {
 	requireOneObject('counter', history);
 	const evidence = evidenceOf(history);
 	const { additions, finalReads } = evidence;
@@ -37,6 +50,7 @@ function judge(history: History): Omit<CheckerResult, 'millis'> {
 	const possible = new SubsetSums(uncertain.map(({ input }) => Number(input)));
 	const wrong = wrongFinalReads(evidence, total, possible);
 	const impossible = impossibleReads(evidence);
+	const lost = durableReads && wrong.length + impossible.length === 0 ? lossesAfterReads(evidence) : [];
 	const untested =
 		certain.length === 0
 			? 'nothing was tested: no addition was acknowledged'
@@ -44,7 +58,7 @@ function judge(history: History): Omit<CheckerResult, 'millis'> {
 				? 'nothing was tested: no final read succeeded'
 				: undefined;
 	return {
-		...verdictOf(AnomalyCollector.of([...wrong, ...impossible]), untested),
+		...verdictOf(AnomalyCollector.of([...wrong, ...impossible, ...lost]), untested),
 		statistics: {
 			acknowledged: certain.length,
 			uncertain: uncertain.length,

@@ -23,10 +23,30 @@ export function wrongFinalReads(
 			type: 'wrong-sum',
 			...(onlyGrows && Number(output) < total && { kind: 'lost-update' }),
 			...(onlyGrows && isDoubled(Number(output), total + max) && { kind: 'doubled-effect' }),
-			message: `The final read of ${input} returned ${output}. The acknowledged additions sum to ${total}${rest}.`,
+			message: `The final read${input === null ? '' : ` of ${input}`} returned ${output}. The acknowledged additions sum to ${total}${rest}.`,
 			operations: [invoked],
 			details: { node: String(input), value: output, acknowledged: total },
 		}));
+}
+
+/**
+ * Additions with an unknown outcome can hide a loss in the sum. But a counter that only grows ends at least at the value of any read,
+ * plus the acknowledged additions that began after it.
+ */
+export function lossesAfterReads({ additions, reads, finalReads }: CounterEvidence): readonly Anomaly[] {
+	const [last] = finalReads.toSorted((a, b) => Number(a.output) - Number(b.output));
+	if (last === undefined || additions.some(({ input }) => Number(input) < 0)) return [];
+	const acknowledged = additions.filter(({ completed }) => completed < last.invoked);
+	let later = 0;
+	for (const read of reads
+		.filter(({ completed }) => completed < last.invoked)
+		.sort((a, b) => b.completed - a.completed)) {
+		while ((acknowledged.at(-1)?.invoked ?? -1) > read.completed) later += Number(acknowledged.pop()!.input);
+		if (Number(last.output) >= Number(read.output) + later) continue;
+		const message = `The final read returned ${last.output}, but client ${read.process} had read ${read.output}, and the acknowledged additions after that sum to ${later}.`;
+		return [{ type: 'wrong-sum', kind: 'lost-update', message, operations: [read.invoked, last.invoked] }];
+	}
+	return [];
 }
 
 /** A node may lag behind and lack any additions. It cannot have additions that were not requested yet. */

@@ -70,10 +70,10 @@ function failedStarts(incarnations: readonly Incarnation[]): WrongExit {
 	return { kind: 'failed-start', firstIncarnation: first, lastIncarnation: first + 1 };
 }
 
-function crash({ at, details }: Anomaly, incarnations: readonly Incarnation[]): WrongExit {
-	if (details?.['process'] === 'child') throw new CannotTry('a script sees only the exit of the first process');
+function crash({ at, exit }: Anomaly, incarnations: readonly Incarnation[]): WrongExit {
+	if (exit?.process === 'child') throw new CannotTry('a script sees only the exit of the first process');
 	// The server may have exited again after its restart.
-	const until = details?.['exit'] === undefined ? undefined : at?.timeNanos;
+	const until = exit === undefined ? undefined : at?.timeNanos;
 	const last = incarnations.findLastIndex(
 		(incarnation) => exitsByItself(incarnation) && (until === undefined || incarnation.end!.time <= until),
 	);

@@ -30,7 +30,8 @@ export function resultOfRun(run: RunRecord): TrialResult {
 		const signatures = signedReviewItems(run).map(({ signature }) => signature);
 		if (signatures.length > 0)
 			return { kind: 'invalid', signatures, isToReview: true, ...(traceHash !== null && { traceHash }) };
-		const { reason } = checkers['recovery'] ?? Object.values(checkers).find((result) => result.valid === valid) ?? {};
+		const { reason } =
+			[checkers['recovery'], ...Object.values(checkers)].find((result) => result?.valid === valid) ?? {};
 		return { kind: 'undecided', reason: reason ?? 'no checker could decide' };
 	}
 	const signatures = signedAnomalies(run)

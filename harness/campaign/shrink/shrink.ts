@@ -78,15 +78,22 @@ export async function shrink(
 	options: ShrinkSearchOptions,
 ): Promise<Shrunk> {
 	const task = taskOf(original, environment, options);
-	// The wait for a node that never starts costs a dozen starts. Only the result gets the whole wait.
-	const mayGiveUp = task.method === forLinuxPrograms && task.signature.type === 'failed-start';
-	for (const patience of mayGiveUp ? [littlePatience, undefined] : [undefined]) {
+	// Only the result gets the whole wait.
+	for (const patience of new Set([patienceOf(task), undefined])) {
 		const search = await searchSmallest(task, patience);
 		const proof = await prove(task, search);
 		if (failuresIn(proof.run, task.signature).length > 0) return resultOf(task, search, proof);
 		if (search.trials.best === task.objects.whole) break;
 	}
 	throw await notReproducedError(task);
+}
+
+/** The wait for a node that never starts costs a dozen starts, and that for missing work minutes of virtual time. */
+function patienceOf({ method, signature }: Task): Patience | undefined {
+	if (method !== forLinuxPrograms) return undefined;
+	if (signature.type === 'failed-start') return littlePatience;
+	const waitsForWork = ['final-checks', 'exactly-once', 'counter', 'replicas'].includes(signature.checker);
+	return waitsForWork && signature.behavior === undefined ? { workWaitMs: 60_000 } : undefined;
 }
 
 interface Task {

@@ -201,8 +201,9 @@ type Judgement = Omit<CampaignRun, keyof Description | 'millis' | 'cpuMs'>;
 function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 	const { verdict } = run;
 	// A late recovery explains why the other checkers are undecided.
-	const undecided =
-		verdict.checkers['recovery'] ?? Object.values(verdict.checkers).find(({ valid }) => valid === 'unknown');
+	const undecided = [verdict.checkers['recovery'], ...Object.values(verdict.checkers)].find(
+		(one) => one?.valid === 'unknown',
+	);
 	const toReview = reviewItemsOf(verdict);
 	const reason = toReview.length > 0 ? reviewReason(toReview) : undecided?.reason;
 	const triedFaults = triedFaultsIn(run);

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { judgeAnswers } from '../../controller/judge/answers/judge-answers.ts';
+import { whyTooLittleWasTested } from '../../controller/judge/answers/judge-answers.ts';
+import { withDecisions } from '../../controller/judge/decide.ts';
 import { faultsName, historyName, loadFaults } from '../../controller/store/load-run.ts';
 import { HistoryFileError } from '../../histories/history-file-error.ts';
 import { lineOf } from '../../histories/lines.ts';
@@ -11,9 +12,9 @@ import {
 	type History,
 	type ReviewDecisions,
 	UnknownFormError,
-	withDecisions,
 } from '../../model/index.ts';
 import type { ChosenChecker } from './choose-judge.ts';
+import { guessOutcome } from './guess-outcomes.ts';
 
 export interface CheckedFile {
 	readonly file: string;
@@ -87,9 +88,11 @@ function judgeEvidence(
 	file: string,
 	successMin: number | undefined,
 ): { readonly answers?: CheckerResult } {
-	if (history.length > 0) return judgeAnswers({ history, faults: faultsBeside(file), successMin });
-	const reason = 'the history contains no client operations';
-	return { answers: { valid: 'unknown', anomalies: [], millis: 0, reason } };
+	const reason =
+		history.length === 0
+			? 'the history contains no client operations'
+			: whyTooLittleWasTested({ history, faults: faultsBeside(file), successMin, guessOutcome });
+	return reason === undefined ? {} : { answers: { valid: 'unknown', anomalies: [], millis: 0, reason } };
 }
 
 /** Reads the faults of a Faultline run from the folder of its history file. */

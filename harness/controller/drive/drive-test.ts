@@ -1,15 +1,10 @@
 import {
-	type CheckerResult,
 	contactsOf,
 	type FaultEvent,
-	type FaultKind,
-	familyOf,
 	type HistoryEvent,
 	isAimed,
-	isConnectionKind,
-	type Nemesis,
+	type NodeId,
 	type RefusedFault,
-	type TestOptions,
 	TriedFaults,
 	targetsOf,
 	type Usage,
@@ -19,9 +14,8 @@ import { AbortedError, RuntimeError } from '../../runtimes/runtime-error.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
-import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { FinalChecks } from '../recover/final-checks.ts';
 import { Load } from './clients/load.ts';
+import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
 import { Driver } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
@@ -31,16 +25,21 @@ import { Operator } from './faults/operator.ts';
 import { RecoveryTimer } from './faults/recovery.ts';
 import { RefusalWatch } from './faults/refusal-watch.ts';
 import { RunningActions } from './faults/running-actions.ts';
+import type { RunListener } from './listener.ts';
 import { LostRequests } from './lost-requests.ts';
-import { describeMissedFaultPoint } from './missed-fault-point.ts';
+import { errorOfMissedDamage, MissedFaults } from './missed-faults.ts';
 import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
+import { UsageMeter } from './usage-meter.ts';
 
-export interface DriveEnvironment {
-	readonly recordEvent: (event: Omit<HistoryEvent, 'index'>) => void;
-	readonly recordFault: (event: FaultEvent | RefusedFault) => void;
-	/** Called with the cluster before the first operation. */
-	readonly onDeployed: ((cluster: Cluster) => void) | undefined;
+export interface DriveEnvironment extends Waiting {
+	readonly cluster: Cluster;
+	recordEvent(event: Omit<HistoryEvent, 'index'>): void;
+	recordFault(event: FaultEvent | RefusedFault): void;
+	/** Called before the first operation. */
+	onDeployed(): void;
+	/** Called when the silence of a quiet run is over. The final operations wait for it. */
+	afterSilence(): Promise<void>;
 }
 
 /** The data of a run after its last operation. */
@@ -49,216 +48,204 @@ export interface Driven {
 	readonly idle: readonly string[];
 	/** The error for requested damage that found no data. A failure of the system may be why. */
 	readonly missedDamage?: RuntimeError | undefined;
-	readonly usageAfterHealing: Usage | undefined;
+	readonly usageAfterHealing?: Usage | undefined;
 	readonly messagesBetweenNodes: number | null;
 	/** In nanoseconds. Set only if just a quorum was healed. */
-	readonly quorumHealedAt: number | undefined;
-	/** Absent if the system has no `finalChecks`, or did not recover. */
-	readonly finalChecks?: CheckerResult | undefined;
-	/** It knows which actions have succeeded. Absent if the cluster did not start. */
-	readonly operator?: Operator;
+	readonly quorumHealedAt?: number | undefined;
+	/** The node that each process has contacted first. */
+	readonly homes?: ReadonlyMap<number, NodeId>;
+	readonly waits?: readonly EndedClientWait[];
 }
 
-/** Runs the operations and faults of a test plan until all are done. It runs none if the cluster has not started. */
+/**
+ * Runs the operations and faults of a test plan until all are done. If the cluster has not started, it runs none, and returns no
+ * operator.
+ */
 export async function driveTest(
-	test: PreparedTest,
-	{
-		nemeses,
-		generator,
-		triggers,
-		waiting,
-		pace,
-		recordingRun,
-		silence,
-		firstProcess,
-		endsWhenHealed,
-		triggeredFaults = new TriggeredFaults(),
-	}: TestPlan,
-	cluster: Cluster,
-	{ recordEvent, recordFault, onDeployed }: DriveEnvironment,
-): Promise<Driven> {
-	const { options, system, program, nodes, workload, createClient } = test;
-	const { concurrency, operationTimeoutMs } = options;
-	let othersInjected = false;
-	const injected = new Set<FaultKind>();
-	const load = new Load(cluster.random('load'));
-	let fail: (error: Error) => void = () => {};
-	const failed = (error: Error): void => fail(error);
-	const membership =
-		system.membership &&
-		new MembershipChanges({ cluster, create: createClient, operations: system.membership, load, failed });
-	const injector = new FaultInjector({ cluster, load, membership, failed });
-	const traitorsMax = Math.max(1, system.traitorsMax?.(cluster.nodes.length) ?? 0);
-	const recovery = new RecoveryTimer({
-		nemeses: pace === undefined ? waiting : [],
-		timeMs: options.timeMs,
-		random: cluster.random('recovery'),
-	});
-	const triedFaults = new TriedFaults(options);
-	const failover = new Failover({
-		nemeses: waiting,
-		nodeCount: cluster.nodes.length,
-		timeMs: options.timeMs,
-		operationTimeoutMs,
-		isPaced: pace !== undefined,
-		random: cluster.random('failover'),
-	});
-	const contacts = [...contactsOf(program, nodes)];
-	const reconnection = options.steps === undefined ? undefined : new Reconnection(contacts);
-	// A recording run and a scenario have their own restarts.
-	const refusals =
-		recordingRun === undefined && options.scenario === undefined
-			? new RefusalWatch(
-					workload,
-					(refusing) => cluster.clock.setTimer(0, () => triggeredFaults.restart(refusing)),
-					pace && { clock: cluster.clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.patience },
-				)
-			: undefined;
-	let giveUp: (process: number) => void = () => {};
-	const giveUpMs = pace?.giveUpMs ?? options.scenario?.giveUpMs;
-	const lostRequests =
-		giveUpMs === undefined ? undefined : new LostRequests(cluster.clock, giveUpMs * 1e6, (process) => giveUp(process));
-	const record = (event: FaultEvent | RefusedFault): void => {
-		if (event.type !== 'refused') {
-			othersInjected = true;
-			injected.add(event.fault.kind);
-			recovery.changed(event.fault, event.time);
-			refusals?.hearFault(event);
-			triedFaults.hear(event);
-			pace?.hearFault(event);
-			lostRequests?.hearFault(event);
-		}
-		recordFault(event);
-		recordingRun?.injections.hearFault(event);
-		recordingRun?.actions.hearFault(event);
-		reconnection?.hear(event);
-	};
-	const operator = new Operator(system, test.options, cluster, failed);
-	const nemesisProcess = new NemesisProcess(
-		cluster,
-		targetsOf(program, nodes),
-		injector,
-		nemeses,
-		traitorsMax,
-		recovery,
-		failover,
-		triggeredFaults,
-		{
-			noveltyOf: (fault) => triedFaults.noveltyOf(fault),
-			permits: (call) => pace?.permitsInjection(call, cluster.clock.now()) ?? true,
-		},
-		new RunningActions(operator, cluster.clock, record),
-		record,
-	);
-	const usage = new UsageMeter(cluster, nemeses.length === 0);
-	if (isDeterministic(cluster)) recordingRun?.begin(cluster);
-	onDeployed?.(cluster);
-	if (cluster.hasStarted === false) {
-		triggeredFaults.begin(cluster, { record: recordFault, failed });
-		triggeredFaults.end();
-		return { idle: [], usageAfterHealing: undefined, messagesBetweenNodes: null, quorumHealedAt: undefined };
+	plan: TestPlan,
+	environment: DriveEnvironment,
+): Promise<{ readonly driven: Driven; readonly operator?: Operator }> {
+	const { cluster } = environment;
+	const drive = new Drive(plan, environment);
+	if (isDeterministic(cluster)) plan.recordingRun?.begin(cluster);
+	environment.onDeployed();
+	if (cluster.hasStarted === false) return { driven: drive.withoutOperations() };
+	await drive.run();
+	return { driven: drive.result(), operator: drive.operator };
+}
+
+/** Connects the driver, the nemesis process and the listeners of one run. */
+class Drive {
+	readonly operator: Operator;
+	readonly #plan: TestPlan;
+	readonly #environment: DriveEnvironment;
+	readonly #listeners: RunListener[] = [];
+	readonly #triggeredFaults: TriggeredFaults;
+	readonly #membership: MembershipChanges | undefined;
+	readonly #nemesisProcess: NemesisProcess;
+	readonly #missed: MissedFaults;
+	readonly #usage: UsageMeter;
+	readonly #waits: ClientWaits;
+	readonly #driver: Driver;
+
+	constructor(plan: TestPlan, environment: DriveEnvironment) {
+		const { test, cluster } = environment;
+		const { options, system, createClient: create } = test;
+		const { concurrency, operationTimeoutMs } = options;
+		const failed = this.#failed;
+		const load = new Load(cluster.random('load'));
+		const contacts = [...contactsOf(test.program, test.nodes)];
+		this.#plan = plan;
+		this.#environment = environment;
+		this.#triggeredFaults = plan.triggeredFaults ?? new TriggeredFaults();
+		this.#waits = new ClientWaits(environment);
+		this.operator = new Operator(system, options, cluster, failed);
+		this.#membership =
+			system.membership && new MembershipChanges({ cluster, create, operations: system.membership, load, failed });
+		this.#nemesisProcess = this.#createNemesisProcess(load);
+		this.#missed = this.#listen(new MissedFaults(options, cluster));
+		this.#usage = this.#listen(new UsageMeter(cluster, plan.nemeses.length > 0));
+		this.#listenForPlan(contacts);
+		this.#driver = new Driver(plan.generator, {
+			clock: cluster.clock,
+			concurrency,
+			firstProcess: plan.firstProcess,
+			random: cluster.random('generator'),
+			clients: { cluster, create, operationTimeoutMs, concurrency, load, contacts, waits: this.#waits, failed },
+			nemesisProcess: this.#nemesisProcess,
+			triggeredFaults: this.#triggeredFaults,
+			load,
+			listeners: this.#listeners,
+			record: environment.recordEvent,
+		});
 	}
-	let quorumHealedAt: number | undefined;
-	const finalChecks = new FinalChecks(test, cluster);
-	let finish: (error?: Error) => void;
-	let resume: (() => void) | undefined;
-	const driven = cluster.drive((finishDrive) => {
-		finish = finishDrive;
-		const driver = new Driver(
-			generator,
-			{
-				clock: cluster.clock,
-				concurrency,
-				firstProcess,
-				random: cluster.random('generator'),
-				clients: {
-					cluster,
-					create: createClient,
-					operationTimeoutMs,
-					concurrency,
-					load,
-					contacts,
-					failed,
-				},
-				nemesisProcess,
-				triggeredFaults,
-				load,
-				healed() {
-					quorumHealedAt ??= cluster.clock.now();
-					usage.begin();
-					refusals?.healed();
-					pace?.healed();
-					if (endsWhenHealed) driver.stop();
-				},
-				record(event) {
-					recovery.hear(event);
-					failover.hear(event);
-					refusals?.hear(event);
-					pace?.hear(event);
-					lostRequests?.hear(event);
-					recordEvent(event);
-				},
-			},
-			(error) => finish(error),
-		);
-		silence?.whenOver(() => {
-			resume = () => driver.wake();
-			finish();
-		});
-		fail = (error) => driver.stop(error);
-		giveUp = (process) => driver.timeOut(process);
-		reconnection?.attach(driver);
-		triggeredFaults.begin(cluster, {
-			failed,
-			record(event) {
-				record(event);
-				if (isAimed(event.fault))
-					driver.notify(event.type === 'inject' ? 'triggered' : 'triggered-healed', event.nemesis);
-				else if (event.type === 'heal') driver.wake();
-			},
-		});
-		if (triggers.length > 0) {
-			new TriggerWatch(triggers, cluster, nemesisProcess, (error) => driver.stop(error)).begin();
+
+	async run(): Promise<void> {
+		const { test, cluster } = this.#environment;
+		try {
+			await cluster.drive((finish) => this.#begin(finish));
+			if (!this.#driver.hasEnded) await this.#continueAfterSilence();
+		} catch (error) {
+			// Stopping the driver closes the connections of the clients.
+			if (error instanceof AbortedError) this.#driver.stop(error);
+			throw error;
 		}
-		driver.start();
-	});
-	const afterSilence = async (): Promise<void> => {
-		if (resume === undefined) return;
-		await finalChecks.lookAfterSilence();
-		await cluster.drive((finishDrive) => {
-			finish = finishDrive;
-			silence?.release();
-			resume?.();
+		this.#triggeredFaults.end();
+		await awaitMembers(this.#membership, cluster, 2 * test.options.operationTimeoutMs);
+	}
+
+	/** Only records the faults of the first start. */
+	withoutOperations(): Driven {
+		const { cluster, recordFault } = this.#environment;
+		this.#triggeredFaults.begin(cluster, { record: recordFault, failed: this.#failed });
+		this.#triggeredFaults.end();
+		return { idle: [], messagesBetweenNodes: null };
+	}
+
+	result(): Driven {
+		const { test, cluster } = this.#environment;
+		const { nemeses, recordingRun } = this.#plan;
+		const idle = this.#nemesisProcess.idle().filter((nemesis) => !recordingRun?.nemeses.includes(nemesis));
+		const isPartial = test.options.heal === 'quorum';
+		return {
+			idle: this.#missed.names(nemeses, idle, this.#triggeredFaults),
+			missedDamage: errorOfMissedDamage(cluster, test.options),
+			messagesBetweenNodes: cluster.messagesBetweenNodes(),
+			// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
+			usageAfterHealing: isPartial ? undefined : this.#usage.sinceHealing(),
+			quorumHealedAt: isPartial ? this.#usage.healedAt : undefined,
+			homes: this.#driver.homes,
+			waits: this.#waits.all,
+		};
+	}
+
+	/** The listeners that only some plans have. */
+	#listenForPlan(contacts: NodeId[]): void {
+		const { test, cluster } = this.#environment;
+		const { pace, recordingRun, endsWhenHealed } = this.#plan;
+		const { scenario, steps } = test.options;
+		const { clock } = cluster;
+		const giveUpMs = pace?.giveUpMs ?? scenario?.giveUpMs;
+		// A recording run and a scenario have their own restarts.
+		if (recordingRun === undefined && scenario === undefined) {
+			const restart = (nodes: readonly NodeId[]) => clock.setTimer(0, () => this.#triggeredFaults.restart(nodes));
+			const patience = pace && { clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.patience };
+			this.#listen(new RefusalWatch(test.workload, restart, patience));
+		}
+		if (pace) this.#listen(pace);
+		if (giveUpMs !== undefined)
+			this.#listen(new LostRequests(clock, giveUpMs * 1e6, (lost) => this.#driver.moveOn(lost.process, lost)));
+		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
+		if (steps !== undefined) this.#listen(new Reconnection(contacts, (error) => this.#driver.replaceClients(error)));
+		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });
+	}
+
+	#createNemesisProcess(load: Load): NemesisProcess {
+		const { test, cluster } = this.#environment;
+		const { nemeses, waiting, pace } = this.#plan;
+		const { timeMs, operationTimeoutMs } = test.options;
+		const nodeCount = cluster.nodes.length;
+		const isPaced = pace !== undefined;
+		const recovery = new RecoveryTimer({ nemeses: isPaced ? [] : waiting, timeMs, random: cluster.random('recovery') });
+		const random = cluster.random('failover');
+		const failover = new Failover({ nemeses: waiting, nodeCount, timeMs, operationTimeoutMs, isPaced, random });
+		const triedFaults = new TriedFaults(test.options);
+		this.#listeners.push(recovery, failover, triedFaults);
+		return new NemesisProcess({
+			cluster,
+			targets: targetsOf(test.program, test.nodes),
+			injector: new FaultInjector({ cluster, load, membership: this.#membership, failed: this.#failed }),
+			nemeses,
+			traitorsMax: Math.max(1, test.system.traitorsMax?.(nodeCount) ?? 0),
+			recovery,
+			failover,
+			triggeredFaults: this.#triggeredFaults,
+			aim: {
+				noveltyOf: (fault) => triedFaults.noveltyOf(fault),
+				permits: (call) => pace?.permitsInjection(call, cluster.clock.now()) ?? true,
+			},
+			actions: new RunningActions(this.operator, cluster.clock, this.#recordFault),
+			record: this.#recordFault,
 		});
+	}
+
+	#begin(finish: (error?: Error) => void): void {
+		const { cluster } = this.#environment;
+		const { silence, triggers } = this.#plan;
+		this.#driver.attach(finish);
+		silence?.whenOver(finish);
+		this.#triggeredFaults.begin(cluster, { failed: this.#failed, record: (event) => this.#recordTriggered(event) });
+		if (triggers.length > 0) new TriggerWatch(triggers, cluster, this.#nemesisProcess, this.#failed).begin();
+		this.#driver.advance();
+	}
+
+	async #continueAfterSilence(): Promise<void> {
+		await this.#environment.afterSilence();
+		await this.#environment.cluster.drive((finish) => {
+			this.#driver.attach(finish);
+			this.#plan.silence?.release();
+			this.#driver.wake();
+		});
+	}
+
+	#listen<Listener extends RunListener>(listener: Listener): Listener {
+		this.#listeners.push(listener);
+		return listener;
+	}
+
+	#recordTriggered(event: FaultEvent): void {
+		this.#recordFault(event);
+		if (isAimed(event.fault))
+			this.#driver.notify(event.type === 'inject' ? 'triggered' : 'triggered-healed', event.nemesis);
+		else if (event.type === 'heal') this.#driver.wake();
+	}
+
+	readonly #recordFault = (event: FaultEvent | RefusedFault): void => {
+		this.#environment.recordFault(event);
+		if (event.type !== 'refused') for (const listener of this.#listeners) listener.onFault?.(event);
 	};
-	await driven.then(afterSilence).catch((error) => {
-		// Stopping the driver closes the connections of the clients.
-		if (error instanceof AbortedError) fail(error);
-		throw error;
-	});
-	triggeredFaults.end();
-	await awaitMembers(membership, cluster, 2 * operationTimeoutMs);
-	const idle = nemesisProcess.idle().filter((nemesis) => !recordingRun?.nemeses.includes(nemesis));
-	const isTriggered = ({ name }: Nemesis): boolean => triggeredFaults.missed(name) !== undefined;
-	return {
-		idle: [
-			...withoutInjection(idle.filter(isTriggered), triggeredFaults, options),
-			...withoutTarget(
-				idle.filter((nemesis) => !isTriggered(nemesis)),
-				othersInjected,
-				options,
-			),
-			...withoutEffect(cluster),
-			...withoutRequest(cluster, nemeses, injected, options),
-		],
-		missedDamage: errorOfMissedDamage(cluster, options),
-		operator,
-		messagesBetweenNodes: cluster.messagesBetweenNodes(),
-		// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
-		usageAfterHealing: options.heal === 'quorum' ? undefined : usage.sinceBegin(),
-		quorumHealedAt: options.heal === 'quorum' ? quorumHealedAt : undefined,
-		finalChecks: recordingRun?.isComplete === false || endsWhenHealed ? undefined : await finalChecks.run(),
-	};
+
+	readonly #failed = (error: Error): void => this.#driver.stop(error);
 }
 
 /** At the end of a run, every removed node must be a member again. After a short recovery this can take a little longer. */
@@ -278,105 +265,4 @@ async function awaitMembers(
 		'fault-not-healed',
 		`The system was asked to add ${missing().join(', ')} again, but had not done so by the end of the run. Increase --recovery, or omit the nemeses that change the membership`,
 	);
-}
-
-/** Measures the resources of the healed cluster; from the start if there are no faults. */
-class UsageMeter {
-	readonly #cluster: Cluster;
-	#before: Usage | undefined;
-
-	constructor(cluster: Cluster, nothingIsBroken: boolean) {
-		this.#cluster = cluster;
-		if (nothingIsBroken) this.begin();
-	}
-
-	begin(): void {
-		this.#before = this.#cluster.usage() ?? undefined;
-	}
-
-	sinceBegin(): Usage | undefined {
-		const now = this.#cluster.usage();
-		if (now === null || this.#before === undefined) return undefined;
-		return { messages: now.messages - this.#before.messages, syncs: now.syncs - this.#before.syncs };
-	}
-}
-
-/**
- * Nemeses without a target because other faults left no leader and no majority; the verdict names them. Any other
- * requested nemesis without a target is an error, unless the seed drew it.
- */
-function withoutTarget(
-	idle: readonly Nemesis[],
-	othersInjected: boolean,
-	{ timeMs, nemeses, idleNemeses }: TestOptions,
-): readonly string[] {
-	if (idleNemeses === 'allowed') return idle.map(({ name }) => name);
-	const registeredNames = new Set(nemeses);
-	const missed = idle.find((nemesis) => !othersInjected || !dependsOnOthers(nemesis));
-	if (missed === undefined) return idle.map(({ name }) => name);
-	const what = registeredNames.has(missed.name)
-		? `The nemesis \`${missed.name}\``
-		: `The statement \`${missed.name}\` of the schedule`;
-	const advice = /^(once )?when /.test(missed.name)
-		? 'Increase --time, or omit it. Events of the first start come before the run, and do not count'
-		: 'Increase --time, or omit it';
-	throw new RuntimeError('fault-not-injected', `${what} found no target within ${timeMs} ms. ${advice}`);
-}
-
-/**
- * A fault point that was never reached is an error, unless the seed drew it. A scenario only names it: a shrunk run or a fixed
- * program may not have the fault point.
- */
-function withoutInjection(
-	idle: readonly Nemesis[],
-	triggeredFaults: TriggeredFaults,
-	{ idleNemeses, scenario }: TestOptions,
-): readonly string[] {
-	const names = idle.map(({ name }) => name);
-	const missed = names[0] === undefined ? undefined : triggeredFaults.missed(names[0]);
-	if (missed === undefined || idleNemeses === 'allowed' || scenario !== undefined) return names;
-	throw new RuntimeError(
-		'fault-not-injected',
-		`The fault \`${names[0]}\` was not injected: ${describeMissedFaultPoint(missed)}`,
-	);
-}
-
-/** The kinds of damage that never found data. */
-function withoutEffect(cluster: Cluster): readonly FaultKind[] {
-	return isDeterministic(cluster) ? cluster.faultsWithoutEffect().filter((kind) => !isConnectionKind(kind)) : [];
-}
-
-/** Such damage has tested nothing. That is an error, unless the seed drew the fault. */
-function errorOfMissedDamage(cluster: Cluster, { idleNemeses }: TestOptions): RuntimeError | undefined {
-	const [kind] = withoutEffect(cluster);
-	if (kind === undefined || idleNemeses === 'allowed') return undefined;
-	return new RuntimeError(
-		'fault-not-injected',
-		`The fault \`${kind}\` found nothing to damage: the program had no data on its disk. Files in /tmp, /run and /dev/shm are not on the disk. Inject it later, or omit it`,
-	);
-}
-
-/** A nemesis whose faults of connections never hit a request has tested nothing. A scenario only names them. */
-function withoutRequest(
-	cluster: Cluster,
-	nemeses: readonly Nemesis[],
-	injected: ReadonlySet<FaultKind>,
-	{ idleNemeses, scenario }: TestOptions,
-): readonly string[] {
-	const missed: readonly FaultKind[] = isDeterministic(cluster)
-		? cluster.faultsWithoutEffect().filter(isConnectionKind)
-		: [];
-	const idle = nemeses.find(({ kinds }) => {
-		const own = kinds.filter((kind) => injected.has(kind));
-		return own.length > 0 && own.every((kind) => missed.includes(kind));
-	});
-	if (idle === undefined || idleNemeses === 'allowed' || scenario !== undefined) return missed;
-	throw new RuntimeError(
-		'fault-not-injected',
-		`The fault \`${idle.name}\` hit no connection: no suitable request was sent and answered while it was active. Make it last longer, or omit it`,
-	);
-}
-
-function dependsOnOthers({ aim, kinds }: Nemesis): boolean {
-	return aim === 'leader' || kinds.every((kind) => familyOf(kind) === 'membership');
 }

@@ -2,9 +2,11 @@ import {
 	type Completion,
 	type Generator,
 	type GeneratorContext,
+	type GeneratorEvent,
 	type HistoryEvent,
 	type Invocation,
 	type JsonValue,
+	type NodeId,
 	type ProcessId,
 	type Random,
 	textOfError,
@@ -16,6 +18,7 @@ import type { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { type ClientEnvironment, ClientProcess } from './clients/client-process.ts';
 import type { Load, LoadTarget } from './clients/load.ts';
 import type { NemesisProcess } from './faults/nemesis-process.ts';
+import type { RunListener } from './listener.ts';
 
 export interface DriverEnvironment {
 	readonly clock: Clock;
@@ -27,8 +30,7 @@ export interface DriverEnvironment {
 	readonly nemesisProcess: NemesisProcess;
 	readonly triggeredFaults: TriggeredFaults;
 	readonly load: Load;
-	/** Called once, after the last fault has been healed. */
-	healed(): void;
+	readonly listeners: readonly RunListener[];
 	/** Called for each event of the history, as it happens. */
 	record(event: Omit<HistoryEvent, 'index'>): void;
 }
@@ -41,14 +43,18 @@ export interface DriverEnvironment {
  * retired. The thread continues with a new process, whose number is higher by `concurrency`.
  */
 export class Driver implements LoadTarget {
+	/** The node that each process has contacted first. */
+	readonly homes: Map<number, NodeId> = new Map();
 	readonly #environment: DriverEnvironment;
-	readonly #finish: (error?: Error) => void;
+	#finish: ((error?: Error) => void) | undefined;
 	/** The process of each thread, and the nemesis. */
 	#processes: readonly ProcessId[];
 	readonly #busy = new Set<ProcessId>();
 	/** The idle processes of `#processes`; undefined after a change. */
 	#free: readonly ProcessId[] | undefined;
 	readonly #clients = new Map<number, ClientProcess>();
+	/** The processes that still wait for an answer, although their threads have moved on. */
+	readonly #leftOpen = new Set<number>();
 	#generator: Generator;
 	#cancelWakeUp: () => void = () => {};
 	/** The number of nemesis operations in flight. */
@@ -56,10 +62,9 @@ export class Driver implements LoadTarget {
 	#asking = false;
 	#ended = false;
 
-	constructor(generator: Generator, environment: DriverEnvironment, finish: (error?: Error) => void) {
+	constructor(generator: Generator, environment: DriverEnvironment) {
 		this.#generator = generator;
 		this.#environment = environment;
-		this.#finish = finish;
 		const { concurrency, firstProcess = 0 } = environment;
 		this.#processes = [...Array.from({ length: concurrency }, (_, thread) => firstProcess + thread), 'nemesis'];
 	}
@@ -68,9 +73,19 @@ export class Driver implements LoadTarget {
 		return this.#environment.concurrency;
 	}
 
-	start(): void {
+	/** @param finish called when the run has ended */
+	attach(finish: (error?: Error) => void): void {
+		this.#finish = finish;
 		this.#environment.load.attach(this);
+	}
+
+	/** Starts the operations that are due. */
+	advance(): void {
 		this.#guard(() => this.#advance());
+	}
+
+	get hasEnded(): boolean {
+		return this.#ended;
 	}
 
 	/** Ends the run now. Pending operations have no completion, and count as `info`. */
@@ -79,13 +94,13 @@ export class Driver implements LoadTarget {
 		this.#ended = true;
 		this.#cancelWakeUp();
 		for (const client of this.#clients.values()) client.close();
-		this.#finish(error);
+		this.#finish?.(error);
 	}
 
 	/** Tells the generator of an event of the nemesis process that it has not ordered. */
 	notify(f: string, value: JsonValue): void {
 		if (this.#ended) return;
-		this.#guard(() => this.#happened('nemesis', 'info', { f, value }, value));
+		this.#guard(() => this.#tell(this.#eventOf('nemesis', 'info', { f, value })));
 		this.wake();
 	}
 
@@ -105,9 +120,14 @@ export class Driver implements LoadTarget {
 		else this.#retire(process);
 	}
 
-	/** Ends the pending operation of a process as its timeout would. */
-	timeOut(process: number): void {
-		if (!this.#ended) this.#clients.get(process)?.timeOut();
+	/** Gives the thread of a pending operation a new process. The generator sees an `info`, and the history gets the real completion. */
+	moveOn(process: number, invocation: Invocation): void {
+		if (this.#ended) return;
+		this.#leftOpen.add(process);
+		this.#release(process);
+		this.#replace(process);
+		this.#guard(() => this.#tell({ ...this.#eventOf(process, 'info', invocation), outcome: 'unavailable' }));
+		this.advance();
 	}
 
 	/** Replaces all clients, whose connections a restart has broken. Pending operations end in `info` with this error. */
@@ -154,7 +174,11 @@ export class Driver implements LoadTarget {
 	}
 
 	#isIdle(): boolean {
-		return this.#busy.size === 0 && this.#faultsInFlight === 0 && !this.#environment.triggeredFaults.isHealing;
+		return (
+			this.#busy.size + this.#leftOpen.size === 0 &&
+			this.#faultsInFlight === 0 &&
+			!this.#environment.triggeredFaults.isHealing
+		);
 	}
 
 	#wakeUpAt(time: number): void {
@@ -165,7 +189,9 @@ export class Driver implements LoadTarget {
 	#invoke(process: ProcessId, invocation: Invocation): void {
 		this.#environment.triggeredFaults.checkpoint();
 		if (process !== 'nemesis') this.#occupy(process);
-		this.#happened(process, 'invoke', invocation, invocation.value);
+		const event = this.#eventOf(process, 'invoke', invocation);
+		if (isOfClient(event)) this.#environment.record(event);
+		this.#tell(event);
 		if (process === 'nemesis') this.#runNemesis(invocation);
 		else
 			this.#client(process).invoke(invocation, (completion) =>
@@ -175,12 +201,12 @@ export class Driver implements LoadTarget {
 
 	#completed(process: number, invocation: Invocation, completion: Completion): void {
 		if (this.#ended) return;
+		const isAwaited = !this.#leftOpen.has(process);
 		this.#release(process);
-		if (completion.type === 'info') this.#retire(process);
-		const isOk = completion.type === 'ok';
-		// Client code is not type-checked, and JSON has no `undefined`.
-		const value = isOk ? (completion.value ?? null) : invocation.value;
-		this.#happened(process, completion.type, invocation, value, detailsOf(completion));
+		if (completion.type === 'info' || !isAwaited) this.#retire(process);
+		const event = { ...this.#eventOf(process, completion.type, invocation), process, ...detailsOf(completion) };
+		this.#environment.record(event);
+		if (isAwaited) this.#tell(event);
 		this.#advance();
 	}
 
@@ -200,9 +226,9 @@ export class Driver implements LoadTarget {
 				this.#faultsInFlight--;
 				if (isLast) {
 					this.#release('nemesis');
-					this.#environment.healed();
+					for (const listener of this.#environment.listeners) listener.onHealed?.();
 				}
-				this.#happened('nemesis', eventTypeOf[outcome], invocation, value);
+				this.#tell(this.#eventOf('nemesis', eventTypeOf[outcome], invocation));
 				this.#advance();
 			}),
 		);
@@ -211,6 +237,10 @@ export class Driver implements LoadTarget {
 	#retire(process: number): void {
 		this.#clients.get(process)?.close();
 		this.#clients.delete(process);
+		if (!this.#leftOpen.delete(process)) this.#replace(process);
+	}
+
+	#replace(process: number): void {
 		const { concurrency } = this.#environment;
 		// Creates a new list, because generators may have kept the old one.
 		this.#processes = this.#processes.with(process % concurrency, process + concurrency);
@@ -222,22 +252,19 @@ export class Driver implements LoadTarget {
 		if (client === undefined) {
 			client = new ClientProcess(process, this.#environment.clients);
 			this.#clients.set(process, client);
+			this.homes.set(process, client.home);
 		}
 		return client;
 	}
 
-	/** Reports an event to the generator, and records it unless it belongs to the nemesis. */
-	#happened(
-		process: ProcessId,
-		type: HistoryEvent['type'],
-		{ f, key }: Invocation,
-		value: JsonValue,
-		details?: Pick<HistoryEvent, 'error' | 'version'>,
-	): void {
+	#eventOf(process: ProcessId, type: HistoryEvent['type'], { f, key, value }: Invocation): GeneratorEvent {
 		const time = this.#environment.clock.now();
-		const done = key === undefined ? { time, process, type, f, value } : { time, process, type, f, key, value };
-		const event = details === undefined ? done : { ...done, ...details };
-		if (process !== 'nemesis') this.#environment.record(event as Omit<HistoryEvent, 'index'>);
+		return key === undefined ? { time, process, type, f, value } : { time, process, type, f, key, value };
+	}
+
+	/** Reports an event to the listeners and to the generator. */
+	#tell(event: GeneratorEvent): void {
+		if (isOfClient(event)) for (const listener of this.#environment.listeners) listener.onEvent?.(event);
 		this.#generator = this.#generator.update(this.#context(), event);
 	}
 
@@ -251,6 +278,7 @@ export class Driver implements LoadTarget {
 			concurrency,
 			random,
 			rateFactor: load.rateFactor,
+			hasOpenRequests: this.#leftOpen.size > 0,
 		};
 	}
 
@@ -285,7 +313,20 @@ function assertOperation(invocation: Invocation): void {
 	);
 }
 
-function detailsOf(completion: Completion): Pick<HistoryEvent, 'error' | 'version'> | undefined {
-	if (completion.type === 'ok') return completion.version === undefined ? undefined : { version: completion.version };
-	return completion.error === undefined ? undefined : { error: completion.error };
+function isOfClient(event: GeneratorEvent): event is Omit<HistoryEvent, 'index'> {
+	return event.process !== 'nemesis';
+}
+
+/** Client code is not type-checked, and JSON has no `undefined`. */
+function detailsOf(completion: Completion): Partial<HistoryEvent> {
+	if (completion.type === 'ok') {
+		const { value = null, version } = completion;
+		return version === undefined ? { value } : { value, version };
+	}
+	const { error, outcome, status } = completion;
+	return {
+		...(error !== undefined && { error }),
+		...(outcome && { outcome }),
+		...(status !== undefined && { status }),
+	};
 }

@@ -3,14 +3,14 @@ import type { Clock } from '../../runtimes/cluster.ts';
 import type { ClientEvent } from '../plan/pace/progress.ts';
 
 /**
- * A request that a fault has lost blocks its client until the operation timeout, which can outlast the run. So after a healing, a
- * client gives up an older request when the system has been silent for longer than such an operation has ever needed. Times are in
- * nanoseconds.
+ * A request that a fault has lost blocks its thread until the operation timeout, which can outlast the run. So after a healing, the
+ * thread moves on when the system has been silent for longer than such an operation has ever needed. The request stays open. Times are
+ * in nanoseconds.
  */
 export class LostRequests {
 	readonly #clock: Clock;
 	readonly #margin: number;
-	readonly #giveUp: (process: number) => void;
+	readonly #moveOn: (invocation: ClientEvent) => void;
 	/** The invocations that have not ended, by process. */
 	readonly #pending = new Map<number, ClientEvent>();
 	/** By function: the longest time from the invocation, or from a later healing, to a success. */
@@ -21,15 +21,15 @@ export class LostRequests {
 
 	/**
 	 * @param margin is added to the longest latency
-	 * @param giveUp ends the operation of a process with `info`
+	 * @param moveOn gives the thread of an operation a new process
 	 */
-	constructor(clock: Clock, margin: number, giveUp: (process: number) => void) {
+	constructor(clock: Clock, margin: number, moveOn: (invocation: ClientEvent) => void) {
 		this.#clock = clock;
 		this.#margin = margin;
-		this.#giveUp = giveUp;
+		this.#moveOn = moveOn;
 	}
 
-	hear(event: ClientEvent): void {
+	onEvent(event: ClientEvent): void {
 		const { type, process, f, time } = event;
 		if (type === 'invoke') {
 			this.#pending.set(process, event);
@@ -42,7 +42,7 @@ export class LostRequests {
 		this.#latencies.set(f, Math.max(this.#latencies.get(f) ?? 0, time - since));
 	}
 
-	hearFault({ type, time }: FaultEvent): void {
+	onFault({ type, time }: FaultEvent): void {
 		if (type !== 'heal') return;
 		this.#healedAt = time;
 		this.#wait();
@@ -54,7 +54,7 @@ export class LostRequests {
 		if (at === Number.POSITIVE_INFINITY) return;
 		this.#cancelWait = this.#clock.setTimer(Math.max(0, Math.ceil(at - this.#clock.now())), () => {
 			const lost = [...this.#pending.values()].filter((one) => this.#deadlineOf(one) <= this.#clock.now());
-			for (const { process } of lost) this.#giveUp(process);
+			for (const invocation of lost) this.#moveOn(invocation);
 			this.#wait();
 		});
 	}

@@ -1,5 +1,4 @@
-import type { FaultEvent, NodeId, RefusedFault } from '../../model/index.ts';
-import type { Driver } from './driver.ts';
+import type { FaultEvent, NodeId } from '../../model/index.ts';
 
 /**
  * A run with `--steps` has too few operations to waste them on broken connections. So each restart gets new clients, and
@@ -7,21 +6,18 @@ import type { Driver } from './driver.ts';
  */
 export class Reconnection {
 	readonly #contacts: NodeId[];
-	#driver: Driver | undefined;
+	readonly #replaceClients: (error: string) => void;
 
 	/** @param contacts the list from which new clients take their node. It is reordered in place. */
-	constructor(contacts: NodeId[]) {
+	constructor(contacts: NodeId[], replaceClients: (error: string) => void) {
 		this.#contacts = contacts;
+		this.#replaceClients = replaceClients;
 	}
 
-	attach(driver: Driver): void {
-		this.#driver = driver;
-	}
-
-	hear({ type, fault }: FaultEvent | RefusedFault): void {
+	onFault({ type, fault }: FaultEvent): void {
 		if (type !== 'heal' || (fault.kind !== 'crash' && fault.kind !== 'stop')) return;
 		const position = this.#contacts.indexOf(fault.nodes[0]!);
 		if (position > 0) this.#contacts.push(...this.#contacts.splice(0, position));
-		this.#driver?.replaceClients('no answer before the restart');
+		this.#replaceClients('no answer before the restart');
 	}
 }

@@ -1,69 +1,79 @@
-/** What the executor does after the last operation: it waits for a system that does not work yet, and reads its replicas and backups. */
-import type { Cluster } from '../../runtimes/cluster.ts';
+/** What the executor does after the final checks: it waits for a system that does not work yet, and reads its replicas and backups. */
 import type { Driven } from '../drive/drive-test.ts';
+import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
-import type { RunPlan } from '../plan/plan-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
-import { isQuiet } from '../plan/silence.ts';
-import { type AfterRun, checkAfterRun } from '../recover/after-run.ts';
 import { attemptsIn, type RecoveryAttempt } from '../recover/attempts.ts';
-import { awaitEndOfErrors, type ProbedErrors } from '../recover/await-errors.ts';
-import { awaitRecovery, type RecoveryOutcome } from '../recover/await-recovery.ts';
+import { awaitRecovery, type RecoveryFacts } from '../recover/await-recovery.ts';
+import {
+	checkIntegrity,
+	type IntegrityFacts,
+	type RestoredBackup,
+	type RetriedAction,
+	restoreBackups,
+	retryActions,
+} from '../recover/maintenance.ts';
 import { staysOverloaded } from '../recover/open-loop.ts';
-import { Prober } from '../recover/prober.ts';
-import { isWanted, type RecordedEvents, type RunEnvironment } from './environment.ts';
+import type { RecoveringRun } from '../recover/recovering-run.ts';
+import { type ReplicaFacts, readReplicas } from '../recover/replicas.ts';
+import { isWanted, type RunEnvironment } from './environment.ts';
 
-export interface AfterOperations {
+/** The facts of each step, by the name of its result in the verdict. A step that was not wanted, or had nothing to do, is absent. */
+interface StepFacts {
+	recovery?: RecoveryFacts | undefined;
+	replicas?: ReplicaFacts | undefined;
+	integrity?: IntegrityFacts | undefined;
+	actions?: readonly RetriedAction[];
+	backups?: readonly RestoredBackup[];
+}
+
+export interface AfterOperations extends Readonly<StepFacts> {
 	/** The operations of the history. Empty unless the result `recovery` is wanted. */
 	readonly attempts: readonly RecoveryAttempt[];
-	/** Undefined if there was no outage to wait for. */
-	readonly recovery: RecoveryOutcome | undefined;
-	/** The errors that were unfinished at the end of the history. */
-	readonly probedErrors?: readonly ProbedErrors[];
 	/** For a spec with `openLoop`. */
 	readonly staysOverloaded?: boolean;
-	readonly afterRun: AfterRun;
+	/** Set if a program has ended the run during one of the steps. */
+	readonly laterFailure?: ProgramFailure & { readonly step: keyof StepFacts };
 }
 
 interface DrivenRun {
 	readonly spec: RunSpec;
 	readonly environment: RunEnvironment;
-	readonly plan: RunPlan;
-	readonly cluster: Cluster;
-	readonly recorded: RecordedEvents;
-	readonly end: Driven | ProgramFailure;
+	readonly driven: Driven;
+	/** Undefined if the cluster has not started. */
+	readonly operator: Operator | undefined;
+	/** False if a run with `steps` has given up its remaining steps. */
+	readonly isComplete: boolean;
 }
 
-export async function afterOperations(run: DrivenRun): Promise<AfterOperations> {
-	const { spec, environment, plan, cluster, recorded, end } = run;
-	const { test, recordingRun } = plan;
-	const { history, faults } = recorded;
-	const nothing = { attempts: [], recovery: undefined, afterRun: { results: {} } };
-	if ('error' in end || spec.timetable !== undefined) return nothing;
-	const waits = isWanted(environment, 'recovery');
-	const attempts = waits ? attemptsIn(history, test) : [];
-	const { patience, onRecoveryWait: onWait } = environment;
-	const probing = { test, cluster, attempts, faults, patience, prober: new Prober(test, cluster, history) };
+export async function afterOperations(
+	run: RecoveringRun,
+	{ spec, environment, driven, operator, isComplete }: DrivenRun,
+): Promise<AfterOperations> {
+	if (spec.timetable !== undefined) return { attempts: [] };
+	const attempts = isWanted(environment, 'recovery') ? attemptsIn(run.history, run.test, driven.homes) : [];
 	if (spec.openLoop !== undefined)
-		return { ...nothing, staysOverloaded: await staysOverloaded(spec.openLoop, probing) };
+		return { attempts, staysOverloaded: await staysOverloaded(spec.openLoop, run, attempts) };
 
-	const mustBeReady = recordingRun?.isComplete === false;
-	const recovery = waits ? await awaitRecovery({ ...probing, mustBeReady, onWait }) : undefined;
-	const waited = { ...nothing, attempts, recovery };
-	const { operator } = end;
-	const hasRecovered = (recovery?.end ?? 'recovered') === 'recovered' && !mustBeReady;
-	if (operator === undefined || !hasRecovered || test.options.heal === 'quorum') return waited;
-
-	let probedErrors: readonly ProbedErrors[] = [];
+	const facts: StepFacts = {};
+	let step: keyof StepFacts = 'recovery';
+	const observe = async <Step extends keyof StepFacts>(name: Step, task: () => Promise<StepFacts[Step]>) => {
+		step = name;
+		if (isWanted(environment, name)) facts[name] = await task();
+	};
 	try {
-		const exitTimes = cluster.exits().map(({ time }) => time);
-		// In a quiet run, nobody knows how long errors have lasted.
-		if (!isQuiet(test.options)) probedErrors = await awaitEndOfErrors({ ...probing, exitTimes });
+		await observe('recovery', () => awaitRecovery(run, { attempts, standby: spec.standby, mustBeReady: !isComplete }));
+		const isWhole = isComplete && facts.recovery?.hasRecovered !== false && run.test.options.heal !== 'quorum';
+		if (operator === undefined || !isWhole) return { attempts, ...facts };
+		await observe('replicas', () => readReplicas(run, operator));
+		await observe('integrity', () => checkIntegrity(run, operator));
+		await observe('actions', () => retryActions(run, operator, spec.finalActions ?? operator.failing()));
+		// A restore may replace the data, so it comes last.
+		await observe('backups', () => restoreBackups(run, operator));
+		return { attempts, ...facts };
 	} catch (error) {
-		const failure = programFailureOf(error, cluster.clock.now());
+		const failure = programFailureOf(error, run.cluster.clock.now());
 		if (failure === undefined) throw error;
-		return { ...waited, afterRun: { results: {}, failure } };
+		return { attempts, ...facts, laterFailure: { ...failure, step } };
 	}
-	const recovered = { system: test.system, workload: test.workload, cluster, operator, history, faults };
-	return { ...waited, probedErrors, afterRun: await checkAfterRun(recovered, (name) => isWanted(environment, name)) };
 }

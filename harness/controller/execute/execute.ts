@@ -1,4 +1,5 @@
 /** The executor: the only code that deploys a cluster for a test. It records what happens, and judges nothing. */
+
 import { AssertionLog } from '../../model/assertions/assertion-log.ts';
 import {
 	type FaultEvent,
@@ -15,10 +16,14 @@ import { AbortedError, EventStarvedError, RuntimeError } from '../../runtimes/ru
 import { hostProcessor } from '../../runtimes/shared/host/processor.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { type Driven, driveTest } from '../drive/drive-test.ts';
+import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import { planRun, type RunPlan } from '../plan/plan-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
+import { attemptsIn } from '../recover/attempts.ts';
+import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
+import type { RecoveringRun } from '../recover/recovering-run.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';
@@ -33,6 +38,8 @@ export interface RecordedRun extends RecordedEvents, ClusterFacts, AfterOperatio
 	readonly assertions: Pick<AssertionLog, 'failed' | 'reached'>;
 	/** How the operations and faults have ended. */
 	readonly end: Driven | ProgramFailure;
+	/** Undefined if the system has no final checks, or the run has ended before them. */
+	readonly finalChecks: FinalCheckFacts | undefined;
 	/** The exits that no fault has ordered, from the deployment until the last check. */
 	readonly exits: readonly Exit[];
 	/** False if servers had not come up after a fault in their first start, so that no operation was run. */
@@ -79,6 +86,20 @@ export async function execute(
 	}
 }
 
+/** The facts of a control run: with its attempts and logs, and without its trace. */
+export function withoutCluster(run: RecordedRun): RecordedRun {
+	const { spec, test, history, end, assertions } = run;
+	const logs = run.logs();
+	return {
+		...run,
+		spec: { options: spec.options },
+		attempts: attemptsIn(history, test, 'homes' in end ? end.homes : undefined),
+		assertions: { failed: assertions.failed, reached: assertions.reached },
+		logs: () => logs,
+		trace: () => [],
+	};
+}
+
 /** An overloaded host may need several attempts, each with a longer limit for an event. */
 interface Attempt {
 	readonly spec: RunSpec;
@@ -91,7 +112,7 @@ interface Attempt {
 async function attempt(run: Attempt): Promise<RecordedRun> {
 	const { spec, environment, folder, limits } = run;
 	const recorder = new Recorder(folder);
-	const plan = planRun(spec, run.test, environment.patience, recorder.faults);
+	const plan = planRun(spec, run.test, environment.patience);
 	const { test } = plan;
 	recorder.beginWith(plan.past);
 	environment.onPlanned?.(plan);
@@ -103,12 +124,17 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		if (cluster.image !== undefined) folder?.updateTest({ image: cluster.image });
 		const hasStarted = cluster.hasStarted !== false;
 		const startLogs = logsOf(cluster);
-		const end = await runOperations(run, plan, cluster, recorder);
+		const { history, faults, refusedFaults } = recorder;
+		const { patience, onRecoveryWait: onWait } = environment;
+		const recovering = { test, cluster, history, faults, patience, onWait };
+		const { end, operator, finalChecks } = await runOperations(run, plan, recovering, recorder);
 		// The trace hash ends here, so that it does not depend on the chosen checkers.
 		const facts = factsOf(cluster);
-		const after = await afterOperations({ spec, environment, plan, cluster, recorded: recorder, end });
-		const { history, faults, refusedFaults } = recorder;
 		const isComplete = plan.recordingRun?.isComplete !== false;
+		const after =
+			'error' in end
+				? { attempts: [] }
+				: await afterOperations(recovering, { spec, environment, driven: end, operator, isComplete });
 		return {
 			spec,
 			test,
@@ -117,6 +143,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 			refusedFaults,
 			assertions,
 			end,
+			finalChecks,
 			hasStarted,
 			isComplete,
 			...facts,
@@ -132,24 +159,36 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 	}
 }
 
+interface OperationsEnd {
+	readonly end: Driven | ProgramFailure;
+	readonly operator?: Operator | undefined;
+	readonly finalChecks?: FinalCheckFacts | undefined;
+}
+
 /** A failure of a program ends the run. Without a fault and before the first success, it is an error and not an anomaly. */
 async function runOperations(
 	run: Attempt,
 	plan: RunPlan,
-	cluster: Cluster,
+	recovering: RecoveringRun,
 	recorder: Recorder,
-): Promise<Driven | ProgramFailure> {
+): Promise<OperationsEnd> {
+	const { cluster } = recovering;
+	const checks = new FinalChecks(recovering);
 	try {
-		return await driveTest(plan.test, plan, cluster, {
+		const { driven, operator } = await driveTest(plan, {
+			...recovering,
 			recordEvent: (event) => recorder.recordEvent(event),
 			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
+			afterSilence: () => checks.lookAfterSilence(),
 		});
+		const isCutShort = operator === undefined || plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
+		return { end: driven, operator, finalChecks: isCutShort ? undefined : await checks.run() };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);
 		const failure = programFailureOf(error, cluster.clock.now());
 		if (failure === undefined || (recorder.faults.length === 0 && recorder.history.count().ok === 0)) throw error;
-		return failure;
+		return { end: failure };
 	}
 }
 

@@ -4,6 +4,7 @@ import {
 	type JsonValue,
 	type Learn,
 	type LearningRun,
+	type Registry,
 	type RunRecord,
 	type TestOptions,
 	UsageError,
@@ -70,6 +71,12 @@ export async function withSeparateLearning(
 	return operations === undefined ? test : { ...test, workload: { ...workload, preparation: { ...kept, operations } } };
 }
 
+/** The options of a run without faults that is the same for all seeds of a test, so that a campaign needs it only once. */
+export function sharedRunOf(options: TestOptions, own: Partial<TestOptions>, registry: Registry): TestOptions {
+	const shared = Object.fromEntries(sharedOptions.map((name) => [name, options[name]]));
+	return resolveOptions({ ...shared, ...own, system: options.system, nemeses: [] }, registry, () => '1');
+}
+
 /** A step of a task may have to wait for a restart. */
 const taskStepMs = 600_000;
 
@@ -78,9 +85,7 @@ function learningSpecOf(
 	{ registry, runtime }: RunEnvironment,
 	task: JsonValue | undefined,
 ): RunSpec {
-	const shared = Object.fromEntries(sharedOptions.map((name) => [name, test.options[name]]));
-	const given = { ...shared, system: test.options.system, nemeses: [], learning: 'complete' } as const;
-	const options = resolveOptions(given, registry, () => '1');
+	const options = sharedRunOf(test.options, { learning: 'complete' }, registry);
 	if (task === undefined) return { options, learnsWith: idleCrashNames(test, runtime) };
 	return { options: { ...options, operationTimeoutMs: taskStepMs }, learnsWith: [], learningTask: task };
 }
@@ -128,10 +133,11 @@ function isClean(exit: Exit): boolean {
 	return crashOf(exit) === undefined && [0, 130, 143].includes(exit.code ?? -1);
 }
 
-/** The workload's checkers may have nothing to judge, such as after a crash of a service that keeps its data in memory. */
+/** A service that keeps its data in memory leaves the checkers little to judge after a crash. Each run with a crash shows that loss itself. */
 function hasProblem({ checkers }: Verdict, { checks }: PreparedTest): boolean {
-	return Object.entries(checkers).some(([name, { valid, toReview, unconfirmed }]) => {
+	return Object.entries(checkers).some(([name, { valid, toReview = [], unconfirmed }]) => {
 		if (valid !== 'unknown') return !valid;
-		return (toReview ?? unconfirmed) !== undefined || !checks.some((check) => check.name === name);
+		const isSuspect = unconfirmed !== undefined || toReview.some(({ anomaly }) => anomaly.type !== 'lost-data');
+		return isSuspect || !checks.some((check) => check.name === name);
 	});
 }

@@ -27,7 +27,7 @@ export async function serve<Result>(
 	use: (system: ServedSystem) => Promise<Result>,
 ): Promise<Result> {
 	const test = prepareTest(options, environment.registry, environment.runtime);
-	const plan = { ...planRun({ options }, test, undefined, []), settings: { withoutStalls: true } };
+	const plan = { ...planRun({ options }, test, undefined), settings: { withoutStalls: true } };
 	const cluster = await deploy(plan, environment, {
 		assertions: new AssertionLog([], () => 0),
 		directory: undefined,

@@ -27,9 +27,5 @@ export async function check(
 function unknownIfUnreadable(error: unknown): CheckerResult {
 	if (!(error instanceof UnknownFormError)) throw error;
 	const reason = `${error.problem}. Return the expected form from the client, or check this history with \`faultline check --map\``;
-	return unknown(reason);
-}
-
-export function unknown(reason: string): CheckerResult {
 	return { valid: 'unknown', anomalies: [], millis: 0, reason };
 }

@@ -1,20 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { registry } from '../../../registry.ts';
-import {
-	type Anomaly,
-	type Fault,
-	type FaultEvent,
-	History,
-	type RunRecord,
-	type TestOptions,
-} from '../../model/index.ts';
+import { type Anomaly, type Fault, type FaultEvent, History, type TestOptions } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { prepareTest } from '../prepare/prepare-test.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import type { Results } from './check.ts';
-import { requirePromisedFaults } from './promised-faults.ts';
+import { decide } from './decide.ts';
+import { invalid, resultsOf } from './finding.ts';
 
 const nodes = ['n1'];
 const wipe: Fault = { kind: 'disk-wipe', nodes };
@@ -51,12 +45,13 @@ async function judge(
 	const test = { ...prepareTest({ ...options, runtime: 'sim' }, registry, simulation), options };
 	const recorded: Partial<RecordedRun> = { spec: { options }, test, history, faults };
 	const specs: RunSpec[] = [];
-	const run = async (spec: RunSpec) => {
+	const repeat = async (spec: RunSpec) => {
 		specs.push(spec);
-		return { verdict: { checkers: other } } as RunRecord;
+		return other;
 	};
-	const environment = { registry, run, writeFile() {} };
-	const { kv } = await requirePromisedFaults(resultsWith(...[anomaly].flat()), recorded as RecordedRun, environment);
+	const environment = { registry, repeat, observe: () => expect.unreachable(), writeFile() {} };
+	const findings = [anomaly].flat().map((one) => invalid('kv', one));
+	const { kv } = resultsOf(await decide(findings, recorded as RecordedRun, environment));
 	return { ...kv, without: specs.map(({ without }) => without) };
 }
 
@@ -80,7 +75,7 @@ describe('in the simulation', () => {
 		const phantom: Anomaly = { type: 'phantom', message: 'Nobody wrote 7.', operations: [] };
 		expect(await judge(during(1, 2, wipe), {}, [lost, phantom], resultsWith(lost))).toMatchObject({
 			anomalies: [lost],
-			remark: expect.stringContaining('The verdict leaves out 1 anomaly that may need `disk-wipe`: Nobody wrote 7.'),
+			remark: expect.stringMatching(/Not part of the verdict: .*`disk-wipe`.*Nobody wrote 7/),
 		});
 	});
 

@@ -6,27 +6,23 @@
 import { nameFaults } from '../../explain/describe-fault.ts';
 import {
 	type Anomaly,
-	behaviorName,
-	type CheckerResult,
 	type FaultEvent,
 	type FaultName,
-	inOrderOfAnswers,
 	isDamage,
 	isSameFailure,
 	majorityOf,
 	namesOfFault,
-	type ReviewItem,
 	replicaGroupsOf,
 	restartedBy,
-	traitsOf,
 } from '../../model/index.ts';
-import { formatSeconds, listOf } from '../../model/support/words.ts';
+import { listOf } from '../../model/support/words.ts';
+import { clockErrorsOf, postponementMsOf } from '../drive/deadline.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
-import { declareKind, isUndeclared, passedLate } from '../recover/final-checks.ts';
-import { canWaitForClocks, clockErrorMs, clockErrorsOf, hasBackgroundWork } from '../recover/postponed-work.ts';
-import { type Results, unknown } from './check.ts';
-import { type JudgeEnvironment, tryRun } from './judge-environment.ts';
+import type { Results } from './check.ts';
+import { isRepeatable } from './control-runs.ts';
+import { type DecidedFinding, type InvalidFinding, resultsOf, toReview, unknown, valid } from './finding.ts';
+import { declareKind } from './rules/background-work.ts';
 
 /** The anomalies in which a read returns a value that no client wrote. */
 const wrongData: readonly string[] = [
@@ -48,83 +44,64 @@ const missingWork: readonly string[] = [
 	'final-check-failed',
 ];
 
-/** Removes the anomalies that need a fault outside the promise. A result that has none left becomes `unknown`. Work that a clock may have
- * postponed beyond the run is to review. */
-export async function requirePromisedFaults(
-	results: Results,
-	run: RecordedRun,
-	environment: JudgeEnvironment,
-): Promise<Results> {
-	const suspectsOf = (anomaly: Anomaly, checker: string): readonly FaultEvent[] =>
-		faultsWithEffect(anomaly, run).filter((event) => unpromisedPart(event, anomaly, checker, run) !== undefined);
-	const names = anomaliesOf(results).flatMap(({ anomaly, checker }) =>
-		suspectsOf(anomaly, checker).flatMap((event) => unpromisedPart(event, anomaly, checker, run) ?? []),
-	);
-	if (names.length === 0) return results;
-	const without = [...new Set([...(run.spec.without ?? []), ...names])].sort();
-	const other = isRepeatable(run) ? await repeat({ ...run.spec, without }, environment) : undefined;
-	return mapInvalid(results, (result, checker) => {
-		const doubted = result.anomalies.filter((anomaly) => suspectsOf(anomaly, checker).length > 0);
-		const gone = doubted.filter((anomaly) => !occursIn(other, anomaly, checker));
-		const rest = withoutAnomalies(result, gone);
-		if (gone.length < result.anomalies.length) {
-			const told = gone.length === 0 ? rest : withRemark(rest, goneRemark(without, gone));
-			return gone.length < doubted.length ? withRemark(told, stayRemark(without, other!)) : told;
-		}
-		const anomaly = gone.find(isWrongData) ?? inOrderOfAnswers(gone)[0]!;
-		const suspects = suspectsOf(anomaly, checker);
-		const name = unpromisedPart(suspects[0]!, anomaly, checker, run)!;
-		if (!run.test.promise.has(name))
-			return { ...rest, valid: 'unknown', reason: explain(anomaly, suspects, name, run, other) };
-		const toReview = [...(result.toReview ?? []), ...postponedItems(gone, nameFaults(suspects, run.test.nodes))];
-		if (Object.values(other ?? {}).every(({ valid }) => valid === true)) return { ...rest, valid: true, toReview };
-		const reason = `${headlineOf(anomaly)} The run was repeated with correct clocks. ${describeOther(other!)}`;
-		return { ...rest, valid: 'unknown', reason, toReview };
-	});
-}
-
-/** One item for each check or type of anomaly whose work a clock may have postponed beyond the run. */
-function postponedItems(anomalies: readonly Anomaly[], faults: string): readonly ReviewItem[] {
-	const items = new Map<string, ReviewItem>();
-	for (const anomaly of inOrderOfAnswers(anomalies)) {
-		const behavior = behaviorName(`work postponed by a clock: ${anomaly.details?.['check'] ?? anomaly.type}`);
-		const late = `A clock was wrong by more than the run can wait (${faults}), so the work may be due only after the run`;
-		const reason = isUndeclared(anomaly) ? `${late}. ${declareKind}` : late;
-		const first = items.get(behavior) ?? { behavior, anomaly, reason, count: 0 };
-		items.set(behavior, { ...first, count: first.count + 1 });
-	}
-	return [...items.values()];
+/** The same run without the faults that may excuse a finding. Undefined if there are none, or the run cannot be repeated. */
+export function withoutUnpromised(finding: InvalidFinding, run: RecordedRun): RunSpec | undefined {
+	const names = namesOf(suspectsOf(finding, run));
+	if (names.length === 0 || !isRepeatable(run)) return undefined;
+	return { ...run.spec, without: [...(run.spec.without ?? []), ...names].sort() };
 }
 
 /**
- * Work that a clock has only postponed is no anomaly. If work is missing after a clock was wrong, the simulation repeats the run,
- * and waits as long as the clock was wrong. In real time the run has waited itself. A final check that does not say whether it is about
- * progress is then to review.
+ * A finding that needs a fault outside the promise becomes `unknown`. Work that a clock may have postponed beyond the run is to review.
+ *
+ * @param milder the results of the run from `withoutUnpromised`
  */
-export async function waitForPostponedWork(
-	results: Results,
+export function withPromise(
+	finding: InvalidFinding,
 	run: RecordedRun,
-	environment: JudgeEnvironment,
-): Promise<Results> {
-	const { spec, test, faults } = run;
-	const errorMs = clockErrorMs(faults);
-	const isLate = errorMs > 0 && anomaliesOf(results).some(({ anomaly }) => mayBeLate(anomaly, run));
-	if (!isLate || !isRepeatable(run) || spec.awaitsClocks || !canWaitForClocks(test, faults)) return results;
-	const other = await repeat({ ...spec, awaitsClocks: true }, environment);
-	const wait = `a further wait of ${formatSeconds(errorMs * 1e6)}, because a clock was wrong by as much`;
-	return mapInvalid(results, (result, checker) => {
-		const done = result.anomalies.filter((anomaly) => mayBeLate(anomaly, run) && !occursIn(other, anomaly, checker));
-		const items = [...(result.toReview ?? []), ...done.filter(isUndeclared).map(passedLate)];
-		const toReview = items.length > 0 && { toReview: items };
-		if (done.length < result.anomalies.length) return { ...withoutAnomalies(result, done), ...toReview };
-		if (!Object.values(other).every(({ valid }) => valid === true))
-			return {
-				...unknown(`${headlineOf(done[0]!)} The run was repeated with ${wait}. ${describeOther(other)}`),
-				...toReview,
-			};
-		const remark = `Some work was done only after ${wait}.`;
-		return { valid: true, anomalies: [], millis: result.millis, remark, ...toReview };
+	milder: Results | Error | undefined,
+): readonly DecidedFinding[] {
+	const { checker, anomaly } = finding;
+	const suspects = suspectsOf(finding, run);
+	const [first] = suspects;
+	if (first === undefined) return [finding];
+	const other = milder instanceof Error ? resultsOf([unknown('run', milder.message)]) : milder;
+	if (occursIn(other, anomaly, checker)) return [finding, valid(checker, stayRemark(namesOf(suspects), other!))];
+	const faults = nameFaults(
+		suspects.map(({ event }) => event),
+		run.test.nodes,
+	);
+	if (!run.test.promise.has(first.name)) return [unknown(checker, explain(anomaly, faults, first.name, run, other))];
+	const postponed = postponedWork(finding, faults);
+	if (other === undefined || isValid(other)) return [postponed];
+	return [
+		postponed,
+		unknown(checker, `${headlineOf(anomaly)} The run was repeated with correct clocks. ${describeOther(other)}`),
+	];
+}
+
+/** An injection, and the part of it that the promise does not cover. */
+interface Suspect {
+	readonly event: FaultEvent;
+	readonly name: FaultName;
+}
+
+function suspectsOf({ anomaly, checker }: InvalidFinding, run: RecordedRun): readonly Suspect[] {
+	return faultsWithEffect(anomaly, run).flatMap((event) => {
+		const name = unpromisedPart(event, anomaly, checker, run);
+		return name === undefined ? [] : { event, name };
 	});
+}
+
+function namesOf(suspects: readonly Suspect[]): readonly FaultName[] {
+	return [...new Set(suspects.map(({ name }) => name))].sort();
+}
+
+function postponedWork({ checker, anomaly }: InvalidFinding, faults: string): DecidedFinding {
+	const { check = anomaly.type, checkKind } = anomaly.details ?? {};
+	const late = `A clock was wrong by more than the run can wait (${faults}), so the work may be due only after the run`;
+	const reason = checkKind === 'undeclared' ? `${late}. ${declareKind}` : late;
+	return toReview(checker, { behavior: `work postponed by a clock: ${check}`, anomaly, reason });
 }
 
 /** The name of a fault if the promise does not cover it for this anomaly. */
@@ -135,13 +112,12 @@ function unpromisedPart(
 	run: RecordedRun,
 ): FaultName | undefined {
 	const { system, promise } = run.test;
-	if (mayBeLate(anomaly, run) && clockErrorsOf(fault).length > 0 && !canWaitForClocks(run.test, run.faults))
-		return fault.kind;
+	if (mayBeLate(anomaly) && clockErrorsOf(fault).length > 0 && postponementMsOf(run) === undefined) return fault.kind;
 	const name = namesOfFault(fault).find((one) => !promise.has(one));
 	if (name === undefined || !isDamage(name, system) || system.excludeFaults?.includes(name)) return name;
 	if (system.hasChecksums && isWrongData(anomaly)) return undefined;
 	// A node may refuse its damaged files even if the others can repair it.
-	const isRefusal = ['recovery', 'programs', 'exits'].includes(checker);
+	const isRefusal = ['recovery', 'programs', 'exits'].includes(checker) || anomaly.type === 'node-crashed';
 	return system.toleratesMinorityDamage && !isRefusal && sparesMajority(run) ? undefined : name;
 }
 
@@ -186,20 +162,16 @@ function provenAt(anomaly: Anomaly, { history }: RecordedRun): number {
 
 function explain(
 	anomaly: Anomaly,
-	suspects: readonly FaultEvent[],
+	faults: string,
 	name: FaultName,
-	{ test: { system, nodes } }: RecordedRun,
+	{ test: { system } }: RecordedRun,
 	other: Results | undefined,
 ): string {
-	const faults = nameFaults(suspects, nodes);
 	const cause = `this anomaly ${other === undefined ? 'may need' : 'needs'} a fault that the system does not promise to survive (${faults})`;
-	const advice =
-		isDamage(name, system) && isWrongData(anomaly)
-			? ' To require that it never serves damaged data, set `hasChecksums` of the system.'
-			: ` To require that it does, add \`--include-faults ${name}\`.`;
-	const isOtherValid = Object.values(other ?? {}).every(({ valid }) => valid === true);
+	const checksums = ' To require only that it never serves damaged data, set `hasChecksums` of the system.';
+	const advice = ` To require that it does, add \`--include-faults ${name}\`.${isDamage(name, system) && !system.hasChecksums ? checksums : ''}`;
 	const without =
-		other === undefined || isOtherValid ? '' : ` The run was repeated without that fault. ${describeOther(other)}`;
+		other === undefined || isValid(other) ? '' : ` The run was repeated without that fault. ${describeOther(other)}`;
 	return `${cause}.${advice} ${headlineOf(anomaly)}${without}`;
 }
 
@@ -208,14 +180,8 @@ function stayRemark(without: readonly FaultName[], other: Results): string {
 	return `The run also fails without ${listOf(without.map((name) => `\`${name}\``))}: ${summary ?? message}`;
 }
 
-function goneRemark(without: readonly FaultName[], gone: readonly Anomaly[]): string {
-	const faults = listOf(without.map((name) => `\`${name}\``));
-	const what = gone.length === 1 ? '1 anomaly' : `${gone.length} anomalies`;
-	return `The verdict leaves out ${what} that may need ${faults}: ${headlineOf(gone[0]!)}`;
-}
-
-function withRemark(result: CheckerResult, remark: string): CheckerResult {
-	return { ...result, remark: result.remark === undefined ? remark : `${result.remark}\n${remark}` };
+function isValid(results: Results): boolean {
+	return Object.values(results).every((result) => result.valid === true);
 }
 
 /** A reason has one line, so it leaves out the log. */
@@ -229,16 +195,6 @@ function describeOther(results: Results): string {
 	return `It then has no verdict: ${Object.values(results).find(({ valid }) => valid === 'unknown')?.reason}`;
 }
 
-function isRepeatable({ test }: RecordedRun): boolean {
-	return traitsOf(test.options.runtime).deterministic;
-}
-
-/** The results of a changed run. */
-export async function repeat(spec: RunSpec, environment: JudgeEnvironment): Promise<Results> {
-	const other = await tryRun(environment, spec);
-	return other instanceof Error ? { run: unknown(other.message) } : other.verdict.checkers;
-}
-
 function occursIn(results: Results | undefined, { type }: Anomaly, checker: string): boolean {
 	const found = anomaliesOf(results ?? {}).map((one) => ({ checker: one.checker, type: one.anomaly.type }));
 	return found.some((one) => isSameFailure(one, { checker, type }, 'type'));
@@ -250,24 +206,10 @@ function anomaliesOf(results: Results): readonly { readonly checker: string; rea
 	);
 }
 
-function mapInvalid(results: Results, change: (result: CheckerResult, checker: string) => CheckerResult): Results {
-	const isInvalid = ({ valid, anomalies }: CheckerResult): boolean => valid === false && anomalies.length > 0;
-	return Object.fromEntries(
-		Object.entries(results).map(([name, result]) => [name, isInvalid(result) ? change(result, name) : result]),
-	);
-}
-
-function withoutAnomalies(result: CheckerResult, removed: readonly Anomaly[]): CheckerResult {
-	const { anomalyCount: _, anomalies, ...rest } = result;
-	return removed.length === 0
-		? result
-		: { ...rest, anomalies: anomalies.filter((anomaly) => !removed.includes(anomaly)) };
-}
-
 function isWrongData({ type, kind = type }: Anomaly): boolean {
 	return wrongData.includes(kind);
 }
 
-function mayBeLate({ type, details }: Anomaly, { test }: RecordedRun): boolean {
-	return missingWork.includes(type) && details?.['forbidden'] === undefined && hasBackgroundWork(test);
+function mayBeLate({ type, details }: Anomaly): boolean {
+	return missingWork.includes(type) && details?.['forbidden'] === undefined;
 }

@@ -1,10 +1,8 @@
 import { type CheckerResult, traitsOf } from '../../model/index.ts';
-import type { Cluster } from '../../runtimes/cluster.ts';
 import type { RecordedRun } from '../execute/execute.ts';
-import { describeLoggedErrors, errorsIn, type LoggedError, logsOf } from '../execute/logged-errors.ts';
+import { describeLoggedErrors, errorsIn, type LoggedError } from '../execute/logged-errors.ts';
 import type { Results } from './check.ts';
-import { withoutFaults } from './control-runs.ts';
-import { type JudgeEnvironment, tryRun } from './judge-environment.ts';
+import { type JudgeEnvironment, orError, withoutFaults } from './control-runs.ts';
 
 /** For results that are not valid: the logged errors that a run without faults does not have. See `Verdict.loggedErrors`. */
 export async function unusualErrorsOf(
@@ -29,12 +27,8 @@ async function withoutOrdinary(
 	const sinceStart = except(errorsIn(startLogs), errors);
 	if (sinceStart.length === 0 || faults.length === 0 || !traitsOf(test.options.runtime).deterministic)
 		return sinceStart;
-	let control: Cluster | undefined;
-	const onDeployed = (cluster: Cluster): void => {
-		control = cluster;
-	};
-	await tryRun(environment, { options: withoutFaults(test.options, false) }, { checkers: [], onDeployed });
-	return control === undefined ? sinceStart : except(errorsIn(logsOf(control)), sinceStart);
+	const control = await orError(environment.observe(withoutFaults(test.options), []));
+	return control instanceof Error ? sinceStart : except(errorsIn(control.logs()), sinceStart);
 }
 
 /** When the first anomaly began, in nanoseconds; 0 if that is not known. */

@@ -1,7 +1,8 @@
 /** Turns the plain data of a spec into the generators, nemeses and settings of one run. */
 
-import { clients, nothing, phases, timetable } from '../../generator/index.ts';
+import { clients, nothing, timetable } from '../../generator/index.ts';
 import {
+	changeOf,
 	type Fault,
 	type FaultEvent,
 	type FaultName,
@@ -18,12 +19,11 @@ import type { SimulationSettings } from '../../runtimes/deployment.ts';
 import type { DiskObserver, ObservedCrash } from '../../runtimes/disk-observer.ts';
 import type { DiskChange, LaterCrash } from '../../runtimes/run-change.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { changeOf } from '../recover/calm-periods.ts';
-import { hasBackgroundWork, waitForClocks } from '../recover/postponed-work.ts';
+import { isQuiet } from '../prepare/recovery-limit.ts';
 import { idleKill, idlePowerFailure } from './idle-crashes.ts';
 import { historyUntil, type RecordedCrash } from './recorded-crash.ts';
 import type { RunSpec } from './run-spec.ts';
-import { isQuiet, Silence } from './silence.ts';
+import { Silence } from './silence.ts';
 import { RecordingRun } from './steps/recording-run.ts';
 import type { Patience } from './steps/step.ts';
 import { Work } from './steps/work.ts';
@@ -42,25 +42,14 @@ export interface RunPlan extends TestPlan {
 	postponedCrashAt?(): number | undefined;
 }
 
-/** @param faults the faults of the run, which grow while it runs */
-export function planRun(
-	spec: RunSpec,
-	test: PreparedTest,
-	patience: Patience | undefined,
-	faults: readonly FaultEvent[],
-): RunPlan {
-	const whole = planOperations(spec, test, patience, faults);
+export function planRun(spec: RunSpec, test: PreparedTest, patience: Patience | undefined): RunPlan {
+	const whole = planOperations(spec, test, patience);
 	const milder = spec.without === undefined ? whole : withoutFaults(whole, spec.without);
 	const plan = withChange(spec.restartsOnly ? withRestartsOnly(milder) : milder, spec.change);
 	return spec.openLoop === undefined ? plan : { ...plan, endsWhenHealed: true };
 }
 
-function planOperations(
-	spec: RunSpec,
-	test: PreparedTest,
-	patience: Patience | undefined,
-	faults: readonly FaultEvent[],
-): RunPlan {
+function planOperations(spec: RunSpec, test: PreparedTest, patience: Patience | undefined): RunPlan {
 	if (spec.from !== undefined) return planRecovery(spec.from, test, patience);
 	if (spec.controlOf !== undefined) {
 		const generator = clients(test.workload.controlRun?.(spec.controlOf) ?? nothing);
@@ -70,11 +59,8 @@ function planOperations(
 	const schedule = spec.timetable && timetable(spec.timetable);
 	// Stalls would distort the figures of a benchmark.
 	const settings = schedule && { settings: { withoutStalls: true } };
-	const awaitsClocks = spec.awaitsClocks ?? !traitsOf(test.options.runtime).deterministic;
-	const clocks = awaitsClocks && hasBackgroundWork(test) ? waitForClocks(test, faults) : undefined;
 	const silence = silenceOf(spec, test);
-	const beforeFinal = silence === undefined ? clocks : phases(clocks ?? nothing, silence.generator);
-	return { test, ...planTest(test, { schedule, patience, beforeFinal }), silence, ...settings };
+	return { test, ...planTest(test, { schedule, patience, beforeFinal: silence?.generator }), silence, ...settings };
 }
 
 function planLearning({ learnsWith: crashes = [], learningTask }: RunSpec, test: PreparedTest): RunPlan {

@@ -63,7 +63,7 @@ export function historyUntil(moment: VisitMoment, effect: 'kill' | PowerOutcome)
 		const isAnswered = (recording.answers.get(index) ?? Number.POSITIVE_INFINITY) <= visits;
 		const completion = recording.events.find((event, later) => later > index && event.process === process);
 		if (isAnswered && completion !== undefined) return { ...completion, time };
-		return { ...events[index]!, time, type: 'info', error: 'no answer before the restart' };
+		return { ...events[index]!, time, type: 'info', outcome: 'unavailable', error: 'no answer before the restart' };
 	});
 	const restartedAt = time + downNanos;
 	return { events, completions, faults: faultsUntil(moment, effect, restartedAt), restartedAt };

@@ -1,7 +1,6 @@
 import type { TimetableEntry } from '../../generator/index.ts';
-import type { FaultName, JsonValue, SuspectedRun, TestOptions } from '../../model/index.ts';
+import type { ActionFault, FaultName, JsonValue, SuspectedRun, TestOptions } from '../../model/index.ts';
 import type { RunChange } from '../../runtimes/run-change.ts';
-import type { OpenLoop } from '../recover/open-loop.ts';
 import type { RecordedCrash } from './recorded-crash.ts';
 
 /** Everything that determines a run. In the simulation, equal specs give equal runs. */
@@ -19,8 +18,10 @@ export interface RunSpec {
 	readonly from?: RecordedCrash;
 	/** Leaves out these faults, and changes nothing before the first of them. A fault that restarts its node becomes a kill. */
 	readonly without?: readonly FaultName[];
-	/** Whether the final operations wait for the work that a wrong clock has postponed. In real time they always do. */
-	readonly awaitsClocks?: true;
+	/** The wait for a recovery then includes these nodes, although the run itself does not show that they must serve. */
+	readonly standby?: StandbyCodes;
+	/** Runs these actions after the recovery, instead of those that have failed. */
+	readonly finalActions?: readonly ActionFault[];
 	/** Replaces each upgrade, downgrade and action by a plain restart of its nodes. */
 	readonly restartsOnly?: true;
 	/** When the last fault is healed, this load replaces the clients. The run then only tests whether it recovers under it. */
@@ -29,3 +30,13 @@ export interface RunSpec {
 	readonly furtherSilenceMs?: number;
 	readonly change?: RunChange;
 }
+
+/** A load whose rate does not fall when answers are slow. */
+export interface OpenLoop {
+	/** Operations per second. */
+	readonly rate: number;
+	readonly forMs: number;
+}
+
+/** For each `kindAtNode` that must work again: the codes with which a standby may fail. None if every node serves that kind. */
+export type StandbyCodes = Readonly<Record<string, readonly string[]>>;

@@ -1,11 +1,6 @@
 /** A quiet run: its clients stop with the faults, and background work must finish without a new request. */
 import { phases, sleepMs } from '../../generator/index.ts';
-import type { Generator, TestOptions } from '../../model/index.ts';
-
-/** A run with `steps` has no recovery time. */
-export function isQuiet({ recoveryLoad, steps }: TestOptions): boolean {
-	return recoveryLoad === 'off' && steps === undefined;
-}
+import type { Generator } from '../../model/index.ts';
 
 /** The driver needs a time at which to ask again. It is woken long before. */
 const holdNanos = 3600e9;

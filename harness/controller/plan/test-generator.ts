@@ -24,12 +24,13 @@ import {
 	type Workload,
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
+import { isQuiet } from '../prepare/recovery-limit.ts';
 import { silenceUntilMs } from '../prepare/schedule/orders.ts';
 import type { PlannedSchedule } from '../prepare/schedule/plan-schedule.ts';
 import { healing } from './heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
+import { afterOpenRequests } from './open-requests.ts';
 import type { Pace } from './pace/pace.ts';
-import { isQuiet } from './silence.ts';
 
 /**
  * The phases of a run. For `timeMs` clients work while nemeses inject and heal faults. Then everything is healed, and
@@ -54,7 +55,7 @@ export function testGenerator(
 	};
 	const final = (events: readonly GeneratorEvent[]): Generator | undefined => {
 		const operations = workload.finalOperations?.(options, events);
-		const last = operations && clients(generatorOf('finalOperations', operations));
+		const last = operations && afterOpenRequests(clients(generatorOf('finalOperations', operations)));
 		return beforeFinal === undefined ? last : phases(beforeFinal, last ?? nothing);
 	};
 	if (workload.preparation !== undefined) {

@@ -17,6 +17,7 @@ import {
 	programTraitsOf,
 	promiseOf,
 	type Registry,
+	type ReviewDecisions,
 	type System,
 	systemOf,
 	type TestOptions,
@@ -27,13 +28,18 @@ import {
 } from '../../model/index.ts';
 import { type DeployedProgram, deployedProgram } from '../../runtimes/deployment.ts';
 import { type Runtime, supportOf } from '../../runtimes/runtime.ts';
-import { isQuiet } from '../plan/silence.ts';
 import { assertTriggers } from './assert-triggers.ts';
 import { assertUpgradeFirst, whyNoRestart, withUpgrade } from './deployment-faults.ts';
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
 import { withSecrets } from './program-secrets.ts';
-import { expectedRecoveryOf, recoveryLimitOf, withExpectedRecovery, withRecoveryLimit } from './recovery-limit.ts';
+import {
+	expectedRecoveryOf,
+	isQuiet,
+	recoveryLimitOf,
+	withExpectedRecovery,
+	withRecoveryLimit,
+} from './recovery-limit.ts';
 import { parseSchedule } from './schedule/parse-schedule.ts';
 import { type PlannedSchedule, planSchedule } from './schedule/plan-schedule.ts';
 import { withSetting } from './settings.ts';
@@ -56,6 +62,8 @@ export interface PreparedTest {
 	readonly checks: readonly PreparedCheck[];
 	/** The faults that the system must survive in this test. */
 	readonly promise: ReadonlySet<FaultName>;
+	/** What the definition and the options allow and forbid. */
+	readonly decisions: ReviewDecisions;
 	/** The required time for a recovery, in milliseconds: `--recovery-limit`, or `boundMs` of the checker `progress`. */
 	readonly recoveryLimitMs: number | undefined;
 	/** How long a recovery may take before it is to review, in milliseconds. */
@@ -79,7 +87,11 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	);
 	assertRuns(system, program, registry, runtime);
 	const checkers = withRecoveryLimit(workload.checkers, options.recoveryLimitMs);
-	const expectedRecoveryMs = expectedRecoveryOf(checkers, [...(system.allow ?? []), ...(options.allow ?? [])]);
+	const decisions = {
+		allow: [...(system.allow ?? []), ...(options.allow ?? [])],
+		forbid: [...(system.forbid ?? []), ...(options.forbid ?? [])],
+	};
+	const expectedRecoveryMs = expectedRecoveryOf(checkers, decisions.allow);
 	const createClient = workload.createClient ?? system.createClient;
 	const known = nemesesFor(system, registry.nemeses);
 	const served = (nemesis: Nemesis): Nemesis => servedPart(nemesis, system, program, runtime);
@@ -101,6 +113,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 		checks: prepareChecks(withExpectedRecovery(checkers, expectedRecoveryMs), registry).filter(
 			({ name }) => name !== 'progress' || !(isQuiet(options) || workload.hasNoClients),
 		),
+		decisions,
 		recoveryLimitMs: recoveryLimitOf(checkers),
 		expectedRecoveryMs,
 	};

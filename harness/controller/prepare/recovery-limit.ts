@@ -1,6 +1,11 @@
-import { allowedRecoveryMs, type CheckerChoice, usualRecoveryMs } from '../../model/index.ts';
+import { allowedDelayMs, type CheckerChoice, type TestOptions, usualRecoveryMs } from '../../model/index.ts';
 
 const progress = 'progress';
+
+/** Whether the clients stop with the faults. A run with `steps` has no recovery time. */
+export function isQuiet({ recoveryLoad, steps }: TestOptions): boolean {
+	return recoveryLoad === 'off' && steps === undefined;
+}
 
 /** Passes `--recovery-limit` to the checker `progress`, and adds that checker if the workload lacks it. */
 export function withRecoveryLimit(
@@ -24,7 +29,7 @@ export function recoveryLimitOf(checkers: readonly CheckerChoice[]): number | un
 export function expectedRecoveryOf(checkers: readonly CheckerChoice[], allow: readonly string[]): number {
 	const own = checkers.find(({ checker }) => checker === progress)?.options?.['expectedMs'];
 	const expectedMs = typeof own === 'number' ? own : usualRecoveryMs;
-	return Math.max(recoveryLimitOf(checkers) ?? expectedMs, allowedRecoveryMs(allow) ?? 0);
+	return Math.max(recoveryLimitOf(checkers) ?? expectedMs, allowedDelayMs('recovery', allow) ?? 0);
 }
 
 /** Tells the checker `progress` how long a recovery may take. */

@@ -1,5 +1,5 @@
 import {
-	allowedRecoveryMs,
+	allowedDelayMs,
 	type Delays,
 	defaultTestOptions,
 	defaultWorkloadOf,
@@ -74,7 +74,8 @@ export function resolveOptions(given: PartialTestOptions, registry: Registry, dr
 	assertSimulatedDisk({ ...given, runtime }, program);
 	const defaults = { ...defaultTestOptions, ...system.defaults, ...workload.defaults };
 	// Clients continue long enough to see a recovery at the limit.
-	const limitMs = given.recoveryLimitMs ?? allowedRecoveryMs([...(system.allow ?? []), ...(given.allow ?? [])]);
+	const limitMs =
+		given.recoveryLimitMs ?? allowedDelayMs('recovery', [...(system.allow ?? []), ...(given.allow ?? [])]);
 	const recoveryMs =
 		limitMs === undefined
 			? defaults.recoveryMs

@@ -1,21 +1,31 @@
 import {
+	type Completion,
 	contactsOf,
 	errorPattern,
 	type History,
+	type HistoryEvent,
 	homeOf,
 	type Invocation,
+	isAnswer,
 	isRequest,
 	learn,
 	type NodeId,
-	statusIn,
+	type OutcomeFields,
+	outcomeOf,
 	truncate,
+	type Workload,
 } from '../../model/index.ts';
 import { routerOf } from '../../wire/route.ts';
-import { isServed, isUnreachable } from '../judge/answers/refusals.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 
+/** How an operation or a probe has ended. */
+export interface AttemptEnd extends OutcomeFields {
+	readonly type: Completion['type'];
+	readonly error?: string | undefined;
+}
+
 /** An operation, as far as the availability of the system is concerned. Times are in nanoseconds. */
-export interface RecoveryAttempt {
+export interface RecoveryAttempt extends AttemptEnd {
 	/** The index of its invocation. */
 	readonly invoked: number;
 	readonly f: string;
@@ -25,56 +35,92 @@ export interface RecoveryAttempt {
 	readonly node: NodeId;
 	readonly process: number;
 	readonly from: number;
-	/** `Infinity` if it is still pending. */
+	/** When its thread stopped waiting for it. `Infinity` if it is still pending. */
 	readonly to: number;
-	readonly isOk: boolean;
-	/** Undefined if the system has served it, which includes an ordinary refusal. */
-	readonly error: string | undefined;
-	/** The reason of an ordinary refusal, such as status 409. */
-	readonly refusal: string | undefined;
 }
 
-/** The operations of a history in the order of their invocations. Learning is left out, because it is no single request. */
+export type SomeAttempts = readonly [RecoveryAttempt, ...RecoveryAttempt[]];
+
+const pending: AttemptEnd = { type: 'info', outcome: 'unavailable' };
+
+/**
+ * The operations of a history in the order of their invocations. Learning is left out, because it is no single request.
+ *
+ * @param homes the node of each process that has run here
+ */
 export function attemptsIn(
 	history: History,
 	{ options, program, nodes, workload }: PreparedTest,
+	homes?: ReadonlyMap<number, NodeId>,
 ): readonly RecoveryAttempt[] {
 	const { times, partners, processes, functionIds, functions } = history.columns;
 	const contacts = contactsOf(program, nodes);
 	const router = routerOf(history);
 	const attempts: RecoveryAttempt[] = [];
-	for (let invoked = 0; invoked < history.length; invoked++) {
+	const nextOfThread = new Array<number>(options.concurrency).fill(Number.POSITIVE_INFINITY);
+	for (let invoked = history.length - 1; invoked >= 0; invoked--) {
 		const completed = partners[invoked]!;
 		const f = functions[functionIds[invoked]!]!;
 		if ((completed !== -1 && completed < invoked) || f === learn) continue;
 		const end = completed === -1 ? undefined : history.event(completed);
 		const { key } = end ?? history.event(invoked);
 		const process = processes[invoked]!;
-		const isAnswered = end !== undefined && isServed(f, end, workload);
+		const thread = process % options.concurrency;
 		attempts.push({
 			invoked,
 			f,
 			kind: isRequest(f, key) ? router(`${f} ${key}`) : f,
-			node: homeOf(process, options.concurrency, contacts),
+			node: homes?.get(process) ?? homeOf(process, options.concurrency, contacts),
 			process,
 			from: times[invoked]!,
-			to: end?.time ?? Number.POSITIVE_INFINITY,
-			isOk: end?.type === 'ok',
-			error: isAnswered ? undefined : end === undefined ? noAnswer : (end.error ?? ''),
-			refusal: isAnswered ? end.error : undefined,
+			to: Math.min(end?.time ?? Number.POSITIVE_INFINITY, nextOfThread[thread]!),
+			...(end === undefined ? pending : endOf(end, workload)),
 		});
+		nextOfThread[thread] = times[invoked]!;
 	}
-	return attempts;
+	return attempts.reverse();
 }
 
-/** The symptom of every timeout and of every lost connection. Which of them a client sees is a matter of timing. */
-export const noAnswer = 'no answer';
+export function endOf(
+	event: Pick<HistoryEvent, 'f' | 'type' | 'outcome' | 'status' | 'error'>,
+	workload: Workload,
+): AttemptEnd {
+	const { type, status, error } = event;
+	return { type: type as Completion['type'], outcome: outcomeOf(event, workload), status, error };
+}
 
-/** What is the same in all occurrences of an error: `status 500`. */
-export function symptomOf(error: string): string {
-	const status = statusIn(error);
-	if (status !== undefined) return `status ${status}`;
-	return isUnreachable(error) ? noAnswer : truncate(errorPattern(error, { keepsCodes: true }), 60);
+export function isServed({ outcome }: AttemptEnd): boolean {
+	return outcome === 'served';
+}
+
+/** Whether it was served or refused. */
+export function isAnswered({ outcome }: AttemptEnd): boolean {
+	return isAnswer(outcome);
+}
+
+export function hasFailed({ outcome }: AttemptEnd): boolean {
+	return !isAnswer(outcome);
+}
+
+/** Whether it had no effect, and its client has not said why. */
+export function mayBeRefusal({ type, outcome }: AttemptEnd): boolean {
+	return type === 'fail' && outcome === undefined;
+}
+
+/** Whether the node has not looked at the request, so that any other request would have failed too. */
+export function isTurnedAway({ outcome }: AttemptEnd): boolean {
+	return outcome === 'unavailable' || outcome === 'redirected';
+}
+
+/** How it has ended, without any text of the program: `status 500`, `redirected`, `fail`. */
+export function codeOf({ type, outcome, status }: AttemptEnd): string {
+	return status === undefined ? (outcome ?? type) : `status ${status}`;
+}
+
+/** Groups and names the occurrences of one error. Whether a client sees a timeout or a lost connection is a matter of timing. */
+export function symptomOf(end: AttemptEnd): string {
+	if (end.status !== undefined || isTurnedAway(end) || !end.error) return codeOf(end);
+	return truncate(errorPattern(end.error, { keepsCodes: true }), 60);
 }
 
 /** The invocation of an attempt, to send it again. */
@@ -87,7 +133,7 @@ export function invocationOf({ invoked }: RecoveryAttempt, history: History): In
 export function groupBy(
 	attempts: readonly RecoveryAttempt[],
 	keyOf: (attempt: RecoveryAttempt) => string,
-): readonly (readonly [RecoveryAttempt, ...RecoveryAttempt[]])[] {
+): readonly SomeAttempts[] {
 	const groups = new Map<string, [RecoveryAttempt, ...RecoveryAttempt[]]>();
 	for (const attempt of attempts) {
 		const key = keyOf(attempt);
@@ -101,6 +147,9 @@ export function kindAtNode({ kind, node }: RecoveryAttempt): string {
 	return `${node} ${kind}`;
 }
 
-export function hasFailed({ error }: RecoveryAttempt): boolean {
-	return error !== undefined;
+/** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */
+export function betweenAnswers(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	return groupBy(attempts, kindAtNode).flatMap((stream) =>
+		stream.slice(stream.findIndex(isAnswered), stream.findLastIndex(isAnswered) + 1),
+	);
 }

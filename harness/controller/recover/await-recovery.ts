@@ -1,283 +1,252 @@
-import { type FaultEvent, type NodeId, namesOfFault, programTraitsOf, traitsOf } from '../../model/index.ts';
-import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
-import { countOf, listOf } from '../../model/support/words.ts';
-import type { Cluster } from '../../runtimes/cluster.ts';
-import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
-import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
-import { isQuiet } from '../plan/silence.ts';
-import type { Patience } from '../plan/steps/step.ts';
-import type { PreparedTest } from '../prepare/prepare-test.ts';
-import type { RecoveryAttempt } from './attempts.ts';
-import { Outage } from './outage.ts';
-import type { Prober, Probing } from './prober.ts';
+/** Waits for a system that does not work at the end of its history. The probes are not part of the history. */
 
-/** The wait after the first start, and after each restart. Six minutes outlast the common five-minute lease. */
-const waitsMs = { virtual: { first: 360_000, later: 60_000 }, real: { first: 60_000, later: 20_000 } } as const;
-/** Each wait is also at least this many times as long as the first start of the cluster took. */
+import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../model/index.ts';
+import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
+import { listOf } from '../../model/support/words.ts';
+import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
+import { deadlineMsOf } from '../drive/deadline.ts';
+import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
+import type { StandbyCodes } from '../plan/run-spec.ts';
+import { isQuiet } from '../prepare/recovery-limit.ts';
+import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
+import { healedAtOf } from './calm-periods.ts';
+import { findOutages, type Outage } from './outages.ts';
+import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
+import { Prober } from './prober.ts';
+import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
+import { findSuspectErrors } from './suspect-errors.ts';
+
+/** A node that has exited at this many starts in a row needs no further restart. */
+export const failedStartsMin = 3;
+/** The wait is at least this many times as long as the first start of the cluster took. */
 const startFactor = 20;
-const startsMin = 3;
-const pauseMinNanos = 100e6;
 const logLines = 10;
 
-/** How long a run waits for a recovery, in milliseconds: after the healing, and after each further restart. */
-export function waitsMsOf({ options }: PreparedTest): { readonly first: number; readonly later: number } {
-	return waitsMs[traitsOf(options.runtime).deterministic ? 'virtual' : 'real'];
-}
-
-/** The pause before the next round of probes, in nanoseconds. It grows with the time that a run has waited. */
-export function pauseAfter(waitedNanos: number): number {
-	return Math.max(pauseMinNanos, waitedNanos / 4);
-}
-
-/** How the wait for a recovery ended. Times are in nanoseconds since the start of the run. */
-export interface RecoveryOutcome {
-	readonly outage: Outage;
-	readonly end: 'recovered' | 'limit' | 'never' | ProgramFailure;
-	/** The last time at which the system was seen not to work. */
-	readonly brokenUntil: number;
-	/** The last time at which a kind of operation was seen to fail. */
-	readonly failedUntil: number;
-	readonly endedAt: number;
+/** What the wait has seen. Times are in nanoseconds. */
+export interface RecoveryFacts {
+	/** Whether all nodes have come up, and all awaited outages have ended. */
+	readonly hasRecovered: boolean;
+	readonly outages: readonly ProbedOutage[];
+	/** The errors that hit only some attempts, and were unfinished at the end of the history. */
+	readonly errors: readonly ProbedErrors[];
+	/** The nodes that were starting during the wait, with the last time at which they were. */
+	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */
 	readonly notStarted: ReadonlyMap<NodeId, number>;
-	/** The nodes that this wait has started again. */
+	/** The nodes that were restarted after the deadline. */
 	readonly restarted: readonly NodeId[];
-	/** The end of each node's log after the first wait. */
+	readonly restartedAt: number | undefined;
+	/** The limit of the test, if that was the deadline, in milliseconds. */
+	readonly limitMs: number | undefined;
+	/** From when the nodes had to start: the healing, or a restart after an injected error. */
+	readonly from: number;
+	readonly endedAt: number;
+	/** The end of each node's log at the deadline. */
 	readonly logs: ReadonlyMap<NodeId, readonly string[]>;
 }
 
-interface Wait extends Probing {
-	readonly faults: readonly FaultEvent[];
+export interface RecoveryTask {
+	readonly attempts: readonly RecoveryAttempt[];
+	readonly standby: StandbyCodes | undefined;
 	/** Whether a node that fails its `isReady` counts as not started. */
-	readonly mustBeReady?: boolean;
-	readonly onWait?: ((text: string) => void) | undefined;
+	readonly mustBeReady: boolean;
 }
 
-/**
- * Waits for a system that does not work at the end of its run: a node has not come up, or a kind of operation still
- * fails. Returns undefined if there is nothing to wait for. The probes are not part of the history.
- */
-export async function awaitRecovery(given: Wait): Promise<RecoveryOutcome | undefined> {
-	const { test, cluster, prober, attempts, faults, mustBeReady = false, onWait } = given;
-	// Such a system starts at once, and `progress` has judged it by its own limit.
-	if (
-		programTraitsOf(test.program).startsAtOnce &&
-		test.recoveryLimitMs !== undefined &&
-		test.options.recoveryLimitMs === undefined
-	)
-		return undefined;
-	const outage = new Outage(test, attempts, faults, isQuiet(test.options) ? cluster.clock.now() : 0);
-	const starting = (): ReadonlyMap<NodeId, number> => {
-		const unready = mustBeReady && isDeterministic(cluster) ? cluster.unreadyNodes() : [];
-		return new Map([...unready.map((node) => [node, 0] as const), ...cluster.startingNodes()]);
-	};
-	if (outage.outages.length === 0 && (faults.length === 0 || starting().size === 0)) return undefined;
-	const failing = outage.outages.map(({ kind }) => kind);
-	const waitMs = test.options.recoveryLimitMs ?? waitsMsOf(test).first;
-	onWait?.(describeWait(test, failing, [...starting().keys()], waitMs));
-	const wait = new RecoveryWait(given, outage, starting);
-	try {
-		await prober.drive((finish) => wait.begin(finish));
-		return wait.recoveryOutcome();
-	} catch (error) {
-		const failure = programFailureOf(error, cluster.clock.now());
-		if (failure === undefined) throw error;
-		return { ...wait.recoveryOutcome(), end: failure };
-	} finally {
-		wait.finish();
+/** Returns undefined if there is nothing to wait for. If the deadline is missed, the affected nodes get one more restart. */
+export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Promise<RecoveryFacts | undefined> {
+	const { cluster } = run;
+	const wait = new RecoveryWait(run, task);
+	if (!wait.isNeeded) return undefined;
+	await wait.restartAfterErrors();
+	await wait.untilDeadline();
+	const logs = new Map(cluster.nodes.map((node) => [node, logExcerpt(cluster.logTail(node, logLinesRead), logLines)]));
+	const restarted = wait.nodesToRestart();
+	let restartedAt: number | undefined;
+	if (restarted.length > 0) {
+		restartedAt = cluster.clock.now();
+		await restart(cluster, restarted);
+		await wait.untilDeadline(cluster.clock.now());
 	}
+	return { ...wait.facts(restarted), restartedAt, logs };
 }
 
-/**
- * Probes in rounds, with backoff. After each wait without a recovery, it restarts the affected nodes, up to three
- * starts.
- */
+/** The injections of the faults that were active at the last answer of these outages, or later. */
+export function faultsBehind(outages: readonly Outage[], faults: readonly FaultEvent[]): readonly FaultEvent[] {
+	const answeredAt = Math.min(...outages.map((outage) => outage.answeredAt));
+	const over = new Set(faults.filter(({ type, time }) => type === 'heal' && time < answeredAt).map(({ id }) => id));
+	return faults.filter(({ type, id }) => type === 'inject' && !over.has(id));
+}
+
 class RecoveryWait {
-	readonly #test: PreparedTest;
-	readonly #cluster: Cluster;
-	readonly #outage: Outage;
+	readonly #run: RecoveringRun;
+	readonly #task: RecoveryTask;
+	readonly #outages: readonly OutageProbes[];
+	readonly #errors: readonly ErrorProbes[];
+	readonly #startingUntil = new Map<NodeId, number>();
 	readonly #prober: Prober;
-	readonly #faults: readonly FaultEvent[];
-	/** They may refuse to work until their next start, so the wait begins with it. */
-	readonly #afterError: readonly NodeId[];
-	readonly #startingNodes: Cluster['startingNodes'];
-	readonly #patience: Patience;
-	#finish: ((error?: Error) => void) | undefined;
-	#end: RecoveryOutcome['end'] = 'recovered';
-	#starts = 1;
-	#restartedAt: number | undefined;
-	#brokenUntil: number;
-	#failedUntil: number;
-	#restarted: readonly NodeId[] = [];
-	#logs: RecoveryOutcome['logs'] | undefined;
-	#cancelPause = (): void => {};
+	#from: number;
+	#rounds = 0;
+	#lookedAt = 0;
 
-	constructor(
-		{ test, cluster, prober, faults, patience = {} }: Wait,
-		outage: Outage,
-		startingNodes: Cluster['startingNodes'],
-	) {
-		this.#patience = patience;
-		this.#startingNodes = startingNodes;
-		this.#afterError = nodesAfterError(faults);
-		this.#faults = faults;
-		this.#test = test;
-		this.#cluster = cluster;
-		this.#outage = outage;
-		this.#prober = prober;
-		this.#brokenUntil = outage.from;
-		this.#failedUntil = outage.from;
+	constructor(run: RecoveringRun, task: RecoveryTask) {
+		const { test, cluster, faults, history } = run;
+		const { attempts, standby } = task;
+		const events = { attempts, faults, exitTimes: cluster.exits().map(({ time }) => time) };
+		const hasLoad = !isQuiet(test.options) && test.options.heal !== 'quorum';
+		const unfinished = hasLoad ? findSuspectErrors(test, events).filter(({ type }) => type === 'unfinished') : [];
+		this.#run = run;
+		this.#task = task;
+		this.#prober = new Prober(test, cluster, history);
+		this.#outages = findOutages(test, events, standby).map((outage) => new OutageProbes(outage));
+		this.#errors = unfinished.map((errors) => new ErrorProbes(errors, attempts));
+		this.#from = Math.min(healedAtOf(faults, test.options), cluster.clock.now());
+		// Nothing is known about the time without requests.
+		if (isQuiet(test.options)) this.#countFromNow();
 	}
 
-	begin(finish: (error?: Error) => void): void {
-		this.#finish = finish;
-		if (this.#afterError.length > 0) this.#restart(this.#afterError);
-		else this.#probe();
+	get isNeeded(): boolean {
+		return this.#outages.length + this.#errors.length + this.#starting.size > 0;
 	}
 
-	finish(error?: Error): void {
-		this.#cancelPause();
-		this.#finish?.(error);
-		this.#finish = undefined;
+	/** A node may refuse to work from an injected error until its next start. */
+	async restartAfterErrors(): Promise<void> {
+		const nodes = nodesAfterError(this.#run.faults);
+		if (nodes.length === 0 || this.#hasRecovered) return;
+		await restart(this.#run.cluster, nodes);
+		this.#countFromNow();
 	}
 
-	recoveryOutcome(): RecoveryOutcome {
-		const notStarted = [...this.#starting].map(([node, failed]) => [node, Math.max(failed, this.#starts)] as const);
+	async untilDeadline(since: number = this.#dueAt): Promise<void> {
+		const { test, cluster, patience } = this.#run;
+		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
+		const starting = [...this.#starting.keys()];
+		await eventually(this.#run, {
+			what: starting.length > 0 ? `${listOf(starting)} to come up` : `${listOf([...kinds])} to work again`,
+			since,
+			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(test, (startFactor * cluster.startNanos) / 1e6),
+			look: () => this.#look(),
+			isHopeless: () => this.#isBeyondBound || this.#hasUsedUpStarts,
+		});
+	}
+
+	/** A node that has served clients since its last start needs no restart. */
+	nodesToRestart(): readonly NodeId[] {
+		const { faults, patience } = this.#run;
+		const starting = this.#starting;
+		const isFinal = this.#limitMs !== undefined || patience?.startWaitMs !== undefined || this.#hasUsedUpStarts;
+		if (this.#hasRecovered || isFinal || [...starting.values()].some((failed) => failed >= failedStartsMin)) return [];
+		if (starting.size > 0) return [...starting.keys()];
+		return [...new Set(faultsBehind(this.#awaited, faults).flatMap(restartedBy))];
+	}
+
+	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'restartedAt' | 'logs'> {
+		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		return {
-			outage: this.#outage,
-			end: this.#end,
-			brokenUntil: this.#brokenUntil,
-			failedUntil: this.#failedUntil,
-			endedAt: this.#cluster.clock.now(),
-			notStarted: new Map(notStarted),
-			restarted: this.#restarted,
-			logs: this.#logs ?? this.#readLogs(),
+			hasRecovered: this.#hasRecovered,
+			outages: this.#outages.map(({ result }) => result),
+			errors: this.#errors.map(({ result }) => result),
+			startingUntil: this.#startingUntil,
+			notStarted: new Map([...this.#starting].map(([node, failed]) => [node, Math.max(failed, starts(node))])),
+			restarted,
+			limitMs: this.#limitMs,
+			from: this.#from,
+			endedAt: this.#run.cluster.clock.now(),
 		};
+	}
+
+	async #look(): Promise<number> {
+		this.#lookedAt = this.#run.cluster.clock.now();
+		for (const node of this.#starting.keys()) this.#startingUntil.set(node, this.#lookedAt);
+		if (this.#rounds++ > 0 && this.#awaited.length > 0) await this.#repeatOtherKinds();
+		const ofCluster = this.#outages.filter(({ result }) => result.scope === 'cluster');
+		await this.#probe(ofCluster);
+		// While no node serves a kind, probes of single nodes show nothing new.
+		const down = ofCluster.filter(isOpen).map(({ result }) => result.kind);
+		await this.#probe([...this.#outages, ...this.#errors].filter(({ result }) => !down.includes(result.kind)));
+		return this.#hasRecovered && !this.#errors.some(isOpen) ? 0 : 1;
+	}
+
+	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
+		const open = all.filter(isOpen);
+		let left = open.length;
+		if (left === 0) return;
+		await this.#prober.drive((finish) => {
+			for (const one of open) one.round(this.#prober, this.#run.cluster.clock, () => --left === 0 && finish());
+		});
+	}
+
+	/** One kind may depend on another, as a `dequeue` does on an `enqueue`. */
+	async #repeatOtherKinds(): Promise<void> {
+		const others = this.#task.attempts.filter(isServed);
+		const failing = this.#awaited.map(({ kind }) => kind);
+		const probes = groupBy(others, ({ kind }) => kind).flatMap((served) => served.slice(-1));
+		let left = probes.filter(({ kind }) => !failing.includes(kind));
+		if (left.length === 0) return;
+		await this.#prober.drive((finish) => {
+			for (const probe of left) {
+				this.#prober.send(probe, probe.node, () => {
+					left = left.filter((other) => other !== probe);
+					if (left.length === 0) finish();
+				});
+			}
+		});
+	}
+
+	#countFromNow(): void {
+		this.#from = this.#run.cluster.clock.now();
+		for (const one of this.#outages) one.result = { ...one.result, from: this.#from, seenAt: this.#from };
+	}
+
+	/** Each failure gets the whole wait. */
+	get #dueAt(): number {
+		const errors = this.#errors.map(({ result }) => result.failed[0].from);
+		return Math.max(this.#from, ...this.#awaited.map(({ from }) => from), ...errors);
+	}
+
+	get #awaited(): readonly ProbedOutage[] {
+		return this.#outages
+			.filter(isOpen)
+			.map(({ result }) => result)
+			.filter(({ isAwaited }) => isAwaited);
 	}
 
 	get #starting(): ReadonlyMap<NodeId, number> {
-		return this.#startingNodes();
+		const { cluster, faults } = this.#run;
+		if (faults.length === 0) return new Map();
+		const unready = this.#task.mustBeReady && isDeterministic(cluster) ? cluster.unreadyNodes() : [];
+		return new Map([...unready.map((node) => [node, 0] as const), ...cluster.startingNodes()]);
 	}
 
-	/** The end of the user's limit, if it applies. A limit of the checker `progress` is about all operations together. */
-	get #limit(): number | undefined {
-		const { options, recoveryLimitMs } = this.#test;
-		const limitMs = this.#outage.isTotal ? recoveryLimitMs : options.recoveryLimitMs;
-		return limitMs === undefined ? undefined : (this.#restartedAt ?? this.#outage.from) + limitMs * 1e6;
+	get #hasRecovered(): boolean {
+		return this.#awaited.length === 0 && this.#starting.size === 0;
 	}
 
-	get #deadline(): number {
-		const { startWaitMs } = this.#patience;
-		if (startWaitMs !== undefined) return (this.#restartedAt ?? this.#outage.from) + startWaitMs * 1e6;
-		const { first, later } = waitsMsOf(this.#test);
-		const wait = Math.max((this.#starts === 1 ? first : later) * 1e6, startFactor * this.#cluster.startNanos);
-		return this.#limit ?? (this.#restartedAt ?? this.#outage.from) + wait;
+	get #limitMs(): number | undefined {
+		const { options, recoveryLimitMs } = this.#run.test;
+		return this.#isBeyondBound ? recoveryLimitMs : options.recoveryLimitMs;
 	}
 
-	#probe(): void {
-		const beganAt = this.#cluster.clock.now();
-		const sendAll = ([probe, ...rest]: readonly RecoveryAttempt[]): void => {
-			if (probe === undefined) {
-				this.#prober.closeIdle();
-				this.#decide(beganAt);
-				return;
-			}
-			this.#prober.send(probe, (completion) => {
-				this.#outage.hear(probe, completion);
-				sendAll(rest);
-			});
-		};
-		sendAll(this.#outage.beginRound());
-	}
-
-	/** Only a round that began after the deadline shows that the system has missed it. */
-	#decide(roundBeganAt: number): void {
-		if (this.#outage.outages.length === 0 && this.#starting.size === 0) this.finish();
-		else {
-			this.#brokenUntil = roundBeganAt;
-			if (this.#outage.outages.length > 0) this.#failedUntil = roundBeganAt;
-			if ([...this.#starting].some(([node, failed]) => failed >= this.#failedStartsMax(node))) {
-				this.#end = 'never';
-				this.finish();
-			} else if (roundBeganAt < this.#deadline) this.#pause();
-			else this.#restartOrGiveUp();
-		}
+	/** The bound of the checker `progress` is about all operations together. */
+	get #isBeyondBound(): boolean {
+		const { recoveryLimitMs } = this.#run.test;
+		if (recoveryLimitMs === undefined || this.#prober.hasAnswer) return false;
+		const servedAt = this.#task.attempts.findLast(isServed)?.to ?? 0;
+		return this.#awaited.some(
+			({ scope, from }) => scope === 'cluster' && from >= servedAt && this.#lookedAt >= from + recoveryLimitMs * 1e6,
+		);
 	}
 
 	/** The long wait protects a program from a false accusation. After a fault outside the promise, it is not accused anyway. */
-	#failedStartsMax(node: NodeId): number {
-		const isUnpromised = ({ fault }: FaultEvent): boolean =>
-			'nodes' in fault &&
-			fault.nodes.includes(node) &&
-			namesOfFault(fault).some((name) => !this.#test.promise.has(name));
-		return this.#patience.failedStarts ?? (this.#faults.some(isUnpromised) ? startsMin : Number.POSITIVE_INFINITY);
-	}
-
-	#pause(): void {
-		const { clock } = this.#cluster;
-		const waited = clock.now() - (this.#restartedAt ?? this.#outage.from);
-		const pause = Math.min(pauseAfter(waited), this.#deadline - clock.now());
-		this.#cancelPause = clock.setTimer(Math.max(0, Math.ceil(pause)), () => this.#probe());
-	}
-
-	#restartOrGiveUp(): void {
-		this.#logs ??= this.#readLogs();
-		const mayRestart = this.#limit === undefined && this.#patience.startWaitMs === undefined;
-		const nodes = mayRestart && this.#starts < startsMin ? this.#nodesToRestart() : [];
-		if (nodes.length === 0) {
-			this.#end = this.#limit === undefined ? 'never' : 'limit';
-			this.finish();
-			return;
-		}
-		this.#starts++;
-		this.#restarted = [...new Set([...this.#restarted, ...nodes])];
-		this.#restart(nodes);
-	}
-
-	#restart(nodes: readonly NodeId[]): void {
-		const kill = { kind: 'crash', nodes } as const;
-		const unlessFailed = (then: () => void) => (error?: Error) => (error === undefined ? then() : this.finish(error));
-		const restarted = (): void => {
-			this.#restartedAt = this.#cluster.clock.now();
-			this.#pause();
-		};
-		this.#cluster.inject(
-			kill,
-			unlessFailed(() => this.#cluster.heal(kill, unlessFailed(restarted))),
-		);
-	}
-
-	/**
-	 * A node that keeps exiting has used up its starts. A node that served clients after its last start needs no restart.
-	 */
-	#nodesToRestart(): readonly NodeId[] {
-		const starting = this.#starting;
-		if ([...starting.values()].some((failed) => failed >= startsMin)) return [];
-		return starting.size > 0 ? [...starting.keys()] : this.#outage.restartedNodes;
-	}
-
-	#readLogs(): RecoveryOutcome['logs'] {
-		return new Map(
-			this.#cluster.nodes.map((node) => [node, logExcerpt(this.#cluster.logTail(node, logLinesRead), logLines)]),
-		);
+	get #hasUsedUpStarts(): boolean {
+		const { test, faults, patience } = this.#run;
+		const unpromised = faults.filter(({ fault }) => namesOfFault(fault).some((name) => !test.promise.has(name)));
+		const excused = unpromised.flatMap(({ fault }) => ('nodes' in fault ? fault.nodes : []));
+		const startsMax = (node: NodeId): number =>
+			patience?.failedStarts ?? (excused.includes(node) ? failedStartsMin : Number.POSITIVE_INFINITY);
+		return [...this.#starting].some(([node, failed]) => failed >= startsMax(node));
 	}
 }
 
-/**
- * Says what a run waits for.
- *
- * @param failing the kinds of operations that still fail
- */
-function describeWait(
-	{ options }: PreparedTest,
-	failing: readonly string[],
-	starting: readonly NodeId[],
-	waitMs: number,
-): string {
-	const have = (names: readonly string[]): string => `${listOf(names)} ${names.length === 1 ? 'has' : 'have'}`;
-	const what =
-		starting.length > 0 ? `${have(starting)} not come up` : `${have(failing.map((f) => `\`${f}\``))} stopped working`;
-	const time = waitMs % 60_000 === 0 ? countOf(waitMs / 60_000, 'minute') : `${waitMs / 1000} s`;
-	return `${what}; waiting up to ${time}${traitsOf(options.runtime).deterministic ? ' of virtual time' : ''} for a recovery`;
+function isOpen({ result }: OutageProbes | ErrorProbes): boolean {
+	return result.endedAt === undefined;
 }

@@ -1,4 +1,13 @@
-import { groupBy, hasFailed, kindAtNode, type RecoveryAttempt, symptomOf } from './attempts.ts';
+import {
+	codeOf,
+	groupBy,
+	hasFailed,
+	isServed,
+	isTurnedAway,
+	kindAtNode,
+	type RecoveryAttempt,
+	symptomOf,
+} from './attempts.ts';
 
 /** Errors with one symptom among the attempts of one kind. */
 interface Errors {
@@ -7,6 +16,20 @@ interface Errors {
 	readonly failed: readonly RecoveryAttempt[];
 	/** The number of those attempts. */
 	readonly among: number;
+}
+
+/** A series of failures that is less likely than this is no chance. */
+const chanceMin = 0.001;
+
+/**
+ * Whether a working node may end a history with these failures by chance, such as a few withdrawals from an empty account.
+ *
+ * @param working attempts of the same kind: see `betweenAnswers`
+ */
+export function isOrdinarySeries(failed: readonly RecoveryAttempt[], working: readonly RecoveryAttempt[]): boolean {
+	if (failed.length === 0 || failed.some(isTurnedAway)) return false;
+	const shares = new Map(groupBy(working, codeOf).map((alike) => [codeOf(alike[0]), alike.length / working.length]));
+	return failed.reduce((chance, one) => chance * (shares.get(codeOf(one)) ?? 0), 1) >= chanceMin;
 }
 
 /** The errors that a system has in ordinary operation. */
@@ -22,7 +45,7 @@ export class ErrorBaseline {
 		const broken = new Set(
 			groupBy(attempts, kindAtNode).flatMap((stream) => {
 				const lastServed = stream.findLastIndex((one) => !hasFailed(one));
-				return stream.some(({ isOk }) => isOk) ? stream.slice(lastServed + 1) : [];
+				return stream.some(isServed) ? stream.slice(lastServed + 1) : [];
 			}),
 		);
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
@@ -48,10 +71,7 @@ export class ErrorBaseline {
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
 	#seriesOf({ kind, symptom }: Errors): readonly (readonly boolean[])[] {
-		const hasSymptom = ({ error, refusal }: RecoveryAttempt): boolean => {
-			const text = error ?? refusal;
-			return text !== undefined && symptomOf(text) === symptom;
-		};
+		const hasSymptom = (one: RecoveryAttempt): boolean => !isServed(one) && symptomOf(one) === symptom;
 		if (!this.#attempts.some(hasSymptom)) return [];
 		const ofKind = this.#attempts.filter((one) => one.kind === kind);
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));

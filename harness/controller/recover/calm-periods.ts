@@ -1,4 +1,4 @@
-import type { Fault, FaultEvent } from '../../model/index.ts';
+import type { FaultEvent, TestOptions } from '../../model/index.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 
 /** A time without an active fault, in nanoseconds. */
@@ -47,9 +47,17 @@ export function calmPeriodsOf(
 	return periods;
 }
 
-/** The name of an upgrade, a downgrade or an action. Undefined for any other fault. */
-export function changeOf(fault: Fault): string | undefined {
-	if (fault.kind === 'action') return fault.interruptsService ? undefined : fault.name;
-	if (fault.kind !== 'stop' || fault.build === undefined) return undefined;
-	return fault.build === 'new' ? 'upgrade' : 'downgrade';
+/** The time until which a run has delayed messages on purpose, in nanoseconds. */
+export function delayedUntilOf({ delays }: TestOptions): number {
+	return delays === undefined || delays.kind === 'constant' ? 0 : (delays.untilMs ?? 0) * 1e6;
+}
+
+/** When the last fault was healed, and messages were no longer delayed, in nanoseconds. */
+export function healedAtOf(faults: readonly FaultEvent[], options: TestOptions): number {
+	return Math.max(faults.at(-1)?.time ?? 0, delayedUntilOf(options));
+}
+
+/** When the first fault began, in nanoseconds. `Infinity` if there was none. */
+export function firstFaultAt([first]: readonly FaultEvent[]): number {
+	return first?.orderedAt ?? first?.time ?? Number.POSITIVE_INFINITY;
 }

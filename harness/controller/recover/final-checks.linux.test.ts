@@ -26,7 +26,8 @@ describe.skipIf(whyNoPython !== undefined)('a final check', () => {
 	});
 
 	it('is excused by time only if it is about progress', async () => {
-		expect(await resultOf(idle({ a: { eventually: early } }))).toMatchObject({ valid: true });
+		expect(await resultOf(idle({ a: { eventually: between(0, 8000) } }))).toMatchObject({ valid: true });
+		expect(await resultOf(idle({ a: { eventually: early } }))).toMatchObject({ valid: 'unknown', anomalies: [] });
 		expect(await resultOf(idle({ a: { always: early } }))).toMatchObject(found('safety-check-failed'));
 		expect(await resultOf(idle({ a: early }))).toMatchObject(toReview('late final check: a'));
 	});
@@ -120,7 +121,10 @@ describe.skipIf(whyNoPython !== undefined)('a quiet run', () => {
 
 	it.each([false, true])('does not accuse a long back-off (with a final job: %s)', async (hasFinalJob) => {
 		const { verdict } = await run({ system: worker('backs-off', hasFinalJob), ...test });
-		expect(verdict.valid).toBe(true);
+		const items = Object.values(verdict.checkers).flatMap(({ toReview = [] }) => toReview);
+		expect([verdict.valid, ...items.map(({ anomaly }) => anomaly.type)]).toEqual(
+			hasFinalJob ? [true] : ['unknown', 'late-work'],
+		);
 	});
 
 	it.each([

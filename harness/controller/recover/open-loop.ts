@@ -3,18 +3,12 @@
  * "Metastable Failures in Distributed Systems", HotOS 2021, section 2).
  */
 import { usualRecoveryMs } from '../../model/index.ts';
-import { isServed } from '../judge/answers/refusals.ts';
-import { defaultSuccessMin } from '../judge/answers/success-share.ts';
-import type { RecoveryAttempt } from './attempts.ts';
-import { waitsMsOf } from './await-recovery.ts';
-import type { Probing } from './prober.ts';
-
-/** A load whose rate does not fall when answers are slow. */
-export interface OpenLoop {
-	/** Operations per second. */
-	readonly rate: number;
-	readonly forMs: number;
-}
+import type { Clock } from '../../runtimes/cluster.ts';
+import { deadlineMsOf } from '../drive/deadline.ts';
+import type { OpenLoop } from '../plan/run-spec.ts';
+import { type AttemptEnd, hasFailed, isServed, type RecoveryAttempt } from './attempts.ts';
+import { Prober } from './prober.ts';
+import { type RecoveringRun, sleep } from './recovering-run.ts';
 
 /** The share of served operations is measured over a second, or over this many operations. */
 const sampleMin = 20;
@@ -22,18 +16,27 @@ const sampleMin = 20;
 const repeatedMax = 1_000;
 
 /** Whether the system stays down under the load, and serves the same load after a rest. Call it when the last fault is healed. */
-export async function staysOverloaded(load: OpenLoop, loaded: Probing): Promise<boolean> {
-	const { test, cluster } = loaded;
-	const probes = loaded.attempts.filter(({ isOk }) => isOk).slice(-repeatedMax);
+export async function staysOverloaded(
+	load: OpenLoop,
+	{ test, cluster, history }: RecoveringRun,
+	attempts: readonly RecoveryAttempt[],
+): Promise<boolean> {
+	const loaded = { clock: cluster.clock, prober: new Prober(test, cluster, history) };
+	const probes = attempts.filter(isServed).slice(-repeatedMax);
 	if (probes.length === 0 || (await serves(load, probes, loaded, 'once'))) return false;
-	await cluster.drive((finish) => void cluster.clock.setTimer(waitsMsOf(test).later * 1e6, finish));
+	await sleep(cluster, deadlineMsOf(test) * 1e6);
 	return serves({ ...load, forMs: usualRecoveryMs }, probes, loaded, 'at the end');
+}
+
+/** A node that redirects its clients is not overloaded. */
+export function mayBeOverload(end: AttemptEnd): boolean {
+	return hasFailed(end) && end.outcome !== 'redirected';
 }
 
 async function serves(
 	{ rate, forMs }: OpenLoop,
 	probes: readonly RecoveryAttempt[],
-	{ test, cluster: { clock }, prober }: Probing,
+	{ clock, prober }: { readonly clock: Clock; readonly prober: Prober },
 	when: 'once' | 'at the end',
 ): Promise<boolean> {
 	const sample = Math.max(sampleMin, Math.ceil(rate));
@@ -44,7 +47,7 @@ async function serves(
 	await prober.drive((finish) => {
 		const send = (count: number): void => {
 			if (count > 0 && count % sample === 0) {
-				isServing = served >= defaultSuccessMin * sample;
+				isServing = served >= sample / 2;
 				served = 0;
 			}
 			if (count === total || (isServing && when === 'once')) {
@@ -52,8 +55,8 @@ async function serves(
 				return;
 			}
 			const probe = probes[count % probes.length]!;
-			prober.send(probe, (completion) => {
-				if (isServed(probe.f, completion, test.workload)) served++;
+			prober.send(probe, undefined, (end) => {
+				if (!mayBeOverload(end)) served++;
 			});
 			clock.setTimer(Math.max(0, Math.round(beganAt + ((count + 1) * 1e9) / rate - clock.now())), () =>
 				send(count + 1),

@@ -1,25 +1,18 @@
-import { type Completion, contactsOf, type History, type NodeId } from '../../model/index.ts';
+import { contactsOf, type History, type NodeId, type Workload } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-process.ts';
 import { Load } from '../drive/clients/load.ts';
-import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { invocationOf, type RecoveryAttempt } from './attempts.ts';
-
-/** What the waits after the end of the history work with. */
-export interface Probing {
-	readonly test: PreparedTest;
-	readonly cluster: Cluster;
-	readonly prober: Prober;
-	readonly attempts: readonly RecoveryAttempt[];
-	readonly patience: Patience | undefined;
-}
+import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
 
 /**
  * Repeats operations after the end of the history, without recording them. It has clients of its own, so that a broken
  * connection of an old client cannot count against the system.
  */
 export class Prober {
+	/** Whether any probe was served or refused. */
+	hasAnswer = false;
+	readonly #workload: Workload;
 	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
 	readonly #history: History;
 	readonly #busy = new Set<ClientProcess>();
@@ -35,6 +28,7 @@ export class Prober {
 		const failed = (error: Error): void => this.#fail(error);
 		this.#environment = { cluster, create, operationTimeoutMs, concurrency: contacts.length, load, contacts, failed };
 		this.#history = history;
+		this.#workload = test.workload;
 		const highest = Array.from(history.columns.processes).reduce((a, b) => Math.max(a, b), 0);
 		this.#nextProcess = highest + options.concurrency + 1;
 	}
@@ -49,16 +43,17 @@ export class Prober {
 		} finally {
 			for (const client of this.#busy) client.close();
 			this.#busy.clear();
-			this.closeIdle();
+			for (const { client } of this.#idle) client.close();
+			this.#idle = [];
 		}
 	}
 
 	/**
 	 * Sends a probe with an idle client, or with a new one.
 	 *
-	 * @param node the node that the client contacts first. By default, new clients rotate through the nodes
+	 * @param node the node that the client contacts first. Without one, new clients rotate through the nodes
 	 */
-	send(probe: RecoveryAttempt, done: (completion: Completion) => void, node?: NodeId): void {
+	send(probe: RecoveryAttempt, node: NodeId | undefined, done: (end: AttemptEnd) => void): void {
 		const index = this.#idle.findIndex(({ home }) => home === (node ?? home));
 		const { client, home } = index === -1 ? this.#open(node) : this.#idle.splice(index, 1)[0]!;
 		this.#busy.add(client);
@@ -68,15 +63,11 @@ export class Prober {
 				if (!this.#busy.delete(client)) return;
 				if (completion.type === 'info') client.close();
 				else this.#idle.push({ client, home });
-				done(completion);
+				const end = endOf({ ...completion, f: probe.f }, this.#workload);
+				this.hasAnswer ||= isAnswered(end);
+				done(end);
 			});
 		});
-	}
-
-	/** The next probes get new connections. */
-	closeIdle(): void {
-		for (const { client } of this.#idle) client.close();
-		this.#idle = [];
 	}
 
 	#open(node: NodeId | undefined): { readonly client: ClientProcess; readonly home: NodeId } {

@@ -33,9 +33,9 @@ describe.skipIf(whyNoPython !== undefined)('after a power failure', () => {
 		);
 	});
 
-	it('a server that hangs at its start gets three starts, even if the clients stop at once', async () => {
+	it('a server that hangs at its start gets another start, even if the clients stop at once', async () => {
 		expect(await verdictOf(serverWith('hangs'), { recovery: '0s' })).toMatchObject(
-			anomaly('failed-start', /in 3 starts.*waiting for a lock/s),
+			anomaly('failed-start', /in 2 starts.*waiting for a lock/s),
 		);
 		expect(await verdictOf(serverWith('hangs-once'))).toMatchObject(
 			undecided('recovery', /to review: recovery by a further restart/),
@@ -44,7 +44,7 @@ describe.skipIf(whyNoPython !== undefined)('after a power failure', () => {
 
 	it('a kind of operation that never works again is invalid, without the checker `progress` too', async () => {
 		expect(await verdictOf(serverWith('half-broken', { checker: 'statistics' }))).toMatchObject(
-			anomaly('no-recovery', /^`read` had worked.*three starts of n1: status 503.*`crash` at 1\.000 s.*listening/s),
+			anomaly('no-recovery', /^`read` had worked.*another restart of n1: status 503.*`crash` at 1\.000 s.*listening/s),
 		);
 	});
 

@@ -2,13 +2,22 @@
  * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
  * not the system's ordinary errors.
  */
-import { type FaultEvent, statusIn, type Workload } from '../../model/index.ts';
-import { isElection, isServerError } from '../judge/answers/refusals.ts';
+import { changeOf, type FaultEvent, type Workload } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { groupBy, hasFailed, kindAtNode, noAnswer, type RecoveryAttempt, symptomOf } from './attempts.ts';
+import {
+	betweenAnswers,
+	groupBy,
+	hasFailed,
+	isAnswered,
+	isServed,
+	kindAtNode,
+	mayBeRefusal,
+	type RecoveryAttempt,
+	type SomeAttempts,
+	symptomOf,
+} from './attempts.ts';
 import { ErrorBaseline } from './baseline.ts';
-import { type CalmPeriod, calmPeriodsOf, changeOf } from './calm-periods.ts';
-import { delayedUntilOf } from './outage.ts';
+import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
 const recoveredNanos = 1e9;
@@ -19,8 +28,10 @@ const suspicionLevel = 0.05;
  * into the control run by chance: 0.5⁷ is below 1%.
  */
 const rejectionsMin = 7;
-/** These refusals do not depend on the data of a request (RFC 9110, section 15.5; RFC 6585, section 4). */
-const statusesOfServer: readonly number[] = [401, 403, 408, 429];
+/** The same if a node has done nothing else. */
+const refusalsInRowMin = 3;
+/** These refusals depend on the stored data, which a fault may have changed (RFC 9110, section 15.5). */
+const statusesOfData: readonly number[] = [400, 404, 409, 410, 412, 422];
 /** Errors have ended after so many successes that errors at the earlier rate would have come with this probability. */
 const certainty = 0.999;
 /** Errors that are too rare for this many probes are not probed. */
@@ -32,13 +43,13 @@ export interface SuspectErrors {
 	 * - `returned`: they came after the system had recovered.
 	 * - `late`: they lasted longer than a recovery may take.
 	 * - `change`: only upgrades or actions came before them.
-	 * - `refused`: a kind that had worked gets nothing but refusals after the last fault, or refusals that no request deserves.
-	 * - `unfinished`: the run ended before it showed that they are over. They are at one node.
+	 * - `refused`: after the last fault, a node refuses all of a kind that it had served, or keeps refusing a part of it.
+	 * - `unfinished`: they hit some attempts at one node, and the run ended before it showed that they are over.
 	 */
 	readonly type: 'returned' | 'late' | 'change' | 'refused' | 'unfinished';
 	readonly kind: string;
 	readonly symptom: string;
-	readonly failed: readonly [RecoveryAttempt, ...RecoveryAttempt[]];
+	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
 	readonly period: CalmPeriod;
@@ -60,7 +71,7 @@ export function findSuspectErrors(
 	test: PreparedTest,
 	{ attempts, faults, exitTimes }: Events,
 ): readonly SuspectErrors[] {
-	if (attempts.every(({ isOk }) => isOk)) return [];
+	if (attempts.every(isServed)) return [];
 	const suspects: SuspectErrors[] = [];
 	let causes: readonly FaultEvent[] = [];
 	let isRecovered = true;
@@ -75,14 +86,29 @@ export function findSuspectErrors(
 			suspects.push(...(faults.length > 0 ? view.refused(test.workload) : []), ...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
-	const firstFaultAt = faults[0]?.orderedAt ?? faults[0]?.time;
-	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt);
-	return suspects.filter((errors) => !mayBeChance(errors) && !beforeFaults.hasShareOf(errors, suspicionLevel));
+	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt(faults));
+	return suspects.filter((errors) => !beforeFaults.hasShareOf(errors, suspicionLevel));
 }
 
-/** Probes decide about unfinished errors. */
-function mayBeChance({ type, failed }: SuspectErrors): boolean {
-	return type !== 'unfinished' && failed.length < rejectionsMin && !isServerError(failed[0].error ?? '');
+/** A cluster may change its leader at any time. */
+function isError(attempt: RecoveryAttempt): boolean {
+	return hasFailed(attempt) && attempt.outcome !== 'redirected';
+}
+
+/** Whether the failure may be that of the client's connection, and no answer of the node. */
+function mayBeConnection({ outcome, status }: RecoveryAttempt): boolean {
+	return status === undefined && (outcome === undefined || outcome === 'unavailable');
+}
+
+/** Leaves out the refusals of a kind, and the failures without an outcome, if there are only a few. */
+function beyondChance(failed: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const rejections = failed.filter(({ outcome }) => outcome === undefined || outcome === 'refused');
+	const few = new Set(
+		groupBy(rejections, ({ kind }) => kind)
+			.filter(({ length }) => length < rejectionsMin)
+			.flat(),
+	);
+	return failed.filter((one) => !few.has(one));
 }
 
 /** The attempts of one calm period. */
@@ -121,14 +147,14 @@ class PeriodView {
 	}
 
 	returned(): readonly SuspectErrors[] {
-		const failed = [...this.#returned].filter(({ error = '' }) => !isElection(error));
+		const failed = beyondChance([...this.#returned].filter(isError));
 		return this.#grouped('returned', failed, this.#inside);
 	}
 
 	late(expectedNanos: number): readonly SuspectErrors[] {
 		const isLate = (one: RecoveryAttempt): boolean =>
 			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
-		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside);
+		return this.#grouped('late', beyondChance(this.#inside.filter(hasFailed).filter(isLate)), this.#inside);
 	}
 
 	/** That the changed nodes themselves give no answer needs no control run: a restart does the same. */
@@ -138,38 +164,49 @@ class PeriodView {
 		const around = attemptsInside(this.#all, { from: first.orderedAt ?? first.time, to: this.#period.to });
 		const changed = this.#causes.flatMap(({ fault }) => ('nodes' in fault ? fault.nodes : []));
 		const failed = around.filter((one) => {
-			if (one.error === undefined || isElection(one.error) || this.#returned.has(one)) return false;
-			return symptomOf(one.error) !== noAnswer || !changed.includes(one.node);
+			if (!isError(one) || this.#returned.has(one)) return false;
+			return !mayBeConnection(one) || !changed.includes(one.node);
 		});
-		return this.#grouped('change', failed, around);
+		return this.#grouped('change', beyondChance(failed), around);
 	}
 
 	refused({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
-		const worked = new Set(this.#all.filter(({ isOk }) => isOk).map(({ kind }) => kind));
-		const settled = this.#inside.filter(({ from }) => from >= this.#period.from + recoveredNanos);
-		const working = new Set(settled.filter(({ isOk }) => isOk).map(({ kind }) => kind));
-		const refused = settled.filter(({ f, kind, refusal }) => {
-			if (refusal === undefined || !worked.has(kind) || mayAlwaysFail.includes(f)) return false;
-			return !working.has(kind) || statusesOfServer.includes(statusIn(refusal) ?? 0);
-		});
-		return this.#grouped('refused', refused, this.#inside);
+		const worked = new Set(this.#all.filter(isServed).map(({ kind }) => kind));
+		const settled = this.#inside.filter(
+			({ f, kind, from }) =>
+				from >= this.#period.from + recoveredNanos && worked.has(kind) && !mayAlwaysFail.includes(f),
+		);
+		const isRefused = ({ outcome }: RecoveryAttempt): boolean => outcome === 'refused';
+		const all = groupBy(settled, kindAtNode)
+			.map((stream) => (stream.some(isServed) ? [] : stream.filter(isRefused)))
+			.filter(({ length }) => length >= refusalsInRowMin);
+		const isOdd = (one: RecoveryAttempt): boolean =>
+			mayBeRefusal(one) || (isRefused(one) && one.status !== undefined && !statusesOfData.includes(one.status));
+		const middle = settled[settled.length >> 1]?.from ?? 0;
+		const parts = groupBy(beyondChance(betweenAnswers(settled).filter(isOdd)), ({ kind }) => kind);
+		const refused = new Set([...all, ...parts.filter((part) => part.some(({ from }) => from >= middle))].flat());
+		return this.#grouped(
+			'refused',
+			settled.filter((one) => refused.has(one)),
+			this.#inside,
+		);
 	}
 
 	unfinished(): readonly SuspectErrors[] {
-		const worked = new Set(this.#all.filter(({ isOk }) => isOk).map(kindAtNode));
+		const worked = new Set(this.#all.filter(isServed).map(kindAtNode));
 		const streams = groupBy(this.#inside, kindAtNode).filter(([first]) => worked.has(kindAtNode(first)));
+		const isProbed = (one: RecoveryAttempt): boolean => isError(one) && !mayBeRefusal(one);
 		return streams.flatMap((stream) => {
-			// The errors before the first answer are part of the recovery.
-			const firstServed = stream.findIndex((one) => !hasFailed(one));
-			const sinceServed = stream.slice(Math.max(0, firstServed));
-			const failed = sinceServed.filter(({ error }) => error !== undefined && !isElection(error));
-			const last = failed.at(-1);
-			if (last === undefined) return [];
+			// The errors before the first answer are part of the recovery. If no answer follows an error, it is an outage.
+			if (!betweenAnswers(stream).some(isProbed)) return [];
+			const sinceServed = stream.slice(stream.findIndex(isAnswered));
+			const failed = sinceServed.filter(isProbed);
+			const last = failed.at(-1)!;
 			const proof = proofOfEnd(failed, sinceServed);
 			const later = sinceServed.slice(sinceServed.indexOf(last) + 1);
 			const isOver = later.length >= proof.successes && later.at(-1)!.from - last.from >= proof.nanos;
 			if (isOver || proof.successes > successesMax) return [];
-			const alike = failed.filter(({ error }) => symptomOf(error!) === symptomOf(last.error!));
+			const alike = failed.filter((one) => symptomOf(one) === symptomOf(last));
 			return this.#grouped('unfinished', alike, stream).map((errors) => ({ ...errors, proof }));
 		});
 	}
@@ -179,8 +216,7 @@ class PeriodView {
 		failed: readonly RecoveryAttempt[],
 		all: readonly RecoveryAttempt[],
 	): readonly SuspectErrors[] {
-		const symptomIn = ({ error, refusal }: RecoveryAttempt): string => symptomOf(error ?? refusal!);
-		return groupBy(failed, (one) => `${one.kind} ${symptomIn(one)}`).map((group) => {
+		return groupBy(failed, (one) => `${one.kind} ${symptomOf(one)}`).map((group) => {
 			const first = group[0];
 			const last = group.at(-1)!;
 			const nodes = new Set(group.map(({ node }) => node));
@@ -189,14 +225,14 @@ class PeriodView {
 					kind === first.kind && nodes.has(node) && invoked >= first.invoked && invoked <= last.invoked,
 			);
 			const where = { period: this.#period, causes: this.#causes };
-			return { type, kind: first.kind, symptom: symptomIn(first), failed: group, among, ...where };
+			return { type, kind: first.kind, symptom: symptomOf(first), failed: group, among, ...where };
 		});
 	}
 }
 
 /**
  * The attempts that began and ended within a time. A client that is older may find its connection broken, however late it uses it,
- * so its first attempt is left out if it gets no answer.
+ * so its first attempt is left out if that may be why it has failed.
  */
 function attemptsInside(
 	all: readonly RecoveryAttempt[],
@@ -208,7 +244,7 @@ function attemptsInside(
 		if (attempt.from >= to) break;
 		if (attempt.from < from) oldClients.add(attempt.process);
 		else {
-			const isStale = oldClients.delete(attempt.process) && symptomOf(attempt.error ?? '') === noAnswer;
+			const isStale = oldClients.delete(attempt.process) && mayBeConnection(attempt);
 			if (!isStale && attempt.to <= to) inside.push(attempt);
 		}
 	}
@@ -216,14 +252,13 @@ function attemptsInside(
 }
 
 /**
- * What shows that errors are over. One success is enough if the node has served nothing since the first error. Otherwise it takes as
- * many as rule out errors at the earlier rate, over twice the longest time between two errors.
+ * What shows that errors are over: as many successes as rule out errors at the earlier rate, over twice the longest time between two
+ * errors.
  */
 function proofOfEnd(
 	failed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
 ): NonNullable<SuspectErrors['proof']> {
-	if (attempts.slice(attempts.indexOf(failed[0]!)).every(hasFailed)) return { successes: 1, nanos: 0 };
 	const successes = Math.ceil(Math.log(1 - certainty) / Math.log(1 - failed.length / attempts.length));
 	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 	return { successes, nanos: 2 * gap };

@@ -135,11 +135,11 @@ export function isLog({ calls }: DiskEvidence, node: NodeId, path: string | unde
 	return !calls.some((call) => call.node === node && call.path === path && (call.call === 'read' || call.syncs));
 }
 
-/** The lines of the node's log that name a file, as far as the anomaly quotes them. Its first line is Faultline's own. */
+/** The lines of the node's log that name a file, as far as the anomaly quotes them. */
 export function linesNaming({ anomaly }: DiskEvidence, path: string): readonly string[] {
 	const name = posix.basename(path);
 	const isName = (word: string): boolean => word.replace(/\.+$/, '') === name;
-	return anomaly.message.split('\n').filter((line, i) => i > 0 && line.split(/[^\w.+-]+/).some(isName));
+	return (anomaly.log ?? []).filter((line) => line.split(/[^\w.+-]+/).some(isName));
 }
 
 export function isNamed(evidence: DiskEvidence, path: string): boolean {

@@ -1,6 +1,6 @@
 /** The user's decisions about behaviors that are suspicious, but may be intended. */
 import { maskText, truncate } from '../secrets/mask-text.ts';
-import type { Anomaly, CheckerResult, ReviewItem } from './verdict.ts';
+import type { Anomaly, ReviewItem } from './verdict.ts';
 
 /** Names of behaviors, from a definition, a config or options. */
 export interface ReviewDecisions {
@@ -37,27 +37,6 @@ function isStartOf(behavior: string, words: string): boolean {
 	return behavior.startsWith(words) && /[ :]/.test(behavior.charAt(words.length));
 }
 
-/** Turns forbidden behaviors into anomalies, and lists allowed ones. Any other behavior makes a valid result `unknown`. */
-export function withDecisions(result: CheckerResult, decisions: ReviewDecisions): CheckerResult {
-	const { toReview: reported, ...rest } = result;
-	if (reported === undefined) return result;
-	const toReview = reported.map((item) => ({ ...item, behavior: behaviorName(item.behavior) }));
-	const itemsThat = (decision: ReturnType<typeof decisionOn>): readonly ReviewItem[] =>
-		toReview.filter(({ behavior }) => decisionOn(behavior, decisions) === decision);
-	const allowed = itemsThat('allowed');
-	const forbidden = itemsThat('forbidden');
-	const open = itemsThat(undefined);
-	const remarks = [rest.remark ?? [], allowed.map(({ behavior, count }) => `Allowed: ${behavior} (${count})`)].flat();
-	const decided = {
-		...rest,
-		...(remarks.length > 0 && { remark: remarks.join('\n') }),
-		...(open.length > 0 && { toReview: open }),
-	};
-	if (forbidden.length > 0) return withAnomalies(decided, forbidden);
-	if (open.length === 0 || decided.valid !== true) return decided;
-	return { ...decided, valid: 'unknown', reason: reviewReason(open) };
-}
-
 /** Why a result with these behaviors is `unknown`: `to review: stale-read in items`. */
 export function reviewReason(items: readonly ReviewItem[]): string {
 	return `to review: ${items.map(({ behavior }) => behavior).join(', ')}`;
@@ -67,17 +46,4 @@ export function reviewReason(items: readonly ReviewItem[]): string {
 export function forbiddenBehaviorOf({ details }: Anomaly): string | undefined {
 	const behavior = details?.['forbidden'];
 	return typeof behavior === 'string' ? behavior : undefined;
-}
-
-function withAnomalies({ reason: _, ...result }: CheckerResult, forbidden: readonly ReviewItem[]): CheckerResult {
-	const anomalies = forbidden.map(({ anomaly, behavior }) => ({
-		...anomaly,
-		details: { ...anomaly.details, forbidden: behavior },
-	}));
-	return {
-		...result,
-		valid: false,
-		anomalies: [...result.anomalies, ...anomalies],
-		...(result.anomalyCount !== undefined && { anomalyCount: result.anomalyCount + anomalies.length }),
-	};
 }

@@ -48,10 +48,10 @@ describe('two signatures', () => {
 });
 
 it.each([
-	['The end of the log of n1:\n12.5 ms loading\n13 ms bad record at 512\n(exited with 1)', 'bad record at …'],
-	['The log of n1 is empty.', ''],
+	[['12.5 ms loading', '13 ms bad record at 512', '(exited with 1)'], 'bad record at …'],
+	[[], ''],
 ])('a failed start has the last line of the program as its error', (log, error) => {
-	const anomaly = { type: 'failed-start', message: `n1 did not come up in 3 starts.\n${log}`, operations: [] };
+	const anomaly = { type: 'failed-start', message: 'n1 did not come up.', log, operations: [] };
 	expect(signatureOf('recovery', anomaly, new History()).error).toBe(error);
 });
 

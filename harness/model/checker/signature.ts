@@ -109,9 +109,8 @@ export function showsFailure(run: JudgedRun, wanted: Signature, detail: Signatur
 
 /** @param history of the run, in which the anomaly's witness has its operations */
 export function signatureOf(checker: string, anomaly: Anomaly, history: History): Signature {
-	const { type, kind, witness, message } = anomaly;
+	const { type, kind, witness, exit, log = [] } = anomaly;
 	const behavior = forbiddenBehaviorOf(anomaly);
-	const exit = anomaly.details?.['exit'];
 	const failing = witness?.failing;
 	return {
 		checker,
@@ -119,9 +118,8 @@ export function signatureOf(checker: string, anomaly: Anomaly, history: History)
 		...(kind !== undefined && { kind }),
 		...(behavior !== undefined && { behavior }),
 		f: failing !== undefined && failing < history.length ? history.event(failing).f : null,
-		// The message has a sentence, a heading, and the end of the node's log.
-		...(type === 'failed-start' && { error: startErrorIn(message.split('\n').slice(2)) }),
-		...(typeof exit === 'string' && { error: exit }),
+		...(type === 'failed-start' && { error: startErrorIn(log) }),
+		...(exit && { error: exit.name }),
 	};
 }
 

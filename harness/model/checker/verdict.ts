@@ -1,5 +1,6 @@
 import type { FaultEvent } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
+import type { OutcomeFields } from '../history/operation.ts';
 import type { JsonValue } from '../support/json.ts';
 import type { ApiCoverage } from './api-coverage.ts';
 import type { CycleEdge, Missed, Moment, Witness } from './evidence.ts';
@@ -30,10 +31,31 @@ export interface Anomaly {
 	readonly cycle?: readonly CycleEdge[];
 	/** The change that was lost or seen too late, if the anomaly is about one. */
 	readonly missed?: Missed;
+	/** The exit of a process, if the anomaly is one. */
+	readonly exit?: ReportedExit;
+	/** The operations that have failed, if the anomaly is an outage. */
+	readonly errors?: readonly ReportedErrors[];
+	/** What the program has logged, as far as the message quotes it. */
+	readonly log?: readonly string[];
 	/** Additional details, which reports print verbatim. */
 	readonly details?: { readonly [field: string]: JsonValue };
 	/** The node that answered each operation, by the index of its `invoke`. Absent if no trace contains it. */
 	readonly answeredBy?: { readonly [operation: string]: AnsweringNode };
+}
+
+export interface ReportedExit {
+	/** The same in every run: `exit of api with code 2: panic: connection lost`. */
+	readonly name: string;
+	readonly process: 'server' | 'child';
+	readonly code?: number | undefined;
+	readonly signal?: string | undefined;
+}
+
+/** The failed operations of one kind that have ended alike. */
+export interface ReportedErrors extends OutcomeFields {
+	/** Their function, or their route. */
+	readonly kind: string;
+	readonly count: number;
 }
 
 /** The node that answered an operation. */

@@ -1,3 +1,4 @@
+import type { SkippedCheck } from '../checker/api-coverage.ts';
 import { UnknownFormError } from '../checker/unknown-form-error.ts';
 import type { GeneratorEvent } from '../generator.ts';
 import type { HistoryEvent } from '../history/operation.ts';
@@ -23,6 +24,8 @@ export type Lesson<
 	| { readonly resource: Resource }
 	| { readonly effect: Effect }
 	| { readonly skipped: string; readonly reason: string }
+	/** No resource of the API could be learned, each for this reason. */
+	| { readonly withoutModel: readonly SkippedCheck[] }
 	/** The operations that this run calls without a model, and those that they depend on. */
 	| { readonly calls: readonly Call[] }
 	/** The operations that have succeeded during learning. */
@@ -114,6 +117,9 @@ export function lessonReader<Resource extends ApiResource, Effect extends ApiEff
 		resource: object<{ resource: Resource }>({ resource }),
 		effect: object<{ effect: Effect }>({ effect }),
 		skipped: object<{ skipped: string; reason: string }>({ skipped: string, reason: string }),
+		withoutModel: object<{ withoutModel: readonly SkippedCheck[] }>({
+			withoutModel: array(object<SkippedCheck>({ subject: string, reason: string })),
+		}),
 		calls: object<{ calls: readonly Call[] }>({ calls: array(call) }),
 		called: object<{ called: readonly string[] }>({ called: array(string) }),
 		failed: object<{ failed: string; reason: string }>({ failed: string, reason: string }),

@@ -96,9 +96,3 @@ export function isAcceptedResult(result: JsonValue): result is Fields {
 export function bodyIn(result: JsonValue): JsonValue {
 	return isAcceptedResult(result) ? (result[accepted] ?? null) : result;
 }
-
-/** The HTTP status in the error of a request: 409 for `status 409: sold out`. Undefined if there was no response. */
-export function statusIn(error: string | undefined): number | undefined {
-	const status = /^status (\d{3})\b/.exec(error ?? '')?.[1];
-	return status === undefined ? undefined : Number(status);
-}

@@ -17,7 +17,7 @@ function completionOf(client: Client): Promise<Completion> {
 
 it('returns the result of the promise', async () => {
 	const refused: Completion = { type: 'fail', error: 'refused' };
-	expect(await completionOf(open({ invoke: async () => refused }))).toBe(refused);
+	expect(await completionOf(open({ invoke: async () => refused }))).toEqual(refused);
 });
 
 it('ends an operation in info if its promise rejects', async () => {

@@ -1,9 +1,10 @@
-import type { Completion, Invocation } from '../history/operation.ts';
+import type { Completion, Invocation, OutcomeFields } from '../history/operation.ts';
 import { textOfError } from '../support/error-text.ts';
 import { UsageError } from '../support/errors.ts';
 import type { JsonValue } from '../support/json.ts';
 import type { ClientContext, CreateClient } from './client.ts';
 import { ConnectionError, type SendRequest } from './connection.ts';
+import { isConnectionFailure } from './outcomes.ts';
 
 /** A client that uses promises, as client libraries do. It gets one operation at a time. */
 export interface AsyncClient {
@@ -39,9 +40,9 @@ export interface AsyncClient {
  */
 export function asyncClient(open: (context: ClientContext) => AsyncClient): CreateClient {
 	const create: CreateClient = (context) => {
-		const requests = new RefusedRequests(context.http);
+		const requests = new Requests(context);
 		const { withPromises = (task) => task() } = context;
-		const client = withPromises(() => open({ ...context, http: requests.http }));
+		const client = withPromises(() => open({ ...context, http: requests.http, connect: requests.connect }));
 		const closing = new AbortController();
 		return {
 			invoke(invocation, complete) {
@@ -64,17 +65,21 @@ async function settle(
 	invoke: () => Promise<Completion>,
 	invocation: Invocation,
 	context: Pick<ClientContext, 'stopRun'>,
-	requests: RefusedRequests,
+	requests: Requests,
 ): Promise<Completion> {
 	try {
 		const completion = withText(checkType(await requests.watch(invoke), invocation));
 		const wrong =
 			'value' in completion ? findUnrepresentable([completion.value, completion.version ?? null]) : undefined;
-		if (wrong === undefined) return completion;
+		if (wrong === undefined) return requests.withOutcome(completion);
 		throw new UsageError(`Expected the client to return JSON data for \`${invocation.f}\`, got ${wrong}`);
 	} catch (error) {
 		if (error instanceof UsageError) context.stopRun(error);
-		return { type: requests.sentNothing(error) ? 'fail' : 'info', error: textOfError(error) };
+		return requests.withOutcome({
+			type: requests.sentNothing(error) ? 'fail' : 'info',
+			error: textOfError(error),
+			...(isConnectionFailure(error) && { outcome: 'unavailable' }),
+		});
 	}
 }
 
@@ -107,40 +112,60 @@ function findUnrepresentable(value: JsonValue | undefined): number | undefined {
 	return undefined;
 }
 
-/**
- * Recognises operations that sent nothing, because their server was down. As `info`, each of them would double the orders that a checker
- * must try.
- */
-class RefusedRequests {
+/** Watches the requests of a client, to tell how each of its operations has ended. */
+class Requests {
 	readonly http: SendRequest;
+	readonly connect: ClientContext['connect'];
 	#count = 0;
 	/** After its first `await`, an operation may have used other connections. */
 	#beganWithRequest = false;
 	#refusal: unknown;
+	/** How the last request of the operation has ended. */
+	#last: OutcomeFields = {};
 
-	constructor(send: SendRequest) {
+	constructor({ http, connect }: Pick<ClientContext, 'http' | 'connect'>) {
 		this.http = (...request) => {
 			this.#count++;
-			const response = send(...request);
+			const response = http(...request);
 			response.catch((error) => {
 				if (error instanceof ConnectionError && error.code === 'ECONNREFUSED') this.#refusal = error;
 			});
-			return response;
+			return this.#follow(response, ({ status }) => (status < 300 ? {} : { status }));
 		};
+		this.connect = (...address) => this.#follow(connect(...address), () => ({}));
 	}
 
 	/** Starts an operation, and counts its requests. */
 	watch<Result>(invoke: () => Result): Result {
 		this.#count = 0;
 		this.#refusal = undefined;
+		this.#last = {};
 		this.#beganWithRequest = false;
 		const result = invoke();
 		this.#beganWithRequest = this.#count === 1;
 		return result;
 	}
 
-	/** Whether this error of the operation proves that it had no effect. */
+	/** Whether this error proves that the operation had no effect. As `info`, it would double the orders that a checker must try. */
 	sentNothing(error: unknown): boolean {
 		return this.#beganWithRequest && this.#count === 1 && error !== undefined && error === this.#refusal;
+	}
+
+	/** What the client says itself comes first. */
+	withOutcome(completion: Completion): Completion {
+		const isKnown = completion.type === 'ok' || (completion.outcome ?? completion.status) !== undefined;
+		return isKnown ? completion : { ...completion, ...this.#last };
+	}
+
+	#follow<Result>(request: Promise<Result>, fieldsOf: (result: Result) => OutcomeFields): Promise<Result> {
+		request.then(
+			(result) => {
+				this.#last = fieldsOf(result);
+			},
+			(error) => {
+				this.#last = isConnectionFailure(error) ? { outcome: 'unavailable' } : {};
+			},
+		);
+		return request;
 	}
 }

@@ -47,6 +47,16 @@ export interface ClientProgramEvents {
 	ended(how: string): void;
 }
 
+/** A condition that an operation waits for, such as the end of all jobs. */
+export interface ClientWait {
+	/** Its name in a behavior to review: `jobs` in `jobs within 30s`. */
+	readonly subject: string;
+	/** Replaces the deadline of the run, in milliseconds. Nothing before it is late. */
+	readonly limitMs?: number | undefined;
+	/** Reports how many things are missing: 0 if the condition is met, and `Infinity` if the look has failed. */
+	look(report: (missing: number) => void): void;
+}
+
 /** Everything that a client can use. No call blocks; each callback runs as a separate event. */
 export interface ClientContext {
 	readonly id: ClientId;
@@ -77,6 +87,11 @@ export interface ClientContext {
 	send<Body extends MessageBody>(dest: NodeId, body: Body): void;
 	setTimer(name: string, delayMs: number, then: () => void): void;
 	cancelTimer(name: string): void;
+	/**
+	 * Looks at a condition until it is met or the deadline of the run is over, and then calls `done`. The timeout of the operation
+	 * applies to each look. It is meant for final operations.
+	 */
+	eventually(wait: ClientWait, done: () => void): void;
 	/** The controller's clock in milliseconds: virtual in the simulation. */
 	now(): number;
 	/**

@@ -38,18 +38,26 @@ describe('createRpcClient', () => {
 	});
 
 	it.each([
-		[read, { type: 'raed_ok', value: 5 }, 'answered `raed_ok`, expected `read_ok`'],
-		[read, { type: 'read_ok' }, 'answered `read_ok` without `value`'],
-		[read, { type: 'read_ok', vlaue: 5 }, 'answered `read_ok` without `value`, but with `vlaue`'],
-		[{ f: 'next', value: null }, { type: 'next_ok', id: 5 }, 'answered `next_ok` without `value`, but with `id`'],
-		[{ f: 'txn', value: [['r', 'x', null]] }, { type: 'txn_ok' }, 'answered `txn_ok` without `value`'],
+		[read, { type: 'raed_ok', value: 5 }, 'the node answered `raed_ok`, expected `read_ok`'],
+		[read, { type: 'read_ok' }, 'the node answered `read_ok` without `value`'],
+		[read, { type: 'read_ok', vlaue: 5 }, 'the node answered `read_ok` without `value`, but with `vlaue`'],
+		[
+			{ f: 'next', value: null },
+			{ type: 'next_ok', id: 5 },
+			'the node answered `next_ok` without `value`, but with `id`',
+		],
+		[{ f: 'txn', value: [['r', 'x', null]] }, { type: 'txn_ok' }, 'the node answered `txn_ok` without `value`'],
 		[read, { type: 'error', code: 13, text: 'crashed' }, '13: crashed'],
 	])('ends %j in info if the reply is %j', (invocation, answer, error) => {
-		expect(completionOf(invocation as Invocation, answer as Answer)).toEqual({ type: 'info', error });
+		expect(completionOf(invocation as Invocation, answer as Answer)).toEqual({ type: 'info', outcome: 'error', error });
 	});
 
 	it('fails only after a definite error', () => {
 		const answer = { type: 'error', code: 22, text: 'it is 4' };
-		expect(completionOf({ f: 'cas', value: [1, 2] }, answer)).toEqual({ type: 'fail', error: '22: it is 4' });
+		expect(completionOf({ f: 'cas', value: [1, 2] }, answer)).toEqual({
+			type: 'fail',
+			outcome: 'refused',
+			error: '22: it is 4',
+		});
 	});
 });

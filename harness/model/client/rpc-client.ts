@@ -1,8 +1,9 @@
 import type { Completion, Invocation } from '../history/operation.ts';
-import { errorCodes, isDefinite, isError, type Message, type MessageBody } from '../node/message.ts';
+import { isDefinite, isError, type Message, type MessageBody } from '../node/message.ts';
 import type { JsonValue } from '../support/json.ts';
 import { listOf } from '../support/words.ts';
 import type { Client, ClientContext, CreateClient } from './client.ts';
+import { outcomeOfCode } from './outcomes.ts';
 
 /**
  * A client for any system that answers requests in Maelstrom's form. Each operation is one request to the home node
@@ -46,7 +47,12 @@ function requestOf({ f, key, value }: Invocation, id: number): MessageBody {
 }
 
 function completionOf(invocation: Invocation, body: Reply): Completion {
-	if (isError(body)) return { type: isDefinite(body.code) ? 'fail' : 'info', error: `${body.code}: ${body.text}` };
+	if (isError(body))
+		return {
+			type: isDefinite(body.code) ? 'fail' : 'info',
+			outcome: outcomeOfCode(body.code),
+			error: `${body.code}: ${body.text}`,
+		};
 	const expected = `${invocation.f}_ok`;
 	if (body.type !== expected) return wrongAnswer(`\`${body.type}\`, expected \`${expected}\``);
 	if (body.value !== undefined) return { type: 'ok', value: body.value };
@@ -71,18 +77,6 @@ function wantsValue({ f, value }: Invocation, strays: readonly string[]): boolea
 	return Array.isArray(value) && value.some((part) => Array.isArray(part) && part[0] === 'r' && part[2] === null);
 }
 
-const answered = 'answered ';
-
 function wrongAnswer(what: string): Completion {
-	return { type: 'info', error: answered + what };
-}
-
-/** Whether an operation ended with an invalid reply, which points to a bug in the node program or the workload. */
-export function isWrongAnswer(error: string): boolean {
-	return error.startsWith(answered);
-}
-
-/** Whether a node rejected an operation because it does not support it, or not in this form. */
-export function isNotUnderstood(error: string): boolean {
-	return [errorCodes.notSupported, errorCodes.malformedRequest].some((code) => error.startsWith(`${code}: `));
+	return { type: 'info', outcome: 'error', error: `the node answered ${what}` };
 }

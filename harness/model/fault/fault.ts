@@ -212,6 +212,13 @@ export interface ActionFault {
 	readonly interruptsService?: true;
 }
 
+/** The name of an upgrade, a downgrade or an action. Undefined for any other fault. */
+export function changeOf(fault: Fault): string | undefined {
+	if (fault.kind === 'action') return fault.interruptsService ? undefined : fault.name;
+	if (fault.kind !== 'stop' || fault.build === undefined) return undefined;
+	return fault.build === 'new' ? 'upgrade' : 'downgrade';
+}
+
 /** Faults of clients. */
 export type LoadFault =
 	/** Clients start operations `factor` times as fast. */

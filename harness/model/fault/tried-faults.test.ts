@@ -31,7 +31,7 @@ test('a run knows each injection of the earlier runs, and takes most others for 
 	const novelties = (some: readonly string[]) => some.map((target) => triedFaults.noveltyOf(killAt(target)));
 	expect(new Set(novelties(tried))).toEqual(new Set(['nothing']));
 	expect(novelties(targets(100, 'new')).filter((one) => one === 'faultPoint').length).toBeGreaterThan(80);
-	triedFaults.hear(event('inject', 0, pause));
+	triedFaults.onFault(event('inject', 0, pause));
 	expect(novelties(tried).filter((one) => one === 'combination').length).toBeGreaterThan(80);
 });
 

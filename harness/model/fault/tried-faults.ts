@@ -25,7 +25,7 @@ export class TriedFaults {
 		this.#filters = triedFaults.split(':');
 	}
 
-	hear({ type, id, fault }: FaultEvent): void {
+	onFault({ type, id, fault }: FaultEvent): void {
 		if (type === 'heal') {
 			this.#active.delete(id);
 			return;
@@ -59,7 +59,7 @@ export class TriedFaults {
  */
 export function triedFaultsIn({ faults }: { readonly faults: readonly FaultEvent[] }): readonly string[] {
 	const triedFaults = new TriedFaults({ seed: '0' });
-	for (const event of faults) triedFaults.hear(event);
+	for (const event of faults) triedFaults.onFault(event);
 	return [...triedFaults.keys];
 }
 

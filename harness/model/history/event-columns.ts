@@ -1,6 +1,6 @@
 import type { JsonValue } from '../support/json.ts';
 import { enlarged } from './growth.ts';
-import type { EventType, HistoryEvent, Version } from './operation.ts';
+import type { EventType, HistoryEvent, OutcomeFields, Version } from './operation.ts';
 import { ValueColumn } from './value-column.ts';
 
 /** Event types. Columns store a type as its position in this list. */
@@ -42,6 +42,7 @@ export class EventColumns {
 	readonly #compoundKeys = new Map<string | number | boolean, number>();
 	#values = new ValueColumn();
 	readonly #errors = new Map<number, string>();
+	readonly #outcomes = new Map<number, OutcomeFields>();
 	readonly #versions = new Map<number, Version>();
 	/** Set by readers of files. */
 	extra: ExtraFacts | undefined;
@@ -53,7 +54,9 @@ export class EventColumns {
 	/** Adds an event at the end and returns its index. */
 	append(event: Omit<HistoryEvent, 'index'>): number {
 		const { time, process, type, f, key, value, error, version } = event;
-		return this.add(time, process, eventTypes.indexOf(type), this.functionId(f), key, value, error, version);
+		const index = this.add(time, process, eventTypes.indexOf(type), this.functionId(f), key, value, error, version);
+		this.setOutcome(index, event);
+		return index;
 	}
 
 	/**
@@ -123,6 +126,10 @@ export class EventColumns {
 		return this.#errors.get(index);
 	}
 
+	setOutcome(index: number, { outcome, status }: OutcomeFields): void {
+		if (outcome !== undefined) this.#outcomes.set(index, status === undefined ? { outcome } : { outcome, status });
+	}
+
 	/** Changes an event's function. An invocation and its completion must have the same one. */
 	setFunction(index: number, f: string): void {
 		this.functionIds[index] = this.functionId(f);
@@ -155,6 +162,7 @@ export class EventColumns {
 			...(key !== null && { key }),
 			value: this.value(index),
 			...(error !== undefined && { error }),
+			...this.#outcomes.get(index),
 			...(version !== undefined && { version }),
 		};
 	}
@@ -173,6 +181,7 @@ export class EventColumns {
 		for (const key of this.#keys) copy.#keyId(key!);
 		copy.#values = this.#values.copy();
 		for (const [index, error] of this.#errors) copy.#errors.set(index, error);
+		for (const [index, outcome] of this.#outcomes) copy.#outcomes.set(index, outcome);
 		for (const [index, version] of this.#versions) copy.#versions.set(index, version);
 		copy.extra = this.extra;
 		return copy;

@@ -96,6 +96,7 @@ export class History {
 		const functionId = columns.functionId(f);
 		const partner = this.#pair(columns.length, process, type, functionId, key ?? null);
 		const index = columns.add(time, process, type, functionId, key, value, error, version);
+		columns.setOutcome(index, event);
 		this.#link(index, partner);
 		return index;
 	}
@@ -124,7 +125,7 @@ export class History {
 		const partner = this.#columns.partners[invoked]!;
 		const completion = partner === -1 ? undefined : this.event(partner);
 		const open = completion === undefined || completion.type === 'info';
-		const error = completion?.error;
+		const { error, outcome, status } = completion ?? {};
 		return {
 			process: invocation.process,
 			f: invocation.f,
@@ -137,6 +138,8 @@ export class History {
 			invokedAt: invocation.time,
 			completedAt: open ? Number.POSITIVE_INFINITY : (completion as HistoryEvent).time,
 			...(error !== undefined && { error }),
+			...(outcome !== undefined && { outcome }),
+			...(status !== undefined && { status }),
 		};
 	}
 

@@ -13,23 +13,44 @@ export interface Invocation {
  */
 export type Version = number | readonly number[];
 
+export const operationOutcomes = ['served', 'refused', 'redirected', 'unavailable', 'error'] as const;
+
 /**
- * The outcome of an operation, in Jepsen's terms.
+ * What the end of an operation says about the system.
+ *
+ * - `served`: it has done the work. Every `ok` is served.
+ * - `refused`: it works, and has declined by its rules: a lock is taken, or an account is empty.
+ * - `redirected`: another node is in charge, or is being elected.
+ * - `unavailable`: it has not answered, or cannot serve now.
+ * - `error`: it has failed.
+ */
+export type OperationOutcome = (typeof operationOutcomes)[number];
+
+/** How an operation that is not `ok` has ended. A client that uses `http` gets both fields from its last response. */
+export interface OutcomeFields {
+	/** Without it, a run without faults shows which failures are ordinary. */
+	readonly outcome?: OperationOutcome | undefined;
+	/** The HTTP status. It gives `outcome` its default. */
+	readonly status?: number | undefined;
+}
+
+/**
+ * Whether an operation took effect, in Jepsen's terms. The text of `error` only describes it.
  *
  * - `ok`: it took effect, and `value` is its result.
  * - `fail`: it did not take effect and never will.
- * - `info`: the outcome is unknown. It may take effect at any later time, or never. A timeout is always `info`.
+ * - `info`: nobody knows. It may take effect at any later time, or never. A timeout is always `info`.
  */
 export type Completion =
 	| { readonly type: 'ok'; readonly value: JsonValue; readonly version?: Version }
-	| { readonly type: 'fail'; readonly error: string }
-	| { readonly type: 'info'; readonly error: string };
+	| ({ readonly type: 'fail'; readonly error: string } & OutcomeFields)
+	| ({ readonly type: 'info'; readonly error: string } & OutcomeFields);
 
 /** The type of an event in a history: an invocation, or an outcome. */
 export type EventType = 'invoke' | Completion['type'];
 
 /** One line of `history.jsonl`. `time` is in nanoseconds since the start of the run. */
-export interface HistoryEvent {
+export interface HistoryEvent extends OutcomeFields {
 	readonly index: number;
 	readonly time: number;
 	readonly process: number;
@@ -49,7 +70,7 @@ export interface HistoryEvent {
  * exactly if `a.completed < b.invoked`. An `info` operation has `completed: Infinity`, because it may take effect at
  * any later time. So does an operation that was still open at the end of the history.
  */
-export interface Operation {
+export interface Operation extends OutcomeFields {
 	readonly process: number;
 	readonly f: string;
 	readonly key?: JsonValue;

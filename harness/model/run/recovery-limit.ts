@@ -1,21 +1,37 @@
+import { behaviorName } from '../checker/review.ts';
 import type { Anomaly, ReviewItem } from '../checker/verdict.ts';
+import { truncate } from '../secrets/mask-text.ts';
 
 /** A recovery that takes longer is to review, unless the user has set a limit or allowed a longer one. In milliseconds. */
 export const usualRecoveryMs = 10_000;
 
-/** The item for a slow recovery. Its name has a margin, so that the acceptance also covers other seeds. */
-export function slowRecovery(tookMs: number, anomaly: Anomaly): ReviewItem {
+/** What has not happened after this time never happens, unless the user has set a limit. It outlasts the common five-minute lease. */
+export const usualDeadlineMs = 360_000;
+
+/**
+ * The item for a condition that was met late: `recovery within 30s`. Its name has a margin, so that the acceptance also covers other
+ * seeds.
+ */
+export function lateItem(subject: string, tookMs: number, anomaly: Anomaly): ReviewItem {
 	const seconds = Math.ceil((1.5 * tookMs) / 5_000) * 5;
 	return {
-		behavior: `recovery within ${seconds}s`,
+		behavior: `${nameOf(subject)} within ${seconds}s`,
 		anomaly,
 		reason: 'A system may be that slow by design, for example because it waits for a lease',
 		count: 1,
 	};
 }
 
-/** The longest recovery that these behaviors allow, in milliseconds. Undefined if none of them is about that. */
-export function allowedRecoveryMs(allow: readonly string[] = []): number | undefined {
-	const seconds = allow.flatMap((behavior) => /^recovery within (\d+)s$/.exec(behavior)?.[1] ?? []).map(Number);
+/** The longest time that the user's entries in `allow` give this subject, in milliseconds. Undefined if none is about it. */
+export function allowedDelayMs(subject: string, allow: readonly string[] = []): number | undefined {
+	const seconds = allow.flatMap((behavior) => {
+		const [, named, time] = /^(.*) within (\d+)s$/.exec(behavior) ?? [];
+		return named === nameOf(subject) ? Number(time) : [];
+	});
 	return seconds.length === 0 ? undefined : 1000 * Math.max(...seconds);
+}
+
+/** It leaves room for the time. */
+function nameOf(subject: string): string {
+	return truncate(behaviorName(subject), 100);
 }

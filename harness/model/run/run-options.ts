@@ -135,7 +135,7 @@ export const runOptions = {
 	 */
 	recoveryLimit: {
 		type: 'duration',
-		help: 'Require recovery within this time after healing; a slower run is invalid [default: none; more than 10s is to review]',
+		help: 'Deadline for the recovery and for background work; a slower run is invalid [default: 6m; more than 10s is to review]',
 	},
 	/** Operations per second, across all clients. */
 	rate: {

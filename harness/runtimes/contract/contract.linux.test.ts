@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { driveCall } from '../../controller/drive/clients/call-once.ts';
-import { isUnreachable } from '../../controller/judge/answers/refusals.ts';
+import { isConnectionFailure } from '../../model/index.ts';
 import type { Deployment } from '../deployment.ts';
 import { simulation } from '../index.ts';
 import type { Runtime } from '../runtime.ts';
@@ -67,8 +67,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('Linux programs in the sim
 		onTestFinished(() => cluster.shutdown());
 		cluster.clock.setTimer(1e9, () => cluster.inject({ kind: 'crash', nodes: ['n1'] }, () => {}));
 		const client = { cluster, process: 1, home: 'n1', subject: 'The test', timeoutMs: 5_000 };
-		const result = await driveCall(({ http }) => http('n1', 'GET', '/'), client);
-		expect(result.type === 'threw' && isUnreachable(result.error)).toBe(true);
+		const result = await driveCall(({ http }) => http('n1', 'GET', '/').catch(isConnectionFailure), client);
+		expect(result).toEqual({ type: 'returned', value: true });
 	});
 
 	// The contract shuts clusters down twice. A child that may not read the processor's clock ends with SIGSEGV.

@@ -11,6 +11,7 @@ import {
 	type Invocation,
 	type JsonValue,
 	type NodeId,
+	type OutcomeFields,
 	UsageError,
 } from '../../model/index.ts';
 import { quoteLargeIntegers } from '../../model/support/large-integers.ts';
@@ -27,6 +28,7 @@ export type ClientCommand = readonly [string, ...string[]];
  * Creates clients that are programs, in any language. Each process of the history starts one. It reads lines of JSON on stdin, and writes
  * lines of JSON on stdout: first `{"process", "home", "addresses", "operationTimeoutMs"}`, then one operation `{"id", "f", "key", "value"}`
  * at a time. It answers with the same `id`, and with `"type": "ok"` and a `value`, or with `fail` or `info` and an `error`.
+ * It may add an `outcome` or an HTTP `status`: see `Completion`.
  *
  * In the simulation the program runs in virtual time, and the same seed gives the same run.
  *
@@ -175,8 +177,10 @@ function parseAnswer(line: string, id: number | undefined): Completion {
 	if (id === undefined) throw new Error('Expected no answer, because no operation is open');
 	if (answer['id'] !== id) throw new Error(`Expected the answer to the operation with the id ${id}`);
 	const { type, value, error } = answer;
+	const { outcome, status } = answer as OutcomeFields;
 	if (type === 'ok' && value !== undefined) return { type, value };
-	if (type === 'fail' || type === 'info') return { type, error: typeof error === 'string' ? error : 'no `error`' };
+	if (type === 'fail' || type === 'info')
+		return { type, outcome, status, error: typeof error === 'string' ? error : 'no `error`' };
 	throw new Error('Expected `type` to be `ok` with a `value`, or `fail` or `info` with an `error`');
 }
 

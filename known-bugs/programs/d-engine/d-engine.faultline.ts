@@ -26,7 +26,8 @@ const dEngine: System = defineSystem({
 			const asked = leader;
 			leader = nodes[(nodes.indexOf(asked) + 1) % nodes.length]!;
 			const { status, text } = await http(asked, 'POST', `/${f}/${key}/${value}`);
-			if (status !== 200) return { type: text.includes('Not leader') ? 'fail' : 'info', error: text };
+			if (text.includes('Not leader')) return { type: 'fail', outcome: 'redirected', error: text };
+			if (status !== 200) return { type: 'info', error: text };
 			leader = asked;
 			if (f === 'read') return { type: 'ok', value: JSON.parse(text) };
 			return text === 'true' ? { type: 'ok', value } : { type: 'fail', error: 'mismatch' };

@@ -16,7 +16,8 @@ const raft: System = defineSystem({
 		async invoke({ f, value }) {
 			const { status, text } = await http(leader, 'POST', f === 'add' ? `/apply?,${value}` : '/apply');
 			if (status !== 200) leader = nodes[(nodes.indexOf(leader) + 1) % nodes.length]!;
-			if (status !== 200) return { type: text.startsWith('node is not the leader') ? 'fail' : 'info', error: text };
+			if (text.startsWith('node is not the leader')) return { type: 'fail', outcome: 'redirected', error: text };
+			if (status !== 200) return { type: 'info', error: text };
 			return { type: 'ok', value: f === 'add' ? value : JSON.parse(`[${text.slice(1)}]`) };
 		},
 	})),

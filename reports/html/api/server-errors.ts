@@ -1,4 +1,4 @@
-import { isRequest, type RunRecord, statusIn } from '../../../harness/model/index.ts';
+import { isRequest, type RunRecord } from '../../../harness/model/index.ts';
 import { forDisplay } from '../../../harness/model/secrets/credentials.ts';
 import { truncate } from '../../../harness/model/secrets/mask-text.ts';
 import { type Conversation, statusOf } from '../../../harness/wire/conversation.ts';
@@ -56,8 +56,7 @@ function errorsIn(conversation: Conversation, router: Router): readonly ServerEr
 
 function errorsOfOperations({ history }: RunRecord, router: Router): readonly ServerError[] {
 	const errors: ServerError[] = [];
-	for (const { f, key, error = '', invokedAt: time } of history.operations()) {
-		const status = statusIn(error) ?? 0;
+	for (const { f, key, error = '', status = 0, invokedAt: time } of history.operations()) {
 		if (status < 500) continue;
 		const route = isRequest(f, key) ? router(`${f} ${key}`) : f;
 		errors.push({ route, status, server: '', time, body: forDisplay(error.replace(/^status \d+:?/, '')) });

@@ -1,4 +1,4 @@
-import type { Invocation, Message, MessageBody, NodeId } from '../../../harness/model/index.ts';
+import { type Invocation, type Message, type MessageBody, type NodeId, refusal } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
 import { type Order, planOf } from './messages.ts';
 
@@ -14,7 +14,7 @@ export class GeneralsClient extends MessageClient {
 		const { nodes } = this.context;
 		const commander = planOf(String(key))?.commander;
 		if (commander === undefined || !nodes.includes(commander)) {
-			this.finish({ type: 'fail', error: `There is no general who commands ${key}` });
+			this.finish(refusal(`There is no general who commands ${key}`));
 			return;
 		}
 		this.#decisions = Object.fromEntries(nodes.map((node) => [node, null]));

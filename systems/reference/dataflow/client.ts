@@ -108,7 +108,7 @@ export class DataflowClient extends MessageClient {
 
 	protected timeOut(): void {
 		if (this.#unfinished !== null) this.succeed({ unfinished: this.#unfinished });
-		else this.finish({ type: 'info', error: 'No end in time' });
+		else this.finish({ type: 'info', outcome: 'unavailable', error: 'No end in time' });
 	}
 
 	override close(): void {

@@ -60,8 +60,8 @@ export class CartClient extends MessageClient {
 	}
 
 	protected timeOut(): void {
-		if (this.#hasWritten) this.finish({ type: 'info', error: 'no answer in time' });
-		else this.finish({ type: 'fail', error: 'no answer in time, and nothing was written' });
+		if (this.#hasWritten) this.finish({ type: 'info', outcome: 'unavailable', error: 'no answer in time' });
+		else this.finish({ type: 'fail', outcome: 'unavailable', error: 'no answer in time, and nothing was written' });
 	}
 }
 

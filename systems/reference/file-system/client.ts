@@ -5,6 +5,7 @@ import {
 	isError,
 	type JsonValue,
 	type Message,
+	outcomeOfCode,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
@@ -93,7 +94,7 @@ export class FileSystemClient extends MessageClient {
 	#changed(reply: FileReply, unchanged: number): void {
 		if (!isError(reply)) this.succeed(true);
 		else if (reply.code === unchanged) this.succeed(false);
-		else this.finish({ type: 'fail', error: reply.text });
+		else this.finish({ type: 'fail', outcome: outcomeOfCode(reply.code) ?? 'refused', error: reply.text });
 	}
 
 	override receive({ body }: Message): void {
@@ -102,7 +103,7 @@ export class FileSystemClient extends MessageClient {
 
 	protected timeOut(): void {
 		const isOpen = this.#isVisible && this.#files.isChanging;
-		this.finish({ type: isOpen ? 'info' : 'fail', error: 'No answer in time' });
+		this.finish({ type: isOpen ? 'info' : 'fail', outcome: 'unavailable', error: 'No answer in time' });
 	}
 
 	override close(): void {

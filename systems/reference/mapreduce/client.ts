@@ -3,6 +3,7 @@ import {
 	type Invocation,
 	isError,
 	type MessageBody,
+	outcomeOfCode,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
@@ -78,7 +79,8 @@ export class MapReduceClient extends MessageClient {
 	}
 
 	#refuse(reply: Reply): void {
-		this.finish({ type: 'fail', error: isError(reply) ? reply.text : `unexpected ${reply.type}` });
+		if (isError(reply)) this.finish({ type: 'fail', outcome: outcomeOfCode(reply.code), error: reply.text });
+		else this.finish({ type: 'fail', outcome: 'error', error: `unexpected ${reply.type}` });
 	}
 
 	#ask(request: ClientRequest, then: (reply: Reply) => void): void {
@@ -88,7 +90,7 @@ export class MapReduceClient extends MessageClient {
 	}
 
 	protected timeOut(): void {
-		if (this.#unfinished === null) this.finish({ type: 'info', error: 'No end in time' });
+		if (this.#unfinished === null) this.finish({ type: 'info', outcome: 'unavailable', error: 'No end in time' });
 		else this.succeed({ unfinished: this.#unfinished });
 	}
 }

@@ -24,6 +24,7 @@ class Bench {
 			operationTimeoutMs: 1000,
 			send: (dest, body) => this.#asked.push({ dest, body }),
 			setTimer: (name, delayMs, then) => this.#timers.set(name, { at: this.#now + delayMs, then }),
+			eventually: () => expect.unreachable(),
 			cancelTimer: (name) => this.#timers.delete(name),
 			now: () => this.#now,
 		});
@@ -75,7 +76,7 @@ describe('AccountClient', () => {
 	it('fails when it is refused, and does not know when it hears nothing', () => {
 		const refused = new Bench('transfer', transfer);
 		refused.answer({ n2: { type: 'error', code: 14, text: 'a0 has only 2' } });
-		expect(refused.completions).toEqual([{ type: 'fail', error: 'a0 has only 2' }]);
+		expect(refused.completions).toEqual([{ type: 'fail', outcome: 'refused', error: 'a0 has only 2' }]);
 		const silent = new Bench('transfer', transfer);
 		silent.pass(1000);
 		expect(silent.completions).toMatchObject([{ type: 'info' }]);

@@ -6,6 +6,7 @@ import {
 	type JsonValue,
 	type MessageBody,
 	type NodeId,
+	outcomeOfCode,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
@@ -99,8 +100,9 @@ export class AccountClient extends MessageClient {
 	}
 
 	protected timeOut({ f }: Invocation): void {
-		if (f === 'transfer') this.finish({ type: 'info', error: 'no answer in time' });
-		else if (f === 'read') this.finish({ type: 'fail', error: 'not all services have answered in time' });
+		if (f === 'transfer') this.finish({ type: 'info', outcome: 'unavailable', error: 'no answer in time' });
+		else if (f === 'read')
+			this.finish({ type: 'fail', outcome: 'unavailable', error: 'not all services have answered in time' });
 		else this.finish({ type: 'ok', value: { settled: false, waitingFor: waitingFor(this.#round) } });
 	}
 }
@@ -120,7 +122,7 @@ interface Round {
 }
 
 function refused({ code, text }: { readonly code: number; readonly text: string }): Completion {
-	return { type: code === errorCodes.abort ? 'fail' : 'info', error: text };
+	return { type: code === errorCodes.abort ? 'fail' : 'info', outcome: outcomeOfCode(code), error: text };
 }
 
 function allBalances(reports: readonly Pick<Report, 'balances'>[]): Record<string, number> {

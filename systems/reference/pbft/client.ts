@@ -90,7 +90,7 @@ export class PbftClient extends MessageClient {
 
 	protected timeOut({ f }: Invocation): void {
 		if (f === 'states') this.succeed(this.#states);
-		else this.finish({ type: 'info', error: 'No f + 1 equal answers in time' });
+		else this.finish({ type: 'info', outcome: 'unavailable', error: 'No f + 1 equal answers in time' });
 	}
 
 	override close(): void {

@@ -32,6 +32,7 @@ class Bench {
 			operationTimeoutMs: 1000,
 			send: (dest, body) => this.sent.push({ dest, body: body as Sent['body'] }),
 			setTimer: (name, delayMs, then) => this.#timers.set(name, { at: this.#now + delayMs, then }),
+			eventually: () => expect.unreachable(),
 			cancelTimer: (name) => this.#timers.delete(name),
 			now: () => this.#now,
 		});
@@ -140,7 +141,7 @@ describe('KvClient', () => {
 		bench.openSession();
 		bench.pass(150);
 		bench.answer({ type: 'error', code: 22, text: 'differs' });
-		expect(bench.completions).toEqual([{ type: 'fail', error: 'differs' }]);
+		expect(bench.completions).toEqual([{ type: 'fail', outcome: 'refused', error: 'differs' }]);
 	});
 
 	it('fails when every attempt was refused', () => {

@@ -9,6 +9,7 @@ import {
 	type Message,
 	type MessageBody,
 	type NodeId,
+	outcomeOfCode,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
@@ -147,7 +148,12 @@ export class KvClient extends MessageClient {
 		this.#session = null;
 		current.sequence = null;
 		if (current.openAttempts.size === 0) this.#attempt(node);
-		else this.finish({ type: 'info', error: 'The session expired, and an earlier attempt was not answered' });
+		else
+			this.finish({
+				type: 'info',
+				outcome: 'unavailable',
+				error: 'The session expired, and an earlier attempt was not answered',
+			});
 	}
 
 	/** Tries the leader named in the answer, or another node after a delay. */
@@ -171,8 +177,9 @@ export class KvClient extends MessageClient {
 		const current = this.#current;
 		if (current === null) return;
 		this.#leader = this.context.home;
-		if (current.openAttempts.size > 0) this.finish({ type: 'info', error: 'No answer in time' });
-		else this.finish({ type: 'fail', error: 'No server accepted the request in time' });
+		if (current.openAttempts.size > 0)
+			this.finish({ type: 'info', outcome: 'unavailable', error: 'No answer in time' });
+		else this.finish({ type: 'fail', outcome: 'unavailable', error: 'No server accepted the request in time' });
 	}
 }
 
@@ -201,7 +208,7 @@ interface Current {
 /** The completion that follows from an answer of the state machine. */
 export function completionOf(invocation: Invocation, reply: KvReply): Completion {
 	if (reply.type !== 'error') return { type: 'ok', value: resultOf(invocation, reply) };
-	return outcomeOf(invocation, reply) ?? { type: 'info', error: reply.text };
+	return outcomeOf(invocation, reply) ?? { type: 'info', outcome: outcomeOfCode(reply.code), error: reply.text };
 }
 
 /** Commands are sent in a session. Reads change nothing, so they are safe to retry without one. */
@@ -221,11 +228,11 @@ function resultOf({ value }: Invocation, reply: KvReply): JsonValue {
 function outcomeOf({ f }: Invocation, { code, text }: KvError): Completion | null {
 	switch (code) {
 		case errorCodes.keyDoesNotExist:
-			return f === 'read' ? { type: 'ok', value: null } : { type: 'fail', error: text };
+			return f === 'read' ? { type: 'ok', value: null } : { type: 'fail', outcome: outcomeOfCode(code), error: text };
 		case errorCodes.preconditionFailed:
 		case errorCodes.notSupported:
 		case errorCodes.malformedRequest:
-			return { type: 'fail', error: text };
+			return { type: 'fail', outcome: outcomeOfCode(code), error: text };
 		default:
 			return null;
 	}

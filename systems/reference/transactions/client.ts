@@ -5,6 +5,9 @@ import {
 	type JsonValue,
 	type MessageBody,
 	type NodeId,
+	type OperationOutcome,
+	outcomeOfCode,
+	refusal,
 } from '../../../harness/model/index.ts';
 import { MessageClient, type RequestBody } from '../../message-client.ts';
 import type { BeginOk, ExecuteOk, Step, TransactionBranch, TransactionId } from './messages.ts';
@@ -35,6 +38,7 @@ export class TransactionClient extends MessageClient {
 	protected begin(invocation: Invocation): void {
 		const current: Current = {
 			script: invocation.f === 'log' ? null : scriptOf(invocation, accounts),
+			isRead: invocation.f === 'read',
 			tx: '',
 			shares: new Map(),
 			result: null,
@@ -61,7 +65,8 @@ export class TransactionClient extends MessageClient {
 
 	#readLog({ node, last }: LogOperation): void {
 		this.#ask(node, { type: 'log', last }, (reply) => {
-			if (isError(reply)) this.finish({ type: 'fail', error: reply.text });
+			if (isError(reply))
+				this.finish({ type: 'fail', outcome: outcomeOfCode(reply.code) ?? 'refused', error: reply.text });
 			else {
 				const { transactions, inDoubt } = reply as Readonly<Record<string, JsonValue>>;
 				this.finish({ type: 'ok', value: { node, transactions, inDoubt } as JsonValue });
@@ -80,7 +85,7 @@ export class TransactionClient extends MessageClient {
 
 	#advance(current: Current, script: Script, value: JsonValue): void {
 		const next = resume(script, value);
-		if (next instanceof Refusal) this.#giveUp(next.message);
+		if (next instanceof Refusal) this.#giveUp('refused', next.message);
 		else if (next.done) this.#commit(current, next.value);
 		else this.#execute(current, script, next.value);
 	}
@@ -88,11 +93,12 @@ export class TransactionClient extends MessageClient {
 	#execute(current: Current, script: Script, step: Step): void {
 		const node = participantOf(step[1], this.context.nodes);
 		const number = current.shares.get(node)?.steps ?? 0;
-		this.context.setTimer('step', stepTimeoutMs, () => this.#giveUp(`${node} does not answer`));
+		this.context.setTimer('step', stepTimeoutMs, () => this.#giveUp('unavailable', `${node} does not answer`));
 		this.#ask(node, { type: 'execute', tx: current.tx, number, step }, (reply) => {
 			this.context.cancelTimer('step');
 			if (isError(reply)) {
-				this.#giveUp(reply.text);
+				// A read has no precondition, so a working system has no reason to refuse it.
+				this.#giveUp(current.isRead ? 'error' : 'refused', reply.text);
 				return;
 			}
 			const { value, incarnation } = reply as ExecuteOk;
@@ -108,8 +114,8 @@ export class TransactionClient extends MessageClient {
 		const shares = [...current.shares.values()];
 		this.#ask(this.#coordinator, { type: 'commit', tx: current.tx, shares }, (reply) => {
 			if (!isError(reply)) this.finish({ type: 'ok', value: withTransaction(result, current.tx) });
-			else if (reply.code === errorCodes.abort) this.finish({ type: 'fail', error: `aborted: ${current.tx}` });
-			else this.finish({ type: 'info', error: reply.text });
+			else if (reply.code === errorCodes.abort) this.finish(refusal(`aborted: ${current.tx}`));
+			else this.finish({ type: 'info', outcome: outcomeOfCode(reply.code), error: reply.text });
 		});
 	}
 
@@ -118,23 +124,26 @@ export class TransactionClient extends MessageClient {
 	}
 
 	/** The commit was not requested, and never will be. */
-	#giveUp(why: string): void {
+	#giveUp(outcome: OperationOutcome, why: string): void {
 		const current = this.#current;
 		if (current === null) return;
 		for (const node of current.shares.keys()) this.context.send(node, { type: 'give_up', tx: current.tx });
-		this.finish({ type: 'fail', error: why });
+		this.finish({ type: 'fail', outcome, error: why });
 	}
 
 	protected timeOut(): void {
 		const current = this.#current;
 		if (current === null) return;
-		if (current.askedForCommit) this.finish({ type: 'info', error: `no answer in time: ${current.tx}` });
-		else if (current.script === null) this.finish({ type: 'fail', error: 'the node did not answer in time' });
-		else this.#giveUp('the transaction did not come to its commit in time');
+		if (current.askedForCommit)
+			this.finish({ type: 'info', outcome: 'unavailable', error: `no answer in time: ${current.tx}` });
+		else if (current.script === null)
+			this.finish({ type: 'fail', outcome: 'unavailable', error: 'the node did not answer in time' });
+		else this.#giveUp('unavailable', 'the transaction did not come to its commit in time');
 	}
 }
 
 interface Current {
+	readonly isRead: boolean;
 	/** Undefined for an operation that is not a transaction. */
 	readonly script: Script | null;
 	tx: TransactionId;

@@ -6,6 +6,8 @@ import {
 	isSameJson,
 	type JsonValue,
 	type NodeId,
+	outcomeOfCode,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { MessageClient } from '../../message-client.ts';
@@ -107,7 +109,7 @@ export class ZabClient extends MessageClient {
 	#compareAndSet(path: Path, [from, to]: readonly [JsonValue, JsonValue]): void {
 		this.#ask({ type: 'get', path }, (reply) => {
 			if (reply.type !== 'get_ok') this.#end(reply, null);
-			else if (!isSameJson(reply.value, from)) this.finish({ type: 'fail', error: 'It has another value' });
+			else if (!isSameJson(reply.value, from)) this.finish(refusal('It has another value'));
 			else {
 				const { version } = reply;
 				this.#ask({ type: 'set', path, value: to, version }, (answer) => this.#end(answer, [from, to]));
@@ -221,7 +223,8 @@ export class ZabClient extends MessageClient {
 
 	/** A request that the tree rejects has no effect. */
 	#end(reply: ClientReply, value: JsonValue): void {
-		if (isError(reply)) this.finish({ type: 'fail', error: reply.text });
+		if (isError(reply))
+			this.finish({ type: 'fail', outcome: outcomeOfCode(reply.code) ?? 'refused', error: reply.text });
 		else this.succeed(value);
 	}
 
@@ -231,7 +234,7 @@ export class ZabClient extends MessageClient {
 
 	#giveUp(error: string): void {
 		this.#connection = null;
-		this.finish({ type: this.#isChanging ? 'info' : 'fail', error });
+		this.finish({ type: this.#isChanging ? 'info' : 'fail', outcome: 'unavailable', error });
 	}
 }
 

@@ -1,4 +1,4 @@
-import { type Completion, ConnectionError, textOfError } from '../../../harness/model/index.ts';
+import { type Completion, ConnectionError, type OperationOutcome, textOfError } from '../../../harness/model/index.ts';
 import { EtcdError } from './gateway.ts';
 
 /** etcd rejects a write with these messages before proposing it to the cluster. */
@@ -10,5 +10,20 @@ export function completionOf(error: Error): Exclude<Completion, { readonly type:
 		error instanceof EtcdError
 			? refusals.test(error.message)
 			: error instanceof ConnectionError && error.code === 'ECONNREFUSED';
-	return { type: isRefused ? 'fail' : 'info', error: textOfError(error) };
+	return { type: isRefused ? 'fail' : 'info', outcome: outcomeOf(error), error: textOfError(error) };
+}
+
+/** By gRPC's status codes: DEADLINE_EXCEEDED and UNAVAILABLE; NOT_FOUND, as for an expired lease; OUT_OF_RANGE, for a compacted revision. */
+const outcomes: Readonly<Record<number, OperationOutcome>> = {
+	4: 'unavailable',
+	14: 'unavailable',
+	5: 'refused',
+	11: 'refused',
+};
+/** The API identifies these errors by their messages (`rpctypes/error.go`). */
+const elections: readonly string[] = ['etcdserver: no leader', 'etcdserver: not leader', 'etcdserver: leader changed'];
+
+function outcomeOf(error: Error): OperationOutcome {
+	if (!(error instanceof EtcdError)) return 'unavailable';
+	return elections.includes(error.message) ? 'redirected' : (outcomes[error.code] ?? 'error');
 }

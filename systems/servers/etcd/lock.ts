@@ -4,6 +4,7 @@ import {
 	type Completion,
 	type CreateClient,
 	type JsonValue,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
@@ -60,9 +61,7 @@ async function addUnderLock(
 	const isWritten = await writeList(ask, [...list, element], holder === 'fenced' ? lease : undefined);
 	await ask('lease/revoke', { ID: lease }).catch(() => {});
 	if (isWritten) return { type: 'ok', value: element };
-	return pauseMs > 0
-		? addUnderLock(ask, holder, element, { sleep }, 0)
-		: { type: 'fail', error: 'the lease has expired' };
+	return pauseMs > 0 ? addUnderLock(ask, holder, element, { sleep }, 0) : refusal('the lease has expired');
 }
 
 /** Creates the lock key once it is free. Resolves with its lease. */

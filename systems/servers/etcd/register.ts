@@ -7,6 +7,7 @@ import {
 	type Completion,
 	type Invocation,
 	type Random,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
@@ -68,7 +69,7 @@ export async function perform(
 				{ key: name, result: 'EQUAL', ...(await conditionFor(ask, { key: name, value: from }, random)) },
 			];
 			const answer = await ask('kv/txn', { compare, success: [{ requestPut: { key: name, value: to } }] });
-			return answer.succeeded === true ? written(answer) : { type: 'fail', error: 'another value' };
+			return answer.succeeded === true ? written(answer) : refusal('another value');
 		}
 		default:
 			throw unknownOperation(f, ['read', 'write', 'cas']);

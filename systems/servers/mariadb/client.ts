@@ -5,6 +5,7 @@ import {
 	type Invocation,
 	type JsonValue,
 	type Random,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import type { IsolationStep } from '../../workloads/isolation/checked.ts';
@@ -53,7 +54,7 @@ async function perform(connection: Connection, { f, key, value }: Invocation, ra
 		case 'cas': {
 			const [from, to] = value as readonly [number, number];
 			const isDone = await items.replace(String(key), from, to);
-			return isDone ? { type: 'ok', value } : { type: 'fail', error: 'another value' };
+			return isDone ? { type: 'ok', value } : refusal('another value');
 		}
 		default:
 			throw unknownOperation(f, ['txn', 'add', 'read', 'write', 'cas']);
@@ -117,7 +118,7 @@ type Transfer = {
 async function transfer(items: MariadbItems, { from, to, amount }: Transfer): Promise<Completion> {
 	const source = Number(await items.read(from));
 	const target = Number(await items.read(to));
-	if (source < amount) return { type: 'fail', error: 'too little money' };
+	if (source < amount) return refusal('too little money');
 	await items.write(from, source - amount);
 	await items.write(to, target + amount);
 	return { type: 'ok', value: { from, to, amount } };

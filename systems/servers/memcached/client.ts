@@ -1,9 +1,12 @@
 import {
 	type ByteConnection,
 	type Completion,
+	ConnectionError,
 	type CreateClient,
 	type Invocation,
+	isConnectionFailure,
 	type JsonValue,
+	refusal,
 	textOfError,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
@@ -16,14 +19,17 @@ const prefix = 'faultline:';
 export const memcachedClient: CreateClient = connectedClient<ByteConnection>({
 	connect: (_, { connect, home }) => connect(home),
 	disconnect: (connection) => connection.close(),
-	completionOf: (error) => ({ type: 'info', error: textOfError(error) }),
+	completionOf: (error) => ({
+		type: 'info',
+		outcome: isConnectionFailure(error) ? 'unavailable' : 'error',
+		error: textOfError(error),
+	}),
 	perform,
 });
 
 async function perform(connection: ByteConnection, { f, key, value }: Invocation): Promise<Completion> {
 	const name = prefix + (key ?? 'set');
-	const done = (isStored: boolean, error: string): Completion =>
-		isStored ? { type: 'ok', value } : { type: 'fail', error };
+	const done = (isStored: boolean, error: string): Completion => (isStored ? { type: 'ok', value } : refusal(error));
 	switch (f) {
 		case 'read': {
 			const text = (await get(connection, name))?.text;
@@ -70,6 +76,7 @@ async function store(
 /** Rejects if the next line does not match. */
 export async function expectLine(connection: ByteConnection, expected: RegExp): Promise<string> {
 	const line = await connection.readLine();
-	if (line === undefined || !expected.test(line)) throw new Error(line ?? 'disconnected');
+	if (line === undefined) throw new ConnectionError('ECONNRESET', 'disconnected');
+	if (!expected.test(line)) throw new Error(line);
 	return line;
 }

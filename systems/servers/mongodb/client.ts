@@ -3,7 +3,9 @@ import {
 	type Completion,
 	type CreateClient,
 	type Invocation,
+	isConnectionFailure,
 	type JsonValue,
+	refusal,
 	textOfError,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
@@ -28,7 +30,11 @@ export function mongodbClient(isJournaled: boolean): CreateClient {
 			}
 		},
 		disconnect: (session) => session.close(),
-		completionOf: (error) => ({ type: 'info', error: textOfError(error) }),
+		completionOf: (error) => ({
+			type: 'info',
+			outcome: isConnectionFailure(error) ? 'unavailable' : 'error',
+			error: textOfError(error),
+		}),
 		perform: (session, invocation, context) => perform(itemsOf(session, context), invocation),
 	});
 }
@@ -42,7 +48,7 @@ async function perform(items: MongodbItems, { f, key = null, value }: Invocation
 			return { type: 'ok', value };
 		case 'cas': {
 			const [from = null, to = null] = value as readonly JsonValue[];
-			return (await items.replace(key, from, to)) ? { type: 'ok', value } : { type: 'fail', error: 'another value' };
+			return (await items.replace(key, from, to)) ? { type: 'ok', value } : refusal('another value');
 		}
 		case 'add':
 			await items.add(value as number);

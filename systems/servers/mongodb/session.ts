@@ -1,5 +1,11 @@
 import { createHash, createHmac, pbkdf2Sync } from 'node:crypto';
-import type { ActionContext, ByteConnection, Login, ServerContext } from '../../../harness/model/index.ts';
+import {
+	type ActionContext,
+	type ByteConnection,
+	ConnectionError,
+	type Login,
+	type ServerContext,
+} from '../../../harness/model/index.ts';
 import { type Document, decode, encode, int32 } from './bson.ts';
 
 const opMsg = 2_013;
@@ -50,7 +56,7 @@ export class MongodbSession {
 		let received = Buffer.alloc(0);
 		while (received.length < 4 || received.length < received.readInt32LE(0)) {
 			const bytes = await this.#connection.read();
-			if (bytes === undefined) throw new Error('disconnected');
+			if (bytes === undefined) throw new ConnectionError('ECONNRESET', 'disconnected');
 			received = Buffer.concat([received, bytes]);
 		}
 		return received;

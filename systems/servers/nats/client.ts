@@ -5,6 +5,7 @@ import {
 	type CreateClient,
 	type Invocation,
 	type JsonValue,
+	refusal,
 	timerMsMax,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
@@ -51,7 +52,7 @@ async function perform(
 		case 'cas': {
 			const [from, to] = value as readonly [number, number];
 			const last = await store.last(register);
-			if (last === null || last.json() !== from) return { type: 'fail', error: 'another value' };
+			if (last === null || last.json() !== from) return refusal('another value');
 			return { type: 'ok', value, version: await store.publishAfter(last.seq, register, to) };
 		}
 		default:

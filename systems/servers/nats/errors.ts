@@ -1,5 +1,5 @@
 import type { NatsError } from 'nats';
-import { type Completion, textOfError } from '../../../harness/model/index.ts';
+import { type Completion, type OperationOutcome, textOfError } from '../../../harness/model/index.ts';
 
 /** Codes (`err_code`) with which JetStream refuses a message before it stores it. README.md says when each of them occurs. */
 const refusals: readonly number[] = [10_054, 10_071];
@@ -23,7 +23,7 @@ export function isAnswer(error: Error): boolean {
 export function completionOf(error: Error): Exclude<Completion, { readonly type: 'ok' }> {
 	const { code, api_error: refusal } = error as Partial<NatsError>;
 	const isRefused = refusal === undefined ? code === noResponders : refusals.includes(refusal.err_code ?? 0);
-	return { type: isRefused ? 'fail' : 'info', error: describe(error) };
+	return { type: isRefused ? 'fail' : 'info', outcome: outcomeOf(error), error: describe(error) };
 }
 
 function describe(error: Error): string {
@@ -31,4 +31,12 @@ function describe(error: Error): string {
 	if (refusal !== undefined) return `${refusal.err_code} ${refusal.description}`;
 	if (code === noResponders) return `${code} no stream, or no leader`;
 	return code === undefined || code === error.message ? textOfError(error) : `${code} ${textOfError(error)}`;
+}
+
+/** Only the leader of a stream subscribes to its subjects, so nobody responds during an election. */
+function outcomeOf(error: Error): OperationOutcome {
+	const { code, api_error: answer } = error as Partial<NatsError>;
+	if (answer === undefined) return code === noResponders ? 'redirected' : 'unavailable';
+	if (refusals.includes(answer.err_code ?? 0)) return 'refused';
+	return answer.code === 503 ? 'unavailable' : 'error';
 }

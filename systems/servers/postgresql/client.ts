@@ -6,6 +6,7 @@ import {
 	type CreateClient,
 	type Invocation,
 	type Random,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import type { IsolationStep } from '../../workloads/isolation/checked.ts';
@@ -66,7 +67,7 @@ async function perform(
 			return { type: 'ok', value };
 		case 'cas': {
 			const { count } = await session.execute(cas, [String(key), ...(value as readonly number[])], true);
-			return count === 1 ? { type: 'ok', value } : { type: 'fail', error: 'another value' };
+			return count === 1 ? { type: 'ok', value } : refusal('another value');
 		}
 		default:
 			throw unknownOperation(f, ['txn', 'read', 'write', 'cas']);

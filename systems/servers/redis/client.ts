@@ -111,7 +111,7 @@ class RedisClient implements AsyncClient {
 		if (this.#replicas === 0) return { type: 'ok', value };
 		const count = await redis.wait(this.#replicas, Math.ceil(this.#context.operationTimeoutMs * waitShare));
 		if (count >= this.#replicas) return { type: 'ok', value };
-		return { type: 'info', error: `${count} of ${this.#replicas} replicas have it` };
+		return { type: 'info', outcome: 'unavailable', error: `${count} of ${this.#replicas} replicas have it` };
 	}
 }
 

@@ -52,7 +52,7 @@ describeWithEngine('errors of Redis', () => {
 		await run(cause);
 		const completion = await session.invoke(client, add);
 		await run(undo);
-		expect(completion).toEqual({ type: 'fail', error: expect.stringMatching(`^${error} `) });
+		expect(completion).toMatchObject({ type: 'fail', error: expect.stringMatching(`^${error} `) });
 		expect(await admin.smembers('elements')).toEqual([]);
 	});
 
@@ -73,6 +73,6 @@ describeWithEngine('errors of Redis', () => {
 
 it('leaves open what an unknown error means', () => {
 	const error = Object.assign(new Error('ERR something else'), { name: 'ReplyError' });
-	expect(completionOf(error, { f: 'add' })).toEqual({ type: 'info', error: 'ERR something else' });
+	expect(completionOf(error, { f: 'add' })).toMatchObject({ type: 'info', error: 'ERR something else' });
 	expect(completionOf(new Error('READONLY is no answer of the server'), { f: 'add' }).type).toBe('info');
 });

@@ -6,6 +6,7 @@ import {
 	type ClientContext,
 	type Completion,
 	type Invocation,
+	refusal,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
@@ -47,7 +48,7 @@ export async function performOnKey(send: SendCommands, invocation: Invocation, c
 	const { f, value } = invocation;
 	const key = String(invocation.key);
 	const written = (replies: unknown): Completion => {
-		if (replies === null) return { type: 'fail', error: 'another value' };
+		if (replies === null) return refusal('another value');
 		return { type: 'ok', value, ...versionOf(key, (replies as readonly unknown[])[0]) };
 	};
 	switch (f) {

@@ -4,6 +4,7 @@ import { type Completion, type Invocation, unknownOperation, type Workload } fro
 import { connectedClient } from '../shared/connected-client.ts';
 import { set } from '../shared/workloads.ts';
 import { connect } from './connection.ts';
+import { completionOf } from './errors.ts';
 
 const prefix = 'user-';
 
@@ -18,7 +19,7 @@ export const users: Workload = {
 		connect: (address) => connect(address),
 		disconnect: (redis) => redis.disconnect(),
 		perform,
-		completionOf: ({ message }) => ({ type: 'info', error: message }),
+		completionOf: (error, invocation) => ({ ...completionOf(error, invocation), type: 'info' }),
 	}),
 	nodeCount: 1,
 	nemeses: ['crash'],

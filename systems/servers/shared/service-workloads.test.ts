@@ -45,7 +45,7 @@ function till(workload: string, hasBug: boolean): System {
 }
 
 it.each([
-	['counter', 'linearizability'],
+	['counter', 'counter'],
 	['account', 'bank'],
 	['inventory', 'bank'],
 ])('%s accepts a correct service, and finds the bug of another', async (workload, checker) => {

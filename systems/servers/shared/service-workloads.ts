@@ -1,5 +1,6 @@
 import { fromFunction, limit, repeat } from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
+import { counter } from '../../workloads/counter.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, queue, register, set } from './workloads.ts';
 
@@ -14,19 +15,6 @@ const uniqueIds: Workload = {
 	description: 'Requests ids, numbers or seats: do two clients ever get the same one?',
 	operations: () => repeat({ f: 'generate', value: null }),
 	checkers: [{ checker: 'unique-ids' }, { checker: 'progress' }, { checker: 'statistics' }],
-};
-
-/** A number, initially 0: `add amount`, `read`. */
-const counter: Workload = {
-	name: 'counter',
-	description: 'Adds to a counter, and reads it: does each addition count once?',
-	operations: () => changesAndReads((random) => ({ f: 'add', value: random.integer(1, 5) }), 0.3),
-	finalOperations: lastReads,
-	checkers: [
-		{ checker: 'linearizability', options: { model: 'counter' } },
-		{ checker: 'progress' },
-		{ checker: 'statistics' },
-	],
 };
 
 const accounts = ['a', 'b', 'c', 'd', 'e'] as const;

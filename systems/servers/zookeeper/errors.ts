@@ -7,5 +7,10 @@ const refusals: readonly number[] = Object.values(errorCodes);
 /** Classifies the error of a write that was sent as `fail` or `info`. Unlisted errors are indeterminate. */
 export function completionOf(error: Error): Exclude<Completion, { readonly type: 'ok' }> {
 	const isRefused = error instanceof ZookeeperError && refusals.includes(error.code);
-	return { type: isRefused ? 'fail' : 'info', error: textOfError(error) };
+	if (isRefused) return { type: 'fail', outcome: 'refused', error: textOfError(error) };
+	return {
+		type: 'info',
+		outcome: error instanceof ZookeeperError ? 'error' : 'unavailable',
+		error: textOfError(error),
+	};
 }

@@ -2,7 +2,7 @@
  * Reads, writes and compare-and-sets of a znode. Each is executed in a way that is drawn from the features of
  * https://zookeeper.apache.org/doc/current/zookeeperProgrammers.html. Only the last request of a way changes the data of the znode.
  */
-import type { Completion, JsonValue, Random } from '../../../harness/model/index.ts';
+import { type Completion, type JsonValue, type Random, refusal } from '../../../harness/model/index.ts';
 import { neverWritten } from '../shared/workloads.ts';
 import { changes, type Stat, type ZnodeChange } from './requests.ts';
 import { errorCodes, hasCode, type ZookeeperSession } from './session.ts';
@@ -60,7 +60,7 @@ export async function compareAndSet(
 ): Promise<Completion> {
 	const [from, to] = (value as readonly JsonValue[]).map((one) => JSON.stringify(one)) as [string, string];
 	const { data, version } = await session.getData(path);
-	if (data !== from) return { type: 'fail', error: 'another value' };
+	if (data !== from) return refusal('another value');
 	const { zxid } = await (random.chance(1 / 2)
 		? session.setData(path, to, version)
 		: inMulti(session, changes.check(path, version), changes.setData(path, to)));

@@ -7,6 +7,8 @@ import {
 	type CreateClient,
 	type Invocation,
 	learn,
+	type OutcomeFields,
+	outcomeOfStatus,
 } from '../../../harness/model/index.ts';
 import type { CallsTask } from './call.ts';
 import { groupOf } from './calls/call-rounds.ts';
@@ -143,12 +145,16 @@ async function call(invocation: Invocation, caller: Caller, client: CallClient):
 	const { answer, operation, outputs } = await caller.call(caller.calls.get(name)!, objects, client);
 	if (outputs !== undefined) return { type: 'ok', value: null };
 	const error = operation === name ? describe(answer) : `${describe(answer)} (in ${operation})`;
-	return { type: isUnknown(answer) && !operation.startsWith('GET') ? 'info' : 'fail', error };
+	return {
+		type: isUnknown(answer) && !operation.startsWith('GET') ? 'info' : 'fail',
+		error,
+		...outcomeFieldsOf(answer),
+	};
 }
 
 async function request({ f, key, value }: Invocation, send: SendApiRequest): Promise<Completion> {
 	const answer = await send({ method: f, path: String(key), body: value ?? undefined });
-	return f === 'GET' ? readingOf(answer) : outcomeOf(answer);
+	return f === 'GET' ? readingOf(answer) : completionOf(answer);
 }
 
 /** A read has no effect, so it never ends in `info`. Status 202 means that the object is not ready. */
@@ -156,15 +162,21 @@ function readingOf(answer: ApiResponse): Completion {
 	if (isAbsent(answer)) return { type: 'ok', value: null };
 	return isOk(answer) && answer.status !== 202
 		? { type: 'ok', value: answer.body }
-		: { type: 'fail', error: describe(answer) };
+		: { type: 'fail', error: describe(answer), ...outcomeFieldsOf(answer) };
 }
 
 /** A 4xx ends in `fail`, as users expect. The checker still allows it an effect. */
-function outcomeOf(answer: ApiResponse): Completion {
+function completionOf(answer: ApiResponse): Completion {
 	if (isOk(answer)) return { type: 'ok', value: answer.status === 202 ? acceptedResult(answer.body) : answer.body };
-	return { type: isUnknown(answer) ? 'info' : 'fail', error: describe(answer) };
+	return { type: isUnknown(answer) ? 'info' : 'fail', error: describe(answer), ...outcomeFieldsOf(answer) };
 }
 
 function isUnknown({ status }: ApiResponse): boolean {
 	return status === 'lost' || (typeof status === 'number' && status >= 500);
+}
+
+function outcomeFieldsOf({ status }: ApiResponse): OutcomeFields {
+	return typeof status === 'number'
+		? { status, outcome: outcomeOfStatus(status) ?? 'refused' }
+		: { outcome: 'unavailable' };
 }

@@ -25,6 +25,7 @@ export const textForms = [
 	'digits',
 	'phone',
 	'email',
+	'password',
 	'uuid',
 	'url',
 	'date',
@@ -39,6 +40,7 @@ const forms: Readonly<Record<TextForm, (n: number) => string>> = {
 	digits: String,
 	phone: (n: number) => String(n).padStart(10, '6'),
 	email: (n: number) => `u${n}@example.com`,
+	password: (n: number) => `Pa55-word!${letters(n)}`,
 	uuid: (n: number) => `${hex(n, 8)}-0000-4000-8000-${hex(n, 12)}`,
 	url: (n: number) => `http://example.com/${n}`,
 	date: day,
@@ -118,7 +120,8 @@ function textRecipe(schema: Schema, name: string): Recipe | undefined {
 	if (known !== undefined) return { kind: 'text', form: known };
 	const generated: Recipe = { kind: 'schema', schema: portable(schema) };
 	if (generatedFormats.test(format)) return generated;
-	if (pattern === undefined) return { kind: 'text', form: formOfName(name), ...limits };
+	if (pattern === undefined)
+		return { kind: 'text', form: format === 'password' ? format : formOfName(name), ...limits };
 	const tried: readonly TextForm[] = ['word', 'Word', 'WORD', 'digits', 'phone', 'email', 'url', 'uuid', 'date'];
 	const form = tried.find((one) => matches(pattern, makeValue({ kind: 'text', form: one, ...limits }, 12_345)));
 	if (form !== undefined) return { kind: 'text', form, ...limits };
@@ -175,7 +178,12 @@ export function constant(value: JsonValue): Recipe {
 /** A short alphabetic word: many services refuse digits in names, or other characters, without saying so. */
 function formOfName(name: string): TextForm {
 	if (/e-?mail/i.test(name)) return 'email';
+	if (isPassword(name)) return 'password';
 	return /phone|zip|postal/i.test(name) ? 'phone' : 'word';
+}
+
+export function isPassword(name: string): boolean {
+	return /passw|pwd|\b(pw|pass)\b/i.test(name);
 }
 
 function matches(pattern: string, value: JsonValue): boolean {

@@ -1,4 +1,4 @@
-import { type Generator, type GeneratorEvent, type Invocation, statusIn } from '../../../harness/model/index.ts';
+import type { Generator, GeneratorEvent, Invocation } from '../../../harness/model/index.ts';
 
 /** An operation of a script. It starts when the previous one has ended, and not before `notBefore` (nanoseconds). */
 export interface ApiStep {
@@ -43,11 +43,7 @@ const internalErrorsMax = 4;
 export function* retried(request: () => Invocation, notBefore = 0): ApiScript<GeneratorEvent> {
 	let event = yield { invocation: request(), notBefore };
 	const deadline = event.time + retryNanos;
-	for (
-		let attempt = 1;
-		isUnavailable(event) || (statusIn(event.error) === 500 && attempt < internalErrorsMax);
-		attempt++
-	) {
+	for (let attempt = 1; isUnavailable(event) || (event.status === 500 && attempt < internalErrorsMax); attempt++) {
 		if (event.time > deadline) break;
 		const backoff = Math.min(backoffNanosMin * (1 << Math.min(attempt - 1, 10)), backoffNanosMax);
 		event = yield { invocation: request(), notBefore: event.time + backoff };
@@ -56,7 +52,6 @@ export function* retried(request: () => Invocation, notBefore = 0): ApiScript<Ge
 }
 
 /** Whether a request got no response, or one that asks the client to retry later. */
-export function isUnavailable({ type, error }: GeneratorEvent): boolean {
-	const status = statusIn(error);
+export function isUnavailable({ type, status }: GeneratorEvent): boolean {
 	return type !== 'ok' && (status === undefined || status === 202 || status === 429 || status > 501);
 }

@@ -1,4 +1,5 @@
 /** Decides whether a run tests objects or calls operations, and what it recalls for that from the learning runs. */
+
 import {
 	asJson,
 	type History,
@@ -10,6 +11,7 @@ import {
 } from '../../../harness/model/index.ts';
 import { lessonsOfCalls } from './calls/recall-calls.ts';
 import { learning, learningCalls, wholeApi } from './invocations.ts';
+import type { LearnedLesson } from './learned.ts';
 import { learnedLessonsIn, learnedRulesIn } from './read-lessons.ts';
 import { recallingSome } from './scenario/index.ts';
 import { type ApiScript, scripted } from './script.ts';
@@ -24,7 +26,8 @@ export function separateLearning(calls?: boolean): SeparateLearning {
 		async recall(learnOnCopy, options, random) {
 			const learned = calls === true ? undefined : await learnOnCopy();
 			if (calls ?? isForCalls(options.seed, learned)) {
-				const lessons = await lessonsOfCalls(learnOnCopy, options, await countOperations(learned, learnOnCopy), random);
+				const operations = await countOperations(learned, learnOnCopy);
+				const lessons = [...whyNoModel(learned), ...(await lessonsOfCalls(learnOnCopy, options, operations, random))];
 				return () => scripted(sendEach(lessons.map((lesson) => ({ f: learn, value: asJson(lesson) }))));
 			}
 			const invocations = learned && recallingSome(learned, options.timeMs, random);
@@ -49,6 +52,12 @@ function isForCalls(seed: string, learned: LearningRun | undefined): boolean {
 function hasNoModel(history: History): boolean {
 	const lessons = learnedLessonsIn(history.events());
 	return lessons.some((one) => 'operations' in one) && !lessons.some((one) => 'resource' in one || 'called' in one);
+}
+
+function whyNoModel(learned: LearningRun | undefined): readonly LearnedLesson[] {
+	if (learned === undefined || !hasNoModel(learned.history)) return [];
+	const skipped = learnedLessonsIn(learned.history.events()).filter((one) => 'skipped' in one);
+	return [{ withoutModel: skipped.map(({ skipped: subject, reason }) => ({ subject, reason })) }];
 }
 
 function hasFurtherOperations(history: History): boolean {

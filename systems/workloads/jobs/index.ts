@@ -19,7 +19,7 @@ export interface JobsOptions {
 	submit(context: ClientContext, id: number): Promise<HttpResponse | boolean>;
 	/** For each effect of a job, by its name: returns the ids of all jobs that had it, as often as they had it. */
 	readonly effects: Readonly<Record<string, ReadEffect>>;
-	/** An effect is missing if nothing has changed for this long, in milliseconds. Default: 90,000. */
+	/** A limit for the jobs alone: an effect is missing if no job has finished for this long, in milliseconds. Default: the deadline of the run. */
 	readonly settleMs?: number;
 	/** How long to watch for a second effect after all jobs are done, in milliseconds. Default: 3,000. */
 	readonly quietMs?: number;
@@ -39,13 +39,12 @@ const submitTimeoutMs = 3_000;
  * ```
  */
 export function jobsWorkload(options: JobsOptions): Workload {
-	const { submit, effects = {}, settleMs = 90_000, quietMs = 3_000 } = options;
+	const { submit, effects = {}, settleMs, quietMs = 3_000 } = options;
 	const names = Object.keys(effects);
 	if (names.length === 0 || [submit, ...Object.values(effects)].some((one) => typeof one !== 'function'))
 		throw new UsageError('Expected `jobsWorkload` to have a function `submit`, and at least one function in `effects`');
-	if (!(quietMs > 0 && settleMs >= quietMs))
+	if (!(quietMs > 0 && (settleMs ?? quietMs) >= quietMs))
 		throw new UsageError(`Expected \`jobsWorkload\` to have 0 < quietMs ≤ settleMs, got ${quietMs} and ${settleMs}`);
-	const operationTimeoutMs = 3 * settleMs;
 	return {
 		name: 'jobs',
 		description: 'Submits jobs. Each acknowledged one must have its effects exactly once',
@@ -55,12 +54,12 @@ export function jobsWorkload(options: JobsOptions): Workload {
 		checkers: [
 			{
 				checker: 'exactly-once',
-				// A system that is still working when the read ends is slow, which proves nothing.
+				// The read has waited itself. It is unsettled only if the effects could not be read at the end.
 				options: { operation: 'submit', read: 'final-effects', outcomes: [names], settleMs: Number.MAX_SAFE_INTEGER },
 			},
 		],
-		// Only the final read needs this timeout. A submission has a shorter one.
-		defaults: { timeMs: 6_000, recoveryMs: 4_000, rate: 20, concurrency: 5, operationTimeoutMs },
+		// Only a read of the effects needs this timeout. A submission has a shorter one.
+		defaults: { timeMs: 6_000, recoveryMs: 4_000, rate: 20, concurrency: 5, operationTimeoutMs: 60_000 + quietMs },
 	};
 }
 
@@ -72,12 +71,16 @@ function jobsClient(context: ClientContext, { submit, effects }: JobsOptions, ti
 			throw new UsageError(`Expected \`submit\` to return an HTTP response or a boolean, got ${typeof answer}`);
 		if (answer === false) return { type: 'info', error: 'not acknowledged' };
 		if (answer !== true && Math.floor(answer.status / 100) !== 2)
-			return { type: 'info', error: `status ${answer.status}` };
+			return { type: 'info', status: answer.status, error: `status ${answer.status}` };
 		notes.set(String(id), 'acknowledged');
 		return { type: 'ok', value: id };
 	};
 	const timeout = (): Promise<Completion> =>
-		sleep(submitTimeoutMs).then(() => ({ type: 'info', error: `no answer within ${submitTimeoutMs} ms` }));
+		sleep(submitTimeoutMs).then(() => ({
+			type: 'info',
+			outcome: 'unavailable',
+			error: `no answer within ${submitTimeoutMs} ms`,
+		}));
 	return {
 		async invoke({ f, value }) {
 			if (f === 'submit') return Promise.race([submitJob(value as number), timeout()]);

@@ -1,14 +1,23 @@
 import { expect, it } from 'vitest';
+import { Eventually } from '../../../harness/controller/drive/eventually.ts';
 import type { ClientContext } from '../../../harness/model/index.ts';
 import { readSettled } from './settle.ts';
 
 /** Reads the charges of the acknowledged jobs 1 and 2, which are a function of the time. */
-async function settle(chargesAt: (ms: number) => unknown, operationTimeoutMs = 270_000) {
+async function settle(chargesAt: (ms: number) => unknown) {
 	let time = 0;
 	const sleep = async (ms: number) => {
 		time += ms;
 	};
-	const context = { now: () => time, sleep, operationTimeoutMs } as Partial<ClientContext> as ClientContext;
+	const eventually: ClientContext['eventually'] = async ({ look, limitMs = 0 }, done) => {
+		const wait = new Eventually(limitMs, time * 1e6);
+		for (let pause: number | undefined = 0; pause !== undefined; ) {
+			await sleep(Math.ceil(pause / 1e6));
+			pause = wait.afterLook(await new Promise(look), time * 1e6, time * 1e6);
+		}
+		done();
+	};
+	const context = { sleep, eventually } as Partial<ClientContext> as ClientContext;
 	const times = { settleMs: 90_000, quietMs: 3_000 };
 	const result = await readSettled(context, { charge: async () => chargesAt(time) }, ['1', '2'], times);
 	return { result, time };
@@ -35,8 +44,4 @@ it('does not count the time in which reads fail', async () => {
 it('keeps a duplicate although the later reads fail', async () => {
 	const { result } = await settle((ms) => (ms === 0 ? [1, 1] : { error: 'down' }));
 	expect(result).toMatchObject({ settled: false, effects: { 1: ['charge', 'charge'] } });
-});
-
-it('is not settled if the operation timeout is too short for the wait', async () => {
-	expect((await settle(() => [1], 5_000)).result).toEqual({ settled: false, waitingFor: ['2'], effects: { 1: once } });
 });

@@ -1,23 +1,20 @@
-import { type ClientContext, type JsonValue, truncate, UsageError } from '../../../harness/model/index.ts';
+import { type ClientContext, isSameJson, type JsonValue, truncate, UsageError } from '../../../harness/model/index.ts';
 
 /** Returns a list of ids, which are numbers or strings. */
 export type ReadEffect = (context: ClientContext) => Promise<unknown>;
 
 /** See `JobsOptions`. */
 export interface SettleTimes {
-	readonly settleMs: number;
+	readonly settleMs: number | undefined;
 	readonly quietMs: number;
 }
 
 /** The names of the effects of each id. */
 type Effects = Readonly<Record<string, readonly string[]>>;
 
-const pollMsMin = 500;
-const pollMsMax = 10_000;
-
 /**
- * Polls the effects until they no longer change, and returns them in the form of the checker `exactly-once`. It waits
- * `quietMs` if all jobs are done, and otherwise `settleMs`. A failed read starts the wait again.
+ * Waits until each job is done and no effect has changed for `quietMs`, or until the deadline. Returns the effects in the form of the
+ * checker `exactly-once`. Rejects if they cannot be read at the end, unless an earlier read has shown a duplicate.
  */
 export async function readSettled(
 	context: ClientContext,
@@ -25,27 +22,33 @@ export async function readSettled(
 	acknowledged: readonly string[],
 	{ settleMs, quietMs }: SettleTimes,
 ): Promise<JsonValue> {
-	const { now, sleep, operationTimeoutMs } = context;
-	const deadline = now() + 0.9 * operationTimeoutMs;
-	let last: string | undefined;
-	let since = now();
-	let seen: Effects | undefined;
-	for (;;) {
-		const effects = await readEffects(context, readers).catch((error) => {
-			if (error instanceof UsageError || (now() + pollMsMax > deadline && !hasDuplicate(seen))) throw error;
-			return undefined;
-		});
-		seen = effects ?? seen;
-		const text = effects && JSON.stringify(effects);
-		if (text === undefined || text !== last) since = now();
-		last = text;
-		const open = openJobs(effects ?? {}, acknowledged, Object.keys(readers));
-		const leftMs = since + (open.length === 0 ? quietMs : settleMs) - now();
-		if (effects !== undefined && leftMs <= 0) return { settled: true, effects };
-		const pauseMs = Math.min(leftMs, pollMsMax, Math.max(pollMsMin, now() - since));
-		if (now() + pauseMs > deadline) return { settled: false, waitingFor: open.slice(0, 10), effects: seen ?? {} };
-		await sleep(Math.ceil(pauseMs));
+	let effects: Effects = {};
+	let failure: { readonly error: unknown } | undefined;
+	const open = (): readonly string[] => openJobs(effects, acknowledged, Object.keys(readers));
+	const countOpen = async (): Promise<number> => {
+		try {
+			effects = await readEffects(context, readers);
+			failure = undefined;
+			return open().length;
+		} catch (error) {
+			if (error instanceof UsageError) throw error;
+			failure = { error };
+			return Number.POSITIVE_INFINITY;
+		}
+	};
+	for (let before: Effects | undefined; ; before = effects) {
+		await new Promise<void>((done, reject) =>
+			context.eventually(
+				{ subject: 'jobs', limitMs: settleMs, look: (report) => countOpen().then(report, reject) },
+				done,
+			),
+		);
+		if (failure !== undefined || open().length > 0 || hasDuplicate(effects) || isSameJson(effects, before)) break;
+		await context.sleep(quietMs);
 	}
+	if (failure === undefined) return { settled: true, effects };
+	if (hasDuplicate(effects)) return { settled: false, waitingFor: open().slice(0, 10), effects };
+	throw failure.error;
 }
 
 async function readEffects(context: ClientContext, readers: Readonly<Record<string, ReadEffect>>): Promise<Effects> {
@@ -62,7 +65,7 @@ async function readEffects(context: ClientContext, readers: Readonly<Record<stri
 	return Object.fromEntries([...effects].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function hasDuplicate(effects: Effects = {}): boolean {
+function hasDuplicate(effects: Effects): boolean {
 	return Object.values(effects).some((names) => new Set(names).size < names.length);
 }
 

@@ -4,6 +4,7 @@ import type { System } from '../../../harness/model/index.ts';
 import { readRoles } from '../../../harness/model/system/read-roles.ts';
 import { describedService } from '../../../systems/index.ts';
 import { type Judged, judgedRun } from '../behaviours.ts';
+import { type Disguise, withErrorText } from '../disguises.ts';
 
 const service = resolve('tools/bench/false-alarms/service.mjs');
 
@@ -20,6 +21,8 @@ export const defaultFaults: readonly string[] = [
 /** A correct service of the collection. */
 export interface CorrectBehaviour {
 	readonly name: string;
+	/** It keeps data in files. Any other is declared to keep none. */
+	readonly hasFiles?: true;
 	/** It needs a second node, `coordinator`, that accepts connections on port 8080. */
 	readonly hasCoordinator?: true;
 	/** A fault that it needs, and that the default faults lack. */
@@ -33,6 +36,7 @@ export interface FalseAlarmTrial {
 	readonly faults: { readonly nemesis: string } | { readonly schedule: string };
 	/** The value of `--time`. Default: that of `faultline run`. */
 	readonly time?: string | undefined;
+	readonly disguise?: Disguise;
 }
 
 export interface BehaviourOutcome extends Omit<Judged, 'verdict'> {
@@ -48,12 +52,11 @@ export async function behaviours(): Promise<CorrectBehaviour[]> {
 	return JSON.parse((await execa(process.execPath, [service])).stdout) as CorrectBehaviour[];
 }
 
-/** Tests a behaviour in the simulation, without hints. A run with behaviors to review is repeated with those allowed. */
-export async function runBehaviour({ behaviour, seed, faults, time }: FalseAlarmTrial): Promise<BehaviourOutcome> {
-	const test = { seed, ...faults, ...(time !== undefined && { time }) };
-	const { verdict, ...first } = await judgedRun({ ...test, system: systemOf(behaviour) });
+/** Tests a behaviour in the simulation. A run with behaviors to review is repeated with those allowed. */
+export async function runBehaviour(trial: FalseAlarmTrial): Promise<BehaviourOutcome> {
+	const { verdict, ...first } = await runOnce(trial);
 	const isToReview = first.result === 'to review';
-	const last = isToReview ? await judgedRun({ ...test, system: systemOf(behaviour), allow: first.toReview }) : first;
+	const last = isToReview ? await runOnce(trial, first.toReview) : first;
 	const { testedOperations = 0, operations = 0 } = verdict?.checkers['api-objects']?.statistics ?? {};
 	const tested = Number(testedOperations);
 	const notValid = `${last.result}${isToReview ? ' after its acceptances' : ''}, ${last.reason}`;
@@ -61,13 +64,30 @@ export async function runBehaviour({ behaviour, seed, faults, time }: FalseAlarm
 	return { ...first, tested, operations: Number(operations), failure };
 }
 
-function systemOf({ name, hasCoordinator }: CorrectBehaviour): System {
-	const program = { command: () => [process.execPath, service, name], port: 8080, dataFolder: '/data' };
-	if (!hasCoordinator) return describedService({ name, program, description: 'served' });
+export function runOnce(
+	{ behaviour, seed, faults, time, disguise }: FalseAlarmTrial,
+	allow?: readonly string[],
+): Promise<Judged> {
+	const system = systemOf(behaviour, disguise ? { STRETCH: String(disguise.stretch) } : {});
+	const disguised = disguise && { system: withErrorText(system, disguise.error), pace: disguise.pace };
+	return judgedRun({
+		system,
+		seed,
+		...faults,
+		...(time !== undefined && { time }),
+		...(allow && { allow }),
+		...disguised,
+	});
+}
+
+function systemOf({ name, hasFiles, hasCoordinator }: CorrectBehaviour, env: Readonly<Record<string, string>>): System {
+	const hints = hasFiles ? '' : 'not durable';
+	const program = { command: () => [process.execPath, service, name], env, port: 8080, dataFolder: '/data' };
+	if (!hasCoordinator) return describedService({ name, program, description: 'served', hints });
 	const listen = "net.createServer((socket) => socket.on('error', () => {}).resume()).listen(8080)";
 	const roles = readRoles({
 		coordinator: { ...program, command: [process.execPath, '-e', listen] },
 		service: { ...program, dependsOn: ['coordinator'] },
 	});
-	return describedService({ name, program: roles, nodeCount: 2, description: 'served' });
+	return describedService({ name, program: roles, nodeCount: 2, description: 'served', hints });
 }

@@ -11,6 +11,7 @@ import {
 import { defineSystem } from '../../../index.ts';
 import { describedService, jobsWorkload, serviceWorkloads } from '../../../systems/index.ts';
 import { type Judged, judgedRun } from '../behaviours.ts';
+import { type Disguise, withErrorText } from '../disguises.ts';
 
 /** `-S` shortens the start. */
 const service = ['python3', '-S', resolve('tools/bench/missed-failures/service.py')];
@@ -34,6 +35,7 @@ export interface MissedFailureTrial {
 	readonly behaviour: BrokenBehaviour;
 	readonly isFixed: boolean;
 	readonly seed: number;
+	readonly disguise?: Disguise;
 	/** A folder for the history and the logs. */
 	readonly out?: string | undefined;
 }
@@ -47,13 +49,26 @@ export async function behaviours(): Promise<BrokenBehaviour[]> {
 }
 
 /** Tests a behaviour in the simulation. */
-export function runBehaviour({ behaviour, isFixed, seed, out }: MissedFailureTrial): Promise<Judged> {
+export function runBehaviour({ behaviour, isFixed, seed, out, disguise }: MissedFailureTrial): Promise<Judged> {
 	const { name, deployment, options } = behaviour;
-	const program = { command: [...service, name], env: { FIXED: isFixed ? '1' : '0' }, port: 8080, dataFolder: '/data' };
+	const env = { FIXED: isFixed ? '1' : '0', ...(disguise && { STRETCH: String(disguise.stretch) }) };
+	const program = { command: [...service, name], env, port: 8080, dataFolder: '/data' };
 	const system = deployments[deployment](name, program);
 	// The final read of the jobs needs the long timeout of its workload.
 	const timeout = deployment === 'jobs' ? {} : { operationTimeout: '1s' };
-	return judgedRun({ system, seed, ...defaults, ...timeout, ...options, ...(out !== undefined && { out }) });
+	const disguised = disguise && {
+		system: withErrorText(renamed(system, disguise), disguise.error),
+		pace: disguise.pace,
+	};
+	return judgedRun({
+		system,
+		seed,
+		...defaults,
+		...timeout,
+		...options,
+		...disguised,
+		...(out !== undefined && { out }),
+	});
 }
 
 /** How the outcome of a trial differs from what it must be. Undefined if it does not. */
@@ -75,22 +90,28 @@ const addItem = ({ http, home }: ClientContext, element: unknown) =>
 	http(home, 'POST', '/items', JSON.stringify({ name: String(element) }));
 const elementsOf = (text: string) => (JSON.parse(text) as { name: string }[]).map(({ name }) => Number(name));
 
-const addsAndReads = () =>
-	fromFunction(({ random }, index) => (random.chance(0.4) ? { f: 'read', value: null } : { f: 'add', value: index }));
+const addsAndReads = (add: string, read: string) => () =>
+	fromFunction(({ random }, index) => (random.chance(0.4) ? { f: read, value: null } : { f: add, value: index }));
 
 /** The workload `set` on `/items`. A retry may add an element twice, which a set allows. */
 const setOfItems = {
-	workloads: [{ ...findByName(serviceWorkloads, 'set', 'workload'), operations: addsAndReads }],
+	workloads: [{ ...findByName(serviceWorkloads, 'set', 'workload'), operations: addsAndReads('add', 'read') }],
 	createClient: asyncClient((context) => ({
-		async invoke({ f, value }) {
-			const { status, text } = await (f === 'add'
-				? addItem(context, value)
-				: context.http(context.home, 'GET', '/items'));
-			if (status >= 300) return { type: f === 'add' ? 'info' : 'fail', error: `status ${status}` };
-			return { type: 'ok', value: f === 'add' ? value : [...new Set(elementsOf(text))] };
+		async invoke({ value }) {
+			const isRead = value === null;
+			const { status, text } = await (isRead ? context.http(context.home, 'GET', '/items') : addItem(context, value));
+			if (status >= 300) return { type: isRead ? 'fail' : 'info', error: `status ${status}` };
+			return { type: 'ok', value: isRead ? [...new Set(elementsOf(text))] : value };
 		},
 	})),
 };
+
+/** The checker of a set needs its names, and no behaviour needs that checker. */
+function renamed(system: System, { names }: Disguise): System {
+	if (system.createClient !== setOfItems.createClient) return system;
+	const workload = { name: 'set', description: 'Adds and reads under other names', operations: addsAndReads(...names) };
+	return { ...system, workloads: [{ ...workload, checkers: [{ checker: 'statistics' }] }] };
+}
 
 const alone = (program: Program, wrapper: readonly string[] = []) => ({
 	nodeCount: 1,
@@ -129,7 +150,6 @@ const deployments: Record<Deployment, (name: string, program: Program) => System
 				jobsWorkload({
 					submit: addItem,
 					effects: { note: async ({ http, home }) => elementsOf((await http(home, 'GET', '/notes')).text) },
-					settleMs: 10_000,
 				}),
 			],
 		}),

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import * as z from 'zod';
+import { commonResults } from '../../../controller/judge/judge.ts';
 import {
 	branchesSchema,
 	delaysSchema,
@@ -9,8 +10,6 @@ import {
 import { refuseOptionsInName, serverSchema } from '../../../controller/plan/scenario/server-schema.ts';
 import { partsOf } from '../../../controller/prepare/prepare-test.ts';
 import { resolveOptions } from '../../../controller/prepare/resolve-options.ts';
-import { afterRunChecks } from '../../../controller/recover/after-run.ts';
-import { finalChecksName } from '../../../controller/recover/final-checks.ts';
 import { withHostFiles } from '../../../controller/store/identity/host-files.ts';
 import { identitySchema } from '../../../controller/store/identity/identity-schema.ts';
 import { hasHashes, identifyProgram } from '../../../controller/store/identity/program-identity.ts';
@@ -312,11 +311,8 @@ export function assertRunnable(file: string, repro: Repro, registry: Registry): 
 			...workload.checkers.map((choice) => choice.checker),
 			// A failed assertion, a crash of a program and a failed recovery are failures in every workload.
 			'invariants',
-			'programs',
-			'exits',
-			'recovery',
-			...afterRunChecks,
-			finalChecksName,
+			'final-checks',
+			...commonResults,
 		];
 		if (judges.includes(checker)) return;
 		throw new UsageError(

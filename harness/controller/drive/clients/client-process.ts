@@ -1,16 +1,22 @@
 import {
 	type Client,
 	type ClientContext,
+	type ClientWait,
 	type Completion,
 	type CreateClient,
 	homeOf,
 	type Invocation,
 	type Message,
 	type NodeId,
+	operationOutcomes,
+	outcomeOfStatus,
+	UsageError,
 } from '../../../model/index.ts';
 import { outside } from '../../../runtimes/clients/virtual-time/world.ts';
 import type { Clock, Cluster } from '../../../runtimes/cluster.ts';
 import { isDeterministic } from '../../../runtimes/simulation/deterministic-cluster.ts';
+import type { ClientWaits } from '../deadline.ts';
+import { Eventually } from '../eventually.ts';
 import { ClientNetwork } from './client-network.ts';
 import type { Load } from './load.ts';
 
@@ -27,12 +33,15 @@ export interface ClientEnvironment {
 	readonly subject?: string;
 	/** The nodes that clients contact. Default: all. */
 	readonly contacts?: readonly NodeId[];
+	/** For `ClientContext.eventually`. Without it, a wait has only one look. */
+	readonly waits?: ClientWaits;
 	/** Aborts the run because the client itself is broken. */
 	failed(error: Error): void;
 }
 
 /** One process of the history: a client of the system, with a timeout for its operations. */
 export class ClientProcess {
+	readonly home: NodeId;
 	readonly #client: Client;
 	readonly #process: number;
 	readonly #environment: ClientEnvironment;
@@ -41,7 +50,9 @@ export class ClientProcess {
 	readonly #network: ClientNetwork;
 	/** Abandons the pending operation. */
 	#giveUp: (error: string) => void = () => {};
-	#invokedAt = 0;
+	#cancelTimeout: () => void = () => {};
+	/** Whether the operation is between two looks of `eventually`. */
+	#isPausing = false;
 	#closed = false;
 	/** False if the client only uses messages. */
 	#usesPromises: boolean;
@@ -51,6 +62,7 @@ export class ClientProcess {
 		const { cluster, concurrency, operationTimeoutMs, contacts = cluster.nodes } = environment;
 		this.#environment = environment;
 		this.#process = process;
+		this.home = home ?? homeOf(process, concurrency, contacts);
 		this.#usesPromises = environment.create.needsRealTime !== undefined;
 		this.#timers = new Timers(cluster.clock);
 		const id = `c${process}`;
@@ -64,7 +76,7 @@ export class ClientProcess {
 			id,
 			process,
 			nodes: cluster.nodes,
-			home: home ?? homeOf(process, concurrency, contacts),
+			home: this.home,
 			random: cluster.random(`client:${process}`),
 			notes: notesOf(cluster),
 			operationTimeoutMs,
@@ -75,6 +87,7 @@ export class ClientProcess {
 			send: (dest, body) => connection.send(dest, body),
 			setTimer: (name, delayMs, then) => this.#timers.set(name, delayMs * 1e6, then),
 			cancelTimer: (name) => this.#timers.cancel(name),
+			eventually: (wait, done) => this.#eventually(wait, done),
 			now: () => cluster.clock.now() / 1e6,
 			stopRun,
 			withPromises: (open) => {
@@ -91,24 +104,18 @@ export class ClientProcess {
 		this.#giveUp(error);
 	}
 
-	/** Ends the pending operation in `info`, as a timeout. */
-	timeOut(afterMs: number = Math.round((this.#environment.cluster.clock.now() - this.#invokedAt) / 1e6)): void {
-		this.#giveUp(`no answer within ${afterMs} ms`);
-	}
-
 	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */
 	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		const { cluster, operationTimeoutMs } = this.#environment;
+		const { cluster } = this.#environment;
 		const operations = isDeterministic(cluster) ? cluster.clientOperations : undefined;
 		operations?.began(`c${this.#process}`, invocation.f);
-		this.#invokedAt = cluster.clock.now();
 		let open = true;
 		const finish = (completion: Completion): void => {
 			if (!open) return;
 			open = false;
-			cancelLimit();
+			this.#cancelTimeout();
 			operations?.ended(`c${this.#process}`, completion.type === 'ok');
-			complete(completion);
+			complete(this.#withOutcome(completion));
 		};
 		let hasAnswered = false;
 		const answer = (completion: Completion): void => {
@@ -117,12 +124,12 @@ export class ClientProcess {
 			if (delay === 0) finish(completion);
 			else cluster.clock.setTimer(delay, () => finish(completion));
 		};
-		const cancelLimit = cluster.clock.setTimer(operationTimeoutMs * 1e6, () => this.timeOut(operationTimeoutMs));
-		this.#giveUp = (error) => finish({ type: 'info', error });
+		this.#setTimeout(0);
+		this.#giveUp = (error) => finish({ type: 'info', outcome: 'unavailable', error });
 		this.#enter(() => this.#client.invoke(invocation, (completion) => outside(() => answer(completion))));
 		if (!this.#usesPromises || !isDeterministic(cluster)) return;
 		cluster.clientLoop.expect({
-			isMet: () => !open || hasAnswered || this.#closed || this.#network.isWaiting,
+			isMet: () => !open || hasAnswered || this.#closed || this.#isPausing || this.#network.isWaiting,
 			otherwise: `${this.#environment.subject ?? 'A client'} ${waitsForRealTime}`,
 		});
 	}
@@ -133,6 +140,50 @@ export class ClientProcess {
 		this.#enter(() => this.#client.close?.());
 		this.#network.close();
 		this.#disconnect();
+	}
+
+	/** @param afterNanos when the timeout begins to run */
+	#setTimeout(afterNanos: number): void {
+		const { cluster, operationTimeoutMs } = this.#environment;
+		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + operationTimeoutMs * 1e6, () =>
+			this.#giveUp(`no answer within ${operationTimeoutMs} ms`),
+		);
+	}
+
+	#eventually(wait: ClientWait, done: () => void): void {
+		const { cluster, waits } = this.#environment;
+		const { clock } = cluster;
+		const schedule = new Eventually(waits?.deadlineMsOf(wait) ?? 0, clock.now());
+		const afterLook = (missing: number, beganAt: number): void => {
+			if (this.#closed) return;
+			const pause = schedule.afterLook(missing, beganAt, clock.now());
+			waits?.update(wait, schedule.waited);
+			this.#cancelTimeout();
+			this.#setTimeout(pause ?? 0);
+			this.#isPausing = pause !== undefined;
+			if (pause === undefined) this.#enter(done);
+			else this.#timers.set('eventually', pause, () => this.#enter(look));
+		};
+		const look = (): void => {
+			const beganAt = clock.now();
+			this.#isPausing = false;
+			wait.look((missing) => outside(() => afterLook(missing, beganAt)));
+		};
+		look();
+	}
+
+	/** Client code is not type-checked. */
+	#withOutcome(completion: Completion): Completion {
+		if (completion.type === 'ok') return completion;
+		const { status, outcome = status === undefined ? undefined : outcomeOfStatus(status) } = completion;
+		const refuse = (expected: string, found: unknown): void =>
+			this.#environment.failed(
+				new UsageError(`Expected the client to return ${expected}, got ${JSON.stringify(found)}`),
+			);
+		if (status !== undefined && !Number.isInteger(status)) refuse('an HTTP status as `status`', status);
+		else if (outcome !== undefined && !operationOutcomes.includes(outcome))
+			refuse(`one of ${operationOutcomes.join(', ')} as \`outcome\``, outcome);
+		return outcome === completion.outcome ? completion : { ...completion, outcome };
 	}
 
 	/** Runs client code in virtual time, unless the client only uses messages. */

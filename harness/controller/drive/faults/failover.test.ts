@@ -24,8 +24,8 @@ function healthy(seed = '1'): Failover {
 }
 
 function serve(failover: Failover, f: string, atMs: number): void {
-	failover.hear({ type: 'invoke', process: 1, f, time: atMs * ms });
-	failover.hear({ type: 'ok', process: 1, f, time: atMs * ms });
+	failover.onEvent({ type: 'invoke', process: 1, f, time: atMs * ms });
+	failover.onEvent({ type: 'ok', process: 1, f, time: atMs * ms });
 }
 
 /** Pauses the leader until the pause is one that lasts, because only half of them do. */
@@ -48,7 +48,7 @@ it('a pause lasts until reads and writes succeed again, and at most a second lon
 
 it('an answer to an earlier question is no sign of a failover', () => {
 	const failover = paused();
-	for (const f of ['read', 'write']) failover.hear({ type: 'ok', process: 2, f, time: 1100 * ms });
+	for (const f of ['read', 'write']) failover.onEvent({ type: 'ok', process: 2, f, time: 1100 * ms });
 	expect(failover.permitsHealing('pause', 5000 * ms)).toBe(false);
 });
 

@@ -42,7 +42,7 @@ export class Failover {
 		this.#options = options;
 	}
 
-	hear({ type, process, f, time }: Pick<HistoryEvent, 'type' | 'process' | 'f' | 'time'>): void {
+	onEvent({ type, process, f, time }: Pick<HistoryEvent, 'type' | 'process' | 'f' | 'time'>): void {
 		const outage = this.#current;
 		if (type === 'invoke') outage?.askedSince.add(process);
 		if (type !== 'ok') return;

@@ -30,6 +30,22 @@ interface Aim {
 	readonly permits: (call: ReachedCall) => boolean;
 }
 
+export interface NemesisParts {
+	readonly cluster: Cluster;
+	/** The nodes that nemeses choose from. */
+	readonly targets: readonly NodeId[];
+	readonly injector: FaultInjector;
+	readonly nemeses: readonly Nemesis[];
+	/** The number of nodes that may become traitors in this run. */
+	readonly traitorsMax: number;
+	readonly recovery: RecoveryTimer;
+	readonly failover: Failover;
+	readonly triggeredFaults: TriggeredFaults;
+	readonly aim: Aim;
+	readonly actions: RunningActions;
+	readonly record: (event: FaultEvent | RefusedFault) => void;
+}
+
 interface ActiveFault {
 	readonly id: number;
 	/** The name of the nemesis. */
@@ -65,35 +81,19 @@ export class NemesisProcess {
 	#whenSettled: (() => void) | undefined;
 	#ended = false;
 
-	/**
-	 * @param targets the nodes that nemeses choose from
-	 * @param traitorsMax the number of nodes that may become traitors in this run
-	 */
-	constructor(
-		cluster: Cluster,
-		targets: readonly NodeId[],
-		injector: FaultInjector,
-		nemeses: readonly Nemesis[],
-		traitorsMax: number,
-		recovery: RecoveryTimer,
-		failover: Failover,
-		triggeredFaults: TriggeredFaults,
-		aim: Aim,
-		actions: RunningActions,
-		record: (event: FaultEvent | RefusedFault) => void,
-	) {
-		this.#cluster = cluster;
-		this.#targets = targets;
-		this.#injector = injector;
-		this.#nemeses = nemeses;
-		this.#random = cluster.random('nemesis');
-		this.#traitorsMax = traitorsMax;
-		this.#recovery = recovery;
-		this.#failover = failover;
-		this.#triggeredFaults = triggeredFaults;
-		this.#aim = aim;
-		this.#actions = actions;
-		this.#record = record;
+	constructor(parts: NemesisParts) {
+		this.#cluster = parts.cluster;
+		this.#targets = parts.targets;
+		this.#injector = parts.injector;
+		this.#nemeses = parts.nemeses;
+		this.#random = parts.cluster.random('nemesis');
+		this.#traitorsMax = parts.traitorsMax;
+		this.#recovery = parts.recovery;
+		this.#failover = parts.failover;
+		this.#triggeredFaults = parts.triggeredFaults;
+		this.#aim = parts.aim;
+		this.#actions = parts.actions;
+		this.#record = parts.record;
 	}
 
 	/** Nemeses that have not injected any fault so far. */

@@ -32,8 +32,8 @@ export type ScriptOptions = Pick<Action, 'role' | 'timeoutMs'> &
 /** Runs the actions of a system, each as a client of its own, while clients and faults go on. */
 export class Operator {
 	readonly successes: Success[] = [];
-	/** The first attempt of each action, by its name. */
-	readonly tried: Map<string, ActionFault> = new Map();
+	/** The last attempt of each action, by its name. */
+	readonly #tried = new Map<string, ActionFault>();
 	readonly #system: System;
 	readonly #healsOnlyQuorum: boolean;
 	readonly #cluster: Cluster;
@@ -53,7 +53,7 @@ export class Operator {
 		const action = actionOf(this.#system, fault.name);
 		const where = { ...action, node: fault.nodes[0]!, subject: `The action \`${fault.name}\`` };
 		const beganAt = this.#cluster.clock.now();
-		if (!this.tried.has(fault.name)) this.tried.set(fault.name, fault);
+		this.#tried.set(fault.name, fault);
 		const options = { ...this.#optionsOf(where), failed: this.#failed };
 		callOnce(
 			(context) => action.run(this.#contextOf(context, where)),
@@ -74,9 +74,15 @@ export class Operator {
 		return driveCall((context) => script(this.#contextOf(context, where)), this.#optionsOf(where));
 	}
 
-	/** Lets the cluster's time pass after the run. */
-	wait(ms: number): Promise<void> {
-		return this.#cluster.drive((finish) => void this.#cluster.clock.setTimer(ms * 1e6, finish));
+	hasSucceeded(name: string): boolean {
+		return this.successes.some(({ fault }) => fault.name === name);
+	}
+
+	/** The actions whose last attempt has not succeeded. One that interrupts the service, as a failover does, may work only once. */
+	failing(): readonly ActionFault[] {
+		return [...this.#tried.values()].filter((last) =>
+			last.interruptsService ? !this.hasSucceeded(last.name) : !this.successes.some(({ fault }) => fault === last),
+		);
 	}
 
 	#optionsOf({ node, subject, timeoutMs = timeoutMsDefault }: ScriptOptions): Omit<CallOptions, 'failed'> {

@@ -18,8 +18,8 @@ const recoveryOf = (...nemeses: Nemesis[]): RecoveryTimer =>
 
 /** A client asks and gets an answer. */
 function serve(recovery: RecoveryTimer, fromMs: number, toMs: number): void {
-	recovery.hear({ type: 'invoke', process: 1, time: fromMs * ms });
-	recovery.hear({ type: 'ok', process: 1, time: toMs * ms });
+	recovery.onEvent({ type: 'invoke', process: 1, time: fromMs * ms });
+	recovery.onEvent({ type: 'ok', process: 1, time: toMs * ms });
 }
 
 it('a kill waits for the first answer, and then as long as that took', () => {
@@ -27,7 +27,7 @@ it('a kill waits for the first answer, and then as long as that took', () => {
 	expect(recovery.permits(crash, 5_000 * ms)).toBe(false);
 	serve(recovery, 1_900, 2_000);
 	expect([3_999, 4_000].map((time) => recovery.permits(crash, time * ms))).toEqual([false, true]);
-	recovery.changed(kill, 10_000 * ms);
+	recovery.onFault({ fault: kill, time: 10_000 * ms });
 	expect(recovery.permits(crash, 10_001 * ms)).toBe(false);
 	serve(recovery, 10_100, 13_000);
 	expect([15_999, 16_000].map((time) => recovery.permits(crash, time * ms))).toEqual([false, true]);
@@ -37,19 +37,19 @@ it('other faults never wait, and do not delay kills', () => {
 	const recovery = recoveryOf(crash, pause);
 	expect(recovery.permits(pause, 0)).toBe(true);
 	serve(recovery, 1_900, 2_000);
-	recovery.changed({ kind: 'pause', nodes: ['n1'] }, 10_000 * ms);
+	recovery.onFault({ fault: { kind: 'pause', nodes: ['n1'] }, time: 10_000 * ms });
 	expect(recovery.permits(crash, 10_001 * ms)).toBe(true);
-	recovery.changed(kill, 10_002 * ms);
+	recovery.onFault({ fault: kill, time: 10_002 * ms });
 	expect(recovery.permits(pause, 10_003 * ms)).toBe(true);
 });
 
 it('a kill waits at most three times as long as the slowest recovery', () => {
 	const recovery = recoveryOf(crash);
 	serve(recovery, 0, 1);
-	recovery.changed(kill, 1_000 * ms);
+	recovery.onFault({ fault: kill, time: 1_000 * ms });
 	serve(recovery, 1_500, 3_000);
 	for (const duration of [1_000, 500]) {
-		recovery.changed(kill, 10_000 * ms);
+		recovery.onFault({ fault: kill, time: 10_000 * ms });
 		expect([15_999, 16_000].map((time) => recovery.permits(crash, time * ms))).toEqual([false, true]);
 		serve(recovery, 10_001, 10_000 + duration);
 	}
@@ -57,9 +57,9 @@ it('a kill waits at most three times as long as the slowest recovery', () => {
 
 it('an answer to an earlier question is no sign of recovery', () => {
 	const recovery = recoveryOf(crash);
-	recovery.hear({ type: 'invoke', process: 1, time: 0 });
-	recovery.changed(kill, 1_000 * ms);
-	recovery.hear({ type: 'ok', process: 1, time: 1_001 * ms });
+	recovery.onEvent({ type: 'invoke', process: 1, time: 0 });
+	recovery.onFault({ fault: kill, time: 1_000 * ms });
+	recovery.onEvent({ type: 'ok', process: 1, time: 1_001 * ms });
 	expect(recovery.permits(crash, 20_000 * ms)).toBe(false);
 });
 

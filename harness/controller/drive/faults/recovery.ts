@@ -1,4 +1,4 @@
-import { type Fault, type HistoryEvent, type Nemesis, type Random, takesNodesDown } from '../../../model/index.ts';
+import { type FaultEvent, type HistoryEvent, type Nemesis, type Random, takesNodesDown } from '../../../model/index.ts';
 
 /** The share of kills that do not wait: many bugs need a second fault before the system has recovered. */
 const immediateShare = 1 / 2;
@@ -36,7 +36,7 @@ export class RecoveryTimer {
 		this.#options = options;
 	}
 
-	hear({ type, process, time }: Pick<HistoryEvent, 'type' | 'process' | 'time'>): void {
+	onEvent({ type, process, time }: Pick<HistoryEvent, 'type' | 'process' | 'time'>): void {
 		if (this.#calmUntil !== undefined) return;
 		if (type === 'invoke') this.#askedSince.add(process);
 		else if (type === 'ok' && this.#askedSince.has(process)) {
@@ -46,9 +46,8 @@ export class RecoveryTimer {
 		}
 	}
 
-	/** A fault was injected or healed. */
-	changed({ kind }: Fault, time: number): void {
-		if (!takesNodesDown(kind)) return;
+	onFault({ fault, time }: Pick<FaultEvent, 'fault' | 'time'>): void {
+		if (!takesNodesDown(fault.kind)) return;
 		this.#changedAt = time;
 		this.#askedSince.clear();
 		this.#calmUntil = undefined;

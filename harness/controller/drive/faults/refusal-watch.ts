@@ -2,12 +2,13 @@ import {
 	type FaultEvent,
 	type FaultKind,
 	type HistoryEvent,
+	isAnswer,
 	type NodeId,
+	outcomeOf,
 	takesNodesDown,
 	type Workload,
 } from '../../../model/index.ts';
 import type { Clock } from '../../../runtimes/cluster.ts';
-import { isServed } from '../../judge/answers/refusals.ts';
 
 /** A kind of operation counts as refused after this many consecutive failures, over at least this time. */
 const failuresMin = 3;
@@ -55,18 +56,18 @@ export class RefusalWatch {
 		this.#restart = restart;
 	}
 
-	hearFault(event: FaultEvent): void {
+	onFault(event: FaultEvent): void {
 		track(this.#nodes, event);
 		if (event.type === 'inject' && event.fault.kind === 'syscall-error') this.#awaitAnswer();
 		if (this.#nodes.size === 0) this.#failing.clear();
 	}
 
-	hear(event: Omit<HistoryEvent, 'index'>): void {
+	onEvent(event: Omit<HistoryEvent, 'index'>): void {
 		if (this.#nodes.size === 0 || event.type === 'invoke') return;
 		const { f, time } = event;
 		const refusingNanos = Math.min(refusingNanosMin, this.#patience?.refusingNanos ?? refusingNanosMin);
 		const { since, count } = this.#failing.get(f) ?? { since: time, count: 0 };
-		if (isServed(f, event, this.#workload)) {
+		if (isAnswer(outcomeOf(event, this.#workload))) {
 			this.#failing.delete(f);
 			this.#hasServed = true;
 		} else if (count + 1 < failuresMin || time - since < refusingNanos)
@@ -78,7 +79,7 @@ export class RefusalWatch {
 	 * Call it when the last fault is healed. A node that hangs shows too few failures before the final operations, so it
 	 * is restarted now if nothing has been served since its error.
 	 */
-	healed(): void {
+	onHealed(): void {
 		this.#cancelWait();
 		if (this.#nodes.size > 0 && !this.#hasServed) this.#restartAll();
 	}
@@ -87,7 +88,7 @@ export class RefusalWatch {
 		this.#hasServed = false;
 		this.#cancelWait();
 		if (this.#patience === undefined) return;
-		this.#cancelWait = this.#patience.clock.setTimer(Math.ceil(this.#patience.silentNanos), () => this.healed());
+		this.#cancelWait = this.#patience.clock.setTimer(Math.ceil(this.#patience.silentNanos), () => this.onHealed());
 	}
 
 	#restartAll(): void {

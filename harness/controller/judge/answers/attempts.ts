@@ -1,11 +1,7 @@
-import { eventTypes, type History, type Workload } from '../../../model/index.ts';
-import { isReferral, isRefusal } from './refusals.ts';
+import { eventTypes, type History, type HistoryEvent, type OperationOutcome } from '../../../model/index.ts';
 
-/**
- * The result of an attempt. A refusal is an ordinary answer. A failure is `doubtful` if the system may be working
- * anyway: a non-leader rejected the operation, or another tool's log gives no reason.
- */
-export type AttemptOutcome = 'success' | 'refusal' | 'error' | 'doubtful';
+/** Undefined if nobody has said how the attempt has ended. */
+export type AttemptOutcome = OperationOutcome | undefined;
 
 /** All operations of one kind, in the order of their invocations. */
 export interface AttemptsOfKind {
@@ -16,23 +12,19 @@ export interface AttemptsOfKind {
 }
 
 /** The operations of a history by function. */
-export function attemptsOf(history: History, workload: Pick<Workload, 'mayAlwaysFail'>): readonly AttemptsOfKind[] {
+export function attemptsOf(
+	history: History,
+	outcomeOf: (completion: HistoryEvent) => AttemptOutcome,
+): readonly AttemptsOfKind[] {
 	const { types, partners, functionIds, functions } = history.columns;
 	const kinds = functions.map((f) => ({ f, invoked: [] as number[], outcomes: [] as AttemptOutcome[] }));
 	for (let index = 0; index < history.length; index++) {
 		if (eventTypes[types[index]!] !== 'invoke') continue;
 		const kind = kinds[functionIds[index]!]!;
 		const completion = partners[index]!;
-		const type = completion === -1 ? 'info' : eventTypes[types[completion]!];
 		kind.invoked.push(index);
-		if (type === 'ok') kind.outcomes.push('success');
-		else if (type === 'info') kind.outcomes.push('error');
-		else kind.outcomes.push(outcomeOf(kind.f, history.event(completion).error, workload));
+		if (completion === -1) kind.outcomes.push('unavailable');
+		else kind.outcomes.push(eventTypes[types[completion]!] === 'ok' ? 'served' : outcomeOf(history.event(completion)));
 	}
 	return kinds;
-}
-
-function outcomeOf(f: string, error: string | undefined, workload: Pick<Workload, 'mayAlwaysFail'>): AttemptOutcome {
-	if (isRefusal(f, error ?? '', workload)) return 'refusal';
-	return error === undefined || isReferral(error) ? 'doubtful' : 'error';
 }

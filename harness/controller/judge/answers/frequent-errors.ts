@@ -1,4 +1,3 @@
-import { isWrongAnswer } from '../../../model/client/rpc-client.ts';
 import { errorPattern, type History } from '../../../model/index.ts';
 import { countOf } from '../../../model/support/words.ts';
 
@@ -38,5 +37,5 @@ export function errorOf(history: History, invoked: number): string | undefined {
 /** One line. An error page is reduced to its title. */
 function describe(error: string): string {
 	const line = error.replace(/\s+/g, ' ').replace(/<(?:!doctype|html).*?<title>([^<]*)<.*/i, '$1');
-	return `${isWrongAnswer(error) ? 'nodes ' : ''}${line.trim()}`;
+	return line.trim();
 }

@@ -1,13 +1,18 @@
 import { describe, expect, it } from 'vitest';
+import { guessOutcome } from '../../../cli/check/guess-outcomes.ts';
 import { type Completion, type FaultEvent, History, type Invocation } from '../../../model/index.ts';
-import { judgeAnswers } from './judge-answers.ts';
+import { whyTooLittleWasTested } from './judge-answers.ts';
 
 const ok: Completion = { type: 'ok', value: 1 };
-const silence: Completion = { type: 'info', error: 'no answer within 5000 ms' };
-const refused: Completion = { type: 'fail', error: '22: expected 1, found 2' };
-const broken: Completion = { type: 'fail', error: 'status 500' };
-const misspelt: Completion = { type: 'info', error: 'answered `raed_ok`, expected `read_ok`' };
-const unheardOf: Completion = { type: 'fail', error: '10: there is no `cas`' };
+const silence: Completion = { type: 'info', outcome: 'unavailable', error: 'no answer within 5000 ms' };
+const refused: Completion = { type: 'fail', outcome: 'refused', error: '22: expected 1, found 2' };
+const broken: Completion = { type: 'fail', outcome: 'error', status: 500, error: 'status 500' };
+const misspelt: Completion = {
+	type: 'info',
+	outcome: 'error',
+	error: 'the node answered `raed_ok`, expected `read_ok`',
+};
+const unheardOf: Completion = { type: 'fail', outcome: 'error', error: '10: there is no `cas`' };
 
 interface Given {
 	readonly operations: readonly (readonly [f: string, completion: Completion, times?: number])[];
@@ -44,7 +49,7 @@ function reasonOf({
 		healedAt === undefined ? [] : [{ time: healedAt, type: 'heal', id: 0, nemesis: 'crash', fault }];
 	const workload = mayAlwaysFail ? { mayAlwaysFail } : {};
 	const contacted = { nodes: ['n1'], concurrency: 1 };
-	return judgeAnswers({
+	return whyTooLittleWasTested({
 		history,
 		faults: isForeign ? undefined : faults,
 		contacted,
@@ -52,10 +57,11 @@ function reasonOf({
 		isRetried,
 		workload,
 		successMin,
-	}).answers?.reason;
+		guessOutcome: isForeign ? guessOutcome : undefined,
+	});
 }
 
-describe('judgeAnswers', () => {
+describe('whyTooLittleWasTested', () => {
 	it('returns nothing if every kind of operation succeeded once', () => {
 		expect(
 			reasonOf({
@@ -75,7 +81,7 @@ describe('judgeAnswers', () => {
 			['read', misspelt, 3],
 		] as const;
 		expect(reasonOf({ operations })).toBe(
-			'no `read` succeeded: nodes answered `raed_ok`, expected `read_ok` (3 of 5 operations), no answer within 5000 ms (2)',
+			'no `read` succeeded: the node answered `raed_ok`, expected `read_ok` (3 of 5 operations), no answer within 5000 ms (2)',
 		);
 	});
 
@@ -178,8 +184,8 @@ describe('judgeAnswers', () => {
 		expect(reasonOf({ operations, healedAt: 50 })).toContain('only 52 of 412');
 	});
 
-	it('notices that most messages to a log were refused, also under faults', () => {
-		const refusal: Completion = { type: 'fail', error: '22: the log has changed' };
+	it('notices that most messages to a log failed, also under faults', () => {
+		const refusal: Completion = { type: 'fail', outcome: 'error', error: '22: the log has changed' };
 		const operations: Given['operations'] = [
 			['send', ok, 4],
 			['send', refusal, 60],
@@ -219,7 +225,7 @@ describe('judgeAnswers', () => {
 	});
 
 	it('accepts that nodes refer clients to their leader, but not that there is no leader any more', () => {
-		const referral: Completion = { type: 'fail', error: 'status 421' };
+		const referral: Completion = { type: 'fail', outcome: 'redirected', error: 'status 421' };
 		const third = [
 			['write', ok],
 			['write', referral, 4],
@@ -237,9 +243,10 @@ describe('judgeAnswers', () => {
 		).toContain('no `write` succeeded');
 	});
 
-	it('does not count it as a failure if there is nothing to read', () => {
+	it('does not count it as a failure of another tool if there is nothing to read', () => {
 		const reads = (error: string) =>
 			reasonOf({
+				isForeign: true,
 				operations: [
 					['read', ok],
 					...Array.from({ length: 50 }, (_, i) => ['read', { type: 'fail', error: `${error}${i}` }] as const),
@@ -260,7 +267,7 @@ describe('judgeAnswers', () => {
 				],
 			});
 		expect(cas(refused)).toBeUndefined();
-		expect(cas({ type: 'fail', error: 'status 409' })).toBeUndefined();
+		expect(cas({ type: 'fail', error: 'status 409' })).toContain("return `outcome: 'refused'`");
 		expect(cas(broken)).toContain('the last 90 of 91 `cas` all failed: status 500');
 		expect(cas({ type: 'fail', error: '11: there is no leader' })).toContain('all failed');
 	});

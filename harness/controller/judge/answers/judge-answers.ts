@@ -1,14 +1,14 @@
-import { isNotUnderstood, isWrongAnswer } from '../../../model/client/rpc-client.ts';
 import {
-	type CheckerResult,
 	eventTypes,
 	type History,
+	type HistoryEvent,
 	homeOf,
 	type NodeId,
+	outcomeOf,
 	type Workload,
 } from '../../../model/index.ts';
 import { countOf, listOf } from '../../../model/support/words.ts';
-import { type AttemptsOfKind, attemptsOf } from './attempts.ts';
+import { type AttemptOutcome, type AttemptsOfKind, attemptsOf } from './attempts.ts';
 import { errorOf, frequentErrors } from './frequent-errors.ts';
 import { type Disturbances, isHealthy } from './healthy-time.ts';
 import { defaultSuccessMin, findShortfall } from './success-share.ts';
@@ -22,6 +22,8 @@ const kindsMax = 3;
 
 export interface AnswersInput extends Disturbances {
 	readonly workload?: Pick<Workload, 'mayAlwaysFail'>;
+	/** For a completion that has no outcome. */
+	readonly guessOutcome?: ((completion: HistoryEvent) => AttemptOutcome) | undefined;
 	/** The share of operations of each kind that must succeed, from 0 to 1. */
 	readonly successMin?: number | undefined;
 	/** The nodes that clients contacted, if known. */
@@ -38,20 +40,15 @@ export interface AnswersInput extends Disturbances {
  * succeeded too rarely, or stopped succeeding permanently, because that part of the system was not tested. The rule
  * appears as the checker `answers`, and only if it is violated. The reason contains the most frequent errors.
  *
- * - A refusal (`isRefusal`) counts as an answer, unless 100 operations of a kind got nothing else.
+ * - A refusal counts as an answer, unless 100 operations of a kind got nothing else.
  * - Faults may make the system unavailable most of the time, but not permanently.
  * - With faults, fewer than 10 operations without an answer are not enough evidence.
  * - A healed node that answers none of its clients has not been tested.
  */
-export function judgeAnswers(input: AnswersInput): { readonly answers?: CheckerResult } {
-	const reason = reasonOf(input);
-	return reason === undefined ? {} : { answers: { valid: 'unknown', anomalies: [], millis: 0, reason } };
-}
-
-function reasonOf(input: AnswersInput): string | undefined {
+export function whyTooLittleWasTested(input: AnswersInput): string | undefined {
 	const { history, isScenario = false, workload = {} } = input;
 	if (history.length === 0) return isScenario ? undefined : 'nothing was tested: the history has no operations';
-	const kinds = attemptsOf(history, workload);
+	const kinds = attemptsOf(history, (event) => outcomeOf(event, workload) ?? input.guessOutcome?.(event));
 	const someSucceeded = kinds.some(hasSucceeded);
 	if (isScenario && someSucceeded) return undefined;
 	const problems = kinds.flatMap((kind) => problemOf(kind, someSucceeded, input) ?? []);
@@ -62,7 +59,7 @@ function reasonOf(input: AnswersInput): string | undefined {
 }
 
 function hasSucceeded({ outcomes }: AttemptsOfKind): boolean {
-	return outcomes.includes('success');
+	return outcomes.includes('served');
 }
 
 /** Describes what is wrong with one kind of operation. */
@@ -73,21 +70,27 @@ function problemOf(kind: AttemptsOfKind, someSucceeded: boolean, input: AnswersI
 		return `no \`${kind.f}\` succeeded: ${frequentErrors(history, kind.invoked)}`;
 	}
 	const shortfall = findShortfall(kind, input, successMin);
-	return shortfall && `${shortfall.summary}: ${frequentErrors(history, shortfall.failed)}`;
+	if (shortfall === undefined) return undefined;
+	const { type, outcome } = history.operation(shortfall.failed.at(-1)!);
+	const isUnexplained = type === 'fail' && outcome === undefined && input.guessOutcome === undefined;
+	const advice = isUnexplained
+		? ". If these are ordinary answers, return `outcome: 'refused'` or `'redirected'` from the client"
+		: '';
+	return `${shortfall.summary}: ${frequentErrors(history, shortfall.failed)}${advice}`;
 }
 
 /** Whether a kind of operation may have had no success by chance, or because of faults. */
 function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput): boolean {
 	const { history, workload } = input;
-	const refused = invoked.filter((_, position) => outcomes[position] === 'refusal');
+	const refused = invoked.filter((_, position) => outcomes[position] === 'refused');
 	if (refused.length > 0) {
 		const isExplained = errorOf(history, refused[0]!) !== undefined;
 		return refused.length < refusalsMax || !isExplained || (workload?.mayAlwaysFail?.includes(f) ?? false);
 	}
-	const isSilence = invoked.every((index) => {
-		const error = errorOf(history, index) ?? '';
-		return !isWrongAnswer(error) && !isNotUnderstood(error);
-	});
+	// An HTTP server passes the failures of its dependencies on as errors.
+	const isSilence = invoked.every(
+		(index, position) => outcomes[position] !== 'error' || history.operation(index).status !== undefined,
+	);
 	return isSilence && invoked.length < affectedMax && !invoked.some(isHealthy(input));
 }
 

@@ -1,3 +1,4 @@
+import { isAnswer } from '../../../model/index.ts';
 import { percentOf } from '../../../model/support/words.ts';
 import type { AttemptOutcome, AttemptsOfKind } from './attempts.ts';
 import { type Disturbances, isDisturbed, isHealthy } from './healthy-time.ts';
@@ -41,7 +42,7 @@ export function findShortfall(
 
 /** Clients make many attempts while a node is down, so the successes between frequent crashes may never add up to a good period. */
 function failedOnlyUnderFaults({ invoked, outcomes }: AttemptsOfKind, time: Disturbances): boolean {
-	const works = outcomes.map((outcome) => outcome !== 'error');
+	const works = outcomes.map(isWorking);
 	const isHealed = isHealthy(time);
 	const afterHealing = works.filter((_, position) => isHealed(invoked[position]!));
 	const needed = Math.min(recoveredMin, Math.max(rareRecoveredMin, provingShare * works.length));
@@ -64,8 +65,8 @@ function findEnd({ f, invoked, outcomes }: AttemptsOfKind, time: Disturbances): 
 	return { summary: `the last ${failed.length} of ${invoked.length} \`${f}\` all failed`, failed };
 }
 
-function isAnswer(outcome: AttemptOutcome): boolean {
-	return outcome === 'success' || outcome === 'refusal';
+function isWorking(outcome: AttemptOutcome): boolean {
+	return isAnswer(outcome) || outcome === 'redirected';
 }
 
 function findLowShare(
@@ -75,7 +76,7 @@ function findLowShare(
 ): SuccessShortfall | undefined {
 	const { length } = invoked;
 	if (length < attemptsMin) return undefined;
-	const works = outcomes.map((outcome) => outcome !== 'error');
+	const works = outcomes.map(isWorking);
 	const period = isUnderFaults ? Math.max(attemptsMin, Math.ceil(length * provingShare)) : length;
 	if (bestShare(works, period) >= min) return undefined;
 	const failed = invoked.filter((_, position) => !works[position]);

@@ -1,5 +1,4 @@
-import { isRequest, type TestOptions, type Workload } from '../../../model/index.ts';
-import { isServed } from '../../judge/answers/refusals.ts';
+import { isAnswer, isRequest, outcomeOf, type TestOptions, type Workload } from '../../../model/index.ts';
 import type { ClientEvent } from './progress.ts';
 import type { PaceScale } from './scale.ts';
 
@@ -51,8 +50,8 @@ export class RecoveryEvidence {
 		return this.#invokedAt + (this.#options.recoveryMs * 1e6) / (watchingBursts * this.#scale.burst);
 	}
 
-	hear(event: ClientEvent): void {
-		const { type, process, time, f } = event;
+	onEvent(event: ClientEvent): void {
+		const { type, process, time } = event;
 		const kind = kindOf(event);
 		const thread = process % this.#options.concurrency;
 		if (type === 'invoke') {
@@ -64,7 +63,7 @@ export class RecoveryEvidence {
 		this.#hasJustSucceeded = type === 'ok';
 		if (type === 'ok') this.#worked.add(kind).add(thread);
 		if (!this.#asked.has(process) || this.#state === 'refuted') return;
-		if (isServed(f, event, this.#workload)) this.#count(event, kind, thread);
+		if (isAnswer(outcomeOf(event, this.#workload))) this.#count(event, kind, thread);
 		else if (this.#state === 'watching') this.#state = 'refuted';
 		else this.#collectAgain();
 	}

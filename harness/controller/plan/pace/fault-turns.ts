@@ -95,7 +95,7 @@ export class FaultTurns implements Generator {
 		return true;
 	}
 
-	hearFault({ type, nemesis, fault, time }: FaultEvent): void {
+	onFault({ type, nemesis, fault, time }: FaultEvent): void {
 		const turn = this.#turnOf(nemesis);
 		if (turn === undefined) return;
 		if (type === 'inject') this.#injected(turn, fault, time);

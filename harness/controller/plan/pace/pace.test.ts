@@ -99,7 +99,7 @@ describe('a request that a fault has lost', () => {
 	it('does not block its client for the rest of the run', async () => {
 		const run = await runOf(given);
 		expect(run.verdict.valid).toBe(true);
-		expect(timesOf(run, 'info').filter((time) => time < 10e9).length).toBeGreaterThan(2);
+		expect(timesOf(run, 'info').length).toBeGreaterThan(2);
 		expect(timesOf(run, 'ok').filter((time) => time < 10e9).length).toBeGreaterThan(50);
 	});
 

@@ -46,16 +46,16 @@ export class Pace {
 		this.#evidence = new RecoveryEvidence(options, this.scale, workload);
 	}
 
-	hear(event: ClientEvent): void {
-		this.#progress.hear(event);
-		this.#evidence.hear(event);
+	onEvent(event: ClientEvent): void {
+		this.#progress.onEvent(event);
+		this.#evidence.onEvent(event);
 		if (event.type === 'invoke') this.#bursts.invoked(event.time, this.#rateFactor);
 		else if (event.type === 'ok' && this.#turns?.becomesDue(event.time)) this.#bursts.surroundFault();
 	}
 
-	hearFault(event: FaultEvent): void {
-		this.#progress.hearFault(event);
-		this.#turns?.hearFault(event);
+	onFault(event: FaultEvent): void {
+		this.#progress.onFault(event);
+		this.#turns?.onFault(event);
 		this.#bursts.surroundFault();
 	}
 
@@ -68,7 +68,7 @@ export class Pace {
 	}
 
 	/** Call it when the faults have been healed. */
-	healed(): void {
+	onHealed(): void {
 		this.#evidence.begin();
 	}
 

@@ -30,7 +30,7 @@ export class ClientProgress {
 		return this.#hasSuccess && this.#unchecked.size === 0;
 	}
 
-	hear({ type, process, time }: ClientEvent): void {
+	onEvent({ type, process, time }: ClientEvent): void {
 		if (type === 'invoke') {
 			this.unansweredSince ??= time;
 			this.#askedSince.add(process);
@@ -39,7 +39,7 @@ export class ClientProgress {
 	}
 
 	/** The system need not recover from an action. Many block all clients, so a fault that waited for a success could never hit them. */
-	hearFault({ type, fault, time }: FaultEvent): void {
+	onFault({ type, fault, time }: FaultEvent): void {
 		if (fault.kind === 'action') return;
 		this.changedAt = time;
 		if (type === 'heal') this.#healedAt = time;

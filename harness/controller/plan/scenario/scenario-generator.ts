@@ -17,6 +17,7 @@ import {
 	unmask,
 } from '../../../model/index.ts';
 import type { TriggeredFault } from '../../prepare/schedule/plan-triggered-fault.ts';
+import { afterOpenRequests } from '../open-requests.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { relativeTimetable, type TimedOperation, timetable } from './timetable.ts';
 
@@ -59,7 +60,7 @@ function phasesOf(scenario: Scenario, recoveryMs: number, beforeFinal: Generator
 		main,
 		...(healsInTime ? [] : [nemesis(once({ f: 'heal-all', value: '' })), ...recovery]),
 		...(beforeFinal === undefined ? [] : [beforeFinal]),
-		clients(finalPhase(finalOperations)),
+		afterOpenRequests(clients(finalPhase(finalOperations))),
 	);
 }
 

@@ -1,6 +1,5 @@
 import { clients, cycle, nothing, sequence, sleepMs } from '../../../generator/index.ts';
-import type { Generator, GeneratorEvent, Invocation } from '../../../model/index.ts';
-import { isServed } from '../../judge/answers/refusals.ts';
+import { type Generator, type GeneratorEvent, type Invocation, isAnswer, outcomeOf } from '../../../model/index.ts';
 import type { RecordingScript, StepContext } from './step.ts';
 
 /** After this many operations the clients pause, so that background work such as a compaction can finish. */
@@ -38,7 +37,7 @@ export function* write({ work, workload }: StepContext): RecordingScript<boolean
 		if (completion === undefined) break;
 		const { f, type } = completion;
 		if (type === 'ok' && !reads.includes(f)) writes++;
-		if (isServed(f, completion, workload)) {
+		if (isAnswer(outcomeOf(completion, workload))) {
 			served++;
 			failures = 0;
 			failing.delete(f);
@@ -60,7 +59,7 @@ export function* write({ work, workload }: StepContext): RecordingScript<boolean
  * @param isLast whether the run ends with this step
  */
 export function* read(run: StepContext, isLast: boolean): RecordingScript<boolean> {
-	const isOk = (event: GeneratorEvent): boolean => isServed(event.f, event, run.workload);
+	const isOk = (event: GeneratorEvent): boolean => isAnswer(outcomeOf(event, run.workload));
 	let partialRounds = 0;
 	for (const backoffMs of backoffsMs) {
 		const completions = yield { generator: readRound(run, isLast, (event) => !isOk(event)) };

@@ -1,11 +1,4 @@
-import {
-	type AimedFault,
-	type FaultEvent,
-	type GeneratorEvent,
-	isAimed,
-	type NodeId,
-	type RefusedFault,
-} from '../../../model/index.ts';
+import { type AimedFault, type FaultEvent, type GeneratorEvent, isAimed, type NodeId } from '../../../model/index.ts';
 
 /** A triggered fault that has been injected. */
 export interface TriggeredInjection {
@@ -42,7 +35,7 @@ export class InjectionLog {
 		this.#nextCompletion ??= completion;
 	}
 
-	hearFault({ type, fault }: FaultEvent | RefusedFault): void {
+	onFault({ type, fault }: FaultEvent): void {
 		if (!isAimed(fault)) return;
 		if (type === 'inject') this.#onInjected(fault);
 		else this.#unhealed--;

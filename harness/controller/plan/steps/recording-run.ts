@@ -1,16 +1,17 @@
 import { nemesis, nothing, once } from '../../../generator/index.ts';
-import type {
-	FaultName,
-	Generator,
-	GeneratorContext,
-	GeneratorEvent,
-	Nemesis,
-	Next,
-	NodeId,
-	Program,
-	System,
-	TestOptions,
-	Workload,
+import {
+	type FaultName,
+	type Generator,
+	type GeneratorContext,
+	type GeneratorEvent,
+	type Nemesis,
+	type Next,
+	type NodeId,
+	type Program,
+	type System,
+	type TestOptions,
+	usualDeadlineMs,
+	type Workload,
 } from '../../../model/index.ts';
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import { idleKill, idlePowerFailure } from '../idle-crashes.ts';
@@ -37,9 +38,6 @@ export interface Resumption {
 	/** The completions of the operations that were pending at the crash. */
 	readonly completions: readonly GeneratorEvent[];
 }
-
-/** Six minutes outlast the common five-minute lease, as in `awaitRecovery`. */
-const startWaitMs = 360_000;
 
 /**
  * The generator of a run with `--steps`. It runs the scripts of `scripts.ts`, one step after the other. When a triggered
@@ -78,7 +76,7 @@ export class RecordingRun implements Generator {
 		this.#idleCrashes = workload.preparation?.afterCrash === undefined ? [] : crashes;
 		this.actions = new StepActions(system);
 		this.nemeses = [...restarts.nemeses, ...this.#idleCrashes, ...this.actions.nemeses];
-		const waitMs = options.recoveryLimitMs ?? startWaitMs;
+		const waitMs = options.recoveryLimitMs ?? usualDeadlineMs;
 		const startLimit = {
 			waitMs: patience?.startWaitMs ?? waitMs,
 			failedStarts: patience?.failedStarts ?? Number.POSITIVE_INFINITY,

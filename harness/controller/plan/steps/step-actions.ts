@@ -1,10 +1,4 @@
-import {
-	actionNemesesOf,
-	type FaultEvent,
-	type Nemesis,
-	type RefusedFault,
-	type System,
-} from '../../../model/index.ts';
+import { actionNemesesOf, type FaultEvent, type Nemesis, type System } from '../../../model/index.ts';
 
 /** The nemeses with which a recording run runs the actions of a system, so that their file operations are fault points. */
 export class StepActions {
@@ -19,7 +13,7 @@ export class StepActions {
 		return this.#running === 0;
 	}
 
-	hearFault({ type, fault }: FaultEvent | RefusedFault): void {
+	onFault({ type, fault }: FaultEvent): void {
 		if (fault.kind === 'action') this.#running += type === 'inject' ? 1 : -1;
 	}
 }

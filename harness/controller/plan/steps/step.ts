@@ -39,6 +39,8 @@ export interface Patience {
 	readonly failedStarts?: number;
 	/** How long a start or a recovery may take, in milliseconds. The node then gets no further restart. */
 	readonly startWaitMs?: number;
+	/** How long background work may stall, in milliseconds. */
+	readonly workWaitMs?: number;
 	/** See `SimulationSettings.recoveryBusyMsMax`. */
 	readonly busyMsMax?: number;
 }

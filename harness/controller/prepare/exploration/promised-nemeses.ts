@@ -4,6 +4,7 @@ import {
 	allowsNemesis,
 	externalNodesOf,
 	familyOf,
+	finalChecksOf,
 	findNemesis,
 	isPossibleWith,
 	listsFault,
@@ -21,9 +22,9 @@ import {
 	type ServerProgram,
 	type System,
 	serversOf,
+	type Workload,
 } from '../../../model/index.ts';
 import { type Runtime, supportOf } from '../../../runtimes/runtime.ts';
-import { hasBackgroundWork } from '../../recover/postponed-work.ts';
 import { whyNoRestart } from '../deployment-faults.ts';
 import { findsTarget } from './finds-target.ts';
 
@@ -152,4 +153,18 @@ function holdsAddresses({ command, files, env, port }: ServerProgram): boolean {
 		// The definition needs its real nodes, so nothing is known about it.
 		return true;
 	}
+}
+
+/** Whether the test checks work that a Linux program does after its answers. The timers of other programs ignore the wall clock. */
+export function hasBackgroundWork({
+	system,
+	workload,
+}: {
+	readonly system: System;
+	readonly workload: Workload;
+}): boolean {
+	const checksWork =
+		finalChecksOf(system).some(({ kind }) => kind !== 'always') ||
+		workload.checkers.some(({ checker }) => checker === 'exactly-once');
+	return checksWork && programTraitsOf(programOf(system)).isLinuxProgram;
 }

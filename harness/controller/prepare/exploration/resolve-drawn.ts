@@ -1,9 +1,9 @@
 import { findByName, type Registry, type TestOptions, traitsOf, UsageError } from '../../../model/index.ts';
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import type { Runtime } from '../../../runtimes/runtime.ts';
-import { hasBackgroundWork } from '../../recover/postponed-work.ts';
 import { partsOf } from '../prepare-test.ts';
 import { nemesesOf, type PartialTestOptions, resolveOptions } from '../resolve-options.ts';
+import { hasBackgroundWork } from './promised-nemeses.ts';
 import { type Strategy, strategies } from './strategies.ts';
 import { swarmName } from './swarm.ts';
 

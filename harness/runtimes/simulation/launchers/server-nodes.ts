@@ -1,4 +1,5 @@
 import { type CreateNode, dependenciesOf, type NodeId, UsageError } from '../../../model/index.ts';
+import type { NodeExit } from '../../exits.ts';
 import { epochMs } from '../engine/epoch.ts';
 import type { MachineFiles } from '../linux/machine/linux-machine.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
@@ -27,6 +28,7 @@ export function loadServerNodes(options: ServerNodesOptions, environment: Server
 	const met = new Set<NodeId>();
 	const isAwaited = (node: NodeId): boolean =>
 		!ready.has(node) || (roleOf.get(node)?.condition !== undefined && !met.has(node));
+	const isUnchecked = (node: NodeId): boolean => roleOf.get(node)?.program.port === 0 && !roleOf.get(node)?.condition;
 	const common = {
 		...environment,
 		epochMs,
@@ -34,6 +36,11 @@ export function loadServerNodes(options: ServerNodesOptions, environment: Server
 		ready(node: NodeId): void {
 			ready.add(node);
 			environment.ready(node);
+		},
+		exited(node: NodeId, exit: NodeExit, replaced?: NodeExit): void {
+			// The same object may be replaced by a later exit.
+			if (roleOf.get(node)?.after.some(isUnchecked)) Object.assign(exit, { mayLackDependency: true });
+			environment.exited?.(node, exit, replaced);
 		},
 	};
 	const loaded = roles.map(

@@ -1,6 +1,6 @@
 import { type CallRecipe, type Ending, isWrite, needsOf } from '../call.ts';
 import { type ApiOperation, nameOf } from '../description/operations.ts';
-import { isPassword } from '../learn/sign-in.ts';
+import { isPassword } from '../recipe.ts';
 import { type ApiResponse, describe, isOk, type SendApiRequest } from '../requests.ts';
 import type { ApiUser } from '../user.ts';
 import { type CallClient, type Caller, CallObjects } from './caller.ts';

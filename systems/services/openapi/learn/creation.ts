@@ -15,7 +15,7 @@ import { describe, isOk, type SendApiRequest } from '../requests.ts';
 import type { Objects } from './objects.ts';
 import { Skipped } from './skipped.ts';
 
-/** Finds a body that the service accepts, and how it names the new object. Returns the reason if there is none. */
+/** Finds a body that the service accepts, and how it names the new object. If there is none, returns why the most likely one failed. */
 export async function learnCreation(
 	resource: Resource,
 	objects: Objects,
@@ -23,17 +23,17 @@ export async function learnCreation(
 	send: SendApiRequest,
 ): Promise<Skipped | undefined> {
 	const attempts = await attemptsFor(resource, objects, known, send);
-	let problem = new Skipped('no valid value is known for a required field');
+	let problem: Skipped | undefined;
 	for (const fields of attempts) {
 		objects.fields = fields;
 		const first = await tryCreation(resource, objects);
 		if (first instanceof Skipped) {
-			problem = first;
+			problem ??= first;
 			continue;
 		}
 		const second = await tryCreation(resource, objects);
 		if (second instanceof Skipped) {
-			problem = second;
+			problem ??= second;
 			continue;
 		}
 		if (first.id === second.id) continue;
@@ -41,7 +41,7 @@ export async function learnCreation(
 		await addFields(resource, objects, known);
 		return undefined;
 	}
-	return problem;
+	return problem ?? new Skipped('no valid value is known for a required field');
 }
 
 /** Bodies to try: the required fields, all fields, both also with an id, examples with new names, and examples with one new text. */

@@ -2,7 +2,7 @@ import { type Fields, isFields, type JsonValue } from '../../../../harness/model
 import type { ApiOperation } from '../description/operations.ts';
 import type { Schema } from '../description/schema.ts';
 import { enclose, pick } from '../learned.ts';
-import { makeValue, recipeOf } from '../recipe.ts';
+import { isPassword, makeValue, recipeOf } from '../recipe.ts';
 import { type ApiRequest, type ApiResponse, describe, isOk, type SendApiRequest } from '../requests.ts';
 
 /** A signed-in user. */
@@ -61,10 +61,6 @@ function requestOf({ method, path, contentType, envelope, body }: ApiOperation, 
 		return { method, path, headers: { Authorization: `Basic ${credentials}` } };
 	}
 	return { method, path, contentType, body: enclose(pick(user, Object.keys(body.properties ?? {})), envelope) };
-}
-
-export function isPassword(name: string): boolean {
-	return /passw|pwd|\b(pw|pass)\b/i.test(name);
 }
 
 /** Values for the fields of a body. A user has one name, whatever the login calls it. */

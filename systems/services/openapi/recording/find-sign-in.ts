@@ -1,4 +1,5 @@
 /** Finds the requests that the credentials of a recorded user depend on. */
+
 import {
 	isCredentialField,
 	isFields,
@@ -8,7 +9,8 @@ import {
 } from '../../../../harness/model/index.ts';
 import { outputsOf } from '../call.ts';
 import type { RecordedSignIn, RequestCredentials, SignInStep } from '../description/recorded-sign-in.ts';
-import { cookieHeaderOf, isPassword, logins, password } from '../learn/sign-in.ts';
+import { cookieHeaderOf, logins, password } from '../learn/sign-in.ts';
+import { isPassword } from '../recipe.ts';
 import type { RoutedRequest } from './routes.ts';
 import { basicLoginIn, isPublicHeader, ownHeadersOf, type Secrets } from './secrets.ts';
 

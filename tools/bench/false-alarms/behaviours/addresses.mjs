@@ -15,6 +15,7 @@ function asSegment(name) {
 export default [
 	{
 		name: 'client-chosen-ids',
+		hasFiles: true,
 		sentence:
 			'The client names a durable bucket. POST gets 409 for a taken id, and PUT creates or replaces the bucket.',
 		setup(api) {
@@ -44,6 +45,7 @@ export default [
 	},
 	{
 		name: 'patch-upserts',
+		hasFiles: true,
 		sentence:
 			'Writes return no body: POST gives a Location, PATCH creates a missing durable row, and DELETE is always 204.',
 		setup(api) {
@@ -71,6 +73,7 @@ export default [
 	},
 	{
 		name: 'renames',
+		hasFiles: true,
 		sentence:
 			'A durable repository is at its name. Former names redirect with 307 until another repository takes them.',
 		setup(api) {

@@ -19,6 +19,7 @@ export default [
 	},
 	{
 		name: 'accepted-changes',
+		hasFiles: true,
 		sentence: 'Each change gets 202, and a worker applies the changes in order, each after a synced write to its log.',
 		setup(api) {
 			const log = open('audit.log', 'a');

@@ -13,6 +13,7 @@ function unique(field, table, row) {
 export default [
 	{
 		name: 'upsert',
+		hasFiles: true,
 		sentence:
 			'A POST with a known email updates that durable contact and returns it with 200, instead of creating one.',
 		setup(api) {

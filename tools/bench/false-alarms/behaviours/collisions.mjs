@@ -9,6 +9,7 @@ export default [
 	{
 		// cart/add.js and cart/change.js of Shopify.
 		name: 'cart-lines',
+		hasFiles: true,
 		sentence: 'A POST for a product in the durable cart adds to its quantity, and a PATCH to 0 removes the line.',
 		setup(api) {
 			const product = oneOf('apple', 'bread', 'cheese', 'milk', 'rice', 'tea');
@@ -42,6 +43,7 @@ export default [
 	{
 		// The subscriber hash of Mailchimp.
 		name: 'hashed-ids',
+		hasFiles: true,
 		sentence:
 			'The id of a durable member is the MD5 of its email. A new email changes the id, and the old one gets 404.',
 		setup(api) {
@@ -69,6 +71,7 @@ export default [
 	{
 		// wp_unique_post_slug of WordPress.
 		name: 'numbered-slugs',
+		hasFiles: true,
 		sentence: 'A slug that another durable post has is not refused: POST and PATCH append the first free number.',
 		setup(api) {
 			const { table } = resource(api, '/posts', {

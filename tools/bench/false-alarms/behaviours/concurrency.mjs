@@ -8,6 +8,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'optimistic-locking',
+		hasFiles: true,
 		sentence: 'A PATCH or DELETE gets 409 and has no effect if another request changed the durable object meanwhile.',
 		setup(api) {
 			const optimistic = {
@@ -30,6 +31,7 @@ export default [
 	},
 	{
 		name: 'load-shedding',
+		hasFiles: true,
 		sentence: 'With 3 requests in progress, a list gets 429. With 5, every request gets 503. Neither has an effect.',
 		setup(api) {
 			let active = 0;
@@ -50,6 +52,7 @@ export default [
 	},
 	{
 		name: 'reload-after-write',
+		hasFiles: true,
 		sentence: 'POST and PATCH read the durable object again for their response, which may show a later change.',
 		setup(api) {
 			const reloading = {
@@ -68,6 +71,7 @@ export default [
 	},
 	{
 		name: 'gateway-timeout',
+		hasFiles: true,
 		sentence: 'Latency grows with load. After 80 ms a request gets 504, and may still take effect after that response.',
 		setup(api) {
 			let active = 0;

@@ -18,6 +18,7 @@ function sweep(api, table, field, expire) {
 export default [
 	{
 		name: 'leases',
+		hasFiles: true,
 		sentence:
 			'A client can lease a durable device for 15 seconds. Others get 409 until it is released or the lease ends.',
 		setup(api) {
@@ -47,6 +48,7 @@ export default [
 	},
 	{
 		name: 'long-ttl',
+		hasFiles: true,
 		sentence: 'A durable paste is deleted for good at expires_at, 60 seconds after its last change.',
 		setup(api) {
 			const { table } = resource(api, '/pastes', {

@@ -38,6 +38,7 @@ export default [
 	},
 	{
 		name: 'cascade',
+		hasFiles: true,
 		sentence: 'Deleting a project deletes its tasks in the same durable transaction.',
 		setup(api) {
 			const tables = durableTables(api, ['projects', 'tasks']);

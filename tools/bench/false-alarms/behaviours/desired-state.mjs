@@ -7,6 +7,7 @@ export default [
 	{
 		// PendingModifiedValues of Amazon RDS, and pending_restart in pg_settings of PostgreSQL.
 		name: 'pending-settings',
+		hasFiles: true,
 		sentence: 'PATCH stores a new memory size of a durable database as pending_memory. The next restart applies it.',
 		setup(api) {
 			const { table } = resource(api, '/databases', {
@@ -30,6 +31,7 @@ export default [
 	{
 		// A StatefulSet of Kubernetes replaces a deleted pod with one of the same name.
 		name: 'recreated-pods',
+		hasFiles: true,
 		sentence: 'Within a second, a controller replaces a deleted durable pod that it manages: same id, new uid.',
 		setup(api) {
 			const { pods, missing } = durableTables(api, ['pods', 'missing']);

@@ -24,6 +24,7 @@ function watchdog(onLate) {
 export default [
 	{
 		name: 'exits-without-coordinator',
+		hasFiles: true,
 		sentence: 'The service exits with 1 when it loses its coordinator, and at each start while that is down.',
 		hasCoordinator: true,
 		setup(api) {
@@ -37,12 +38,14 @@ export default [
 	},
 	{
 		name: 'exits-on-failed-fsync',
+		hasFiles: true,
 		sentence: 'After a failed fsync, the service ends with an uncaught exception, and acknowledges nothing more.',
 		schedule: 'when n1 reaches "serving sync journal.log" 200 times: fail EIO',
 		setup: durableThings,
 	},
 	{
 		name: 'watchdog-exits',
+		hasFiles: true,
 		sentence: 'After a pause, the service may have lost its lease, so it exits with 1.',
 		setup(api) {
 			durableThings(api);
@@ -51,6 +54,7 @@ export default [
 	},
 	{
 		name: 'watchdog-aborts',
+		hasFiles: true,
 		sentence: 'After a pause, a watchdog aborts the service to get a core dump, as that of systemd does.',
 		setup(api) {
 			durableThings(api);
@@ -59,6 +63,7 @@ export default [
 	},
 	{
 		name: 'recycled-workers',
+		hasFiles: true,
 		sentence: 'A worker process ends with 0 after each second, and is replaced. Every third is ended with SIGTERM.',
 		setup(api) {
 			durableThings(api);
@@ -70,6 +75,7 @@ export default [
 	},
 	{
 		name: 'helpers-answer-with-1',
+		hasFiles: true,
 		sentence: 'Every 100th request asks `grep` whether a blocklist has the client. It exits with 1, which means no.',
 		setup(api) {
 			let requests = 0;
@@ -80,6 +86,7 @@ export default [
 	},
 	{
 		name: 'helper-after-restart',
+		hasFiles: true,
 		sentence: 'Only a start with data asks `test` whether the last stop was clean. It exits with 1, which means no.',
 		setup(api) {
 			const { table } = durableThings(api);
@@ -88,6 +95,7 @@ export default [
 	},
 	{
 		name: 'timed-out-helpers',
+		hasFiles: true,
 		sentence: 'A helper process that takes more than 50 ms is ended with SIGKILL, which happens once a second.',
 		setup(api) {
 			durableThings(api);

@@ -9,6 +9,7 @@ export default [
 	{
 		// Get Messages of Azure Queue Storage.
 		name: 'visibility-timeout',
+		hasFiles: true,
 		sentence: 'The list receives up to 32 durable messages, and hides them from further lists for 5 seconds.',
 		setup(api) {
 			const { table, save } = resource(api, '/messages', {
@@ -33,6 +34,7 @@ export default [
 	{
 		// The delta queries of Microsoft Graph, where the last occurrence of an item counts.
 		name: 'repeated-entries',
+		hasFiles: true,
 		sentence: 'The list follows the order of changes, so a durable item that changes meanwhile appears in it again.',
 		setup(api) {
 			const { items } = durableTables(api, ['items']);

@@ -8,6 +8,7 @@ export default [
 	{
 		// As in the leaderboards of Nakama with the operator "best".
 		name: 'best-scores',
+		hasFiles: true,
 		sentence: 'A durable record keeps its best score: a PATCH with a lower one succeeds and returns the best.',
 		setup(api) {
 			resource(api, '/records', {
@@ -22,6 +23,7 @@ export default [
 	{
 		// As with the repeating tasks of Vikunja.
 		name: 'recurring-tasks',
+		hasFiles: true,
 		sentence: 'A PATCH that marks a durable repeating task as done leaves it open, and moves its due day instead.',
 		setup(api) {
 			resource(api, '/tasks', {
@@ -40,6 +42,7 @@ export default [
 	{
 		// As in PATCH /api/v2/users/{id} of Auth0.
 		name: 'dependent-fields',
+		hasFiles: true,
 		sentence: 'A PATCH that changes the email of a durable user resets email_verified, unless it also sets that.',
 		setup(api) {
 			const { find } = resource(api, '/users', {
@@ -60,6 +63,7 @@ export default [
 	{
 		// As in GET /api/v1/conversations/{id} of Canvas LMS.
 		name: 'read-marks-seen',
+		hasFiles: true,
 		sentence: 'GET of an unread durable conversation marks it as read. The list does not, and PATCH can undo it.',
 		setup(api) {
 			const { find, save } = resource(api, '/conversations', {

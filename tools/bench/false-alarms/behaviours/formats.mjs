@@ -7,6 +7,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'form-bodies',
+		hasFiles: true,
 		sentence: 'Requests are forms, and POST also updates. A deleted durable customer stays readable as a tombstone.',
 		setup(api) {
 			const unlessDeleted = (request, standard) =>
@@ -37,6 +38,7 @@ export default [
 	},
 	{
 		name: 'ok-envelopes',
+		hasFiles: true,
 		sentence: 'Results are in { ok, data }. A PATCH that overlaps another gets 200 with ok: false, and has no effect.',
 		setup(api) {
 			const channel = object({ id: integer, name: text, size: count });

@@ -67,6 +67,7 @@ export default [
 	},
 	{
 		name: '503-after-effect',
+		hasFiles: true,
 		sentence: 'One request in 20, at random, gets 503 although it has taken effect and is durable.',
 		setup(api) {
 			api.use(

@@ -8,6 +8,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'sequence-gaps',
+		hasFiles: true,
 		sentence: 'A sequence reserves 32 values durably at a time, as in PostgreSQL, so a restart skips the unused ones.',
 		setup(api) {
 			const issued = new Map();
@@ -37,6 +38,7 @@ export default [
 	},
 	{
 		name: 'signed-links',
+		hasFiles: true,
 		sentence: 'A durable file has a download link, signed with a key that each start generates. An old link gets 403.',
 		setup(api) {
 			const key = randomBytes(32);
@@ -62,6 +64,7 @@ export default [
 	},
 	{
 		name: 'system-notices',
+		hasFiles: true,
 		sentence: 'After a restart with data, the service adds a notice of its own to the durable notices of its clients.',
 		setup(api) {
 			const { table, save } = resource(api, '/notices', {

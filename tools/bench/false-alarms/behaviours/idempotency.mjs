@@ -7,6 +7,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'idempotent-requests',
+		hasFiles: true,
 		sentence:
 			'A user stars a durable repository at most once. A repeated star, unstar or DELETE succeeds without effect.',
 		setup(api) {

@@ -20,6 +20,7 @@ export default [
 	},
 	{
 		name: 'reused-ids',
+		hasFiles: true,
 		sentence: 'A new durable object gets the highest id in use plus one, so ids return after a DELETE, as in SQLite.',
 		setup(api) {
 			resource(api, '/things', {

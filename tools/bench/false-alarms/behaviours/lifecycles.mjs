@@ -8,6 +8,7 @@ import { resource, uuids } from '../core/resource.mjs';
 export default [
 	{
 		name: 'rolled-back-creates',
+		hasFiles: true,
 		sentence: 'A durable volume is listed as creating during its POST. A busy backend (409) or a restart removes it.',
 		setup(api) {
 			const { volumes } = durableTables(api, ['volumes']);
@@ -41,6 +42,7 @@ export default [
 	},
 	{
 		name: 'overlapping-deletes',
+		hasFiles: true,
 		sentence: 'DELETE finds a durable row and then deletes it, as Rails does: two at once get 204, a later one 404.',
 		setup(api) {
 			const { table, find } = resource(api, '/articles', {
@@ -58,6 +60,7 @@ export default [
 	},
 	{
 		name: 'limited-views',
+		hasFiles: true,
 		sentence: 'A durable share can be opened 12 times. The last GET deletes it, even if its response is lost.',
 		setup(api) {
 			const { table, find, save } = resource(api, '/shares', {

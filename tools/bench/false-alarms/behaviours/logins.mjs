@@ -50,6 +50,7 @@ function privateNotes(api, { issue, verify }) {
 export default [
 	{
 		name: 'sessions-in-memory',
+		hasFiles: true,
 		sentence: 'Users and their private notes are durable, but a restart ends all sessions: their tokens get 401.',
 		setup(api) {
 			const sessions = new Map();
@@ -65,6 +66,7 @@ export default [
 	},
 	{
 		name: 'expiring-tokens',
+		hasFiles: true,
 		sentence:
 			'A signed token survives restarts, but gets 401 before the time of its login and from 30 seconds after it.',
 		setup(api) {

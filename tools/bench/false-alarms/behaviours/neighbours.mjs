@@ -8,6 +8,7 @@ export default [
 	{
 		// As in the pfSense REST API, and the firewall rules of Proxmox VE.
 		name: 'index-ids',
+		hasFiles: true,
 		sentence: 'The id of a durable rule is its index in an array, so a DELETE lowers the ids of all later rules.',
 		setup(api) {
 			const { rules } = durableTables(api, ['rules']);
@@ -55,6 +56,7 @@ export default [
 	{
 		// As with the limit orders of Coinbase Exchange.
 		name: 'matched-orders',
+		hasFiles: true,
 		sentence: 'A new durable order trades with the opposite ones that it crosses. Filled orders leave the list.',
 		setup(api) {
 			const { orders } = durableTables(api, ['orders']);
@@ -104,6 +106,7 @@ export default [
 	{
 		// As with QueueDeletedRecently of Amazon SQS.
 		name: 'quarantined-names',
+		hasFiles: true,
 		sentence: 'Durable queues have unique names, and the name of a deleted queue gets 409 for another 60 seconds.',
 		setup(api) {
 			const { queues, deletions } = durableTables(api, ['queues', 'deletions']);

@@ -11,6 +11,7 @@ export default [
 	{
 		// The JSON mapping of proto3, as in the APIs of Google Cloud.
 		name: 'omitted-zeros',
+		hasFiles: true,
 		sentence: 'Responses omit 0, false, and empty strings and arrays. A list without durable topics is {}.',
 		setup(api) {
 			const fields = { name: text, retention: count, paused: flag, regions: arrayOf(text) };
@@ -28,6 +29,7 @@ export default [
 	{
 		// Get Records of Zoho CRM.
 		name: 'missing-is-204',
+		hasFiles: true,
 		sentence: 'GET of a missing durable lead and an empty list get 204. PATCH and DELETE of a missing one get 400.',
 		setup(api) {
 			const { leads } = durableTables(api, ['leads']);
@@ -54,6 +56,7 @@ export default [
 	{
 		// CircleCI masks environment variables in this way, and OpenAI shows an API key only when it is created.
 		name: 'masked-secrets',
+		hasFiles: true,
 		sentence: 'Only the write that sets the value of a durable variable returns it. Other responses show it masked.',
 		setup(api) {
 			function echoValue(request, standard) {

@@ -7,6 +7,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'positions',
+		hasFiles: true,
 		sentence: 'Durable cards have positions without gaps, so inserting, moving or deleting one shifts the later ones.',
 		setup(api) {
 			const { cards, boards } = durableTables(api, ['cards', 'boards']);

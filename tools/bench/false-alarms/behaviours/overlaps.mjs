@@ -8,6 +8,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'shared-builds',
+		hasFiles: true,
 		sentence: 'Requests to build a durable site share the build that is queued for it, so build_count rises only once.',
 		setup(api) {
 			const { find, save, schema } = resource(api, '/sites', {
@@ -37,6 +38,7 @@ export default [
 	},
 	{
 		name: 'conflict-copies',
+		hasFiles: true,
 		sentence: 'A PATCH that loses a race gets 409, and its edit is kept as a new durable note: a conflicted copy.',
 		setup(api) {
 			const { table, find, save } = resource(api, '/notes', {
@@ -61,6 +63,7 @@ export default [
 	},
 	{
 		name: 'incomplete-results',
+		hasFiles: true,
 		sentence: 'The list of durable records skips shards that a PATCH has locked, and then sets incomplete_results.',
 		setup(api) {
 			const writers = [0, 0, 0, 0];

@@ -23,6 +23,7 @@ export default [
 	},
 	{
 		name: 'cursor-pages',
+		hasFiles: true,
 		sentence: 'The list of durable objects returns the newest 10, and an opaque cursor for the next page.',
 		setup(api) {
 			const { table } = resource(api, '/things', {
@@ -91,6 +92,7 @@ export default [
 	},
 	{
 		name: 'filtered-list',
+		hasFiles: true,
 		sentence: 'The list of durable issues shows only the open ones by default, and can filter by state and assignee.',
 		setup(api) {
 			const { table } = resource(api, '/issues', {

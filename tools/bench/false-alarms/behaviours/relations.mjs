@@ -7,6 +7,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'nested-children',
+		hasFiles: true,
 		sentence: 'A durable post counts its comments and sums their votes, and DELETE gets 409 while it has comments.',
 		setup(api) {
 			const tables = durableTables(api, ['posts', 'comments']);
@@ -40,6 +41,7 @@ export default [
 	},
 	{
 		name: 'references',
+		hasFiles: true,
 		sentence: 'A durable member shows the current name of its team, and deleting the team sets team_id to null.',
 		setup(api) {
 			const { teams, members } = durableTables(api, ['teams', 'members']);

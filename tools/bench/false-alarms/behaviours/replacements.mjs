@@ -8,6 +8,7 @@ export default [
 	{
 		// As in PATCH /v2/orders/{id} of Alpaca.
 		name: 'replaced-orders',
+		hasFiles: true,
 		sentence: 'PATCH returns a new durable order with a new id. The old one keeps its values, and is marked replaced.',
 		setup(api) {
 			const link = { ...uuids.schema, nullable: true };
@@ -36,6 +37,7 @@ export default [
 	{
 		// As with the device tokens of installations in Parse Server.
 		name: 'displaced-owners',
+		hasFiles: true,
 		sentence: 'A POST or PATCH with the device token of another durable installation deletes that installation.',
 		setup(api) {
 			const { installations } = durableTables(api, ['installations']);
@@ -57,6 +59,7 @@ export default [
 	{
 		// As in DELETE /subjects/{subject}/versions/latest of Confluent Schema Registry.
 		name: 'uncovered-versions',
+		hasFiles: true,
 		sentence: 'Each write adds a version of a durable subject. DELETE removes the latest, so GET shows the one before.',
 		setup(api) {
 			const { subjects } = durableTables(api, ['subjects']);

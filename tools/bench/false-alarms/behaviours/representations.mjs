@@ -9,6 +9,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'unordered-sets',
+		hasFiles: true,
 		sentence: 'The scopes of a durable role are a set in hash order, which changes with each start, as in Python.',
 		setup(api) {
 			const seed = randomUUID();
@@ -25,6 +26,7 @@ export default [
 	},
 	{
 		name: 'reloaded-values',
+		hasFiles: true,
 		sentence: 'A durable invoice that is loaded from disk has +00:00 for Z, 5.00 for 5, and null for an omitted note.',
 		setup(api) {
 			const { invoices } = durableTables(api, ['invoices']);
@@ -47,6 +49,7 @@ export default [
 	},
 	{
 		name: 'degraded-fields',
+		hasFiles: true,
 		sentence: 'When its pool is busy, GET leaves out the description of a durable product, and names it in omitted.',
 		setup(api) {
 			let connections = 0;

@@ -7,6 +7,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'startup-recovery',
+		hasFiles: true,
 		sentence: 'Containers are durable, but die with the service: a restart marks running ones as exited with code 255.',
 		setup(api) {
 			const { table, find, save, schema } = resource(api, '/containers', {
@@ -33,6 +34,7 @@ export default [
 	},
 	{
 		name: 'warm-up',
+		hasFiles: true,
 		sentence: 'After a restart with data, all requests get 503 for 400 ms, and writes get 423 for another 400 ms.',
 		setup(api) {
 			const { table } = resource(api, '/things', { table: durableTables(api, ['things']).things });
@@ -49,6 +51,7 @@ export default [
 	},
 	{
 		name: 'resumed-jobs',
+		hasFiles: true,
 		sentence:
 			'Workers run durable jobs. A restart queues the running ones again, and fails those on their second attempt.',
 		setup(api) {
@@ -70,6 +73,7 @@ export default [
 	},
 	{
 		name: 'lazy-index',
+		hasFiles: true,
 		sentence:
 			'The first list after a restart rebuilds an index. For those 500 ms, lists get 202 and have no results yet.',
 		setup(api) {

@@ -8,6 +8,7 @@ import { resource } from '../core/resource.mjs';
 export default [
 	{
 		name: 'batched-scan',
+		hasFiles: true,
 		sentence: 'The list counts the durable rows and then reads them in batches, so it mixes moments of its request.',
 		setup(api) {
 			const { table } = resource(api, '/entries', {
@@ -33,6 +34,7 @@ export default [
 	},
 	{
 		name: 'time-window',
+		hasFiles: true,
 		sentence: 'By default, the list has the durable events from a minute ago until now. GET by id finds all of them.',
 		setup(api) {
 			resource(api, '/events', {

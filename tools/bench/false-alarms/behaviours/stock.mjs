@@ -11,6 +11,7 @@ const purchase = { params: { id: integer }, body: object({ quantity: { ...intege
 export default [
 	{
 		name: 'compensated-purchases',
+		hasFiles: true,
 		sentence: 'A purchase reserves durable stock during the payment. A declined payment (402) or a restart returns it.',
 		setup(api) {
 			const { products, holds } = durableTables(api, ['products', 'holds']);
@@ -49,6 +50,7 @@ export default [
 	},
 	{
 		name: 'backorders',
+		hasFiles: true,
 		sentence:
 			'A purchase always succeeds: what the durable stock lacks is backordered, and a restock serves that first.',
 		setup(api) {

@@ -40,6 +40,7 @@ export default [
 	},
 	{
 		name: 'journal',
+		hasFiles: true,
 		sentence: 'Each change is appended to a journal and synced before its response.',
 		setup(api) {
 			resource(api, '/things', {
@@ -50,6 +51,7 @@ export default [
 	},
 	{
 		name: 'group-commit',
+		hasFiles: true,
 		sentence: 'Concurrent requests share one fsync, and each response waits until what it has seen is durable.',
 		setup(api) {
 			resource(api, '/things', { ids: uuids, table: durableTables(api, ['things'], { groupCommit: true }).things });
@@ -57,6 +59,7 @@ export default [
 	},
 	{
 		name: 'row-locks',
+		hasFiles: true,
 		sentence: 'Updates and purchases wait between reading and writing an item, and hold a lock on it meanwhile.',
 		setup(api) {
 			const withLock = locks();

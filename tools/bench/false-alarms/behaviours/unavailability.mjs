@@ -4,6 +4,9 @@ import { reply } from '../core/api.mjs';
 import { durableTables } from '../core/journal.mjs';
 import { resource } from '../core/resource.mjs';
 
+/** The factor by which the outages after a fault last longer than their sentences say. */
+const stretch = Number(process.env.STRETCH ?? 1);
+
 /** A durable collection that answers 503 while `isRefused(request)` is true. */
 function refusing(api, error, isRefused) {
 	api.use((request, next) => (isRefused(request) ? reply(503, { error }, { 'Retry-After': '1' }) : next()), [503]);
@@ -13,7 +16,7 @@ function refusing(api, error, isRefused) {
 /** Returns a function for the milliseconds since this process started. They are infinite in the first process of a node. */
 function sinceRestart() {
 	const start = existsSync('journal.log') ? performance.now() : -Infinity;
-	return () => performance.now() - start;
+	return () => (performance.now() - start) / stretch;
 }
 
 /** Returns a function for the milliseconds since a timer was last late, as after a pause. They are infinite before that. */
@@ -24,12 +27,13 @@ function sincePause() {
 		if (performance.now() - tick > 500) resumed = performance.now();
 		tick = performance.now();
 	}, 200);
-	return () => performance.now() - resumed;
+	return () => (performance.now() - resumed) / stretch;
 }
 
 export default [
 	{
 		name: 'circuit-breaker',
+		hasFiles: true,
 		sentence:
 			'A pause opens a circuit breaker for 3 s. For 2 s more it is half open, and lets one request in ten pass.',
 		setup(api) {
@@ -40,6 +44,7 @@ export default [
 	},
 	{
 		name: 'breaker-of-one-route',
+		hasFiles: true,
 		sentence: 'A pause opens the circuit breaker of the list for 15 s. All other routes work.',
 		setup(api) {
 			const elapsed = sincePause();
@@ -52,6 +57,7 @@ export default [
 	},
 	{
 		name: 'long-back-off',
+		hasFiles: true,
 		sentence: 'After a pause, the service waits 30 s before it connects to its storage again.',
 		setup(api) {
 			const elapsed = sincePause();
@@ -60,6 +66,7 @@ export default [
 	},
 	{
 		name: 'slow-start',
+		hasFiles: true,
 		sentence: 'After a restart, the service sheds a share of the requests that falls from all to none in 12 s.',
 		setup(api) {
 			const elapsed = sinceRestart();
@@ -68,6 +75,7 @@ export default [
 	},
 	{
 		name: 'cold-cache',
+		hasFiles: true,
 		sentence: 'Each start, also the first, refuses lists for 1 s while it fills a cache.',
 		setup(api) {
 			const start = performance.now();
@@ -77,6 +85,7 @@ export default [
 	},
 	{
 		name: 'lease-must-expire',
+		hasFiles: true,
 		sentence: 'After a crash, the service only reads until the lease of its predecessor has expired, which takes 15 s.',
 		setup(api) {
 			const elapsed = sinceRestart();
@@ -85,6 +94,7 @@ export default [
 	},
 	{
 		name: 'maintenance-window',
+		hasFiles: true,
 		sentence: 'After every 3 s, the service refuses writes for 200 ms of maintenance, with or without faults.',
 		setup(api) {
 			const start = performance.now();
@@ -93,6 +103,7 @@ export default [
 	},
 	{
 		name: 'rare-maintenance',
+		hasFiles: true,
 		sentence: 'After every 7 s of uptime, the service refuses all requests for 300 ms. A restart shifts these windows.',
 		setup(api) {
 			const start = performance.now();
@@ -101,6 +112,7 @@ export default [
 	},
 	{
 		name: 'adaptive-shedding',
+		hasFiles: true,
 		sentence: 'After a pause, the service accepts 50 requests a second, and doubles that limit each second.',
 		setup(api) {
 			const elapsed = sincePause();

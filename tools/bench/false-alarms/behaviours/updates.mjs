@@ -15,6 +15,7 @@ function merge(base, edited, current) {
 export default [
 	{
 		name: 'merged-edits',
+		hasFiles: true,
 		sentence: 'Overlapping PATCHes of the labels of a durable ticket get a three-way merge, so both edits survive.',
 		setup(api) {
 			const { find, save } = resource(api, '/tickets', {
@@ -37,6 +38,7 @@ export default [
 	},
 	{
 		name: 'returns-old-value',
+		hasFiles: true,
 		sentence: 'PATCH returns the durable document as it was before the change, as findOneAndUpdate of MongoDB does.',
 		setup(api) {
 			const { find } = resource(api, '/documents', {

@@ -101,7 +101,8 @@ class Timer:
         return -1 if self._start is None else time.monotonic() - self._start
 
     def within(self, first=0, last=float("inf")):
-        return first <= self.elapsed() < last
+        """STRETCH makes the period longer by a factor."""
+        return first <= self.elapsed() < first + (last - first) * int(os.environ.get("STRETCH", 1))
 
 
 def die(code, message):

@@ -1,0 +1,97 @@
+/** The one deadline of a run: how long it waits before something counts as never happening. */
+import {
+	type ClientWait,
+	type Fault,
+	type FaultEvent,
+	type NodeId,
+	programTraitsOf,
+	traitsOf,
+	usualDeadlineMs,
+} from '../../model/index.ts';
+import { countOf } from '../../model/support/words.ts';
+import type { Patience } from '../plan/steps/step.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import type { Waited } from './eventually.ts';
+
+/** What the waits of a run depend on. */
+export interface Waiting {
+	readonly test: PreparedTest;
+	readonly faults: readonly FaultEvent[];
+	readonly patience?: Patience | undefined;
+	/** Tells the user what the run waits for, and how long. */
+	readonly onWait?: ((text: string) => void) | undefined;
+}
+
+/** @param neededMs a longer time that this system needs. The user's limit comes first */
+export function deadlineMsOf({ options, expectedRecoveryMs }: PreparedTest, neededMs = 0): number {
+	return options.recoveryLimitMs ?? Math.max(usualDeadlineMs, expectedRecoveryMs, neededMs);
+}
+
+/** @param limitMs the user's limit for this work */
+export function workDeadlineMsOf(run: Waiting, limitMs: number = deadlineMsOf(run.test)): number {
+	return Math.min(limitMs, run.patience?.workWaitMs ?? limitMs) + (postponementMsOf(run) ?? 0);
+}
+
+/**
+ * A Linux program schedules a retry by its wall clock. If that clock was wrong, the retry may come as much later. Undefined if that is
+ * too long to wait for.
+ */
+export function postponementMsOf({ test, faults }: Waiting): number | undefined {
+	const errorMs = programTraitsOf(test.program).isLinuxProgram ? clockErrorMs(faults) : 0;
+	return errorMs <= usualDeadlineMs ? errorMs : undefined;
+}
+
+export function describeWait(what: string, deadlineMs: number, { options }: PreparedTest): string {
+	const time = deadlineMs % 60_000 === 0 ? countOf(deadlineMs / 60_000, 'minute') : `${Math.ceil(deadlineMs / 1000)} s`;
+	return `waiting up to ${time}${traitsOf(options.runtime).deterministic ? ' of virtual time' : ''} for ${what}`;
+}
+
+/** How the wait of an operation has ended. */
+export type EndedClientWait = Waited & Pick<ClientWait, 'subject' | 'limitMs'>;
+
+/** Gives the waits of operations their deadline, and records how they have ended. */
+export class ClientWaits {
+	readonly #run: Waiting;
+	readonly #waits = new Map<ClientWait, Waited>();
+
+	constructor(run: Waiting) {
+		this.#run = run;
+	}
+
+	get all(): readonly EndedClientWait[] {
+		return [...this.#waits].map(([{ subject, limitMs }, waited]) => ({ subject, limitMs, ...waited }));
+	}
+
+	deadlineMsOf({ limitMs }: ClientWait): number {
+		return workDeadlineMsOf(this.#run, limitMs);
+	}
+
+	/** Call it after each look. */
+	update(wait: ClientWait, waited: Waited): void {
+		if (this.#waits.size === 0 && !waited.isMet)
+			this.#run.onWait?.(describeWait(`the ${wait.subject} to take effect`, this.deadlineMsOf(wait), this.#run.test));
+		this.#waits.set(wait, waited);
+	}
+}
+
+/** The most that a wall clock was wrong at any time, in milliseconds. The offsets of overlapping faults add up. */
+function clockErrorMs(faults: readonly FaultEvent[]): number {
+	const errors = new Map<NodeId, number>();
+	let most = 0;
+	for (const { type, fault } of faults) {
+		if (type === 'heal' && 'stays' in fault) continue;
+		for (const [node, errorMs] of clockErrorsOf(fault)) {
+			errors.set(node, (errors.get(node) ?? 0) + (type === 'inject' ? errorMs : -errorMs));
+			most = Math.max(most, errors.get(node)!);
+		}
+	}
+	return most;
+}
+
+/** The nodes whose clocks a fault sets forward or back, and by how many milliseconds. */
+export function clockErrorsOf(fault: Fault): readonly (readonly [NodeId, number])[] {
+	if (!('offsetMs' in fault || 'offsetsMs' in fault)) return [];
+	return fault.nodes.map(
+		(node, index) => [node, Math.abs('offsetMs' in fault ? fault.offsetMs : fault.offsetsMs[index]!)] as const,
+	);
+}

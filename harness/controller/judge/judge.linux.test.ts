@@ -1,0 +1,178 @@
+/** Programs that were once misjudged, each with its nearest opposite. */
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { defineSystem, run, type TestDefinition } from '../../../index.ts';
+import { describedService, serviceWorkloads } from '../../../systems/index.ts';
+import { repeat } from '../../generator/index.ts';
+import {
+	asyncClient,
+	type FinalCheckContext,
+	reviewItemsOf,
+	type ServerContext,
+	type System,
+} from '../../model/index.ts';
+import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
+
+const pathOf = (file: string): string => fileURLToPath(new URL(`fixtures/${file}`, import.meta.url));
+
+function programOf(file: string, env: Readonly<Record<string, string>> = {}) {
+	const command = ({ node, nodes }: ServerContext) => [python, '-IS', pathOf(file), node, ...nodes];
+	return { command, env, port: 8080, dataFolder: '/data' };
+}
+
+/** Its only operation is `POST /`. */
+function posting(
+	program: ReturnType<typeof programOf>,
+	nodeCount: number,
+	f = 'generate',
+	checker = 'statistics',
+): System {
+	return defineSystem({
+		name: 'posting',
+		nodeCount,
+		program,
+		createClient: asyncClient(({ home, http }) => ({
+			async invoke() {
+				const { status, text } = await http(home, 'POST', '/');
+				return status === 200 ? { type: 'ok', value: text } : { type: 'fail', error: text };
+			},
+		})),
+		operations: () => repeat({ f, value: null }),
+		check: [{ checker }],
+		nemeses: [],
+		defaults: { timeMs: 4_000, recoveryMs: 3_000, rate: 3 * nodeCount, concurrency: nodeCount },
+	});
+}
+
+async function verdictOf(system: System, settings: Partial<TestDefinition> = {}) {
+	return (await run({ system, runtime: 'sim', seed: 1, ...settings })).verdict;
+}
+
+/** The verdict, the types of its anomalies, and its behaviors to review. */
+async function outcomeOf(system: System, settings: Partial<TestDefinition> = {}) {
+	const verdict = await verdictOf(system, settings);
+	const types = Object.values(verdict.checkers).flatMap(({ anomalies }) => anomalies.map(({ type }) => type));
+	return [verdict.valid, ...types, ...reviewItemsOf(verdict).map(({ behavior }) => behavior)];
+}
+
+describe.skipIf(whyNoPython !== undefined)('the judge', () => {
+	it.each([
+		['add', 'table is corrupt'],
+		['insert', 'table is corrupt'],
+		['add', 'no leader'],
+		['add', 'status 503: the token service answered HTTP 401'],
+	])('accuses a node whose `%s` fails for ever with "%s"', async (f, error) => {
+		const system = posting(programOf('fails-after-restart.py', { ERROR: error }), 3, f);
+		const { checkers } = await verdictOf(system, { schedule: 'at 2s crash n2 for 100ms' });
+		expect(checkers['recovery']?.anomalies).toMatchObject([
+			{
+				type: 'no-recovery',
+				at: { node: 'n2' },
+				errors: expect.arrayContaining([expect.objectContaining({ kind: f, status: 503 })]),
+			},
+		]);
+	});
+
+	it.each(['clock', 'progress'] as const)('checks an answer that comes late, with --pace %s', async (pace) => {
+		const system = posting(programOf('late-duplicate.py'), 1, 'generate', 'unique-ids');
+		const test = { pace, schedule: 'at 2020ms pause n1 for 1s', time: '5s', rate: 50, operationTimeout: '5s' };
+		expect(await outcomeOf(system, test)).toEqual([false, 'duplicated-id']);
+	});
+
+	it.each<[number, Partial<TestDefinition>, readonly unknown[]]>([
+		[5, {}, [true]],
+		[120, {}, ['unknown', expect.stringMatching(/^every job is done within \d+s$/)]],
+		[120, { allow: ['every job is done within 300s'] }, [true]],
+		[120, { recoveryLimit: '30s', recovery: '3s' }, [false, 'final-check-failed']],
+		[100_000, {}, [false, 'final-check-failed']],
+	])('waits for a job with a lease of %d s: %j', async (lease, settings, expected) => {
+		const eventually = async ({ http }: FinalCheckContext) => (await http('n1', 'GET', '/')).json() as number[];
+		const queue = posting(programOf('leased-jobs.py', { LEASE: String(lease) }), 1);
+		const system = { ...queue, finalChecks: { 'every job is done': { eventually } } };
+		expect(await outcomeOf(system, { schedule: 'at 3s crash n1 for 100ms', ...settings })).toEqual(expected);
+	});
+
+	it('gives a final check the history', async () => {
+		const always = async ({ history }: FinalCheckContext) =>
+			[...history.operations()].filter(({ output }) => output === '2');
+		const system = { ...posting(programOf('late-duplicate.py'), 1), finalChecks: { 'nobody gets 2': { always } } };
+		expect(await outcomeOf(system)).toEqual([false, 'safety-check-failed']);
+	});
+
+	it('leaves a failed first start to review', async () => {
+		const system = posting(programOf('failed-first-start.py'), 2);
+		expect(await outcomeOf(system)).toEqual([
+			'unknown',
+			'exit of a node with code 1: RuntimeError: relation jobs already exists',
+		]);
+		expect(await outcomeOf(system, { forbid: ['exit'] })).toEqual([false, 'node-crashed']);
+	});
+
+	it('does not explain an exit by an exception that was handled', async () => {
+		const schedule = 'when n1 reaches "serving sync count": fail EIO';
+		const { checkers } = await verdictOf(posting(programOf('handled-exception.py'), 1), { schedule });
+		expect(checkers['exits']?.remark).toBe('1 exit after a disk error: exit of a node with code 1: disk I/O error');
+	});
+
+	describe('of an API', () => {
+		const users = (passwordLength: number, hints = '') => {
+			const program = { command: () => [python, '-IS', pathOf('users.py'), String(passwordLength)], port: 8080 };
+			return describedService({ name: 'users', program, description: pathOf('users.yaml'), hints });
+		};
+		const short = { nemesis: 'none', time: '1s', recovery: '1s', rate: 50 };
+
+		it('checks objects whose passwords have a minimum length', async () => {
+			const { valid, checkers } = await verdictOf(users(6), short);
+			expect([valid, checkers['api-objects']?.statistics?.['testedOperations']]).toEqual([true, 2]);
+		});
+
+		it('says why it has checked nothing against a model', async () => {
+			expect(reviewItemsOf(await verdictOf(users(100), short))).toMatchObject([
+				{
+					behavior: 'no operation checked against a model',
+					anomaly: { message: expect.stringMatching(/Skipped \/users: .*too short/) },
+				},
+			]);
+		});
+
+		it.each([{}, { learning: 'separate' }] as const)('asks whether a kill may lose all data: %j', async (learning) => {
+			const kills = { ...short, nemesis: 'crash-one', time: '6s', ...learning };
+			expect(await outcomeOf(users(6), kills)).toEqual(['unknown', 'users lost in a kill']);
+			expect(await outcomeOf(users(6, 'not durable'), kills)).toEqual([true]);
+		});
+	});
+
+	it('requires a linearizable counter only on request', async () => {
+		const system = defineSystem({
+			name: 'counter',
+			program: programOf('sharded-counter.py', { FIXED: '1' }),
+			actions: {
+				async move({ nodes, http, random }) {
+					const holders: string[] = [];
+					for (const node of nodes) {
+						const { slots } = (await http(node, 'POST', '/local', 'null')).json() as { slots: string[] };
+						if (slots.length > 0) holders.push(node);
+					}
+					const free = JSON.stringify(nodes.find((node) => !holders.includes(node)));
+					if (!(await http(random.pick(holders), 'POST', '/move', free)).json()) throw new Error('refused');
+				},
+			},
+			createClient: asyncClient(({ home, nodes, http }) => ({
+				async invoke({ f, value }) {
+					if (f === 'read') {
+						const total = (await http(home, 'POST', '/read', 'null')).json() as number | null;
+						return total === null ? { type: 'fail', error: 'a replica is missing' } : { type: 'ok', value: total };
+					}
+					for (const node of new Set([home, ...nodes]))
+						if ((await http(node, 'POST', '/add', `${value}`)).json()) return { type: 'ok', value };
+					return { type: 'fail', error: 'no replica' };
+				},
+			})),
+			workloads: serviceWorkloads.filter(({ name }) => name === 'counter'),
+		});
+		const schedule = 'at 500ms cut n1 from n2; at 2500ms move; at 4s heal; at 4500ms move';
+		const test = { schedule, time: '6s', recovery: '2s', rate: 8 };
+		expect(await outcomeOf(system, test)).toEqual([true]);
+		expect(await outcomeOf(system, { ...test, options: { linearizable: true } })).toEqual([false, 'nonlinearizable']);
+	});
+});

@@ -1,0 +1,124 @@
+/** Rules for the work that a system does after its answers: final checks, and the waits of final operations. */
+import { type Anomaly, truncate } from '../../../model/index.ts';
+import { formatSeconds } from '../../../model/support/words.ts';
+import { deadlineMsOf } from '../../drive/deadline.ts';
+import { isWanted } from '../../execute/environment.ts';
+import type { RecordedRun } from '../../execute/execute.ts';
+import { type CheckAttempts, violationsOf } from '../../recover/final-checks.ts';
+import { invalid, type RuleContext, type RunFinding, toReview, unknown, valid } from '../finding.ts';
+import { ifLate } from './late.ts';
+
+const checker = 'final-checks';
+const shownMax = 3;
+
+/** What to do about a check that is a plain function. */
+export const declareKind =
+	'Declare the check as `{ always: … }` if a violation is never right, or as `{ eventually: … }` if it waits for work';
+
+/** Each final check passes. One that never returns a list is `unknown`. */
+export function finalChecks(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
+	if (run.finalChecks === undefined || !isWanted(context, checker)) return [];
+	return run.finalChecks.checks.flatMap((check) => findingsOf(check, run));
+}
+
+function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding[] {
+	const { name, kind, attempts, waited, starting } = check;
+	const last = attempts.at(-1)!;
+	const subject = `the final check \`${name}\``;
+	if (last.type === 'threw') return [unknown(checker, `${subject} threw: ${last.error}`)];
+	if (last.type === 'timed-out') return [unknown(checker, `${subject} timed out`)];
+	if (last.value.length === 0) return ofPassed(check, run);
+	if (kind === 'always') return [invalid(checker, anomalyOf(check, last.value, 'failed'))];
+	if (starting !== undefined) return [unknown(checker, `${subject} failed while ${starting} was still starting`)];
+	return [
+		invalid(
+			checker,
+			anomalyOf(check, last.value, `still failed after ${Math.round(waited.unmetMs / 1000)} s of retries`),
+		),
+	];
+}
+
+function ofPassed(check: CheckAttempts, run: RecordedRun): readonly RunFinding[] {
+	const { name, kind, attempts, waited } = check;
+	const thrown = attempts.find((attempt) => attempt.type === 'threw');
+	const passed = valid(checker, thrown && `Before the final check \`${name}\` passed, it threw: ${thrown.error}`);
+	const earlier = attempts.map(violationsOf).find((violations) => violations.length > 0);
+	if (earlier === undefined || kind !== 'undeclared')
+		return [passed, ...ifLate(checker, name, `The final check \`${name}\` passed`, waited, run)];
+	const anomaly = anomalyOf(check, earlier, 'failed at first');
+	const reason = `The check passed after a wait. ${declareKind}`;
+	return [passed, toReview(checker, { behavior: `late final check: ${name}`, anomaly, reason })];
+}
+
+/** What a final operation has waited for has not come late. Its checker reports what has never come. */
+export function lateWork(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
+	if ('error' in run.end || !isWanted(context, 'background-work')) return [];
+	const waits = (run.end.waits ?? []).filter(({ limitMs, isMet }) => isMet && limitMs === undefined);
+	const [slowest] = waits.toSorted((a, b) => b.unmetMs - a.unmetMs);
+	return slowest ? ifLate('background-work', slowest.subject, `The ${slowest.subject} took effect`, slowest, run) : [];
+}
+
+/**
+ * Work that a quiet run finished only after its silence needed more time, or was woken by a final operation or by the check itself.
+ * The control run stays silent for as long as the work took, and then until the deadline, because a request may also have cut a
+ * backoff short.
+ */
+export function wokenWork(
+	{ spec, test, finalChecks: facts }: RecordedRun,
+	context: RuleContext,
+): readonly RunFinding[] {
+	if (facts === undefined || !isWanted(context, checker) || spec.furtherSilenceMs !== undefined) return [];
+	const { checks, unfinishedAfterSilence, sinceSilenceMs } = facts;
+	const finished = checks.filter(({ name, waited }) => waited.isMet && unfinishedAfterSilence.includes(name));
+	const furtherSilenceMs = sinceSilenceMs + deadlineMsOf(test);
+	return finished.map(({ name }) => ({
+		checker,
+		level: 'open',
+		control: { ...spec, furtherSilenceMs },
+		conclude(control) {
+			const other = control instanceof Error ? undefined : control.finalChecks;
+			if (other === undefined)
+				return [
+					unknown(
+						checker,
+						`the final check \`${name}\` passed only after a request, and a longer run without one failed`,
+					),
+				];
+			return other.unfinishedAfterSilence.includes(name) ? [woken(name, sinceSilenceMs, furtherSilenceMs)] : [];
+		},
+	}));
+}
+
+function woken(name: string, waitedMs: number, furtherSilenceMs: number): RunFinding {
+	const message =
+		`The final check \`${name}\` passed only after a new request: within ${formatSeconds(waitedMs * 1e6)} of it. ` +
+		`In a run that stayed without requests for ${formatSeconds(furtherSilenceMs * 1e6)} more, it still failed.`;
+	return toReview(checker, {
+		behavior: `work needs a request: ${name}`,
+		anomaly: {
+			type: 'work-needs-request',
+			message,
+			meaning: 'Accepted background work waits until another request wakes its worker.',
+			operations: [],
+			details: { check: name },
+		},
+		reason: 'The final operations or the check itself may be meant to finish the work',
+	});
+}
+
+function anomalyOf({ name, kind }: CheckAttempts, violations: readonly unknown[], failed: string): Anomaly {
+	const shown = violations.slice(0, shownMax).map((one) => truncate(textOf(one), 200));
+	const more = violations.length > shownMax ? `, and ${violations.length - shownMax} more` : '';
+	return {
+		type: kind === 'always' ? 'safety-check-failed' : 'final-check-failed',
+		message: `The final check \`${name}\` ${failed}. It returned ${shown.join(', ')}${more}.`,
+		meaning: "The final state violates a check of the system's definition.",
+		operations: [],
+		details: { check: name, checkKind: kind, violations: violations.length },
+	};
+}
+
+/** Database drivers return large integers as `bigint`, which JSON does not have. */
+function textOf(value: unknown): string {
+	return JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part)) ?? String(value);
+}

@@ -1,0 +1,177 @@
+/** The anomalies that show an outage. */
+import { nameFaults } from '../../../explain/describe-fault.ts';
+import { type Anomaly, type FaultEvent, type NodeId, restartedBy } from '../../../model/index.ts';
+import { withoutTime } from '../../../model/support/log-excerpt.ts';
+import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
+import type { RecordedRun } from '../../execute/execute.ts';
+import { codeOf, groupBy, type RecoveryAttempt } from '../../recover/attempts.ts';
+import { failedStartsMin, faultsBehind, type RecoveryFacts } from '../../recover/await-recovery.ts';
+import type { ProbedOutage } from '../../recover/probe-series.ts';
+import { frequentErrors } from '../answers/frequent-errors.ts';
+
+/** A run that has waited for a recovery. */
+export type RecoveredRun = RecordedRun & { readonly recovery: RecoveryFacts };
+
+/** The maximum numbers of logs and of operations in an anomaly. */
+const logsMax = 3;
+const operationsMax = 3;
+
+export function failedStart(node: NodeId, { test, faults, recovery }: RecoveredRun): Anomaly {
+	const { outages, notStarted, startingUntil, from, limitMs, logs } = recovery;
+	const hitsNode = (event: FaultEvent): boolean => event.type === 'inject' && restartedBy(event).includes(node);
+	const ofCluster = outages.filter(({ scope, endedAt }) => scope === 'cluster' && endedAt === undefined);
+	const candidates = [faultsBehind(ofCluster, faults).filter(hitsNode), faults.filter(hitsNode).slice(-1)];
+	const causes = candidates.find(({ length }) => length > 0) ?? lastInjection(faults);
+	const starts = notStarted.get(node)!;
+	const waited = formatSeconds((startingUntil.get(node) ?? from) - from);
+	const attempts = `did not come up in ${countOf(starts, 'start')}, within ${waited} without faults.${limitOf(recovery)}${logsOf([node], recovery)}`;
+	return {
+		// A node that is only slower than the limit may still start.
+		type: limitMs !== undefined && starts < failedStartsMin ? 'no-progress' : 'failed-start',
+		message: `${node} started without faults, and did not start again after ${nameFaults(causes, test.nodes)}. It ${attempts}`,
+		summary: `${node} ${attempts}`,
+		operations: [],
+		at: { timeNanos: from, node },
+		log: logs.get(node) ?? [],
+	};
+}
+
+export function lateStart(node: NodeId, seenAt: number, run: RecoveredRun): Anomaly {
+	const { from } = run.recovery;
+	const symptom = `${node} was still starting ${formatSeconds(seenAt - from)} after the healing.${limitOf(run.recovery)}`;
+	return {
+		type: 'no-progress',
+		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
+		operations: [],
+		at: { timeNanos: from, node },
+	};
+}
+
+export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun): Anomaly {
+	const { faults, recovery } = run;
+	const { restarted, limitMs, logs } = recovery;
+	const failed = failedIn(outages);
+	const from = Math.min(...outages.map((outage) => outage.from));
+	const lasted = formatSeconds(Math.max(...outages.map(({ seenAt }) => seenAt)) - from);
+	const before = outages.some(({ lastServed }) => lastServed)
+		? 'had worked, and then'
+		: 'worked without faults, but here';
+	const again = restarted.length > 0 ? `, also after another restart of ${listOf(restarted)}` : '';
+	const symptom = `${kindsOf(outages)} ${before} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.`;
+	const suspects = faultsBehind(outages, faults);
+	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
+	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
+	const rest = limitOf(recovery) + logsOf(shown, recovery);
+	const [node, otherNode] = nodesOf(outages);
+	return {
+		type: limitMs === undefined ? 'no-recovery' : 'no-progress',
+		message: `${symptom} ${causeOf(suspects.length > 0 ? suspects : lastInjection(faults), run)}${rest}`,
+		summary: symptom + rest,
+		...evidenceOf(failed),
+		at: { timeNanos: from, ...(node !== undefined && otherNode === undefined && { node }) },
+		log: shown.flatMap((one) => logs.get(one) ?? []),
+	};
+}
+
+export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun): Anomaly {
+	const failed = failedIn(outages);
+	const symptom = `${describeEnd(outages, run.recovery)}: ${errorsOf(failed, run)}.${limitOf(run.recovery)}`;
+	return {
+		type: 'no-progress',
+		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
+		...evidenceOf(failed),
+		at: { timeNanos: Math.min(...outages.map(({ from }) => from)) },
+	};
+}
+
+/** For outages that probes have seen end. */
+export function describeEnd(outages: readonly ProbedOutage[], { from }: RecoveryFacts): string {
+	const took = formatSeconds(Math.max(...outages.map(({ endedAt = 0 }) => endedAt)) - from);
+	return `${kindsOf(outages)} worked again${whereOf(outages)} only after the clients had stopped, within ${took} of the healing`;
+}
+
+/** The fields of an anomaly that say which operations have failed, and how. */
+export function evidenceOf(failed: readonly RecoveryAttempt[]): Required<Pick<Anomaly, 'operations' | 'errors'>> {
+	const groups = groupBy(failed, (one) => `${one.kind} ${codeOf(one)}`);
+	return {
+		operations: failed.slice(0, operationsMax).map(({ invoked }) => invoked),
+		errors: groups.map(([{ kind, outcome, status }, ...others]) => ({
+			kind,
+			outcome,
+			status,
+			count: others.length + 1,
+		})),
+	};
+}
+
+export function errorsOf(failed: readonly RecoveryAttempt[], { history }: RecordedRun): string {
+	return frequentErrors(
+		history,
+		failed.map(({ invoked }) => invoked),
+	);
+}
+
+/** A sentence about the faults before an outage. */
+export function causeOf(faults: readonly FaultEvent[], { test }: RecordedRun): string {
+	return faults.length > 0 ? `It began with ${nameFaults(faults, test.nodes)}.` : 'There was no fault.';
+}
+
+export function lastInjection(faults: readonly FaultEvent[]): readonly FaultEvent[] {
+	return faults.filter(({ type }) => type === 'inject').slice(-1);
+}
+
+function failedIn(outages: readonly ProbedOutage[]): readonly RecoveryAttempt[] {
+	return outages.flatMap(({ failed }) => failed).toSorted((a, b) => a.invoked - b.invoked);
+}
+
+function kindsOf(outages: readonly ProbedOutage[]): string {
+	return listOf([...new Set(outages.map(({ kind }) => `\`${kind}\``))]);
+}
+
+function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
+	return [...new Set(outages.flatMap(({ scope, nodes }) => (scope === 'node' ? nodes : [])))].sort();
+}
+
+function whereOf(outages: readonly ProbedOutage[]): string {
+	const nodes = nodesOf(outages);
+	return nodes.length === 0 ? '' : ` on ${listOf(nodes)}`;
+}
+
+function limitOf({ limitMs }: RecoveryFacts): string {
+	return limitMs === undefined ? '' : ` The limit is ${formatSeconds(limitMs * 1e6)}.`;
+}
+
+function logsOf(nodes: readonly NodeId[], { logs }: RecoveryFacts): string {
+	const tails = nodes.map((node) => {
+		const lines = logs.get(node) ?? [];
+		return lines.length === 0
+			? `\nThe log of ${node} is empty.`
+			: `\nThe end of the log of ${node}:\n${lines.join('\n')}`;
+	});
+	return tails.join('');
+}
+
+const isComplaint = /error|exception|panic|fatal|fail|refused|timed? ?out|unreachable/i;
+
+/**
+ * The nodes whose logs may explain an outage: those that log errors after the healing, or else those that were
+ * restarted. After a change of address, the other nodes are suspected, because they may still use the old one.
+ */
+export function nodesWithTellingLogs(
+	{ suspects, healedAt }: { readonly suspects: readonly FaultEvent[]; readonly healedAt: number },
+	logs: ReadonlyMap<NodeId, readonly string[]>,
+): readonly NodeId[] {
+	const nodes = [...logs.keys()];
+	const moved = suspects.filter(({ fault }) => fault.kind === 'new-address').flatMap(restartedBy);
+	const stayed = nodes.filter((node) => !moved.includes(node));
+	const restarted = stayed.filter((node) => suspects.flatMap(restartedBy).includes(node));
+	const complaining = [...new Set([...restarted, ...stayed, ...nodes])].filter((node) =>
+		logs.get(node)?.some((line) => isComplaint.test(line) && isSince(healedAt, line)),
+	);
+	return [[...new Set([...restarted, ...complaining])], stayed].find((some) => some.length > 0) ?? nodes;
+}
+
+/** Only the simulation knows the time of a line. */
+function isSince(time: number, line: string): boolean {
+	return line === withoutTime(line) || Number.parseFloat(line) * 1e6 >= time;
+}

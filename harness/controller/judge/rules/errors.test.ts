@@ -1,0 +1,236 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { defineSystem, type Message, run, type TestDefinition } from '../../../../index.ts';
+import { fromFunction } from '../../../generator/index.ts';
+import { type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
+
+interface Request {
+	readonly node: string;
+	readonly type: string;
+	readonly value: number;
+	/** Whether the node has already served this operation. */
+	readonly isRepeated: boolean;
+	/** The seconds since the node's restart; undefined before it. */
+	readonly since: number | undefined;
+	readonly now: number;
+	chance(probability: number): boolean;
+}
+
+/** The protocol of these nodes: an error has an HTTP status, is a redirection, or says nothing about its outcome. */
+function fieldsOf(error: string): OutcomeFields {
+	if (error.startsWith('status ')) return { status: Number.parseInt(error.slice(7), 10) };
+	return error === 'moved' ? { outcome: 'redirected' } : {};
+}
+
+/** Three nodes that answer with an error whenever `errorOf` returns one. Each client stays at its node. */
+function failing(errorOf: (request: Request) => string | false) {
+	return defineSystem({
+		name: 'failing',
+		nodeCount: 3,
+		nemeses: [],
+		createNode(node) {
+			const isRestart = node.storage.list().length > 0;
+			const startedAt = node.monotonic();
+			const served = new Set<unknown>();
+			return {
+				start() {
+					node.storage.replace('started', [true]);
+					node.storage.sync(() => {});
+				},
+				receive(message: Message) {
+					const { type, value } = message.body as { type: string; value: number };
+					const now = node.monotonic();
+					const since = isRestart ? (now - startedAt) / 1000 : undefined;
+					const chance = (probability: number) => node.random.chance(probability);
+					const error = errorOf({
+						node: node.id,
+						type,
+						value,
+						isRepeated: served.has(value),
+						since,
+						now: now / 1000,
+						chance,
+					});
+					if (!error) served.add(value);
+					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
+					node.reply(message, { type: 'answer', error } as Message['body']);
+				},
+				inspect: () => ({}),
+			};
+		},
+		createClient({ home, send }) {
+			let done: (error: string | false) => void = () => {};
+			return {
+				invoke({ f, value }, complete) {
+					done = (error) => complete(error ? { type: 'fail', error, ...fieldsOf(error) } : { type: 'ok', value });
+					send(home, { type: f, value } as Message['body']);
+				},
+				receive: ({ body }) => done((body as { readonly error?: string }).error ?? false),
+			};
+		},
+		operations: () => fromFunction((_, index) => ({ f: index % 2 === 0 ? 'add' : 'read', value: index })),
+		check: [{ checker: 'statistics' }],
+		defaults: { timeMs: 2_000, recoveryMs: 8_000, rate: 60, concurrency: 3, operationTimeoutMs: 300 },
+	});
+}
+
+async function verdictOf(errorOf: Parameters<typeof failing>[0], settings: Partial<TestDefinition> = {}) {
+	return (await run({ system: failing(errorOf), seed: 1, schedule: 'at 1s crash n1 for 200ms', ...settings })).verdict;
+}
+
+async function outcomeOf(errorOf: Parameters<typeof failing>[0], settings: Partial<TestDefinition> = {}) {
+	const verdict = await verdictOf(errorOf, settings);
+	const types = verdict.checkers['recovery']?.anomalies.map(({ type }) => type) ?? [];
+	return [verdict.valid, ...new Set(types), ...reviewItemsOf(verdict).map(({ behavior }) => behavior)];
+}
+
+const between = (from: number, to: number, since = -1): boolean => from <= since && since < to;
+const comesBack = ({ type, since }: Request) => type === 'add' && between(4, 5, since) && 'status 500: oops';
+
+describe('errors that are no finding', () => {
+	it.each<[string, Parameters<typeof failing>[0]]>([
+		['none', () => false],
+		['while a node warms up', ({ since }) => between(0, 4, since) && 'status 503'],
+		['that flicker during the recovery', ({ since, chance }) => between(0, 3, since) && chance(0.5) && 'status 503'],
+		['a few rejections', ({ since }) => between(4, 4.2, since) && 'deadlock'],
+		['of an election', ({ since }) => between(4, 4.5, since) && 'moved'],
+		['at random, also without faults', ({ chance }) => chance(0.03) && 'status 503'],
+		['in a maintenance window, also without faults', ({ now }) => between(6, 7, now) && 'status 503'],
+		['refusals of expired data, also without faults', ({ type, now }) => type === 'read' && now > 0.9 && 'status 404'],
+		['of a standby', ({ node, type }) => node === 'n2' && type === 'add' && 'read-only'],
+		[
+			'of a node that comes back as a standby',
+			({ node, type, since }) => (node === 'n2' || since !== undefined) && type === 'add' && 'read-only',
+		],
+	])('%s', async (_, errorOf) => {
+		expect(await outcomeOf(errorOf, { successMin: 0.2 })).toEqual([true]);
+	});
+});
+
+it('lists the server errors of a valid run without faults', async () => {
+	const { verdict } = await run({ system: failing(({ chance }) => chance(0.05) && 'status 500'), seed: 1 });
+	expect(verdict).toMatchObject({
+		valid: true,
+		checkers: { recovery: { remark: expect.stringMatching(/^\d+ operations failed without any fault: status 500/) } },
+	});
+});
+
+describe('errors that end', () => {
+	it('are to review if they come back, until the user decides', async () => {
+		const behavior = 'errors of add: status 500';
+		expect(await outcomeOf(comesBack)).toEqual(['unknown', behavior]);
+		expect(await outcomeOf(comesBack, { allow: [behavior] })).toEqual([true]);
+		expect(await outcomeOf(comesBack, { forbid: [behavior] })).toEqual([false, 'further-errors']);
+	});
+
+	it('are not hidden by a longer recovery, a lower share of successes, or the acceptance of another route', async () => {
+		const lenient = { recovery: '60s', successMin: 0, allow: ['errors of read: status 500', 'errors'] };
+		expect(await outcomeOf(comesBack, lenient)).toEqual(['unknown', 'errors of add: status 500']);
+	});
+
+	it('are to review if they are far more frequent than without faults', async () => {
+		const outcome = await outcomeOf((request) => comesBack(request) || (request.chance(0.004) && 'status 500'));
+		expect(outcome).toEqual(['unknown', 'errors of add: status 500']);
+	});
+
+	it.each(['8s', '40s'])('are to review if one node is slow to recover, with --recovery %s', async (recovery) => {
+		const outcome = await outcomeOf(({ since }) => between(0, 20, since) && 'status 503', { recovery });
+		expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within [23]\ds$/)]);
+	});
+
+	it('are invalid if they break the limit', async () => {
+		const slow = ({ since }: Request) => between(0, 6, since) && 'status 503';
+		expect(await outcomeOf(slow, { recoveryLimit: '3s' })).toEqual([false, 'no-progress']);
+		expect(await outcomeOf(slow, { recoveryLimit: '7s' })).toEqual([true]);
+	});
+});
+
+describe('errors that never end are invalid', () => {
+	it.each<[string, Parameters<typeof failing>[0]]>([
+		['at one node', ({ since }) => since !== undefined && 'status 500'],
+		['of one kind at one node', ({ since, type }) => since !== undefined && type === 'add' && 'status 500'],
+		['without an outcome', ({ since }) => since !== undefined && 'no leader, HTTP 401'],
+		['at a node that redirects what all nodes had served', ({ since }) => since !== undefined && 'moved'],
+		['in every third second', ({ since }) => since !== undefined && since % 3 > 2 && 'status 500'],
+		['of one attempt in five', ({ since, chance }) => since !== undefined && chance(0.2) && 'status 500'],
+	])('%s', async (_, errorOf) => {
+		expect(await outcomeOf(errorOf)).toEqual([false, 'no-recovery']);
+	});
+
+	it('also if a probe can succeed only once, but not if only the repeated probes fail', async () => {
+		const until =
+			(end: number) =>
+			({ isRepeated, since, chance }: Request) =>
+				(isRepeated || (between(0, end, since) && chance(0.5))) && 'status 500';
+		expect(await outcomeOf(until(Infinity))).toEqual([false, 'no-recovery']);
+		expect(await outcomeOf(until(20))).not.toContain(false);
+	});
+
+	it('at one node without any fault', async () => {
+		const system = failing(({ node, now }) => node === 'n2' && now > 8 && 'status 500');
+		const { verdict } = await run({ system, seed: 1 });
+		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toMatch(/failed on n2 for 36\d.*There was no fault/);
+	});
+
+	it('unless they are refusals, which may be a lockout', async () => {
+		const isLockedOut = ({ type, since }: Request) => type === 'add' && since !== undefined && 'status 429';
+		const outcome = await outcomeOf(isLockedOut, { schedule: 'at 1s crash n1,n2,n3 for 200ms' });
+		expect(outcome).toEqual(['unknown', 'errors of add: status 429']);
+	});
+
+	it('or refusals of a part of the requests', async () => {
+		const isThrottled = ({ type, since, chance }: Request) =>
+			type === 'add' && since !== undefined && chance(0.4) && 'status 429';
+		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add: status 429']);
+	});
+
+	it('unless there was no fault, and the system only refuses', async () => {
+		const { verdict } = await run({ system: failing(({ type, now }) => type === 'add' && now > 5 && 'full'), seed: 1 });
+		expect([verdict.valid, reviewItemsOf(verdict)[0]?.behavior]).toEqual([
+			'unknown',
+			'errors of add without end: full',
+		]);
+	});
+});
+
+describe('the run without faults is the standard', () => {
+	it('for a node that a fault hits before it has served', async () => {
+		expect(
+			await outcomeOf(({ since }) => since !== undefined && 'moved', { schedule: 'at 20ms crash n1 for 200ms' }),
+		).toEqual([false, 'no-recovery']);
+	});
+
+	it.each(['moved', 'status 503', 'ask another node'])('for a kind that only the leader serves: %s', async (error) => {
+		const withSuccessor = (successor: string | undefined) => {
+			let hasFailedOver = false;
+			return ({ node, type, since, now }: Request) => {
+				hasFailedOver = now > 1 && (hasFailedOver || since !== undefined);
+				return type === 'add' && node !== (hasFailedOver || since !== undefined ? successor : 'n1') && error;
+			};
+		};
+		expect(await outcomeOf(withSuccessor('n2'), { successMin: 0.2 })).toEqual([true]);
+		expect(await outcomeOf(withSuccessor(undefined), { successMin: 0.2 })).toEqual([false, 'no-recovery']);
+	});
+
+	it('for a standby that fails in a new way', async () => {
+		const errorOf = ({ node, type, since }: Request) =>
+			type === 'add' && node !== 'n2' && (since === undefined ? 'moved' : 'status 500');
+		expect(await outcomeOf(errorOf)).toEqual(['unknown', 'errors of add without end: status 500']);
+	});
+
+	it.each([1, 2, 3, 4, 5])('for refusals without an outcome, which a probe would get again (seed %d)', async (seed) => {
+		const errorOf = ({ isRepeated, value }: Request) => (isRepeated || (value * value) % 7 === 2) && 'too little money';
+		expect(await outcomeOf(errorOf, { seed })).toEqual([true]);
+	});
+});
+
+it('quotes the first logged error that a run without faults does not have', async () => {
+	const out = mkdtempSync(join(tmpdir(), 'faultline-errors-'));
+	onTestFinished(() => rmSync(out, { recursive: true }));
+	const { loggedErrors } = await verdictOf(comesBack, { out });
+	expect(loggedErrors).toEqual([
+		expect.stringMatching(/^n1 logged \d+ times, first at 5\.\d+ s: ERROR add: status 500: oops$/),
+	]);
+});

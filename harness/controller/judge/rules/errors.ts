@@ -1,0 +1,145 @@
+/**
+ * When no fault is active and a system has recovered, it must serve as it does without faults. Further errors are to review. They
+ * are invalid if they never end, or break the user's limit.
+ */
+import { type Anomaly, changeOf } from '../../../model/index.ts';
+import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
+import type { RecordedRun } from '../../execute/execute.ts';
+import type { RunSpec } from '../../plan/run-spec.ts';
+import { ErrorBaseline } from '../../recover/baseline.ts';
+import { firstFaultAt } from '../../recover/calm-periods.ts';
+import type { ProbedErrors } from '../../recover/probe-series.ts';
+import { findSuspectErrors, type SuspectErrors } from '../../recover/suspect-errors.ts';
+import { withoutFaults } from '../control-runs.ts';
+import { type RunFinding, toReview, valid } from '../finding.ts';
+import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
+import { late } from './late.ts';
+import { unlessCallsCauseIt } from './outages.ts';
+
+const checker = 'recovery';
+/** Errors that the control run has too count only if they are more frequent with this significance. */
+const significance = 0.01;
+
+/** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
+export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
+	const { spec, test, faults } = run;
+	const suspects = suspectsOf(run);
+	const report = (some: readonly SuspectErrors[]) => findingsOf(some, run);
+	if (faults.length === 0) return report(suspects);
+	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
+	return beyond(withoutFaults(test.options), suspects, (further) => [
+		...report(further.filter((errors) => !isAroundChange(errors))),
+		...beyond({ ...spec, restartsOnly: true }, further.filter(isAroundChange), report),
+	]);
+}
+
+/** Server errors without any fault are no finding, but the user should see them. */
+export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
+	const until = firstFaultAt(run.faults);
+	const failed = run.attempts.filter(
+		({ to, outcome, status = 0 }) => to < until && (outcome === 'error' || status >= 500),
+	);
+	if (failed.length === 0) return [];
+	return [valid(checker, `${countOf(failed.length, 'operation')} failed without any fault: ${errorsOf(failed, run)}.`)];
+}
+
+/** Unfinished errors count only if the probes have seen them for too long. */
+function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
+	const { test, attempts, faults, exits, recovery } = run;
+	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
+	const probed = recovery?.hasRecovered ? recovery.errors : [];
+	return [
+		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
+		...found.filter(({ type }) => type !== 'unfinished'),
+	];
+}
+
+function beyond(
+	control: RunSpec,
+	suspects: readonly SuspectErrors[],
+	report: (further: readonly SuspectErrors[]) => readonly RunFinding[],
+): readonly RunFinding[] {
+	const conclude = (other: RecordedRun | Error): readonly RunFinding[] => {
+		const baseline = new ErrorBaseline(other instanceof Error ? [] : other.attempts);
+		return report(suspects.filter((errors) => !baseline.hasBurstOf(errors, significance)));
+	};
+	return suspects.length === 0 ? [] : [{ checker, level: 'open', control, conclude }];
+}
+
+function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	const broken = further.filter((errors) => isEndless(errors) || breaksLimit(errors, run));
+	if (broken.length > 0) return broken.map((errors) => unlessCallsCauseIt(anomalyOf(errors, run), run));
+	const [slowest] = further.filter((errors) => isSlow(errors, run)).sort((a, b) => lastedMs(b) - lastedMs(a));
+	const others = further.filter((errors) => !isSlow(errors, run)).map((errors) => itemOf(errors, run));
+	if (slowest === undefined) return others;
+	const tookMs = lastedMs(slowest);
+	return [...others, late(checker, 'recovery', { unmetMs: tookMs, tookMs }, anomalyOf(slowest, run))];
+}
+
+function isProbed(errors: SuspectErrors): errors is ProbedErrors {
+	return 'seenAt' in errors;
+}
+
+function isEndless(errors: SuspectErrors): boolean {
+	return isProbed(errors) && errors.endedAt === undefined && errors.isConfirmed;
+}
+
+/** The time from the healing to the last of the errors, in milliseconds. */
+function lastedMs(errors: SuspectErrors): number {
+	return ((isProbed(errors) ? errors.seenAt : errors.failed.at(-1)!.from) - errors.period.from) / 1e6;
+}
+
+function isSlow(errors: SuspectErrors, { test, faults }: RecordedRun): boolean {
+	if ((errors.type !== 'late' && errors.type !== 'unfinished') || isEndless(errors)) return false;
+	return lastedMs(errors) - (faults.length === 0 ? errors.failed[0].from / 1e6 : 0) > test.expectedRecoveryMs;
+}
+
+function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {
+	return errors.type !== 'refused' && lastedMs(errors) > (test.options.recoveryLimitMs ?? Number.POSITIVE_INFINITY);
+}
+
+function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
+	const { type, kind, symptom, failed, causes } = errors;
+	const around = type === 'change' ? ` around ${changeOf(causes.at(-1)!.fault)}` : '';
+	const reasons: Partial<Record<typeof type, string>> = {
+		refused: 'A system may refuse requests on purpose, for example after a lockout',
+		unfinished: 'Only repeated operations failed after that, and a system may reject those',
+	};
+	return toReview(checker, {
+		behavior: `errors of ${kind}${around}: ${symptom}`,
+		anomaly: anomalyOf(errors, run),
+		reason: reasons[type] ?? 'The errors have ended, and clients may be meant to retry',
+		count: failed.length,
+	});
+}
+
+function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
+	const { test } = run;
+	const { kind, failed, among, causes } = errors;
+	const nodes = [...new Set(failed.map(({ node }) => node))];
+	const where = test.nodes.length > 1 ? ` for the clients of ${listOf(nodes.toSorted())}` : '';
+	const from = failed[0].from;
+	const to = failed.at(-1)!.from;
+	const when =
+		failed.length === 1 ? `at ${formatSeconds(from)}` : `from ${formatSeconds(from)} to ${formatSeconds(to)}`;
+	const share = among > failed.length ? `${failed.length} of ${among} times` : countOf(failed.length, 'time');
+	const limit = breaksLimit(errors, run) ? ` The limit is ${formatSeconds(test.options.recoveryLimitMs! * 1e6)}.` : '';
+	const summary = `\`${kind}\` failed ${share}${where}, ${when}: ${errorsOf(failed, run)}. ${circumstancesOf(errors)}${limit}`;
+	const isLimited = limit !== '' || isSlow(errors, run);
+	return {
+		type: isLimited ? 'no-progress' : isEndless(errors) ? 'no-recovery' : 'further-errors',
+		message: `${summary} ${causeOf(causes, run)}`,
+		summary,
+		...evidenceOf(failed),
+		at: { timeNanos: from, ...(nodes.length === 1 && { node: nodes[0]! }) },
+	};
+}
+
+function circumstancesOf(errors: SuspectErrors): string {
+	if (errors.type === 'change') return 'A plain restart of the same nodes does not cause these errors.';
+	const control = errors.causes.length === 0 ? '' : ' A run without faults does not have them.';
+	if (errors.type === 'returned') return `No fault was active, and the system had already recovered.${control}`;
+	if (errors.type === 'refused') return `It had worked before, and no fault was active.${control}`;
+	const lasted = formatSeconds(lastedMs(errors) * 1e6);
+	return `The errors ${isEndless(errors) ? 'had not ended after' : 'lasted for'} ${lasted} without an active fault.${control}`;
+}

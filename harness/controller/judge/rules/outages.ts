@@ -1,0 +1,236 @@
+/**
+ * After the healing, each node starts again, and the system serves as it does without faults. What every node of a role serves there,
+ * each must serve again. What only some serve, some node must serve.
+ */
+import { type Anomaly, contactsOf, lessonsIn } from '../../../model/index.ts';
+import { listOf } from '../../../model/support/words.ts';
+import type { RecordedRun } from '../../execute/execute.ts';
+import { sharedRunOf } from '../../execute/learning-run.ts';
+import type { StandbyCodes } from '../../plan/run-spec.ts';
+import {
+	betweenAnswers,
+	codeOf,
+	groupBy,
+	hasFailed,
+	isAnswered,
+	isServed,
+	isTurnedAway,
+	kindAtNode,
+	mayBeRefusal,
+	symptomOf,
+} from '../../recover/attempts.ts';
+import type { RecoveryFacts } from '../../recover/await-recovery.ts';
+import { isOrdinarySeries } from '../../recover/baseline.ts';
+import { answersAtEveryNode, attemptsOfRole } from '../../recover/outages.ts';
+import type { ProbedOutage } from '../../recover/probe-series.ts';
+import { isRepeatable, withoutFaults } from '../control-runs.ts';
+import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
+import { roleNameOf } from './describe-exit.ts';
+import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
+import { ifItStartsWithoutFaults } from './exits.ts';
+import { late } from './late.ts';
+
+const checker = 'recovery';
+/** Fewer failures that may be refusals prove nothing: the probes only repeat the same requests. */
+const refusalsMin = 3;
+
+/** Each node comes up again, and in time. */
+export function starts(run: RecordedRun): readonly RunFinding[] {
+	if (!hasWaited(run)) return [];
+	const { notStarted, startingUntil, from, restarted } = run.recovery;
+	if (notStarted.size > 0) {
+		const findings = [...notStarted.keys()].map((node) => invalid(checker, failedStart(node, run)));
+		return ifItStartsWithoutFaults(checker, findings, run);
+	}
+	// An outage tells more about the same wait.
+	const [node, seenAt = from] = [...startingUntil].sort((a, b) => b[1] - a[1])[0] ?? [];
+	if (node === undefined || run.recovery.outages.some((one) => one.scope === 'cluster' && one.seenAt >= seenAt))
+		return [];
+	return ifTooLong({ from, seenAt, endedAt: seenAt }, restarted.includes(node), lateStart(node, seenAt, run), run);
+}
+
+/** Each kind of operation works again, and in time. A node that has not come up is the better explanation. */
+export function outages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
+	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
+	const ofCluster = run.recovery.outages.filter(({ scope }) => scope === 'cluster');
+	return [...findingsOf(ofCluster, run), ...ofSingleNodes(run, context)];
+}
+
+function hasWaited(run: RecordedRun): run is RecoveredRun {
+	return run.recovery !== undefined;
+}
+
+function isEndless({ endedAt }: ProbedOutage): boolean {
+	return endedAt === undefined;
+}
+
+function findingsOf(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	const ended = all.filter((outage) => !isEndless(outage));
+	const [longest] = ended.toSorted((a, b) => b.seenAt - b.from - (a.seenAt - a.from));
+	const neededRestart = ended.some(({ endedAt }) => endedAt! > (run.recovery.restartedAt ?? Number.POSITIVE_INFINITY));
+	return [
+		...ofEndless(all.filter(isEndless), run),
+		...(longest ? ifTooLong(longest, neededRestart, lateRecovery(ended, run), run) : []),
+	];
+}
+
+function ifTooLong(
+	{ from, seenAt, endedAt = seenAt }: Pick<ProbedOutage, 'from' | 'seenAt' | 'endedAt'>,
+	neededRestart: boolean,
+	anomaly: Anomaly,
+	{ test, recovery }: RecoveredRun,
+): readonly RunFinding[] {
+	if (neededRestart) {
+		const roles = new Set(recovery.restarted.map((node) => roleNameOf(test.program, node)));
+		const reason = `Faultline had restarted ${listOf(recovery.restarted)} once more. An operator or a liveness probe may be meant to do that`;
+		return [toReview(checker, { behavior: `recovery by a further restart of ${listOf([...roles])}`, anomaly, reason })];
+	}
+	const waited = { unmetMs: (seenAt - from) / 1e6, tookMs: (endedAt - from) / 1e6 };
+	if (waited.unmetMs > (test.options.recoveryLimitMs ?? Number.POSITIVE_INFINITY)) return [invalid(checker, anomaly)];
+	return waited.unmetMs > test.expectedRecoveryMs ? [late(checker, 'recovery', waited, anomaly)] : [];
+}
+
+/** A node may be a standby. One run without faults, which all seeds share, shows whether the system has such nodes. */
+function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly RunFinding[] {
+	const { test, faults } = run;
+	const suspects = singleNodesOf(run).filter((outage) => findingsOf([outage], run).length > 0);
+	if (suspects.length === 0 || faults.length === 0) return findingsOf(suspects, run);
+	const own = { pace: 'progress', concurrency: 2 * contactsOf(test.program, test.nodes).length } as const;
+	const conclude = (standard: RecordedRun | Error): readonly RunFinding[] => {
+		const standby = standard instanceof Error ? {} : standbyCodesIn(standard, suspects);
+		const left = suspects.filter(({ failed, last }) => !standby[kindAtNode(failed[0])]?.includes(codeOf(last)));
+		if (left.every((outage) => outage.isAwaited || !isEndless(outage)) || !isRepeatable(run))
+			return byStandard(left, standby, run);
+		return [withWait(left, standby, run)];
+	};
+	return [{ checker, level: 'open', control: { options: sharedRunOf(test.options, own, registry) }, conclude }];
+}
+
+/** An outage of the whole cluster that never ends includes those of its nodes. */
+function singleNodesOf({ recovery }: RecoveredRun): readonly ProbedOutage[] {
+	const down = recovery.outages.filter((one) => one.scope === 'cluster' && isEndless(one)).map(({ kind }) => kind);
+	return recovery.outages.filter(({ scope, kind }) => scope === 'node' && !down.includes(kind));
+}
+
+/** It has no entry for a kind that the run without faults has never answered. */
+function standbyCodesIn({ attempts, test }: RecordedRun, suspects: readonly ProbedOutage[]): StandbyCodes {
+	const entries = suspects.flatMap(({ kind, failed: [first] }) => {
+		const ofKind = attempts.filter((one) => one.kind === kind);
+		if (!ofKind.some(isAnswered)) return [];
+		const ofRole = attemptsOfRole(ofKind.slice(ofKind.findIndex(isAnswered)), first.node, test);
+		const codes = answersAtEveryNode(ofRole) ? [] : [...new Set(ofRole.filter(hasFailed).map(codeOf))];
+		return [[kindAtNode(first), codes] as const];
+	});
+	return Object.fromEntries(entries);
+}
+
+/** The run has not waited for these nodes, so it is repeated with that wait. */
+function withWait(suspects: readonly ProbedOutage[], standby: StandbyCodes, run: RecoveredRun): RunFinding {
+	return {
+		checker,
+		level: 'open',
+		control: { ...run.spec, standby },
+		steps: [checker],
+		conclude: (again) =>
+			again instanceof Error || !hasWaited(again)
+				? byStandard(suspects, standby, run)
+				: byStandard(singleNodesOf(again), standby, again),
+	};
+}
+
+function byStandard(
+	suspects: readonly ProbedOutage[],
+	standby: StandbyCodes,
+	run: RecoveredRun,
+): readonly RunFinding[] {
+	const hasStandbys = ({ failed }: ProbedOutage): boolean => (standby[kindAtNode(failed[0])]?.length ?? 0) > 0;
+	const doubtful = suspects.filter((outage) => isEndless(outage) && (hasStandbys(outage) || !outage.isAwaited));
+	const reasonOf = (outage: ProbedOutage): string =>
+		hasStandbys(outage)
+			? 'Without faults only some nodes serve it, but the others do not fail in this way'
+			: 'The run has not waited for this node, because it might have been a standby';
+	return [
+		...findingsOf(
+			suspects.filter((outage) => !doubtful.includes(outage)),
+			run,
+		),
+		...doubtful.map((outage) => lasting(outage, reasonOf(outage), run)),
+	];
+}
+
+function ofEndless(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	const confirmed = all.filter(({ isConfirmed }) => isConfirmed);
+	const reason = 'The probes then failed with another error, so the system may only reject repeated operations';
+	const unconfirmed = all.filter(({ isConfirmed }) => !isConfirmed).map((outage) => lasting(outage, reason, run));
+	if (confirmed.length === 0) return unconfirmed;
+	const isDown = ({ lastServed, last }: ProbedOutage): boolean => lastServed !== undefined && isTurnedAway(last);
+	if (confirmed.some(isDown)) return accuse(confirmed, run);
+	if (run.faults.length === 0) return [...byControlRun(confirmed, run, run), ...unconfirmed];
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		if (!(control instanceof Error)) return byControlRun(confirmed, control, run);
+		return confirmed.map((outage) => lasting(outage, 'The run without faults has ended with an error', run));
+	};
+	return [{ checker, level: 'open', control: withoutFaults(run.test.options), conclude }, ...unconfirmed];
+}
+
+/** An error may belong to the requests that happened to come last, and a failure without an outcome may be a refusal. */
+function byControlRun(all: readonly ProbedOutage[], control: RecordedRun, run: RecoveredRun): readonly RunFinding[] {
+	const proven: ProbedOutage[] = [];
+	const others: RunFinding[] = [];
+	for (const outage of all) {
+		const { kind, failed, last, lastServed } = outage;
+		const usual = control.attempts.filter((one) => one.kind === kind);
+		const sinceAnswer = groupBy(usual, kindAtNode).flatMap((stream) =>
+			stream.some(isAnswered) ? stream.slice(stream.findIndex(isAnswered)) : [],
+		);
+		const isUsual = last.outcome === undefined && sinceAnswer.some((one) => codeOf(one) === codeOf(last));
+		if (isOrdinarySeries(failed, betweenAnswers(usual))) continue;
+		if (lastServed === undefined && !usual.some(isServed))
+			others.push(
+				unknown(checker, `no \`${kind}\` succeeded after the fault, but none succeeds without faults either`),
+			);
+		else if (isUsual || (mayBeRefusal(last) && failed.length < refusalsMin))
+			others.push(
+				lasting(
+					outage,
+					'A system may refuse operations for good, for example at a quota. Return an `outcome` from the client to tell refusals from errors',
+					run,
+				),
+			);
+		else proven.push(outage);
+	}
+	return [...(proven.length > 0 ? accuse(proven, run) : []), ...others];
+}
+
+function accuse(proven: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	return [unlessCallsCauseIt(noRecovery(proven, run), run)];
+}
+
+/**
+ * Calls can change anything in a service, also its settings. Errors that never end are then only to review if the same calls cause them
+ * one at a time and without faults.
+ */
+export function unlessCallsCauseIt(anomaly: Anomaly, run: RecordedRun): RunFinding {
+	const { test, history } = run;
+	const hasCalls = test.workload.controlRun !== undefined && lessonsIn(history.events()).some((one) => 'calls' in one);
+	if (!hasCalls || anomaly.type !== 'no-recovery') return invalid(checker, anomaly);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		if (control instanceof Error || !hasEndlessFailure(control.recovery)) return [invalid(checker, anomaly)];
+		const { f, key } = history.event(anomaly.operations[0] ?? history.length - 1);
+		const reason =
+			'The same calls cause these errors one at a time and without faults. The hint `skip` leaves out a call that changes the settings';
+		const example = { ...anomaly, message: anomaly.summary ?? anomaly.message };
+		return [toReview(checker, { behavior: `lasting errors of ${f} ${key}`, anomaly: example, reason })];
+	};
+	return { checker, level: 'open', control: { options: test.options, controlOf: run }, steps: [checker], conclude };
+}
+
+function hasEndlessFailure(recovery: RecoveryFacts | undefined): boolean {
+	const failures = [...(recovery?.outages ?? []), ...(recovery?.errors ?? [])];
+	return failures.some(({ endedAt, isConfirmed }) => endedAt === undefined && isConfirmed);
+}
+
+function lasting(outage: ProbedOutage, reason: string, run: RecoveredRun): RunFinding {
+	const behavior = `errors of ${outage.kind} without end: ${symptomOf(outage.last)}`;
+	return toReview(checker, { behavior, anomaly: noRecovery([outage], run), reason });
+}

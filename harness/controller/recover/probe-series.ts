@@ -1,0 +1,148 @@
+/**
+ * The probes for one failure of a history. A probe repeats an operation, which a working system may reject as a duplicate. So only
+ * a probe that fails as the recorded operations did, or is turned away, shows that the failure lasts.
+ */
+import type { NodeId } from '../../model/index.ts';
+import type { Clock } from '../../runtimes/cluster.ts';
+import {
+	type AttemptEnd,
+	codeOf,
+	isAnswered,
+	isServed,
+	isTurnedAway,
+	kindAtNode,
+	type RecoveryAttempt,
+	symptomOf,
+} from './attempts.ts';
+import type { Outage } from './outages.ts';
+import type { Prober } from './prober.ts';
+import type { SuspectErrors } from './suspect-errors.ts';
+
+/** The number of failed operations that the probes repeat. */
+const repeatedMax = 3;
+
+/** What probes have learned about a failure. Times are in nanoseconds. */
+export interface ProbeResult {
+	/** When it was last seen. */
+	readonly seenAt: number;
+	/** Undefined if it has lasted as long as the wait. */
+	readonly endedAt: number | undefined;
+	/** False if the system may only have rejected duplicates. */
+	readonly isConfirmed: boolean;
+}
+
+export interface ProbedOutage extends Outage, ProbeResult {
+	/** How its last attempt or probe has failed. */
+	readonly last: AttemptEnd;
+}
+
+export type ProbedErrors = SuspectErrors & ProbeResult;
+
+/** One answer ends an outage. */
+export class OutageProbes {
+	result: ProbedOutage;
+	readonly #symptoms: ReadonlySet<string>;
+	#probes: readonly RecoveryAttempt[];
+
+	constructor(outage: Outage) {
+		const { failed, lastServed, from } = outage;
+		const last = failed.at(-1)!;
+		this.#symptoms = new Set(failed.map(symptomOf));
+		this.#probes = [...(lastServed ? [lastServed] : []), ...failed.slice(-repeatedMax)];
+		this.result = { ...outage, last, seenAt: Math.max(from, last.from), endedAt: undefined, isConfirmed: false };
+	}
+
+	/** Asks all its nodes at once. Each round begins with another probe. */
+	round(prober: Prober, clock: Clock, done: () => void): void {
+		const beganAt = clock.now();
+		const { nodes, ordinary } = this.result;
+		const ends: AttemptEnd[] = [];
+		const works = (end: AttemptEnd): boolean =>
+			isAnswered(end) || ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
+		let left = nodes.length;
+		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[]): void => {
+			if (probe !== undefined && !ends.some(works)) {
+				prober.send(probe, node, (end) => {
+					ends.push(end);
+					ask(node, isTurnedAway(end) ? [] : rest);
+				});
+			} else if (--left === 0) {
+				this.result = ends.some(works) ? { ...this.result, endedAt: clock.now() } : this.#afterFailures(ends, beganAt);
+				done();
+			}
+		};
+		for (const node of nodes) ask(node, this.#probes);
+		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
+	}
+
+	#afterFailures(ends: readonly AttemptEnd[], beganAt: number): ProbedOutage {
+		// An operation that ended in `fail` had no effect, so its repetition is no duplicate.
+		const hasNewRequest = this.#probes.some(({ type }) => type === 'fail');
+		const isConfirmed = ends.every(
+			(end) => isTurnedAway(end) || this.#symptoms.has(symptomOf(end)) || (hasNewRequest && end.outcome === 'error'),
+		);
+		return { ...this.result, last: ends.at(-1)!, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
+	}
+}
+
+/** Errors that hit only some attempts have ended after the successes of their `proof`. */
+export class ErrorProbes {
+	readonly #errors: SuspectErrors;
+	readonly #probes: RecoveryAttempt[];
+	/** Earlier failed attempts. They replace the probes that have had their effect. */
+	readonly #spares: RecoveryAttempt[];
+	/** The probes whose last attempt has failed. */
+	readonly #failed = new Set<RecoveryAttempt>();
+	readonly #served = new Set<RecoveryAttempt>();
+	#sent = 0;
+	#seenAt: number;
+	#endedAt: number | undefined;
+	/** Whether a duplicate has failed, and was served later. */
+	#isIntermittent = false;
+
+	constructor(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]) {
+		this.#errors = errors;
+		const served = attempts.findLast((one) => isServed(one) && kindAtNode(one) === kindAtNode(errors.failed[0]))!;
+		this.#probes = [served, ...errors.failed.slice(-repeatedMax)];
+		this.#spares = errors.failed.slice(0, -repeatedMax);
+		this.#served.add(served);
+		this.#seenAt = errors.failed.at(-1)!.from;
+	}
+
+	get result(): ProbedErrors {
+		const last = this.#errors.failed.at(-1)!;
+		const isConfirmed =
+			isTurnedAway(last) || this.#isIntermittent || [...this.#failed].some((probe) => !this.#served.has(probe));
+		return { ...this.#errors, seenAt: isConfirmed ? this.#seenAt : last.from, endedAt: this.#endedAt, isConfirmed };
+	}
+
+	/** Sends probes until one fails, or the errors are shown to be over. */
+	round(prober: Prober, clock: Clock, done: () => void, successes = 0): void {
+		const index = this.#sent++ % this.#probes.length;
+		const probe = this.#probes[index]!;
+		const sentAt = clock.now();
+		const proof = this.#errors.proof!;
+		prober.send(probe, probe.node, (end) => {
+			const isError = this.#hear(probe, end);
+			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
+			if (isError) this.#seenAt = sentAt;
+			else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
+			if (isError || this.#endedAt !== undefined) done();
+			else
+				clock.setTimer(Math.ceil(proof.nanos / proof.successes), () => this.round(prober, clock, done, successes + 1));
+		});
+	}
+
+	/** Returns whether the probe has failed as the recorded operations did, or found the node unavailable. */
+	#hear(probe: RecoveryAttempt, end: AttemptEnd): boolean {
+		if (isAnswered(end)) {
+			this.#isIntermittent ||= this.#served.has(probe) && this.#failed.has(probe);
+			this.#failed.delete(probe);
+			this.#served.add(probe);
+			return false;
+		}
+		const isError = end.outcome === 'unavailable' || symptomOf(end) === this.#errors.symptom;
+		if (isError) this.#failed.add(probe);
+		return isError;
+	}
+}

@@ -1,0 +1,57 @@
+import { type History, type NodeId, UsageError } from '../../model/index.ts';
+import { typeOutsideJson } from '../../model/support/json.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
+import { describeWait, type Waiting, workDeadlineMsOf } from '../drive/deadline.ts';
+import { Eventually, type Waited } from '../drive/eventually.ts';
+
+/** A run whose faults are healed and whose operations have ended. Its cluster still runs. */
+export interface RecoveringRun extends Waiting {
+	readonly cluster: Cluster;
+	readonly history: History;
+}
+
+export interface AwaitedCondition {
+	/** What the user is told to wait for: `the replicas to agree`. */
+	readonly what: string;
+	/** Returns how many things are missing: see `Eventually`. */
+	look(): Promise<number>;
+	/** Whether the last look has shown that a further wait changes nothing. */
+	isHopeless?(): boolean;
+	/** When it became due, in nanoseconds. Default: now. */
+	readonly since?: number;
+	/** Default: that for background work. */
+	readonly deadlineMs?: number;
+}
+
+/** Lets the cluster's time pass until a condition is met, or its deadline is over. */
+export async function eventually(run: RecoveringRun, condition: AwaitedCondition): Promise<Waited> {
+	const { clock } = run.cluster;
+	const { since = clock.now(), deadlineMs = workDeadlineMsOf(run) } = condition;
+	const wait = new Eventually(deadlineMs, since);
+	for (let looks = 0; ; looks++) {
+		const beganAt = clock.now();
+		const pause = wait.afterLook(await condition.look(), beganAt, clock.now());
+		if (pause === undefined || condition.isHopeless?.()) return wait.waited;
+		if (looks === 0) run.onWait?.(describeWait(condition.what, deadlineMs, run.test));
+		await sleep(run.cluster, pause);
+	}
+}
+
+export function sleep(cluster: Cluster, nanos: number): Promise<void> {
+	return cluster.drive((finish) => void cluster.clock.setTimer(nanos, finish));
+}
+
+/** Kills nodes and starts them again, as an operator would. It is not recorded as a fault. */
+export function restart(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
+	const kill = { kind: 'crash', nodes } as const;
+	return cluster.drive((finish) =>
+		cluster.inject(kill, (error) => (error ? finish(error) : cluster.heal(kill, finish))),
+	);
+}
+
+/** Throws a `UsageError` for data that cannot be compared: all maps, sets and dates would count as equal. */
+export function assertComparable(data: unknown, subject: string): void {
+	const type = typeOutsideJson(data);
+	if (type === undefined) return;
+	throw new UsageError(`Expected ${subject} to return plain objects, lists, strings and numbers, got a \`${type}\``);
+}
