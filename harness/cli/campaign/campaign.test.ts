@@ -42,6 +42,15 @@ describe('a wrong config exits with 254 and a remedy', () => {
 	});
 });
 
+test('the variables of a definition keep nothing from an earlier run', async () => {
+	const name = writeConfig(
+		'fresh.config.ts',
+		"if (starts > 1 && message.body.type === 'read') value++;",
+		"seeds: '1..3'",
+	);
+	expect((await campaign(newOut(), name, '--json')).exitCode).toBe(0);
+});
+
 describe('an error of a system ends its run, but not the campaign', () => {
 	test('a system that is not deterministic is reported', async () => {
 		const name = writeConfig(

@@ -73,7 +73,9 @@ export function outcomes(runs: readonly CampaignRun[]): readonly string[] {
 function configSource(node: string, config: string, checker = 'linearizability'): string {
 	return `
 		import { defineSystem, repeat } from './parts.mjs';
+		let starts = 0;
 		function createNode(node) {
+			starts++;
 			const lives = (globalThis[import.meta.dirname] = (globalThis[import.meta.dirname] ?? 0) + 1);
 			let value = 0;
 			return {

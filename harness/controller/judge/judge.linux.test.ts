@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { defineSystem, run, type TestDefinition } from '../../../index.ts';
 import { describedService, serviceWorkloads } from '../../../systems/index.ts';
-import { repeat } from '../../generator/index.ts';
+import { fromFunction, repeat } from '../../generator/index.ts';
 import {
 	asyncClient,
 	type FinalCheckContext,
@@ -174,5 +174,70 @@ describe.skipIf(whyNoPython !== undefined)('the judge', () => {
 		const test = { schedule, time: '6s', recovery: '2s', rate: 8 };
 		expect(await outcomeOf(system, test)).toEqual([true]);
 		expect(await outcomeOf(system, { ...test, options: { linearizable: true } })).toEqual([false, 'nonlinearizable']);
+	});
+});
+
+describe.skipIf(whyNoPython !== undefined).each(['200', '409'])(
+	'a node that answers repeated requests with %s',
+	(status) => {
+		const recoveryOf = async (brokenSeconds: string) => {
+			const system = defineSystem({
+				name: 'remembers',
+				nodeCount: 1,
+				program: programOf('remembers.py', { REPEATED: status, BROKEN_S: brokenSeconds }),
+				createClient: asyncClient(({ home, http }) => ({
+					async invoke({ value }) {
+						const answer = await http(home, 'PUT', `/${value}`);
+						return answer.status === 200 ? { type: 'ok', value } : { type: 'fail', error: 'no' };
+					},
+				})),
+				operations: () => fromFunction((_, value) => ({ f: 'put', value })),
+				check: [{ checker: 'statistics' }],
+				defaults: { timeMs: 4_000, recoveryMs: 2_000, rate: 5, concurrency: 1 },
+			});
+			return (await verdictOf(system, { schedule: 'at 3s crash n1 for 100ms' })).checkers['recovery'];
+		};
+
+		it('is invalid if it fails all new ones for ever', async () => {
+			expect(await recoveryOf('1e9')).toMatchObject({ anomalies: [{ type: 'no-recovery' }] });
+		});
+
+		it('is to review if it serves them again late', async () => {
+			expect(await recoveryOf('30')).toMatchObject({ valid: 'unknown', anomalies: [] });
+		});
+	},
+);
+
+describe.skipIf(whyNoPython !== undefined)('a node that does not serve all keys', () => {
+	const verdictWith = (always: object, later: object, nodeCount = 1) => {
+		const system = defineSystem({
+			name: 'shards',
+			nodeCount,
+			program: programOf('shards.py', { ALWAYS: JSON.stringify(always), LATER: JSON.stringify(later) }),
+			createClient: asyncClient(({ home, http }) => ({
+				async invoke({ key }) {
+					const answer = await http(home, 'PUT', `/${key}`);
+					return answer.status === 200 ? { type: 'ok', value: null } : { type: 'fail', error: 'no' };
+				},
+			})),
+			operations: () => fromFunction((_, index) => ({ f: 'put', key: String(index % 5), value: null })),
+			check: [{ checker: 'statistics' }],
+			defaults: { timeMs: 4_000, recoveryMs: 3_000, rate: 20, concurrency: nodeCount },
+		});
+		return verdictOf(system, { schedule: 'at 3s crash n1 for 100ms' });
+	};
+
+	it('is valid if the same key fails without faults', async () => {
+		expect((await verdictWith({ 0: 503 }, {})).valid).toBe(true);
+	});
+
+	it.each([500, 503])('is invalid if a further key fails with %i for ever', async (status) => {
+		expect((await verdictWith({ 0: 503 }, { 3: status })).valid).toBe(false);
+	});
+
+	it('may hand its keys over, but only if the system has shards', async () => {
+		const all = new Array(5).fill(421);
+		expect((await verdictWith({ 0: 421 }, { ...all }, 2)).valid).toBe('unknown');
+		expect((await verdictWith({}, { ...all }, 2)).valid).toBe(false);
 	});
 });

@@ -31,6 +31,7 @@ export interface RecoveryAttempt extends AttemptEnd {
 	readonly f: string;
 	/** Its function, or the route of a request: `POST /orders/{id}`. */
 	readonly kind: string;
+	readonly key?: HistoryEvent['key'] | undefined;
 	/** The node that its client contacts first. */
 	readonly node: NodeId;
 	readonly process: number;
@@ -70,6 +71,7 @@ export function attemptsIn(
 			invoked,
 			f,
 			kind: isRequest(f, key) ? router(`${f} ${key}`) : f,
+			key,
 			node: homes?.get(process) ?? homeOf(process, options.concurrency, contacts),
 			process,
 			from: times[invoked]!,
@@ -152,4 +154,10 @@ export function betweenAnswers(attempts: readonly RecoveryAttempt[]): readonly R
 	return groupBy(attempts, kindAtNode).flatMap((stream) =>
 		stream.slice(stream.findIndex(isAnswered), stream.findLastIndex(isAnswered) + 1),
 	);
+}
+
+/** The attempts whose key has got an answer for their kind at some time. A key that always fails says nothing about these. */
+export function onWorkingKeys(attempts: readonly RecoveryAttempt[]): ReadonlySet<RecoveryAttempt> {
+	const byKey = groupBy(attempts, ({ kind, key }) => `${kind} ${JSON.stringify(key)}`);
+	return new Set(byKey.filter((ofKey) => ofKey.some(isAnswered)).flat());
 }

@@ -121,7 +121,10 @@ class RecoveryWait {
 		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
 		const starting = [...this.#starting.keys()];
 		await eventually(this.#run, {
-			what: starting.length > 0 ? `${listOf(starting)} to come up` : `${listOf([...kinds])} to work again`,
+			what:
+				(starting.length > 0 && this.#rounds === 0) || kinds.size === 0
+					? `${listOf(starting)} to come up`
+					: `${listOf([...kinds])} to work again`,
 			since,
 			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(test, (startFactor * cluster.startNanos) / 1e6),
 			look: () => this.#look(),

@@ -5,6 +5,7 @@ import {
 	isServed,
 	isTurnedAway,
 	kindAtNode,
+	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
@@ -16,6 +17,8 @@ interface Errors {
 	readonly failed: readonly RecoveryAttempt[];
 	/** The number of those attempts. */
 	readonly among: number;
+	/** See `onWorkingKeys`. */
+	readonly hasWorkingKeys?: boolean;
 }
 
 /** A series of failures that is less likely than this is no chance. */
@@ -35,6 +38,7 @@ export function isOrdinarySeries(failed: readonly RecoveryAttempt[], working: re
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
+	readonly #onWorkingKeys: ReadonlySet<RecoveryAttempt>;
 
 	/**
 	 * Errors with which a node ends the run are left out: a node that has stopped working is not in ordinary operation.
@@ -49,6 +53,7 @@ export class ErrorBaseline {
 			}),
 		);
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
+		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
@@ -70,10 +75,12 @@ export class ErrorBaseline {
 	 * For each attempt of the kind, whether it has the symptom: at all nodes, and at each node that has it. After a failover, another
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
-	#seriesOf({ kind, symptom }: Errors): readonly (readonly boolean[])[] {
+	#seriesOf({ kind, symptom, hasWorkingKeys }: Errors): readonly (readonly boolean[])[] {
 		const hasSymptom = (one: RecoveryAttempt): boolean => !isServed(one) && symptomOf(one) === symptom;
 		if (!this.#attempts.some(hasSymptom)) return [];
-		const ofKind = this.#attempts.filter((one) => one.kind === kind);
+		const ofKind = this.#attempts.filter(
+			(one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)),
+		);
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(hasSymptom));
 	}

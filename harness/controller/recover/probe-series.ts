@@ -6,6 +6,7 @@ import type { NodeId } from '../../model/index.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
 import {
 	type AttemptEnd,
+	betweenAnswers,
 	codeOf,
 	isAnswered,
 	isServed,
@@ -38,7 +39,10 @@ export interface ProbedOutage extends Outage, ProbeResult {
 
 export type ProbedErrors = SuspectErrors & ProbeResult;
 
-/** One answer ends an outage. */
+/**
+ * One answer ends an outage. A broken node may still answer a request that it has served before, so that one is repeated only if the
+ * failed requests prove too little: they are few, or their failures may be refusals.
+ */
 export class OutageProbes {
 	result: ProbedOutage;
 	readonly #symptoms: ReadonlySet<string>;
@@ -48,40 +52,43 @@ export class OutageProbes {
 		const { failed, lastServed, from } = outage;
 		const last = failed.at(-1)!;
 		this.#symptoms = new Set(failed.map(symptomOf));
-		this.#probes = [...(lastServed ? [lastServed] : []), ...failed.slice(-repeatedMax)];
+		this.#probes = [...(lastServed ? [lastServed] : []), ...failed].slice(-repeatedMax);
 		this.result = { ...outage, last, seenAt: Math.max(from, last.from), endedAt: undefined, isConfirmed: false };
 	}
 
 	/** Asks all its nodes at once. Each round begins with another probe. */
 	round(prober: Prober, clock: Clock, done: () => void): void {
 		const beganAt = clock.now();
-		const { nodes, ordinary } = this.result;
-		const ends: AttemptEnd[] = [];
-		const works = (end: AttemptEnd): boolean =>
-			isAnswered(end) || ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
+		const { nodes, ordinary, lastServed } = this.result;
+		const probes = new Set([...this.#probes, ...(lastServed ? [lastServed] : [])]);
+		const stillFailing = new Set<NodeId>();
+		let last = this.result.last;
+		let works = false;
 		let left = nodes.length;
-		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[]): void => {
-			if (probe !== undefined && !ends.some(works)) {
+		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[], errors: number): void => {
+			if (probe !== undefined && !works && errors < repeatedMax) {
 				prober.send(probe, node, (end) => {
-					ends.push(end);
-					ask(node, isTurnedAway(end) ? [] : rest);
+					last = end;
+					works ||= isAnswered(end) || ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
+					if (this.#showsFailure(probe, end)) stillFailing.add(node);
+					ask(node, isTurnedAway(end) ? [] : rest, errors + Number(end.outcome === 'error'));
 				});
 			} else if (--left === 0) {
-				this.result = ends.some(works) ? { ...this.result, endedAt: clock.now() } : this.#afterFailures(ends, beganAt);
+				const isConfirmed = stillFailing.size === nodes.length;
+				const news = works ? { endedAt: clock.now() } : { last, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
+				this.result = { ...this.result, ...news };
 				done();
 			}
 		};
-		for (const node of nodes) ask(node, this.#probes);
+		for (const node of nodes) ask(node, [...probes], 0);
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
 	}
 
-	#afterFailures(ends: readonly AttemptEnd[], beganAt: number): ProbedOutage {
-		// An operation that ended in `fail` had no effect, so its repetition is no duplicate.
-		const hasNewRequest = this.#probes.some(({ type }) => type === 'fail');
-		const isConfirmed = ends.every(
-			(end) => isTurnedAway(end) || this.#symptoms.has(symptomOf(end)) || (hasNewRequest && end.outcome === 'error'),
+	/** An operation that ended in `fail` had no effect, so its repetition is no duplicate. */
+	#showsFailure(probe: RecoveryAttempt, end: AttemptEnd): boolean {
+		return (
+			isTurnedAway(end) || this.#symptoms.has(symptomOf(end)) || (probe.type === 'fail' && end.outcome === 'error')
 		);
-		return { ...this.result, last: ends.at(-1)!, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
 	}
 }
 
@@ -94,6 +101,8 @@ export class ErrorProbes {
 	/** The probes whose last attempt has failed. */
 	readonly #failed = new Set<RecoveryAttempt>();
 	readonly #served = new Set<RecoveryAttempt>();
+	/** The symptoms that this node has had since the healing. Each has its own probes, or is ordinary. */
+	readonly #knownSymptoms: ReadonlySet<string>;
 	#sent = 0;
 	#seenAt: number;
 	#endedAt: number | undefined;
@@ -102,7 +111,11 @@ export class ErrorProbes {
 
 	constructor(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]) {
 		this.#errors = errors;
-		const served = attempts.findLast((one) => isServed(one) && kindAtNode(one) === kindAtNode(errors.failed[0]))!;
+		const stream = attempts.filter((one) => kindAtNode(one) === kindAtNode(errors.failed[0]));
+		const served = stream.findLast(isServed)!;
+		this.#knownSymptoms = new Set(
+			betweenAnswers(stream.filter(({ from }) => from >= errors.period.from)).map(symptomOf),
+		);
 		this.#probes = [served, ...errors.failed.slice(-repeatedMax)];
 		this.#spares = errors.failed.slice(0, -repeatedMax);
 		this.#served.add(served);
@@ -133,7 +146,7 @@ export class ErrorProbes {
 		});
 	}
 
-	/** Returns whether the probe has failed as the recorded operations did, or found the node unavailable. */
+	/** Returns whether the probe has failed as the recorded operations did, or found the node unavailable in a new way. */
 	#hear(probe: RecoveryAttempt, end: AttemptEnd): boolean {
 		if (isAnswered(end)) {
 			this.#isIntermittent ||= this.#served.has(probe) && this.#failed.has(probe);
@@ -141,7 +154,9 @@ export class ErrorProbes {
 			this.#served.add(probe);
 			return false;
 		}
-		const isError = end.outcome === 'unavailable' || symptomOf(end) === this.#errors.symptom;
+		const symptom = symptomOf(end);
+		const isError =
+			symptom === this.#errors.symptom || (end.outcome === 'unavailable' && !this.#knownSymptoms.has(symptom));
 		if (isError) this.#failed.add(probe);
 		return isError;
 	}

@@ -12,6 +12,7 @@ import {
 	isServed,
 	kindAtNode,
 	mayBeRefusal,
+	onWorkingKeys,
 	type RecoveryAttempt,
 	type SomeAttempts,
 	symptomOf,
@@ -52,6 +53,8 @@ export interface SuspectErrors {
 	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
+	/** For `unfinished`: see `onWorkingKeys`. */
+	readonly hasWorkingKeys?: boolean;
 	readonly period: CalmPeriod;
 	/** The injections since the system last worked. */
 	readonly causes: readonly FaultEvent[];
@@ -196,18 +199,19 @@ class PeriodView {
 		const worked = new Set(this.#all.filter(isServed).map(kindAtNode));
 		const streams = groupBy(this.#inside, kindAtNode).filter(([first]) => worked.has(kindAtNode(first)));
 		const isProbed = (one: RecoveryAttempt): boolean => isError(one) && !mayBeRefusal(one);
+		const working = onWorkingKeys(this.#all);
 		return streams.flatMap((stream) => {
 			// The errors before the first answer are part of the recovery. If no answer follows an error, it is an outage.
 			if (!betweenAnswers(stream).some(isProbed)) return [];
 			const sinceServed = stream.slice(stream.findIndex(isAnswered));
 			const failed = sinceServed.filter(isProbed);
-			const last = failed.at(-1)!;
-			const proof = proofOfEnd(failed, sinceServed);
-			const later = sinceServed.slice(sinceServed.indexOf(last) + 1);
-			const isOver = later.length >= proof.successes && later.at(-1)!.from - last.from >= proof.nanos;
-			if (isOver || proof.successes > successesMax) return [];
-			const alike = failed.filter((one) => symptomOf(one) === symptomOf(last));
-			return this.#grouped('unfinished', alike, stream).map((errors) => ({ ...errors, proof }));
+			return groupBy(failed, (one) => `${symptomOf(one)} ${working.has(one)}`).flatMap((alike) => {
+				// The latest errors may be the others with a new symptom.
+				const proof = missingProof(alike.at(-1) === failed.at(-1) ? failed : alike, sinceServed);
+				if (proof === undefined) return [];
+				const hasWorkingKeys = working.has(alike[0]);
+				return this.#grouped('unfinished', alike, stream).map((errors) => ({ ...errors, proof, hasWorkingKeys }));
+			});
 		});
 	}
 
@@ -253,13 +257,16 @@ function attemptsInside(
 
 /**
  * What shows that errors are over: as many successes as rule out errors at the earlier rate, over twice the longest time between two
- * errors.
+ * errors. Undefined if the attempts have shown it, or it is too long.
  */
-function proofOfEnd(
+function missingProof(
 	failed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
-): NonNullable<SuspectErrors['proof']> {
+): SuspectErrors['proof'] {
 	const successes = Math.ceil(Math.log(1 - certainty) / Math.log(1 - failed.length / attempts.length));
 	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
-	return { successes, nanos: 2 * gap };
+	const last = failed.at(-1)!;
+	const later = attempts.slice(attempts.indexOf(last) + 1);
+	const isOver = later.length >= successes && later.at(-1)!.from - last.from >= 2 * gap;
+	return isOver || successes > successesMax ? undefined : { successes, nanos: 2 * gap };
 }

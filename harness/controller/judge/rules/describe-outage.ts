@@ -47,7 +47,8 @@ export function lateStart(node: NodeId, seenAt: number, run: RecoveredRun): Anom
 	};
 }
 
-export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun): Anomaly {
+/** @param needsFault false if the run without faults ends with the same errors */
+export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): Anomaly {
 	const { faults, recovery } = run;
 	const { restarted, limitMs, logs } = recovery;
 	const failed = failedIn(outages);
@@ -62,10 +63,14 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun):
 	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
 	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
 	const rest = limitOf(recovery) + logsOf(shown, recovery);
+	const cause =
+		needsFault || faults.length === 0
+			? causeOf(suspects.length > 0 ? suspects : lastInjection(faults), run)
+			: 'It also happens without faults.';
 	const [node, otherNode] = nodesOf(outages);
 	return {
 		type: limitMs === undefined ? 'no-recovery' : 'no-progress',
-		message: `${symptom} ${causeOf(suspects.length > 0 ? suspects : lastInjection(faults), run)}${rest}`,
+		message: `${symptom} ${cause}${rest}`,
 		summary: symptom + rest,
 		...evidenceOf(failed),
 		at: { timeNanos: from, ...(node !== undefined && otherNode === undefined && { node }) },

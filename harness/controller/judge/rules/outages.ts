@@ -143,19 +143,29 @@ function byStandard(
 	standby: StandbyCodes,
 	run: RecoveredRun,
 ): readonly RunFinding[] {
-	const hasStandbys = ({ failed }: ProbedOutage): boolean => (standby[kindAtNode(failed[0])]?.length ?? 0) > 0;
-	const doubtful = suspects.filter((outage) => isEndless(outage) && (hasStandbys(outage) || !outage.isAwaited));
-	const reasonOf = (outage: ProbedOutage): string =>
-		hasStandbys(outage)
-			? 'Without faults only some nodes serve it, but the others do not fail in this way'
-			: 'The run has not waited for this node, because it might have been a standby';
-	return [
-		...findingsOf(
-			suspects.filter((outage) => !doubtful.includes(outage)),
-			run,
-		),
-		...doubtful.map((outage) => lasting(outage, reasonOf(outage), run)),
-	];
+	const certain: ProbedOutage[] = [];
+	const doubtful: RunFinding[] = [];
+	for (const outage of suspects) {
+		const doubt = isEndless(outage) ? doubtAbout(outage, standby, run) : undefined;
+		if (doubt === undefined) certain.push(outage);
+		else doubtful.push(lasting(outage, doubt, run));
+	}
+	return [...findingsOf(certain, run), ...doubtful];
+}
+
+/** Why a node that never serves again may be right. */
+function doubtAbout(
+	{ kind, failed, last, isAwaited }: ProbedOutage,
+	standby: StandbyCodes,
+	run: RecordedRun,
+): string | undefined {
+	if (standby[kindAtNode(failed[0])]?.length)
+		return 'Without faults only some nodes serve it, but the others do not fail in this way';
+	if (!isAwaited) return 'The run has not waited for this node, because it might have been a standby';
+	const working = betweenAnswers(run.attempts.filter((one) => one.kind === kind));
+	if (last.outcome === 'redirected' && working.some(({ outcome }) => outcome === 'redirected'))
+		return 'Working nodes redirect some requests too, so other nodes may have taken over its shards';
+	return undefined;
 }
 
 function ofEndless(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
@@ -199,11 +209,18 @@ function byControlRun(all: readonly ProbedOutage[], control: RecordedRun, run: R
 			);
 		else proven.push(outage);
 	}
-	return [...(proven.length > 0 ? accuse(proven, run) : []), ...others];
+	if (proven.length === 0) return others;
+	const needsFault = !proven.every((outage) => endsAlike(outage, control));
+	return [...accuse(proven, run, needsFault), ...others];
 }
 
-function accuse(proven: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
-	return [unlessCallsCauseIt(noRecovery(proven, run), run)];
+function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boolean {
+	const latest = attempts.filter((one) => one.kind === kind).slice(-refusalsMin);
+	return latest.length === refusalsMin && latest.every((one) => codeOf(one) === codeOf(last));
+}
+
+function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
+	return [unlessCallsCauseIt(noRecovery(proven, run, needsFault), run)];
 }
 
 /**
