@@ -23,11 +23,12 @@ export function failedStart(node: NodeId, { test, faults, recovery }: RecoveredR
 	const candidates = [faultsBehind(ofCluster, faults).filter(hitsNode), faults.filter(hitsNode).slice(-1)];
 	const causes = candidates.find(({ length }) => length > 0) ?? lastInjection(faults);
 	const starts = notStarted.get(node)!;
-	const waited = formatSeconds((startingUntil.get(node) ?? from) - from);
-	const attempts = `did not come up in ${countOf(starts, 'start')}, within ${waited} without faults.${limitOf(recovery)}${logsOf([node], recovery)}`;
+	const waited = (startingUntil.get(node) ?? from) - from;
+	const hasMissedLimit = limitMs !== undefined && waited >= limitMs * 1e6;
+	const attempts = `did not come up in ${countOf(starts, 'start')}, within ${formatSeconds(waited)} without faults.${limitOf(recovery)}${logsOf([node], recovery)}`;
 	return {
 		// A node that is only slower than the limit may still start.
-		type: limitMs !== undefined && starts < failedStartsMin ? 'no-progress' : 'failed-start',
+		type: hasMissedLimit && starts < failedStartsMin ? 'no-progress' : 'failed-start',
 		message: `${node} started without faults, and did not start again after ${nameFaults(causes, test.nodes)}. It ${attempts}`,
 		summary: `${node} ${attempts}`,
 		operations: [],
