@@ -81,8 +81,8 @@ describe.skipIf(isMissing)('--learn-from (needs Python and the simulation)', () 
 			...short,
 		);
 		expect([stdout.replace(/\s+/g, ' '), exitCode]).toEqual([
-			expect.stringContaining('1 only called, 0 never successful'),
-			0,
+			expect.stringMatching(/To review: no operation checked against a model.*1 only called, 0 never successful/),
+			2,
 		]);
 		expect(stdout + stderr).toContain('export FAULTLINE_SECRET_AUTHORIZATION=…');
 		expect(stdout + stderr + textOfFiles()).not.toMatch(/a-token-that|a-cookie-of/);

@@ -19,7 +19,7 @@ describeWithEngine('errors of etcd', () => {
 
 	it('a request that is too large: it was not proposed', async () => {
 		const write = { f: 'write', key: 'x', value: 'x'.repeat(1_600_000) };
-		expect(await session.invoke(client, write)).toEqual({
+		expect(await session.invoke(client, write)).toMatchObject({
 			type: 'fail',
 			error: expect.stringMatching(/too large|larger than max/),
 		});

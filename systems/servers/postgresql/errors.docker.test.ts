@@ -41,6 +41,7 @@ describeWithEngine('errors of PostgreSQL', () => {
 	it.each(['40001', '40P01', '23505'])('COMMIT answers %s: it was rolled back', async (code) => {
 		expect(await commitThat(`RAISE EXCEPTION 'no' USING ERRCODE = '${code}'`)).toEqual({
 			type: 'fail',
+			outcome: 'refused',
 			error: `${code} no`,
 		});
 		expect(await count()).toBe(0);

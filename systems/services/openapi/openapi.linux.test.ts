@@ -79,7 +79,7 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 		expect((await runTest(last.options, environment)).verdict.traceHash).toBe(last.verdict.traceHash);
 	});
 
-	it('may lose the data that the learning run has lost, and has no idle crashes of its own', async () => {
+	it('is to review if the learning run has lost its data, and has no idle crashes of its own', async () => {
 		const { verdict, faults } = await run({
 			...short,
 			system: serviceWith(''),
@@ -88,8 +88,8 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 		});
 		expect(faults.filter(({ type }) => type === 'inject')).toHaveLength(1);
 		expect(verdict.checkers['api-objects']).toMatchObject({
-			valid: true,
-			remark: expect.stringContaining('did not survive'),
+			valid: 'unknown',
+			toReview: [{ behavior: 'books lost in a kill' }, { behavior: 'shelves lost in a kill' }],
 		});
 	});
 

@@ -65,7 +65,10 @@ describe.skipIf(isMissing)('a run with calls (needs Python and the simulation)',
 		const test = () => run({ ...short, system: orders('', 'only /register; only /login; only /logout') });
 		const first = (await test()).verdict;
 		const second = (await test()).verdict;
-		expect(first.checkers['api-objects']).toMatchObject({ valid: true, coverage: { tested: [] } });
+		expect(first.checkers['api-objects']).toMatchObject({
+			toReview: [{ behavior: 'no operation checked against a model' }],
+			coverage: { tested: [] },
+		});
 		expect(first.checkers['api-objects']?.coverage?.called).toContain('POST /register');
 		expect(second.traceHash).toBe(first.traceHash);
 	});

@@ -94,7 +94,7 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('a correct service (needs 
 			expect(remark).toContain('the list may be paginated');
 		});
 
-		it('that keeps its data in memory is valid under crashes and pauses', async () => {
+		it('that keeps its data in memory is valid under crashes and pauses if it is declared to', async () => {
 			const options = {
 				description: fixture('in-memory.yaml'),
 				nemesis: 'crash,pause',
@@ -102,9 +102,10 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('a correct service (needs 
 				time: '5s',
 				recovery: '2s',
 			};
-			const { valid, toReview, remark } = await test(['in-memory.py'], options);
-			expect([valid, toReview]).toEqual([true, undefined]);
-			expect(remark).toContain('Skipped durability of monitors');
+			const declared = await test(['in-memory.py'], { ...options, hints: 'not durable' });
+			expect([declared.valid, declared.toReview]).toEqual([true, undefined]);
+			const { valid, toReview } = await test(['in-memory.py'], options);
+			expect([valid, toReview?.[0]?.anomaly.type]).toEqual(['unknown', 'lost-data']);
 		});
 
 		it('that answers with 202 is valid', async () => {
