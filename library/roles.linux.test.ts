@@ -39,7 +39,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('roles in the simulation',
 	});
 
 	it.each([
-		['valid', true, (ms: number) => (ms < 20_000 ? ['late'] : [])],
+		['valid', true, (ms: number) => (ms < 9_000 ? ['late'] : [])],
+		['to review', 'unknown', (ms: number) => (ms < 20_000 ? ['late'] : [])],
 		['invalid', false, () => [{ id: 7n }]],
 		['unknown', 'unknown', () => JSON.parse('')],
 	])('is %s by a final check, which it retries', async (_, valid, violationsAt) => {
