@@ -76,7 +76,7 @@ function configSource(node: string, config: string, checker = 'linearizability')
 		let starts = 0;
 		function createNode(node) {
 			starts++;
-			const lives = (globalThis[import.meta.dirname] = (globalThis[import.meta.dirname] ?? 0) + 1);
+			const lives = (globalThis[import.meta.filename] = (globalThis[import.meta.filename] ?? 0) + 1);
 			let value = 0;
 			return {
 				start() {},
