@@ -120,11 +120,11 @@ class RecoveryWait {
 		const { test, cluster, patience } = this.#run;
 		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
 		const starting = [...this.#starting.keys()];
+		const conditions: string[] = [];
+		if (starting.length > 0) conditions.push(`${listOf(starting)} to come up`);
+		if (kinds.size > 0) conditions.push(`${listOf([...kinds])} to work again`);
 		await eventually(this.#run, {
-			what:
-				(starting.length > 0 && this.#rounds === 0) || kinds.size === 0
-					? `${listOf(starting)} to come up`
-					: `${listOf([...kinds])} to work again`,
+			what: conditions.join(' and '),
 			since,
 			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(test, (startFactor * cluster.startNanos) / 1e6),
 			look: () => this.#look(),

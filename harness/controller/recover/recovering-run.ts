@@ -11,7 +11,7 @@ export interface RecoveringRun extends Waiting {
 }
 
 export interface AwaitedCondition {
-	/** What the user is told to wait for: `the replicas to agree`. */
+	/** The condition, for the progress message: `the replicas to agree`. */
 	readonly what: string;
 	/** Returns how many things are missing: see `Eventually`. */
 	look(): Promise<number>;
