@@ -42,7 +42,8 @@ describe('an operation without a valid reply', () => {
 		],
 		['a reply of another type', { type: 'read_ok' }, 'n0 answered `read_ok`, expected `add_ok`'],
 	])('has an unknown outcome: %s', (_, reply, error) => {
-		expect(completionOf('g-set', add, reply)).toMatchObject({ type: 'info', error });
+		const outcome = error.startsWith('no reply') ? 'unavailable' : 'error';
+		expect(completionOf('g-set', add, reply)).toEqual({ type: 'info', outcome, error });
 	});
 
 	it('fails if it only reads, and names the missing field', () => {
