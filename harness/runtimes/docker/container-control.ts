@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Container } from 'dockerode';
 import { hasStatus } from '../shared/docker-engine/engine.ts';
 
@@ -19,10 +20,28 @@ export async function cpuMsOf(container: Container): Promise<number> {
 /** Sends SIGKILL. */
 export async function killContainer(container: Container, signal: NodeJS.Signals = 'SIGKILL'): Promise<void> {
 	try {
+		if (signal === 'SIGKILL') await killFrozenChildren(container);
 		await container.kill({ signal });
 	} catch (error) {
 		// It has exited, or was removed.
 		if (!hasStatus(error, 404, 409)) throw error;
+	}
+}
+
+/**
+ * The engine kills only the init process of a paused container, and then thaws it. The other processes would run until init has
+ * exited, and read what they received during the pause. They still do if the engine is remote or they belong to another user.
+ */
+async function killFrozenChildren(container: Container): Promise<void> {
+	const { Id: id, State: state } = await container.inspect();
+	if (!state.Paused || process.platform !== 'linux') return;
+	const pids = readdirSync('/proc').map(Number);
+	for (const pid of pids.filter((one) => one > 0 && one !== state.Pid)) {
+		try {
+			if (readFileSync(`/proc/${pid}/cgroup`, 'utf8').includes(id)) process.kill(pid, 'SIGKILL');
+		} catch {
+			// It has exited, or belongs to another user.
+		}
 	}
 }
 
