@@ -7,7 +7,9 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { replayRepro } from '../../harness/campaign/shrink/repro/replay-repro.ts';
 import { formatRepro } from '../../harness/campaign/shrink/repro/repro.ts';
 import { shrink } from '../../harness/campaign/shrink/shrink.ts';
+import { runTest } from '../../harness/controller/run-test.ts';
 import { versions } from '../../harness/controller/store/versions.ts';
+import type { Scenario } from '../../harness/model/index.ts';
 import { ensureBaseImage } from '../../harness/runtimes/docker/base-image.ts';
 import { tar } from '../../harness/runtimes/docker/tar.ts';
 import { describeWithEngine, engine } from '../../harness/runtimes/fixtures/docker-engine.ts';
@@ -39,6 +41,22 @@ function test(program: string, faults: Partial<TestDefinition>): Promise<TestRun
 	return run({ system: `${programs}${program}`, ...options, ...faults });
 }
 
+const clients = 4;
+/** In each round, all clients read and write one new key at the same time. */
+const concurrentUpdates: Scenario = {
+	operations: Array.from({ length: 10 * clients }, (_, index) => {
+		const key = Math.floor(index / clients);
+		const steps = [
+			['r', key, null],
+			['w', key, index + 1],
+		];
+		return { atMs: 200 * key, client: index % clients, f: 'txn', value: steps };
+	}),
+	finalOperations: [],
+	faults: [],
+	endMs: 0,
+};
+
 describeWithEngine('executables in an image of the user', () => {
 	beforeAll(buildImage, 120_000);
 	afterAll(async () => {
@@ -51,11 +69,11 @@ describeWithEngine('executables in an image of the user', () => {
 	});
 
 	it('have bugs that are shrunk, and repeated without a seed', async () => {
-		// The bug needs no fault, but many transactions that overlap. A lost update needs only two, so it repeats best.
-		const load = { nemesis: 'none', nodes: 1, time: '3s', recovery: '0s', rate: 200, concurrency: 10 };
-		const found = await test('txn-rw-register.mjs buggy', load);
+		const load = { nemesis: 'none', nodes: 1, time: '200ms', recovery: '0s', concurrency: clients };
+		const { options } = await test('txn-rw-register.mjs buggy', load);
+		const environment = { registry, runtime: createRuntime(options), versions };
+		const found = await runTest({ ...options, scenario: concurrentUpdates }, environment);
 		expectFound(found.verdict, 'rw-register');
-		const environment = { registry, runtime: createRuntime(found.options), versions };
 		const { repro, share, before, after } = await shrink(found, environment, {
 			budgetMs: 40_000,
 			anomaly: 'lost-update',
