@@ -19,8 +19,9 @@ describeWithEngine('errors of etcd', () => {
 
 	it('a request that is too large: it was not proposed', async () => {
 		const write = { f: 'write', key: 'x', value: 'x'.repeat(1_600_000) };
-		expect(await session.invoke(client, write)).toMatchObject({
+		expect(await session.invoke(client, write)).toEqual({
 			type: 'fail',
+			outcome: 'refused',
 			error: expect.stringMatching(/too large|larger than max/),
 		});
 		expect(await session.invoke(client, { f: 'read', key: 'x', value: null })).toMatchObject({

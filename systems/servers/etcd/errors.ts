@@ -25,5 +25,6 @@ const elections: readonly string[] = ['etcdserver: no leader', 'etcdserver: not 
 
 function outcomeOf(error: Error): OperationOutcome {
 	if (!(error instanceof EtcdError)) return 'unavailable';
+	if (refusals.test(error.message)) return 'refused';
 	return elections.includes(error.message) ? 'redirected' : (outcomes[error.code] ?? 'error');
 }

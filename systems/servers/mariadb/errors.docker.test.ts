@@ -55,12 +55,12 @@ describeWithEngine('errors of MariaDB', () => {
 	it('1062, the key is there already: it was not stored', async () => {
 		await items.insert('e1', 1);
 		const completion = await session.invoke(mariadbClient, { f: 'add', value: 1 });
-		expect(completion).toMatchObject({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1062 ') });
+		expect(completion).toEqual({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1062 ') });
 	});
 
 	it('1205, the lock was not free in time: the statement was rolled back', async () => {
 		const completion = await invokeWhileLocked(write);
-		expect(completion).toMatchObject({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1205 ') });
+		expect(completion).toEqual({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1205 ') });
 		expect(await items.read('x')).toBeNull();
 	});
 
@@ -105,7 +105,7 @@ describeWithEngine('errors of Galera', () => {
 		await new MariadbItems(first).write('x', 1);
 		await first.query('COMMIT');
 		const completion = await second.query('COMMIT').then(() => undefined, completionOf);
-		expect(completion).toMatchObject({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1213 ') });
+		expect(completion).toEqual({ type: 'fail', outcome: 'refused', error: expect.stringMatching('^1213 ') });
 		expect(await new MariadbItems(second).read('x')).toBe(1);
 	});
 
@@ -114,7 +114,11 @@ describeWithEngine('errors of Galera', () => {
 		await second.query("SET GLOBAL wsrep_reject_queries = 'ALL'");
 		const completion = await session.invoke(mariadbClient, write, session.addressOf('n2'));
 		await second.query("SET GLOBAL wsrep_reject_queries = 'NONE'");
-		expect(completion).toMatchObject({ type: 'fail', error: expect.stringMatching('1047|not yet prepared') });
+		expect(completion).toEqual({
+			type: 'fail',
+			outcome: 'unavailable',
+			error: expect.stringMatching('1047|not yet prepared'),
+		});
 		expect(await new MariadbItems(first).read('x')).toBeNull();
 	});
 });

@@ -34,7 +34,11 @@ describeWithEngine('errors of NATS', () => {
 		await streams.update(streamName, { max_msg_size: 1 });
 		const completion = await session.invoke(client, { f: 'add', value: 12 });
 		await streams.update(streamName, { max_msg_size: -1 });
-		expect(completion).toMatchObject({ type: 'fail', error: '10054 message size exceeds maximum allowed' });
+		expect(completion).toEqual({
+			type: 'fail',
+			outcome: 'refused',
+			error: '10054 message size exceeds maximum allowed',
+		});
 		expect(await elements()).toEqual([]);
 	});
 
@@ -43,7 +47,11 @@ describeWithEngine('errors of NATS', () => {
 		const subject = `${subjects.register}.x`;
 		await store.publish(subject, 1);
 		const error = await store.publishAfter(0, subject, 2).then(() => undefined, completionOf);
-		expect(error).toMatchObject({ type: 'fail', error: expect.stringMatching('^10071 wrong last sequence') });
+		expect(error).toEqual({
+			type: 'fail',
+			outcome: 'refused',
+			error: expect.stringMatching('^10071 wrong last sequence'),
+		});
 		expect((await store.last(subject))?.json()).toBe(1);
 	});
 
@@ -51,7 +59,7 @@ describeWithEngine('errors of NATS', () => {
 		await streams.update(streamName, { subjects: [`${subjects.register}.*`] });
 		const completion = await session.invoke(client, add);
 		await streams.update(streamName, { subjects: Object.values(subjects).map((subject) => `${subject}.*`) });
-		expect(completion).toMatchObject({ type: 'fail', error: '503 no stream, or no leader' });
+		expect(completion).toEqual({ type: 'fail', outcome: 'redirected', error: '503 no stream, or no leader' });
 		expect(await elements()).toEqual([]);
 	});
 

@@ -31,7 +31,11 @@ describeWithEngine('errors of RabbitMQ', () => {
 		const { channel } = connection;
 		await channel.deleteQueue('quorum');
 		const error = await enqueue(channel, 'quorum', 1).catch((reason) => reason);
-		expect(completionOf(error, { f: 'enqueue' })).toMatchObject({ type: 'fail', error: 'no queue `quorum`' });
+		expect(completionOf(error, { f: 'enqueue' })).toEqual({
+			type: 'fail',
+			outcome: 'error',
+			error: 'no queue `quorum`',
+		});
 		await declare(channel, 'quorum');
 		expect(await dequeue(channel, 'quorum')).toBeNull();
 	});

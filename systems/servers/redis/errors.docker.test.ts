@@ -1,5 +1,6 @@
 import type { Redis } from 'ioredis';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import type { OperationOutcome } from '../../../harness/model/index.ts';
 import { describeWithEngine } from '../../../harness/runtimes/fixtures/docker-engine.ts';
 import { ServerSession } from '../../../harness/runtimes/fixtures/server-session.ts';
 import { redisClient } from './client.ts';
@@ -8,18 +9,24 @@ import { completionOf } from './errors.ts';
 import { redisServer } from './program.ts';
 
 /** Each row of the table in README.md, triggered on a real server. */
-const rows: readonly (readonly [error: string, cause: readonly string[], undo: readonly string[]])[] = [
-	['READONLY', ['REPLICAOF 127.0.0.1 1'], ['REPLICAOF NO ONE']],
+const rows: readonly (readonly [
+	error: string,
+	outcome: OperationOutcome,
+	cause: readonly string[],
+	undo: readonly string[],
+])[] = [
+	['READONLY', 'redirected', ['REPLICAOF 127.0.0.1 1'], ['REPLICAOF NO ONE']],
 	[
 		'MASTERDOWN',
+		'unavailable',
 		['CONFIG SET replica-serve-stale-data no', 'CONFIG SET replica-read-only no', 'REPLICAOF 127.0.0.1 1'],
 		['REPLICAOF NO ONE', 'CONFIG SET replica-read-only yes'],
 	],
-	['NOREPLICAS', ['CONFIG SET min-replicas-to-write 1'], ['CONFIG SET min-replicas-to-write 0']],
-	['OOM', ['CONFIG SET maxmemory 1'], ['CONFIG SET maxmemory 0']],
-	['NOAUTH', ['CONFIG SET requirepass secret'], ['ACL SETUSER default nopass']],
-	['NOPERM', ['ACL SETUSER default -sadd'], ['ACL SETUSER default +@all']],
-	['WRONGTYPE', ['SET elements text'], ['DEL elements']],
+	['NOREPLICAS', 'unavailable', ['CONFIG SET min-replicas-to-write 1'], ['CONFIG SET min-replicas-to-write 0']],
+	['OOM', 'error', ['CONFIG SET maxmemory 1'], ['CONFIG SET maxmemory 0']],
+	['NOAUTH', 'error', ['CONFIG SET requirepass secret'], ['ACL SETUSER default nopass']],
+	['NOPERM', 'error', ['ACL SETUSER default -sadd'], ['ACL SETUSER default +@all']],
+	['WRONGTYPE', 'error', ['SET elements text'], ['DEL elements']],
 ];
 
 describeWithEngine('errors of Redis', () => {
@@ -48,11 +55,11 @@ describeWithEngine('errors of Redis', () => {
 		await session?.close();
 	});
 
-	it.each(rows)('%s: nothing has happened', async (error, cause, undo) => {
+	it.each(rows)('%s: nothing has happened', async (error, outcome, cause, undo) => {
 		await run(cause);
 		const completion = await session.invoke(client, add);
 		await run(undo);
-		expect(completion).toMatchObject({ type: 'fail', error: expect.stringMatching(`^${error} `) });
+		expect(completion).toEqual({ type: 'fail', outcome, error: expect.stringMatching(`^${error} `) });
 		expect(await admin.smembers('elements')).toEqual([]);
 	});
 
@@ -73,6 +80,6 @@ describeWithEngine('errors of Redis', () => {
 
 it('leaves open what an unknown error means', () => {
 	const error = Object.assign(new Error('ERR something else'), { name: 'ReplyError' });
-	expect(completionOf(error, { f: 'add' })).toMatchObject({ type: 'info', error: 'ERR something else' });
+	expect(completionOf(error, { f: 'add' })).toEqual({ type: 'info', outcome: 'error', error: 'ERR something else' });
 	expect(completionOf(new Error('READONLY is no answer of the server'), { f: 'add' }).type).toBe('info');
 });

@@ -30,7 +30,7 @@ describeWithEngine('errors of ZooKeeper', () => {
 
 	it.each(rows)('%s: nothing has happened', async (error, write) => {
 		const reason = (await write(session).catch((thrown) => thrown)) as Error;
-		expect(completionOf(reason)).toMatchObject({ type: 'fail', error });
+		expect(completionOf(reason)).toEqual({ type: 'fail', outcome: 'refused', error });
 		expect(await session.getData('/register')).toMatchObject({ data: '1', version: 0 });
 	});
 
