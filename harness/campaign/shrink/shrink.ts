@@ -92,8 +92,8 @@ export async function shrink(
 function patienceOf({ method, signature }: Task): Patience | undefined {
 	if (method !== forLinuxPrograms) return undefined;
 	if (signature.type === 'failed-start') return littlePatience;
-	const waitsForWork = ['final-checks', 'exactly-once', 'counter', 'replicas'].includes(signature.checker);
-	return waitsForWork && signature.behavior === undefined ? { workWaitMs: 60_000 } : undefined;
+	// A behavior to review may be the length of a wait.
+	return signature.behavior === undefined ? { workWaitMs: 60_000 } : undefined;
 }
 
 interface Task {
