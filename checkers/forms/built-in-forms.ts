@@ -68,7 +68,10 @@ export const setForms: ModelForms = {
 	functions: { add: change, remove: change, contains: { argument: 'value', answer: 'presence' }, read: readAll },
 };
 export const growOnlySetForms: ModelForms = { model: 'grow-only-set', functions: { add: change, read: readAll } };
-export const setFullForms: ModelForms = { model: 'set-full', functions: { add: store, read: readAll } };
+export const setFullForms: ModelForms = {
+	model: 'set-full',
+	functions: { add: store, read: readAll, 'final-read': readAll },
+};
 export const causalReverseForms: ModelForms = { model: 'causal-reverse', functions: { write: store, read: readAll } };
 
 export const broadcastForms: ModelForms = {

@@ -1,6 +1,6 @@
 /** Changes of a test that must not turn a broken program valid, or a correct one invalid. */
 import fc from 'fast-check';
-import type { CreateClient, System } from '../../harness/model/index.ts';
+import type { CreateClient, System, Workload } from '../../harness/model/index.ts';
 
 export interface Disguise {
 	/** Other names for `add` and `read`. The operations of an API are named by HTTP, and stay. */
@@ -46,5 +46,9 @@ export function withErrorText(system: System, error: string): System {
 		};
 		return Object.assign(createWrapped, create);
 	};
-	return { ...system, workloads: system.workloads.map((workload) => ({ ...workload, wrapClient: wrap })) };
+	const wrapped = (workload: Workload): Workload => ({
+		...workload,
+		wrapClient: (create) => workload.wrapClient?.(wrap(create)) ?? wrap(create),
+	});
+	return { ...system, workloads: system.workloads.map(wrapped) };
 }

@@ -1,4 +1,5 @@
 import { type History, type JsonValue, type Operation, UsageError } from '../../../harness/model/index.ts';
+import { listOf } from '../../../harness/model/support/words.ts';
 import { canonical } from '../../shared/canonical.ts';
 import { type ValueMap, ValuesByKey } from '../../shared/values-by-key.ts';
 import { ElementSet } from './element-set.ts';
@@ -39,7 +40,7 @@ export interface SetEvidence {
 	readonly reads: readonly SetRead[];
 }
 
-const addAndRead: SetOperations = { add: ['add'], read: ['read'] };
+const addAndRead: SetOperations = { add: ['add'], read: ['read', 'final-read'] };
 
 /**
  * Collects the evidence of `add` and `read` operations about each element, in time linear in the size of the reads.
@@ -63,7 +64,7 @@ export function evidenceOf(history: History, names: SetOperations = addAndRead):
 }
 
 function unexpectedOperation({ f }: Operation, { add, read }: SetOperations): UsageError {
-	const names = [...add, ...read].join(' and ');
+	const names = listOf([...add, ...read]);
 	return new UsageError(`Expected the operations ${names} of a grow-only set, got \`${f}\``);
 }
 

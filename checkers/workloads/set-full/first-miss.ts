@@ -19,7 +19,9 @@ export function firstMissed(lost: readonly SetElement[], reads: readonly SetRead
 	}
 	return lost
 		.flatMap((element) => {
-			const firstMiss = firstAfter(lastKnown(element), byKey.get(canonical(element.key)) ?? []);
+			const later = firstAfter(lastKnown(element), byKey.get(canonical(element.key)) ?? []);
+			// A `final-read` of one node may begin before the last read of another.
+			const firstMiss = later ?? element.lastAbsent;
 			return firstMiss === undefined ? [] : [{ element, firstMiss }];
 		})
 		.sort((a, b) => a.firstMiss.invoked - b.firstMiss.invoked);

@@ -4,7 +4,7 @@ import type { SetElement } from './elements.ts';
  * The outcome of an element, in Jepsen's terms.
  *
  * - `stable`: from some time on, every read contained it.
- * - `lost`: it was known, and from some time on, no read contained it.
+ * - `lost`: it was known, and from some time on, no read contained it. Or a `final-read` missed it.
  * - `never-read`: neither. No read began after it was known, or it was never known and never read.
  */
 export type ElementOutcome =
@@ -29,7 +29,8 @@ export type ElementOutcome =
 export function outcomeOf({ known, lastPresent, lastAbsent }: SetElement): ElementOutcome {
 	const presentSince = lastPresent?.invoked ?? -1;
 	const absentSince = lastAbsent?.invoked ?? -1;
-	if (known !== undefined && lastPresent !== undefined && absentSince < presentSince) {
+	const isMissedForGood = lastAbsent?.f === 'final-read' && known !== undefined && known.position < absentSince;
+	if (known !== undefined && lastPresent !== undefined && absentSince < presentSince && !isMissedForGood) {
 		const latency = lastAbsent === undefined ? 0 : Math.max(0, lastAbsent.invokedAt - known.at);
 		return { kind: 'stable', latency, isStale: absentSince > known.position };
 	}

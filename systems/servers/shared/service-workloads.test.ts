@@ -1,5 +1,11 @@
-import { expect, it } from 'vitest';
-import { defineSystem, type JsonValue, type Message, type System } from '../../../harness/model/index.ts';
+import { describe, expect, it } from 'vitest';
+import {
+	defineSystem,
+	type JsonValue,
+	type Message,
+	reviewItemsOf,
+	type System,
+} from '../../../harness/model/index.ts';
 import { run } from '../../../library/run.ts';
 import { serviceWorkloads } from './service-workloads.ts';
 
@@ -60,4 +66,51 @@ it.each([
 		JSON.stringify(verdicts[0]?.checkers),
 	).toEqual([true, false]);
 	expect(verdicts[1]?.checkers[checker]?.valid).toBe(false);
+});
+
+describe('set, with replicas that gossip', () => {
+	const verdictOf = async (gossipMs: number, neverSent?: number) => {
+		const system = defineSystem({
+			name: 'gossip',
+			nodeCount: 2,
+			workloads: serviceWorkloads.filter(({ name }) => name === 'set'),
+			nemeses: [],
+			allow: ['stale-element'],
+			createNode(node) {
+				const elements = new Set<number>();
+				const peer = node.id === 'n1' ? 'n2' : 'n1';
+				const gossip = (): void =>
+					node.setTimer('gossip', gossipMs, () => {
+						node.send(peer, { type: 'gossip', value: [...elements].filter((one) => one !== neverSent) });
+						gossip();
+					});
+				return {
+					start: gossip,
+					inspect: () => ({}),
+					receive(message: Message) {
+						const { type, value } = message.body as { type: string; value: number | number[] };
+						if (type !== 'read') for (const element of [value].flat()) elements.add(element);
+						if (type !== 'gossip')
+							node.reply(message, { type: `${type}_ok`, value: type === 'read' ? [...elements] : value });
+					},
+				};
+			},
+		});
+		return (await run({ system, time: '2s', recovery: '500ms', seed: 1 })).verdict;
+	};
+
+	it('waits for the last elements', async () => {
+		expect((await verdictOf(2_000)).valid).toBe(true);
+	});
+
+	it('leaves a long delay to review', async () => {
+		expect(reviewItemsOf(await verdictOf(60_000))).toMatchObject([
+			{ behavior: expect.stringMatching(/^elements within/) },
+		]);
+	});
+
+	it.each([3, 4, 5, 6])('finds the element %d, which one replica never gets', async (element) => {
+		const { checkers } = await verdictOf(2_000, element);
+		expect(checkers['set-full']?.anomalies).toMatchObject([{ type: 'lost-element', details: { value: element } }]);
+	});
 });

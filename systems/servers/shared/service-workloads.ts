@@ -1,11 +1,11 @@
-import { fromFunction, limit, repeat } from '../../../harness/generator/index.ts';
+import { fromFunction, repeat } from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
 import { counter } from '../../workloads/counter.ts';
+import { allowingStaleReads } from '../../workloads/eventual-set.ts';
+import { lastReads, read } from '../../workloads/final-read.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, queue, register, set } from './workloads.ts';
 
-const read: Invocation = { f: 'read', value: null };
-const lastReads = (): Generator => limit(3, repeat(read));
 const changesAndReads = (change: (random: Random) => Invocation, readShare: number): Generator =>
 	fromFunction(({ random }) => (random.chance(readShare) ? read : change(random)));
 
@@ -54,7 +54,7 @@ export const serviceWorkloads: readonly Workload[] = [
 	account,
 	inventory,
 	register,
-	{ ...set, checkers: [{ checker: 'set-full', options: { linearizable: 'review' } }, ...set.checkers.slice(1)] },
+	allowingStaleReads(set),
 	queue,
 	{ ...lock, description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?' },
 	storeWorkload,
