@@ -1,6 +1,8 @@
+import { clients, nothing } from '../../generator/index.ts';
 import {
 	contactsOf,
 	type FaultEvent,
+	type GeneratorEvent,
 	type HistoryEvent,
 	isAimed,
 	type NodeId,
@@ -16,7 +18,7 @@ import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
 import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
-import { Driver } from './driver.ts';
+import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
 import { MembershipChanges } from './faults/membership-changes.ts';
@@ -57,21 +59,30 @@ export interface Driven {
 	readonly waits?: readonly EndedClientWait[];
 }
 
+export interface DrivenTest {
+	readonly driven: Driven;
+	readonly operator?: Operator;
+	/** Runs the workload's final operations once more, with new clients. */
+	repeatFinalOperations?(earlier: readonly GeneratorEvent[]): Promise<Driven>;
+}
+
 /**
  * Runs the operations and faults of a test plan until all are done. If the cluster has not started, it runs none, and returns no
  * operator.
  */
-export async function driveTest(
-	plan: TestPlan,
-	environment: DriveEnvironment,
-): Promise<{ readonly driven: Driven; readonly operator?: Operator }> {
+export async function driveTest(plan: TestPlan, environment: DriveEnvironment): Promise<DrivenTest> {
 	const { cluster } = environment;
 	const drive = new Drive(plan, environment);
 	if (isDeterministic(cluster)) plan.recordingRun?.begin(cluster);
 	environment.onDeployed();
 	if (cluster.hasStarted === false) return { driven: drive.withoutOperations() };
 	await drive.run();
-	return { driven: drive.result(), operator: drive.operator };
+	const driven = drive.result();
+	return {
+		driven,
+		operator: drive.operator,
+		repeatFinalOperations: async (earlier) => ({ ...driven, ...(await drive.repeatFinalOperations(earlier)) }),
+	};
 }
 
 /** Connects the driver, the nemesis process and the listeners of one run. */
@@ -86,7 +97,8 @@ class Drive {
 	readonly #missed: MissedFaults;
 	readonly #usage: UsageMeter;
 	readonly #waits: ClientWaits;
-	readonly #driver: Driver;
+	readonly #driverEnvironment: DriverEnvironment;
+	#driver: Driver;
 
 	constructor(plan: TestPlan, environment: DriveEnvironment) {
 		const { test, cluster } = environment;
@@ -106,7 +118,7 @@ class Drive {
 		this.#missed = this.#listen(new MissedFaults(options, cluster));
 		this.#usage = this.#listen(new UsageMeter(cluster, plan.nemeses.length > 0));
 		this.#listenForPlan(contacts);
-		this.#driver = new Driver(plan.generator, {
+		this.#driverEnvironment = {
 			clock: cluster.clock,
 			concurrency,
 			firstProcess: plan.firstProcess,
@@ -117,21 +129,30 @@ class Drive {
 			load,
 			listeners: this.#listeners,
 			record: environment.recordEvent,
-		});
+		};
+		this.#driver = new Driver(plan.generator, this.#driverEnvironment);
 	}
 
 	async run(): Promise<void> {
 		const { test, cluster } = this.#environment;
-		try {
-			await cluster.drive((finish) => this.#begin(finish));
-			if (!this.#driver.hasEnded) await this.#continueAfterSilence();
-		} catch (error) {
-			// Stopping the driver closes the connections of the clients.
-			if (error instanceof AbortedError) this.#driver.stop(error);
-			throw error;
-		}
+		await this.#drive((finish) => this.#begin(finish));
+		if (!this.#driver.hasEnded) await this.#continueAfterSilence();
 		this.#triggeredFaults.end();
 		await awaitMembers(this.#membership, cluster, 2 * test.options.operationTimeoutMs);
+	}
+
+	async repeatFinalOperations(earlier: readonly GeneratorEvent[]): Promise<Pick<Driven, 'homes' | 'waits'>> {
+		const { workload, options } = this.#environment.test;
+		const { homes } = this.#driver;
+		const operations = clients(workload.finalOperations?.(options, earlier, 1) ?? nothing);
+		const lastProcess = [...homes.keys()].reduce((a, b) => Math.max(a, b), 0);
+		const firstProcess = (Math.floor(lastProcess / options.concurrency) + 1) * options.concurrency;
+		this.#driver = new Driver(operations, { ...this.#driverEnvironment, firstProcess, listeners: [] });
+		await this.#drive((finish) => {
+			this.#driver.attach(finish);
+			this.#driver.advance();
+		});
+		return { homes: new Map([...homes, ...this.#driver.homes]), waits: this.#waits.all };
 	}
 
 	/** Only records the faults of the first start. */
@@ -221,11 +242,21 @@ class Drive {
 
 	async #continueAfterSilence(): Promise<void> {
 		await this.#environment.afterSilence();
-		await this.#environment.cluster.drive((finish) => {
+		await this.#drive((finish) => {
 			this.#driver.attach(finish);
 			this.#plan.silence?.release();
 			this.#driver.wake();
 		});
+	}
+
+	async #drive(begin: (finish: (error?: Error) => void) => void): Promise<void> {
+		try {
+			await this.#environment.cluster.drive(begin);
+		} catch (error) {
+			// Stopping the driver closes the connections of the clients.
+			if (error instanceof AbortedError) this.#driver.stop(error);
+			throw error;
+		}
 	}
 
 	#listen<Listener extends RunListener>(listener: Listener): Listener {

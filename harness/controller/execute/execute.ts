@@ -175,7 +175,7 @@ async function runOperations(
 	const { cluster } = recovering;
 	const checks = new FinalChecks(recovering);
 	try {
-		const { driven, operator } = await driveTest(plan, {
+		const { driven, operator, repeatFinalOperations } = await driveTest(plan, {
 			...recovering,
 			recordEvent: (event) => recorder.recordEvent(event),
 			recordFault: (event) => recorder.recordFault(event),
@@ -183,7 +183,11 @@ async function runOperations(
 			afterSilence: () => checks.lookAfterSilence(),
 		});
 		const isCutShort = operator === undefined || plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
-		return { end: driven, operator, finalChecks: isCutShort ? undefined : await checks.run() };
+		const finalChecks = isCutShort ? undefined : await checks.run();
+		// The work for which a check has waited may have changed what the final operations have read.
+		const hasWaited = finalChecks?.checks.some(({ attempts, waited }) => attempts.length > 1 && waited.isMet);
+		const repeated = hasWaited ? await repeatFinalOperations?.([...recorder.history.events()]) : undefined;
+		return { end: repeated ?? driven, operator, finalChecks };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);
 		const failure = programFailureOf(error, cluster.clock.now());

@@ -167,7 +167,7 @@ export interface Workload {
 	 *
 	 * @param earlier all events so far, in a workload with a `preparation`
 	 * @param round how often they have run before. With `--steps` they also run after each restart, up to the first operation
-	 * whose function begins with `final-`.
+	 * whose function begins with `final-`. They run again after a final check has waited.
 	 */
 	finalOperations?(options: WorkloadOptions, earlier?: readonly GeneratorEvent[], round?: number): Generator;
 	/**
