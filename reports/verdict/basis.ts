@@ -8,6 +8,7 @@ const bases = [
 	'failed-start',
 	'crash',
 	'no-recovery',
+	'failed-action',
 	'limit',
 	'forbidden',
 	'invariant',
@@ -34,7 +35,7 @@ const basesByType: ReadonlyMap<string, Basis> = new Map([
 	['failed-start', 'failed-start'],
 	['node-crashed', 'crash'],
 	['no-recovery', 'no-recovery'],
-	['failed-action', 'limit'],
+	['failed-action', 'failed-action'],
 	...limits.map((type) => [type, 'limit'] as const),
 ]);
 

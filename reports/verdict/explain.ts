@@ -52,6 +52,7 @@ const accusations: Readonly<Record<Basis, string>> = {
 	'failed-start': 'A node that starts normally failed to restart after a fault.',
 	crash: 'A node crashed.',
 	'no-recovery': 'The system stopped serving clients, and did not recover although no fault was active.',
+	'failed-action': 'An action that works without faults did not work again after them.',
 	forbidden: 'The system did what this test forbids.',
 	limit: 'The system exceeded a limit of this test.',
 	invariant: 'The clients saw no anomaly, but an invariant of the cluster was violated.',

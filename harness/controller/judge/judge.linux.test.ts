@@ -2,9 +2,10 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { defineSystem, run, type TestDefinition } from '../../../index.ts';
-import { describedService, serviceWorkloads } from '../../../systems/index.ts';
+import { describedService, jobsWorkload, serviceWorkloads } from '../../../systems/index.ts';
 import { fromFunction, repeat } from '../../generator/index.ts';
 import {
+	type ActionContext,
 	asyncClient,
 	type FinalCheckContext,
 	reviewItemsOf,
@@ -92,11 +93,62 @@ describe.skipIf(whyNoPython !== undefined)('the judge', () => {
 		expect(await outcomeOf(system, { schedule: 'at 3s crash n1 for 100ms', ...settings })).toEqual(expected);
 	});
 
+	it.each([
+		[[1], [true]],
+		[
+			[1, 1],
+			[false, 'doubled-effect'],
+		],
+	])('reads the effects of jobs again after a final check has waited: %j', async (later, expected) => {
+		const isLate = ({ now }: { now(): number }) => now() > 9_000;
+		const system = defineSystem({
+			name: 'retries',
+			nodes: { worker: { command: ['sleep', '1000'] } },
+			workloads: [
+				jobsWorkload({
+					submit: async (_, id) => id === 1,
+					effects: { charge: async (context) => (isLate(context) ? later : [1]) },
+				}),
+			],
+			finalChecks: { 'every job is done': { eventually: async (context) => (isLate(context) ? [] : [1]) } },
+			nemeses: [],
+		});
+		expect(await outcomeOf(system, { time: '1s', recovery: '0s', rate: 2, concurrency: 1 })).toEqual(expected);
+	});
+
+	it('does not count the time after a successful start as starting', async () => {
+		const program = programOf('failed-restart.py');
+		const test = { schedule: 'at 1s crash n2 for 100ms', concurrency: 1, allow: ['exit of a node with code 1'] };
+		expect((await verdictOf(posting(program, 2), test)).checkers['recovery']?.valid ?? true).toBe(true);
+	});
+
 	it('gives a final check the history', async () => {
 		const always = async ({ history }: FinalCheckContext) =>
 			[...history.operations()].filter(({ output }) => output === '2');
 		const system = { ...posting(programOf('late-duplicate.py'), 1), finalChecks: { 'nobody gets 2': { always } } };
 		expect(await outcomeOf(system)).toEqual([false, 'safety-check-failed']);
+	});
+
+	it('accuses an action that never works after a restart', async () => {
+		const compact = async ({ http, node }: ActionContext) => {
+			if ((await http(node, 'PUT', '/compact')).status !== 200) throw new Error('the lock is held');
+		};
+		const withStatus = (status: number) =>
+			defineSystem({
+				name: 'compacting',
+				nodeCount: 1,
+				program: programOf('shards.py', { ALWAYS: '{}', LATER: JSON.stringify({ compact: status }) }),
+				createClient: asyncClient(({ home, http }) => ({
+					invoke: async () => ({ type: 'ok', value: (await http(home, 'PUT', '/key')).status }),
+				})),
+				operations: () => repeat({ f: 'put', value: null }),
+				check: [{ checker: 'statistics' }],
+				actions: { compact },
+				defaults: { timeMs: 3_000, recoveryMs: 1_000, rate: 3, concurrency: 1 },
+			});
+		const schedule = 'at 500ms crash n1 for 100ms; at 2s compact';
+		expect(await outcomeOf(withStatus(500), { schedule })).toEqual([false, 'failed-action']);
+		expect(await outcomeOf(withStatus(200), { schedule })).toEqual([true]);
 	});
 
 	it('leaves a failed first start to review', async () => {

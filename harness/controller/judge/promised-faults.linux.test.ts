@@ -59,7 +59,10 @@ describe.skipIf(whyNoPython !== undefined)('a clock that is ahead', () => {
 	it('postpones work, which is no anomaly', async () => {
 		expect(await verdictOf('none', minutes)).toMatchObject({
 			valid: true,
-			checkers: { 'exactly-once': { valid: true } },
+			checkers: {
+				'exactly-once': { valid: true },
+				'background-work': { remark: expect.stringContaining('200.000 s') },
+			},
 		});
 	});
 

@@ -109,7 +109,7 @@ export function mayBeRefusal({ type, outcome }: AttemptEnd): boolean {
 	return type === 'fail' && outcome === undefined;
 }
 
-/** Whether the node has not looked at the request, so that any other request would have failed too. */
+/** Whether the node has not executed the request, so that its failure says nothing about the data. */
 export function isTurnedAway({ outcome }: AttemptEnd): boolean {
 	return outcome === 'unavailable' || outcome === 'redirected';
 }
@@ -149,6 +149,11 @@ export function kindAtNode({ kind, node }: RecoveryAttempt): string {
 	return `${node} ${kind}`;
 }
 
+/** The same for one kind on one key of the system. */
+export function kindOnKey({ kind, key }: RecoveryAttempt): string {
+	return `${kind} ${JSON.stringify(key)}`;
+}
+
 /** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */
 export function betweenAnswers(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
 	return groupBy(attempts, kindAtNode).flatMap((stream) =>
@@ -158,6 +163,6 @@ export function betweenAnswers(attempts: readonly RecoveryAttempt[]): readonly R
 
 /** The attempts whose key has got an answer for their kind at some time. A key that always fails says nothing about these. */
 export function onWorkingKeys(attempts: readonly RecoveryAttempt[]): ReadonlySet<RecoveryAttempt> {
-	const byKey = groupBy(attempts, ({ kind, key }) => `${kind} ${JSON.stringify(key)}`);
+	const byKey = groupBy(attempts, kindOnKey);
 	return new Set(byKey.filter((ofKey) => ofKey.some(isAnswered)).flat());
 }

@@ -144,11 +144,12 @@ class RecoveryWait {
 
 	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'restartedAt' | 'logs'> {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
+		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {
 			hasRecovered: this.#hasRecovered,
 			outages: this.#outages.map(({ result }) => result),
 			errors: this.#errors.map(({ result }) => result),
-			startingUntil: this.#startingUntil,
+			startingUntil: new Map([...this.#startingUntil, ...stillStarting]),
 			notStarted: new Map([...this.#starting].map(([node, failed]) => [node, Math.max(failed, starts(node))])),
 			restarted,
 			limitMs: this.#limitMs,
@@ -159,7 +160,7 @@ class RecoveryWait {
 
 	async #look(): Promise<number> {
 		this.#lookedAt = this.#run.cluster.clock.now();
-		for (const node of this.#starting.keys()) this.#startingUntil.set(node, this.#lookedAt);
+		for (const [node, failed] of this.#starting) this.#startingUntil.set(node, this.#lastSeenDown(node, failed));
 		if (this.#rounds++ > 0 && this.#awaited.length > 0) await this.#repeatOtherKinds();
 		const ofCluster = this.#outages.filter(({ result }) => result.scope === 'cluster');
 		await this.#probe(ofCluster);
@@ -167,6 +168,12 @@ class RecoveryWait {
 		const down = ofCluster.filter(isOpen).map(({ result }) => result.kind);
 		await this.#probe([...this.#outages, ...this.#errors].filter(({ result }) => !down.includes(result.kind)));
 		return this.#hasRecovered && !this.#errors.some(isOpen) ? 0 : 1;
+	}
+
+	/** After a failed start, a node counts as starting until it has stayed up. If it does, it was up since that start. */
+	#lastSeenDown(node: NodeId, failedStarts: number): number {
+		const exit = this.#run.cluster.exits().findLast((one) => one.node === node);
+		return failedStarts === 0 || exit === undefined ? this.#lookedAt : Math.max(this.#from, exit.time);
 	}
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {

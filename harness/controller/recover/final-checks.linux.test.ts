@@ -88,7 +88,7 @@ describeInSimulation(digest('correct'), () => {
 			toReview: [
 				{
 					behavior: 'work postponed by a clock: no digest is sent twice',
-					anomaly: { message: expect.stringMatching(/It returned \d+/) },
+					anomaly: { message: expect.stringMatching(/It returned \[\d+/) },
 					reason: expect.stringContaining('{ always'),
 				},
 			],

@@ -10,6 +10,7 @@ import {
 	isAnswered,
 	isServed,
 	kindAtNode,
+	kindOnKey,
 	mayBeRefusal,
 	type RecoveryAttempt,
 	type SomeAttempts,
@@ -19,16 +20,19 @@ import { isOrdinarySeries } from './baseline.ts';
 import { calmPeriodsOf, delayedUntilOf, firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Events } from './suspect-errors.ts';
 
+/** Each probe of a key needs a client for each node, so only the keys that were redirected last are probed. */
+const probedKeysMax = 30;
+
 /** A kind of operation that has failed since its last answer. */
 export interface Outage {
-	/** Whether it fails at all nodes, or for the clients of one. */
-	readonly scope: 'cluster' | 'node';
+	/** Whether it fails at all nodes, for the clients of one, or for one key. */
+	readonly scope: 'cluster' | 'node' | 'key';
 	readonly kind: string;
 	/** An answer of any of these nodes ends it. */
 	readonly nodes: readonly NodeId[];
 	/** The attempts that have failed since the last answer and since the healing. */
 	readonly failed: SomeAttempts;
-	/** The last attempt of this kind that any node has served. Undefined if a fault came before the first one. */
+	/** The last attempt of this kind that was served, if possible within its scope. Undefined if a fault came before the first one. */
 	readonly lastServed: RecoveryAttempt | undefined;
 	/** `-Infinity` if there was no answer. */
 	readonly answeredAt: number;
@@ -73,7 +77,7 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 		const failed = [first, ...others] as const;
 		const ordinary = [...refusals].filter((symptom) => !failed.some((one) => symptomOf(one) === symptom));
 		const from = Math.max(healedAt, answeredAt, first.from);
-		return { kind: first.kind, failed, lastServed, answeredAt, from, ordinary };
+		return { kind: first.kind, failed, lastServed: some.findLast(isServed) ?? lastServed, answeredAt, from, ordinary };
 	};
 
 	const contacts = contactsOf(test.program, test.nodes);
@@ -89,7 +93,26 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 		const ordinary = [...outage.ordinary, ...(codes ?? (isAwaited ? [] : redirectsIn(before)))];
 		if (isAwaited || faults.length > 0) outages.push({ ...outage, scope: 'node', nodes: [node], isAwaited, ordinary });
 	}
-	return outages;
+	return [...outages, ...redirectedKeys(healed, attempts, contacts)];
+}
+
+/** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
+function redirectedKeys(
+	healed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+	nodes: readonly NodeId[],
+): readonly Outage[] {
+	const redirected = new Set(healed.filter(({ key, outcome }) => key !== undefined && outcome === 'redirected'));
+	if (redirected.size === 0) return [];
+	const outages = groupBy(attempts, kindOnKey).flatMap((ofKey): readonly Outage[] => {
+		const last = ofKey.at(-1)!;
+		const lastServed = ofKey.findLast(isServed);
+		if (lastServed === undefined || !redirected.has(last)) return [];
+		const { kind, from } = last;
+		const answeredAt = ofKey.findLast(isAnswered)!.to;
+		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
+	});
+	return outages.toSorted((a, b) => a.from - b.from).slice(-probedKeysMax);
 }
 
 function sinceLastAnswer(

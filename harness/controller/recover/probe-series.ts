@@ -71,7 +71,8 @@ export class OutageProbes {
 					last = end;
 					works ||= isAnswered(end) || ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 					if (this.#showsFailure(probe, end)) stillFailing.add(node);
-					ask(node, isTurnedAway(end) ? [] : rest, errors + Number(end.outcome === 'error'));
+					// A node that redirects one key may serve another.
+					ask(node, end.outcome === 'unavailable' ? [] : rest, errors + Number(end.outcome === 'error'));
 				});
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;

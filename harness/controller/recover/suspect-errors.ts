@@ -17,7 +17,7 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { ErrorBaseline } from './baseline.ts';
+import { ErrorBaseline, isOrdinarySeries } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
@@ -25,17 +25,17 @@ const recoveredNanos = 1e9;
 /** The errors before the first fault clear the later ones, unless they differ from them with this significance. */
 const suspicionLevel = 0.05;
 /**
- * A working system rejects an operation now and then, for example in a deadlock. Fewer rejections may all fall into this run and none
+ * A working system refuses an operation now and then, for example in a deadlock. Fewer refusals may all fall into this run and none
  * into the control run by chance: 0.5⁷ is below 1%.
  */
-const rejectionsMin = 7;
+const refusalsMin = 7;
 /** The same if a node has done nothing else. */
 const refusalsInRowMin = 3;
 /** These refusals depend on the stored data, which a fault may have changed (RFC 9110, section 15.5). */
 const statusesOfData: readonly number[] = [400, 404, 409, 410, 412, 422];
 /** Errors have ended after so many successes that errors at the earlier rate would have come with this probability. */
 const certainty = 0.999;
-/** Errors that are too rare for this many probes are not probed. */
+/** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
 
 /** Errors with the same symptom, of one kind of operation, in one period. */
@@ -44,7 +44,7 @@ export interface SuspectErrors {
 	 * - `returned`: they came after the system had recovered.
 	 * - `late`: they lasted longer than a recovery may take.
 	 * - `change`: only upgrades or actions came before them.
-	 * - `refused`: after the last fault, a node refuses all of a kind that it had served, or keeps refusing a part of it.
+	 * - `refused`: after the last fault, a node keeps refusing a kind that it had served, or a part of it.
 	 * - `unfinished`: they hit some attempts at one node, and the run ended before it showed that they are over.
 	 */
 	readonly type: 'returned' | 'late' | 'change' | 'refused' | 'unfinished';
@@ -103,15 +103,16 @@ function mayBeConnection({ outcome, status }: RecoveryAttempt): boolean {
 	return status === undefined && (outcome === undefined || outcome === 'unavailable');
 }
 
-/** Leaves out the refusals of a kind, and the failures without an outcome, if there are only a few. */
-function beyondChance(failed: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
-	const rejections = failed.filter(({ outcome }) => outcome === undefined || outcome === 'refused');
-	const few = new Set(
-		groupBy(rejections, ({ kind }) => kind)
-			.filter(({ length }) => length < rejectionsMin)
-			.flat(),
-	);
-	return failed.filter((one) => !few.has(one));
+function isRefused({ outcome }: RecoveryAttempt): boolean {
+	return outcome === 'refused';
+}
+
+/** The refusals with which the attempts of one kind at one node end, unless the earlier ones had enough of them to explain that. */
+function finalRefusals(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const servedUntil = stream.findLastIndex(isServed) + 1;
+	const refused = stream.slice(servedUntil).filter(isRefused);
+	const isChance = refused.length < refusalsInRowMin || isOrdinarySeries(refused, stream.slice(0, servedUntil));
+	return isChance ? [] : refused;
 }
 
 /** The attempts of one calm period. */
@@ -150,14 +151,13 @@ class PeriodView {
 	}
 
 	returned(): readonly SuspectErrors[] {
-		const failed = beyondChance([...this.#returned].filter(isError));
-		return this.#grouped('returned', failed, this.#inside);
+		return this.#grouped('returned', [...this.#returned].filter(isError), this.#inside);
 	}
 
 	late(expectedNanos: number): readonly SuspectErrors[] {
 		const isLate = (one: RecoveryAttempt): boolean =>
 			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
-		return this.#grouped('late', beyondChance(this.#inside.filter(hasFailed).filter(isLate)), this.#inside);
+		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside);
 	}
 
 	/** That the changed nodes themselves give no answer needs no control run: a restart does the same. */
@@ -170,7 +170,7 @@ class PeriodView {
 			if (!isError(one) || this.#returned.has(one)) return false;
 			return !mayBeConnection(one) || !changed.includes(one.node);
 		});
-		return this.#grouped('change', beyondChance(failed), around);
+		return this.#grouped('change', failed, around);
 	}
 
 	refused({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
@@ -179,15 +179,14 @@ class PeriodView {
 			({ f, kind, from }) =>
 				from >= this.#period.from + recoveredNanos && worked.has(kind) && !mayAlwaysFail.includes(f),
 		);
-		const isRefused = ({ outcome }: RecoveryAttempt): boolean => outcome === 'refused';
-		const all = groupBy(settled, kindAtNode)
-			.map((stream) => (stream.some(isServed) ? [] : stream.filter(isRefused)))
-			.filter(({ length }) => length >= refusalsInRowMin);
+		const all = groupBy(settled, kindAtNode).map(finalRefusals);
 		const isOdd = (one: RecoveryAttempt): boolean =>
 			mayBeRefusal(one) || (isRefused(one) && one.status !== undefined && !statusesOfData.includes(one.status));
 		const middle = settled[settled.length >> 1]?.from ?? 0;
-		const parts = groupBy(beyondChance(betweenAnswers(settled).filter(isOdd)), ({ kind }) => kind);
-		const refused = new Set([...all, ...parts.filter((part) => part.some(({ from }) => from >= middle))].flat());
+		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
+			(part) => part.length >= refusalsMin && part.at(-1)!.from >= middle,
+		);
+		const refused = new Set([...all, ...parts].flat());
 		return this.#grouped(
 			'refused',
 			settled.filter((one) => refused.has(one)),

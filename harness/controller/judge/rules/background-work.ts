@@ -6,7 +6,7 @@ import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { type CheckAttempts, violationsOf } from '../../recover/final-checks.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown, valid } from '../finding.ts';
-import { ifLate } from './late.ts';
+import { ifLate, ifPostponed } from './late.ts';
 
 const checker = 'final-checks';
 const shownMax = 3;
@@ -52,10 +52,14 @@ function ofPassed(check: CheckAttempts, run: RecordedRun): readonly RunFinding[]
 
 /** What a final operation has waited for has not come late. Its checker reports what has never come. */
 export function lateWork(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
-	if ('error' in run.end || !isWanted(context, 'background-work')) return [];
-	const waits = (run.end.waits ?? []).filter(({ limitMs, isMet }) => isMet && limitMs === undefined);
+	const result = 'background-work';
+	if ('error' in run.end || !isWanted(context, result)) return [];
+	const waits = (run.end.waits ?? []).filter(({ isMet, unmetMs, limitMs = 0 }) => isMet && unmetMs > limitMs);
 	const [slowest] = waits.toSorted((a, b) => b.unmetMs - a.unmetMs);
-	return slowest ? ifLate('background-work', slowest.subject, `The ${slowest.subject} took effect`, slowest, run) : [];
+	if (slowest === undefined) return [];
+	const event = `The ${slowest.subject} took effect`;
+	if (slowest.limitMs !== undefined) return ifPostponed(result, event, slowest, run);
+	return ifLate(result, slowest.subject, event, slowest, run);
 }
 
 /**
@@ -111,7 +115,7 @@ function anomalyOf({ name, kind }: CheckAttempts, violations: readonly unknown[]
 	const more = violations.length > shownMax ? `, and ${violations.length - shownMax} more` : '';
 	return {
 		type: kind === 'always' ? 'safety-check-failed' : 'final-check-failed',
-		message: `The final check \`${name}\` ${failed}. It returned ${shown.join(', ')}${more}.`,
+		message: `The final check \`${name}\` ${failed}. It returned [${shown.join(', ')}]${more}.`,
 		meaning: "The final state violates a check of the system's definition.",
 		operations: [],
 		details: { check: name, checkKind: kind, violations: violations.length },

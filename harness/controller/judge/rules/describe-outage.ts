@@ -93,7 +93,7 @@ export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun
 /** For outages that probes have seen end. */
 export function describeEnd(outages: readonly ProbedOutage[], { from }: RecoveryFacts): string {
 	const took = formatSeconds(Math.max(...outages.map(({ endedAt = 0 }) => endedAt)) - from);
-	return `${kindsOf(outages)} worked again${whereOf(outages)} only after the clients had stopped, within ${took} of the healing`;
+	return `${kindsOf(outages)} still failed${whereOf(outages)} at the end of the history, and worked again within ${took} of the healing`;
 }
 
 /** The fields of an anomaly that say which operations have failed, and how. */
@@ -139,6 +139,10 @@ function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
 }
 
 function whereOf(outages: readonly ProbedOutage[]): string {
+	if (outages.every(({ scope }) => scope === 'key')) {
+		const [first, ...others] = outages.map(({ failed }) => JSON.stringify(failed[0].key));
+		return ` for the key ${first}${others.length > 0 ? ` and ${countOf(others.length, 'other')}` : ''} on all nodes`;
+	}
 	const nodes = nodesOf(outages);
 	return nodes.length === 0 ? '' : ` on ${listOf(nodes)}`;
 }

@@ -94,7 +94,8 @@ describe('errors that are no finding', () => {
 		['none', () => false],
 		['while a node warms up', ({ since }) => between(0, 4, since) && 'status 503'],
 		['that flicker during the recovery', ({ since, chance }) => between(0, 3, since) && chance(0.5) && 'status 503'],
-		['a few rejections', ({ since }) => between(4, 4.2, since) && 'deadlock'],
+		['a few refusals', ({ since }) => between(4, 4.2, since) && 'status 409'],
+		['failures without an outcome, also without faults', ({ chance }) => chance(0.03) && 'deadlock'],
 		['of an election', ({ since }) => between(4, 4.5, since) && 'moved'],
 		['at random, also without faults', ({ chance }) => chance(0.03) && 'status 503'],
 		['in a maintenance window, also without faults', ({ now }) => between(6, 7, now) && 'status 503'],
@@ -123,6 +124,17 @@ describe('errors that end', () => {
 		expect(await outcomeOf(comesBack)).toEqual(['unknown', behavior]);
 		expect(await outcomeOf(comesBack, { allow: [behavior] })).toEqual([true]);
 		expect(await outcomeOf(comesBack, { forbid: [behavior] })).toEqual([false, 'further-errors']);
+	});
+
+	it('are to review if they are few and have no outcome', async () => {
+		const outcome = await outcomeOf(({ since, type }) => type === 'add' && between(4, 4.2, since) && 'deadlock');
+		expect(outcome).toEqual(['unknown', 'errors of add: deadlock']);
+	});
+
+	it('are to review if they are too rare for probes', async () => {
+		const isRare = ({ since, value }: Request) => since !== undefined && value > 200 && value % 600 < 6 && 'status 500';
+		const outcome = await outcomeOf(isRare, { recovery: '30s' });
+		expect(outcome).toEqual(expect.arrayContaining(['unknown', expect.stringMatching(/^errors of \w+: status 500$/)]));
 	});
 
 	it('are not hidden by a longer recovery, a lower share of successes, or the acceptance of another route', async () => {
@@ -177,13 +189,19 @@ describe('errors that never end are invalid', () => {
 	it('unless they are refusals, which may be a lockout', async () => {
 		const isLockedOut = ({ type, since }: Request) => type === 'add' && since !== undefined && 'status 429';
 		const outcome = await outcomeOf(isLockedOut, { schedule: 'at 1s crash n1,n2,n3 for 200ms' });
-		expect(outcome).toEqual(['unknown', 'errors of add: status 429']);
+		expect(outcome).toEqual(['unknown', 'errors of add without end: status 429']);
+	});
+
+	it.each([404, 409])('or refusals with %i that begin after the recovery', async (status) => {
+		const refuses = ({ type, since = 0 }: Request) => type === 'add' && since > 4 && `status ${status}`;
+		const outcome = await outcomeOf(refuses, { allow: [`errors of add: status ${status}`] });
+		expect(outcome).toEqual(['unknown', `errors of add without end: status ${status}`]);
 	});
 
 	it('or refusals of a part of the requests', async () => {
 		const isThrottled = ({ type, since, chance }: Request) =>
 			type === 'add' && since !== undefined && chance(0.4) && 'status 429';
-		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add: status 429']);
+		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add without end: status 429']);
 	});
 
 	it('unless there was no fault, and the system only refuses', async () => {
@@ -223,6 +241,42 @@ describe('the run without faults is the standard', () => {
 	it.each([1, 2, 3, 4, 5])('for refusals without an outcome, which a probe would get again (seed %d)', async (seed) => {
 		const errorOf = ({ isRepeated, value }: Request) => (isRepeated || (value * value) % 7 === 2) && 'too little money';
 		expect(await outcomeOf(errorOf, { seed })).toEqual([true]);
+	});
+});
+
+describe('a key that a node redirects', () => {
+	const keys = 7;
+	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
+	const withHeir = async (heir: string | undefined, servesAll = false) => {
+		let restartedAt: number | undefined;
+		const errorOf = ({ node, value, since, now }: Request) => {
+			if (now < 1) restartedAt = undefined;
+			else if (since !== undefined) restartedAt = now;
+			const key = value % keys;
+			if (key === 0 && restartedAt !== undefined) return node !== heir && 'moved';
+			return !servesAll && node !== `n${(key % 3) + 1}` && 'moved';
+		};
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % keys, value }));
+		const system = failing(errorOf);
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		const schedule = 'at 1500ms crash n1 for 200ms';
+		return (await run({ system: { ...system, workloads }, seed: 1, schedule })).verdict;
+	};
+
+	it('is valid if another node serves it', async () => {
+		expect((await withHeir('n2')).valid).toBe(true);
+	});
+
+	it('is invalid if no node serves it', async () => {
+		expect((await withHeir(undefined)).checkers['recovery']?.anomalies).toMatchObject([
+			{ type: 'no-recovery', message: expect.stringContaining('for the key 0 on all nodes') },
+		]);
+	});
+
+	it('is to review if no redirect has ever named another node', async () => {
+		expect(reviewItemsOf(await withHeir(undefined, true))).toMatchObject([
+			{ behavior: 'errors of put without end: redirected' },
+		]);
 	});
 });
 

@@ -6,6 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
+import { mayBeRefusal } from '../../recover/attempts.ts';
 import { ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
@@ -101,16 +102,24 @@ function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {
 function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	const { type, kind, symptom, failed, causes } = errors;
 	const around = type === 'change' ? ` around ${changeOf(causes.at(-1)!.fault)}` : '';
+	// Allowing errors that end must not allow those that last.
+	const withoutEnd = type === 'refused' || type === 'unfinished' ? ' without end' : '';
 	const reasons: Partial<Record<typeof type, string>> = {
 		refused: 'A system may refuse requests on purpose, for example after a lockout',
 		unfinished: 'Only repeated operations failed after that, and a system may reject those',
 	};
 	return toReview(checker, {
-		behavior: `errors of ${kind}${around}: ${symptom}`,
+		behavior: `errors of ${kind}${around}${withoutEnd}: ${symptom}`,
 		anomaly: anomalyOf(errors, run),
-		reason: reasons[type] ?? 'The errors have ended, and clients may be meant to retry',
+		reason: reasons[type] ?? whyErrorsMayBeIntended(errors),
 		count: failed.length,
 	});
+}
+
+function whyErrorsMayBeIntended({ failed }: SuspectErrors): string {
+	return failed.every(mayBeRefusal)
+		? "They may be ordinary answers. If so, return `outcome: 'refused'` from the client"
+		: 'The errors have ended, and clients may be meant to retry';
 }
 
 function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {

@@ -3,7 +3,7 @@ import { formatSeconds } from '../../../model/support/words.ts';
 import { postponementMsOf } from '../../drive/deadline.ts';
 import type { Waited } from '../../drive/eventually.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { type ReviewFinding, toReview } from '../finding.ts';
+import { type DecidedFinding, type ReviewFinding, toReview, valid } from '../finding.ts';
 
 /** The finding for a condition that was met late. */
 export function late(
@@ -26,14 +26,33 @@ export function ifLate(
 	event: string,
 	waited: Waited,
 	run: RecordedRun,
-): readonly ReviewFinding[] {
+): readonly DecidedFinding[] {
+	const usualMs = Math.max(usualRecoveryMs, run.test.expectedRecoveryMs);
+	if (!waited.isMet || waited.unmetMs <= usualMs) return [];
 	const unmetMs = waited.unmetMs - (postponementMsOf(run) ?? 0);
-	if (!waited.isMet || unmetMs <= Math.max(usualRecoveryMs, run.test.expectedRecoveryMs)) return [];
+	if (unmetMs <= usualMs) return ifPostponed(checker, event, waited, run);
 	const anomaly = {
 		type: 'late-work',
-		message: `${event} only after ${formatSeconds(waited.tookMs * 1e6)} without progress, although no fault was active.`,
+		message: `${describeStall(event, waited)}, although no fault was active.`,
 		meaning: 'Background work was done, but only after a long wait.',
 		operations: [],
 	};
 	return [late(checker, subject, { ...waited, unmetMs }, anomaly)];
+}
+
+/** The remark for work that is in time only because a wrong clock has extended its deadline. */
+export function ifPostponed(
+	checker: string,
+	event: string,
+	waited: Waited,
+	run: RecordedRun,
+): readonly DecidedFinding[] {
+	const postponedMs = postponementMsOf(run);
+	if (!postponedMs) return [];
+	const cause = `a clock had been wrong by ${formatSeconds(postponedMs * 1e6)}`;
+	return [valid(checker, `${describeStall(event, waited)}, but ${cause}.`)];
+}
+
+function describeStall(event: string, { tookMs }: Waited): string {
+	return `${event} only after ${formatSeconds(tookMs * 1e6)} without progress`;
 }

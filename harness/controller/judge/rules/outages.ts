@@ -16,7 +16,9 @@ import {
 	isServed,
 	isTurnedAway,
 	kindAtNode,
+	kindOnKey,
 	mayBeRefusal,
+	type RecoveryAttempt,
 	symptomOf,
 } from '../../recover/attempts.ts';
 import type { RecoveryFacts } from '../../recover/await-recovery.ts';
@@ -53,7 +55,7 @@ export function starts(run: RecordedRun): readonly RunFinding[] {
 export function outages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const ofCluster = run.recovery.outages.filter(({ scope }) => scope === 'cluster');
-	return [...findingsOf(ofCluster, run), ...ofSingleNodes(run, context)];
+	return [...findingsOf(ofCluster, run), ...ofKeys(run), ...ofSingleNodes(run, context)];
 }
 
 function hasWaited(run: RecordedRun): run is RecoveredRun {
@@ -90,10 +92,24 @@ function ifTooLong(
 	return waited.unmetMs > test.expectedRecoveryMs ? [late(checker, 'recovery', waited, anomaly)] : [];
 }
 
+/** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
+function ofKeys(run: RecoveredRun): readonly RunFinding[] {
+	const all = partialOutagesOf('key', run);
+	if (all.length === 0 || groupBy(run.attempts, kindOnKey).some(isAnsweredAfterRedirect)) return findingsOf(all, run);
+	const reason = 'All nodes redirect a key that they had served, but it may have been renamed';
+	const ended = all.filter((outage) => !isEndless(outage));
+	return [...findingsOf(ended, run), ...all.filter(isEndless).map((outage) => lasting(outage, reason, run))];
+}
+
+function isAnsweredAfterRedirect(ofKey: readonly RecoveryAttempt[]): boolean {
+	const answeredUntil = ofKey.findLastIndex(isAnswered) + 1;
+	return ofKey.slice(0, answeredUntil).some(({ outcome }) => outcome === 'redirected');
+}
+
 /** A node may be a standby. One run without faults, which all seeds share, shows whether the system has such nodes. */
 function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly RunFinding[] {
 	const { test, faults } = run;
-	const suspects = singleNodesOf(run).filter((outage) => findingsOf([outage], run).length > 0);
+	const suspects = partialOutagesOf('node', run).filter((outage) => findingsOf([outage], run).length > 0);
 	if (suspects.length === 0 || faults.length === 0) return findingsOf(suspects, run);
 	const own = { pace: 'progress', concurrency: 2 * contactsOf(test.program, test.nodes).length } as const;
 	const conclude = (standard: RecordedRun | Error): readonly RunFinding[] => {
@@ -106,10 +122,10 @@ function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly R
 	return [{ checker, level: 'open', control: { options: sharedRunOf(test.options, own, registry) }, conclude }];
 }
 
-/** An outage of the whole cluster that never ends includes those of its nodes. */
-function singleNodesOf({ recovery }: RecoveredRun): readonly ProbedOutage[] {
+/** An outage of the whole cluster that never ends includes those of its nodes and keys. */
+function partialOutagesOf(part: 'node' | 'key', { recovery }: RecoveredRun): readonly ProbedOutage[] {
 	const down = recovery.outages.filter((one) => one.scope === 'cluster' && isEndless(one)).map(({ kind }) => kind);
-	return recovery.outages.filter(({ scope, kind }) => scope === 'node' && !down.includes(kind));
+	return recovery.outages.filter(({ scope, kind }) => scope === part && !down.includes(kind));
 }
 
 /** It has no entry for a kind that the run without faults has never answered. */
@@ -134,7 +150,7 @@ function withWait(suspects: readonly ProbedOutage[], standby: StandbyCodes, run:
 		conclude: (again) =>
 			again instanceof Error || !hasWaited(again)
 				? byStandard(suspects, standby, run)
-				: byStandard(singleNodesOf(again), standby, again),
+				: byStandard(partialOutagesOf('node', again), standby, again),
 	};
 }
 
@@ -164,7 +180,7 @@ function doubtAbout(
 	if (!isAwaited) return 'The run has not waited for this node, because it might have been a standby';
 	const working = betweenAnswers(run.attempts.filter((one) => one.kind === kind));
 	if (last.outcome === 'redirected' && working.some(({ outcome }) => outcome === 'redirected'))
-		return 'Working nodes redirect some requests too, so other nodes may have taken over its shards';
+		return 'Working nodes redirect some requests too, and other nodes may have taken over its shards';
 	return undefined;
 }
 
