@@ -92,8 +92,8 @@ class RecoveryWait {
 		const { test, cluster, faults, history } = run;
 		const { attempts, standby } = task;
 		const events = { attempts, faults, exitTimes: cluster.exits().map(({ time }) => time) };
-		const hasLoad = !isQuiet(test.options) && test.options.heal !== 'quorum';
-		const unfinished = hasLoad ? findSuspectErrors(test, events).filter(({ type }) => type === 'unfinished') : [];
+		const suspects = test.options.heal === 'quorum' ? [] : findSuspectErrors(test, events);
+		const unfinished = suspects.filter(({ type }) => type === 'unfinished');
 		this.#run = run;
 		this.#task = task;
 		this.#prober = new Prober(test, cluster, history);

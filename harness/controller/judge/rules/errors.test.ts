@@ -180,6 +180,16 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(until(20))).not.toContain(false);
 	});
 
+	it('also if the recovery is quiet, but not if they end during the silence', async () => {
+		const until =
+			(end: number) =>
+			({ since, chance }: Request) =>
+				between(0, end, since) && chance(0.2) && 'status 500';
+		const quiet = { time: '5s', recoveryLoad: 'off' } as const;
+		expect(await outcomeOf(until(Infinity), quiet)).toEqual([false, 'no-recovery']);
+		expect(await outcomeOf(until(6), quiet)).toEqual([true]);
+	});
+
 	it('at one node without any fault', async () => {
 		const system = failing(({ node, now }) => node === 'n2' && now > 8 && 'status 500');
 		const { verdict } = await run({ system, seed: 1 });
