@@ -22,6 +22,7 @@ import { broadcast } from './workloads/broadcast/index.ts';
 import { causalReverse } from './workloads/causal-reverse.ts';
 import { counter } from './workloads/counter/index.ts';
 import { echo } from './workloads/echo.ts';
+import { inventory } from './workloads/inventory.ts';
 import { kafka } from './workloads/kafka/index.ts';
 import { monotonic } from './workloads/monotonic/index.ts';
 import { setFull } from './workloads/set-full/index.ts';
@@ -74,6 +75,7 @@ export {
 	etcd,
 	exactlyOnce,
 	interactiveConsistency,
+	inventory,
 	kafka,
 	linearizability,
 	listAppend,
@@ -107,6 +109,7 @@ export const checkers: readonly Checker[] = [
 	listAppend,
 	rwRegister,
 	bank,
+	inventory,
 	store,
 	etcd,
 	causalReverse,

@@ -84,7 +84,10 @@ const enqueue: FunctionForm = { ...store, names: ['offer'] };
 const dequeue: FunctionForm = { ...take, names: ['poll'] };
 
 export const queueForms: ModelForms = { model: 'queue', functions: { enqueue, dequeue, peek: take } };
-export const totalQueueForms: ModelForms = { model: 'total-queue', functions: { enqueue, dequeue, drain: readAll } };
+export const totalQueueForms: ModelForms = {
+	model: 'total-queue',
+	functions: { enqueue, dequeue, drain: readAll, 'final-drain': readAll },
+};
 export const stackForms: ModelForms = { model: 'stack', functions: { push: store, pop: take, peek: take } };
 
 const addNumber: FunctionForm = { argument: 'number', answer: 'acknowledgement' };

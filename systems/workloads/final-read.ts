@@ -1,5 +1,5 @@
 /** The last read of a workload whose system may apply or replicate a change after it has acknowledged it. */
-import { eachProcess, limit, once, phases, repeat } from '../../harness/generator/index.ts';
+import { eachProcess, limit, nothing, once, phases, repeat } from '../../harness/generator/index.ts';
 import type {
 	Client,
 	ClientContext,
@@ -14,10 +14,18 @@ export const read: Invocation = { f: 'read', value: null };
 
 /** What all clients of a run have seen. */
 export interface Ledger {
-	/** Called at each invocation. Returns the listener for its result, if it succeeds. */
-	note(invocation: Invocation): (result: JsonValue) => void;
-	/** Returns a function that says how much of everything known by now a read has missed. */
+	/** Called at each invocation. Returns the listener for its completion. */
+	note(invocation: Invocation): (completion: Completion) => void;
+	/** Returns a function that says, after a read with this result, how much of everything known by now is missing. */
 	expectation(): (result: JsonValue) => number;
+}
+
+export interface FinalRead {
+	/** The operation that is repeated. The results of `drain` add up, because each takes its elements away. */
+	readonly f: 'read' | 'drain';
+	/** Names the wait in a behavior to review. */
+	readonly subject: string;
+	createLedger(): Ledger;
 }
 
 export function lastReads(): Generator {
@@ -25,53 +33,57 @@ export function lastReads(): Generator {
 }
 
 /**
- * The parts of a workload that ends with a `final-read` by each client. It repeats `read` until the replica has caught up with the
- * ledger, or until the deadline. The user's client sees only `read`.
- *
- * @param subject names the wait in a behavior to review
+ * The same workload, which ends with a `final-read` or a `final-drain` by each client. That operation is repeated until the node has
+ * caught up with the ledger, or until the deadline. The user's client sees only `read` or `drain`.
  */
-export function withFinalReads(
-	subject: string,
-	createLedger: () => Ledger,
-): Required<Pick<Workload, 'finalOperations' | 'wrapClient'>> {
+export function withFinalReads(workload: Workload, finalRead: FinalRead): Workload {
 	const ledgers = new WeakMap<ClientContext['notes'], Ledger>();
 	const ledgerOf = ({ notes }: ClientContext): Ledger => {
-		const ledger = ledgers.get(notes) ?? createLedger();
+		const ledger = ledgers.get(notes) ?? finalRead.createLedger();
 		ledgers.set(notes, ledger);
 		return ledger;
 	};
+	const ofEachClient = eachProcess(once({ f: `final-${finalRead.f}`, value: null }));
 	return {
-		finalOperations: () => phases(lastReads(), eachProcess(once({ f: 'final-read', value: null }))),
+		...workload,
+		finalOperations: (...given) => phases(workload.finalOperations?.(...given) ?? nothing, ofEachClient),
 		wrapClient: (create) =>
-			Object.assign((context: ClientContext) => wrap(create(context), context, subject, ledgerOf(context)), create),
+			Object.assign((context: ClientContext) => wrap(create(context), context, finalRead, ledgerOf(context)), create),
 	};
 }
 
-function wrap(client: Client, { eventually }: ClientContext, subject: string, ledger: Ledger): Client {
-	const finalRead = (complete: (completion: Completion) => void): void => {
+function wrap(client: Client, { eventually }: ClientContext, { f, subject }: FinalRead, ledger: Ledger): Client {
+	const invoke: Client['invoke'] = (invocation, complete) => {
+		const listener = ledger.note(invocation);
+		client.invoke(invocation, (completion) => {
+			listener(completion);
+			complete(completion);
+		});
+	};
+	const invokeFinal = (complete: (completion: Completion) => void): void => {
 		const missingIn = ledger.expectation();
-		let last: Completion | undefined;
+		const completions: Completion[] = [];
 		const look = (report: (missing: number) => void): void =>
-			client.invoke(read, (completion) => {
+			invoke({ f, value: null }, (completion) => {
 				// A node that serves no reads may be a standby. The wait for the recovery judges that.
-				const givesUp = completion.type === 'info' || (completion.type === 'fail' && last === undefined);
-				last = completion;
+				const givesUp = completion.type === 'info' || (completion.type === 'fail' && completions.length === 0);
+				completions.push(completion);
 				if (givesUp) complete(completion);
 				else report(completion.type === 'ok' ? missingIn(completion.value) : Number.POSITIVE_INFINITY);
 			});
-		eventually({ subject, look }, () => complete(last!));
+		eventually({ subject, look }, () => complete(f === 'drain' ? allDrained(completions) : completions.at(-1)!));
 	};
 	return {
-		invoke(invocation, complete) {
-			const noteResult = ledger.note(invocation);
-			const completed = (completion: Completion): void => {
-				if (completion.type === 'ok') noteResult(completion.value);
-				complete(completion);
-			};
-			if (invocation.f === 'final-read') finalRead(completed);
-			else client.invoke(invocation, completed);
-		},
+		invoke: (invocation, complete) =>
+			invocation.f === `final-${f}` ? invokeFinal(complete) : invoke(invocation, complete),
 		receive: (message) => client.receive(message),
 		close: () => client.close?.(),
 	};
+}
+
+/** If the last drain has failed, the earlier ones have taken elements all the same. */
+function allDrained(completions: readonly Completion[]): Completion {
+	const last = completions.at(-1)!;
+	if (last.type !== 'ok') return { ...last, type: 'info' };
+	return { type: 'ok', value: completions.flatMap((one) => (one.type === 'ok' ? (one.value ?? []) : [])) };
 }

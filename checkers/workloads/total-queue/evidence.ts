@@ -33,7 +33,7 @@ export interface QueueEvidence {
 
 /**
  * Collects the evidence of `enqueue`, `dequeue` and `drain` operations. A drain is a series of dequeues until the
- * queue is empty.
+ * queue is empty. A `final-drain` is one that has waited for missing elements.
  *
  * A broker may answer a dequeue with nil while it has elements: its replica lags, or the elements wait for redelivery. So in
  * a test with drains, only a drain shows that the queue is empty.
@@ -69,6 +69,7 @@ export function evidenceOf(history: History): QueueEvidence {
 				else if (operation.type === 'ok') find(queue, operation.output).taken.push(operation);
 				break;
 			case 'drain':
+			case 'final-drain':
 				queue.hasDrain = true;
 				if (operation.type === 'info') queue.crashedDrains.push(operation);
 				else if (operation.type === 'ok') {
@@ -83,7 +84,7 @@ export function evidenceOf(history: History): QueueEvidence {
 		}
 	}
 	for (const queue of queues.values()) {
-		if (queue.hasDrain) queue.empty = queue.empty.filter(({ f }) => f === 'drain');
+		if (queue.hasDrain) queue.empty = queue.empty.filter(({ f }) => f !== 'dequeue');
 	}
 	return { queues: [...queues.values()], elements: [...elements.entries()] };
 }

@@ -3,6 +3,7 @@ import {
 	defineSystem,
 	type JsonValue,
 	type Message,
+	type NodeContext,
 	reviewItemsOf,
 	type System,
 } from '../../../harness/model/index.ts';
@@ -113,4 +114,73 @@ describe('set, with replicas that gossip', () => {
 		const { checkers } = await verdictOf(2_000, element);
 		expect(checkers['set-full']?.anomalies).toMatchObject([{ type: 'lost-element', details: { value: element } }]);
 	});
+});
+
+/** Nodes that share nothing. Each answers with the result of its own `execute`, or refuses if that is undefined. */
+async function checkersOf(
+	workload: string,
+	nodeCount: number,
+	create: (node: NodeContext) => (f: string, value: number) => JsonValue | undefined,
+) {
+	const system = defineSystem({
+		name: 'separate',
+		nodeCount,
+		workloads: serviceWorkloads.filter(({ name }) => name === workload),
+		nemeses: [],
+		createNode(node) {
+			const execute = create(node);
+			return (message: Message<{ type: string; value: number }>) => {
+				const { type } = message.body;
+				const value = execute(type, message.body.value);
+				const refusal = { type: 'error', code: 22, text: 'refused' };
+				node.reply(message, value === undefined ? refusal : { type: `${type}_ok`, value });
+			};
+		},
+	});
+	const { verdict } = await run({ system, time: '2s', recovery: '500ms', seed: 1 });
+	const types = Object.values(verdict.checkers).flatMap(({ anomalies }) => anomalies.map(({ type }) => type));
+	return [verdict.valid, ...new Set(types)];
+}
+
+it.each([
+	[1, 30, [true]],
+	[2, 30, [false, 'oversold']],
+	[2, 100_000, [false, 'lost-sale']],
+])('inventory, with %d nodes that each sell the same %d', async (nodeCount, total, expected) => {
+	const shop = () => {
+		let sold = 0;
+		return (f: string, amount: number) => {
+			if (f === 'read') return { stock: total - sold, sold };
+			if (sold + amount > total) return undefined;
+			sold += amount;
+			return amount;
+		};
+	};
+	expect(await checkersOf('inventory', nodeCount, shop)).toEqual(expected);
+});
+
+it.each([
+	[undefined, [true]],
+	[22, [false, 'lost-element']],
+])('queue, with shards that deliver after a second and drop the message %s', async (dropped, expected) => {
+	const shard = (node: NodeContext) => {
+		const ready: number[] = [];
+		return (f: string, message: number) => {
+			if (f === 'drain') return ready.splice(0);
+			if (f === 'dequeue') return ready.shift() ?? null;
+			if (message !== dropped) node.setTimer(`deliver ${message}`, 1_000, () => ready.push(message));
+			return message;
+		};
+	};
+	expect(await checkersOf('queue', 5, shard)).toEqual(expected);
+});
+
+it('lock waits for a replica that lags', async () => {
+	const list: { readonly element: number; readonly atMs: number }[] = [];
+	const replica = (node: NodeContext) => (f: string, element: number) => {
+		if (f === 'read') return list.filter(({ atMs }) => atMs < node.monotonic() - 1_000).map((one) => one.element);
+		list.push({ element, atMs: node.monotonic() });
+		return element;
+	};
+	expect(await checkersOf('lock', 1, replica)).toEqual([true]);
 });

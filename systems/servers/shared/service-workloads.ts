@@ -1,8 +1,8 @@
 import { fromFunction, repeat } from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
 import { counter } from '../../workloads/counter.ts';
-import { allowingStaleReads } from '../../workloads/eventual-set.ts';
-import { lastReads, read } from '../../workloads/final-read.ts';
+import { lastReads, read, withFinalReads } from '../../workloads/final-read.ts';
+import { allElements, allMessages, allSales } from '../../workloads/ledgers.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, queue, register, set } from './workloads.ts';
 
@@ -42,9 +42,19 @@ const inventory: Workload = {
 	description: 'Buys until the stock is empty, and reads the stock and the sales: is anything oversold?',
 	operations: () => changesAndReads((random) => ({ f: 'buy', value: random.integer(1, 3) }), 0.3),
 	finalOperations: lastReads,
-	checkers: [{ checker: 'bank' }, { checker: 'progress' }, { checker: 'statistics' }],
+	checkers: [{ checker: 'bank' }, { checker: 'inventory' }, { checker: 'progress' }, { checker: 'statistics' }],
 	mayAlwaysFail: ['buy'],
 	successMin: 0.1,
+};
+
+const setWithStaleReads: Workload = {
+	...set,
+	checkers: [{ checker: 'set-full', options: { linearizable: 'review' } }, ...set.checkers.slice(1)],
+};
+
+const listUnderLock: Workload = {
+	...lock,
+	description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?',
 };
 
 /** Ready-made workloads for a service that has its own client. */
@@ -52,10 +62,10 @@ export const serviceWorkloads: readonly Workload[] = [
 	uniqueIds,
 	counter,
 	account,
-	inventory,
+	withFinalReads(inventory, allSales),
 	register,
-	allowingStaleReads(set),
-	queue,
-	{ ...lock, description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?' },
+	withFinalReads(setWithStaleReads, allElements),
+	withFinalReads(queue, allMessages),
+	withFinalReads(listUnderLock, allElements),
 	storeWorkload,
 ];

@@ -101,7 +101,7 @@ function readRound(
 	return round;
 }
 
-/** Checkers assume that no write follows a `final-read` or a `final-poll`. */
+/** Checkers assume that no write follows a `final-read`, a `final-drain` or a `final-poll`. */
 function mustBeLast({ f }: Invocation): boolean {
 	return f.startsWith('final-');
 }

@@ -1,0 +1,102 @@
+/** What the final reads of each workload wait for. */
+import type { Completion, Invocation, JsonValue } from '../../harness/model/index.ts';
+import type { FinalRead, Ledger } from './final-read.ts';
+
+export const allAdditions: FinalRead = { f: 'read', subject: 'additions', createLedger: () => new CounterLedger() };
+export const allElements: FinalRead = { f: 'read', subject: 'elements', createLedger: () => new SetLedger() };
+export const allSales: FinalRead = { f: 'read', subject: 'sales', createLedger: () => new InventoryLedger() };
+export const allMessages: FinalRead = { f: 'drain', subject: 'messages', createLedger: () => new QueueLedger() };
+
+type Listener = (completion: Completion) => void;
+
+function ifOk(listener: (result: JsonValue) => void): Listener {
+	return (completion) => {
+		if (completion.type === 'ok') listener(completion.value);
+	};
+}
+
+class CounterLedger implements Ledger {
+	/** The amount of each addition that has begun; 0 until it is acknowledged. */
+	readonly #acknowledged: number[] = [];
+	/** Each read has the number of additions that had begun when it ended. */
+	readonly #reads: { readonly value: number; readonly begun: number }[] = [];
+
+	note({ f, value }: Invocation): Listener {
+		if (f !== 'add')
+			return ifOk((result) => this.#reads.push({ value: Number(result), begun: this.#acknowledged.length }));
+		const index = this.#acknowledged.push(0) - 1;
+		return ifOk(() => {
+			this.#acknowledged[index] = Number(value);
+		});
+	}
+
+	/** The least total is the value of any read, plus the acknowledged additions that began after it. */
+	expectation(): (result: JsonValue) => number {
+		const sumFrom = [...this.#acknowledged, 0];
+		for (let index = sumFrom.length - 2; index >= 0; index--) sumFrom[index]! += sumFrom[index + 1]!;
+		const least = this.#reads.reduce((most, { value, begun }) => Math.max(most, value + sumFrom[begun]!), sumFrom[0]!);
+		return (result) => Math.max(0, least - Number(result)) || 0;
+	}
+}
+
+class SetLedger implements Ledger {
+	/** The elements that were acknowledged or read, as JSON. */
+	readonly #known = new Set<string>();
+
+	note({ f, key, value }: Invocation): Listener {
+		return ifOk((result) => {
+			if (key === undefined) for (const element of textsOf(f === 'add' ? [value] : result)) this.#known.add(element);
+		});
+	}
+
+	expectation(): (result: JsonValue) => number {
+		const known = [...this.#known];
+		return (result) => {
+			const present = new Set(textsOf(result));
+			return known.filter((element) => !present.has(element)).length;
+		};
+	}
+}
+
+class InventoryLedger implements Ledger {
+	#bought = 0;
+
+	note({ f, value }: Invocation): Listener {
+		return ifOk(() => {
+			if (f === 'buy') this.#bought += Number(value);
+		});
+	}
+
+	expectation(): (result: JsonValue) => number {
+		const bought = this.#bought;
+		return (result) => Math.max(0, bought - Number((result as { readonly sold?: JsonValue } | null)?.sold)) || 0;
+	}
+}
+
+class QueueLedger implements Ledger {
+	readonly #acknowledged = new Set<string>();
+	readonly #taken = new Set<string>();
+	/** How many messages operations with an unknown effect may have taken. */
+	#perhapsTaken = 0;
+
+	note({ f, value }: Invocation): Listener {
+		if (f === 'enqueue') return ifOk(() => this.#acknowledged.add(JSON.stringify(value)));
+		return (completion) => {
+			if (completion.type === 'info') this.#perhapsTaken += f === 'drain' ? Number.POSITIVE_INFINITY : 1;
+			if (completion.type !== 'ok') return;
+			for (const message of textsOf(f === 'drain' ? completion.value : [completion.value])) this.#taken.add(message);
+		};
+	}
+
+	/** Any client may get a message. */
+	expectation(): () => number {
+		return () => {
+			const missing = [...this.#acknowledged].filter((message) => !this.#taken.has(message));
+			return Math.max(0, missing.length - this.#perhapsTaken);
+		};
+	}
+}
+
+function textsOf(elements: JsonValue): readonly string[] {
+	return Array.isArray(elements) ? elements.map((element) => JSON.stringify(element)) : [];
+}
