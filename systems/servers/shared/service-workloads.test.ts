@@ -7,7 +7,7 @@ import {
 	reviewItemsOf,
 	type System,
 } from '../../../harness/model/index.ts';
-import { run } from '../../../library/run.ts';
+import { run, type TestDefinition } from '../../../library/run.ts';
 import { serviceWorkloads } from './service-workloads.ts';
 
 type Balances = Record<string, number>;
@@ -121,6 +121,7 @@ async function checkersOf(
 	workload: string,
 	nodeCount: number,
 	create: (node: NodeContext) => (f: string, value: number) => JsonValue | undefined,
+	settings: Partial<TestDefinition> = {},
 ) {
 	const system = defineSystem({
 		name: 'separate',
@@ -137,7 +138,7 @@ async function checkersOf(
 			};
 		},
 	});
-	const { verdict } = await run({ system, time: '2s', recovery: '500ms', seed: 1 });
+	const { verdict } = await run({ system, time: '2s', recovery: '500ms', seed: 1, ...settings });
 	const types = Object.values(verdict.checkers).flatMap(({ anomalies }) => anomalies.map(({ type }) => type));
 	return [verdict.valid, ...new Set(types)];
 }
@@ -173,6 +174,18 @@ it.each([
 		};
 	};
 	expect(await checkersOf('queue', 5, shard)).toEqual(expected);
+});
+
+it('account finds money that the first transfer loses', async () => {
+	const bank = () => {
+		let a = 10;
+		return (f: string, transfer: number) => {
+			if (f === 'read') return { a, b: 10 };
+			a = 9;
+			return transfer;
+		};
+	};
+	for (const seed of [1, 2, 3]) expect(await checkersOf('account', 1, bank, { seed })).toEqual([false, 'wrong-total']);
 });
 
 it('lock waits for a replica that lags', async () => {

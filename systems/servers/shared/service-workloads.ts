@@ -1,4 +1,4 @@
-import { fromFunction, repeat } from '../../../harness/generator/index.ts';
+import { fromFunction, repeat, sequence, untilOk } from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
 import { counter } from '../../workloads/counter.ts';
 import { lastReads, read, withFinalReads } from '../../workloads/final-read.ts';
@@ -6,8 +6,11 @@ import { allElements, allMessages, allSales } from '../../workloads/ledgers.ts';
 import { storeWorkload } from '../../workloads/store/index.ts';
 import { lock, queue, register, set } from './workloads.ts';
 
-const changesAndReads = (change: (random: Random) => Invocation, readShare: number): Generator =>
-	fromFunction(({ random }) => (random.chance(readShare) ? read : change(random)));
+/** The first read shows the total that must never change, so no change may come before it. */
+function changesAndReads(change: (random: Random) => Invocation, readShare: number): Generator {
+	const mixed = fromFunction(({ random }) => (random.chance(readShare) ? read : change(random)));
+	return sequence([untilOk(repeat(read)), mixed]);
+}
 
 /** Numbers, seats or vouchers that are given out: `generate` returns a new one. */
 const uniqueIds: Workload = {
