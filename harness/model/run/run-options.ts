@@ -162,12 +162,12 @@ export const runOptions = {
 		help: 'Timeout per checker; if exceeded, its verdict is unknown',
 	},
 	/**
-	 * The share of operations of each kind that must succeed after the last fault, `'50%'` by default. With fewer, the
+	 * The share of operations of each kind that must succeed in the best part of a run, `'50%'` by default. With fewer, the
 	 * run is `unknown`.
 	 */
 	successMin: {
 		type: 'share',
-		help: "Minimum success rate per operation type after the last fault; below it, the verdict is unknown [default: 50%, or the workload's own]",
+		help: "Minimum success rate per operation type in the best part of a run; below it, the verdict is unknown [default: 50%, or the workload's own]",
 	},
 	/** What is healed when the faults end. With `quorum`, the rest is healed after the recovery time. */
 	heal: {
