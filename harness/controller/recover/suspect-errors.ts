@@ -2,7 +2,7 @@
  * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
  * not the system's ordinary errors.
  */
-import { changeOf, type FaultEvent, type Workload } from '../../model/index.ts';
+import { changeOf, type FaultEvent } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
 	betweenAnswers,
@@ -86,7 +86,7 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to === Number.POSITIVE_INFINITY)
-			suspects.push(...(faults.length > 0 ? view.refused(test.workload) : []), ...view.unfinished());
+			suspects.push(...(faults.length > 0 ? view.refused() : []), ...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
 	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt(faults));
@@ -107,12 +107,16 @@ function isRefused({ outcome }: RecoveryAttempt): boolean {
 	return outcome === 'refused';
 }
 
-/** The refusals with which the attempts of one kind at one node end, unless the earlier ones had enough of them to explain that. */
-function finalRefusals(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+/**
+ * The refusals with which the attempts of one kind at one node end, unless the node had refused enough while it served to explain them.
+ *
+ * @param since earlier refusals are left out, in nanoseconds
+ */
+function finalRefusals(stream: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
 	const servedUntil = stream.findLastIndex(isServed) + 1;
-	const refused = stream.slice(servedUntil).filter(isRefused);
-	const isChance = refused.length < refusalsInRowMin || isOrdinarySeries(refused, stream.slice(0, servedUntil));
-	return isChance ? [] : refused;
+	const refused = stream.slice(servedUntil).filter((one) => isRefused(one) && one.from >= since);
+	const working = stream.slice(0, servedUntil).filter(isAnswered);
+	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
 }
 
 /** The attempts of one calm period. */
@@ -173,13 +177,12 @@ class PeriodView {
 		return this.#grouped('change', failed, around);
 	}
 
-	refused({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
+	refused(): readonly SuspectErrors[] {
 		const worked = new Set(this.#all.filter(isServed).map(({ kind }) => kind));
-		const settled = this.#inside.filter(
-			({ f, kind, from }) =>
-				from >= this.#period.from + recoveredNanos && worked.has(kind) && !mayAlwaysFail.includes(f),
-		);
-		const all = groupBy(settled, kindAtNode).map(finalRefusals);
+		const ofWorkingKinds = this.#all.filter(({ kind }) => worked.has(kind));
+		const since = this.#period.from + recoveredNanos;
+		const settled = this.#inside.filter(({ kind, from }) => from >= since && worked.has(kind));
+		const all = groupBy(ofWorkingKinds, kindAtNode).map((stream) => finalRefusals(stream, since));
 		const isOdd = (one: RecoveryAttempt): boolean =>
 			mayBeRefusal(one) || (isRefused(one) && one.status !== undefined && !statusesOfData.includes(one.status));
 		const middle = settled[settled.length >> 1]?.from ?? 0;

@@ -208,6 +208,20 @@ describe('errors that never end are invalid', () => {
 		expect(outcome).toEqual(['unknown', `errors of add without end: status ${status}`]);
 	});
 
+	it('or refusals of a kind that may always fail, unless it does so without faults', async () => {
+		const verdictWith = async (errorOf: Parameters<typeof failing>[0]) => {
+			const system = failing((request) => request.type === 'add' && errorOf(request));
+			const workloads = system.workloads.map((workload) => ({ ...workload, mayAlwaysFail: ['add'] }));
+			return (await run({ system: { ...system, workloads }, seed: 1, schedule: 'at 1s crash n1 for 200ms' })).verdict;
+		};
+		const stuck = await verdictWith(
+			({ since, value, chance }) => (since !== undefined || chance(0.5)) && `not ${value}`,
+		);
+		expect(reviewItemsOf(stuck)).toMatchObject([{ behavior: 'errors of add without end: refused' }]);
+		expect((await verdictWith(({ value, chance }) => chance(0.9) && `not ${value}`)).valid).toBe(true);
+		expect((await verdictWith(({ now }) => now > 3 && 'sold out')).valid).toBe(true);
+	});
+
 	it('or refusals of a part of the requests', async () => {
 		const isThrottled = ({ type, since, chance }: Request) =>
 			type === 'add' && since !== undefined && chance(0.4) && 'status 429';
