@@ -54,7 +54,11 @@ export class LostRequests {
 		if (at === Number.POSITIVE_INFINITY) return;
 		this.#cancelWait = this.#clock.setTimer(Math.max(0, Math.ceil(at - this.#clock.now())), () => {
 			const lost = [...this.#pending.values()].filter((one) => this.#deadlineOf(one) <= this.#clock.now());
-			for (const invocation of lost) this.#moveOn(invocation);
+			for (const invocation of lost) {
+				this.#moveOn(invocation);
+				// A driver that has stopped reports no event.
+				this.#pending.delete(invocation.process);
+			}
 			this.#wait();
 		});
 	}

@@ -1,11 +1,11 @@
 /** A system that recovers only after its clients have stopped may stay down for as long as they send requests. */
-import { type Anomaly, usualDeadlineMs, usualRecoveryMs } from '../../../model/index.ts';
+import { type Anomaly, textOfError, usualDeadlineMs, usualRecoveryMs } from '../../../model/index.ts';
 import { formatSeconds } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { OpenLoop } from '../../plan/run-spec.ts';
 import { groupBy, hasFailed, kindAtNode, mayBeRefusal, type RecoveryAttempt } from '../../recover/attempts.ts';
 import { mayBeOverload } from '../../recover/open-loop.ts';
-import { invalid, type RunFinding, toReview } from '../finding.ts';
+import { invalid, type RunFinding, toReview, unknown } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf, lastInjection } from './describe-outage.ts';
 
 const checker = 'recovery';
@@ -32,10 +32,16 @@ export function overload(run: RecordedRun): readonly RunFinding[] {
 	const openLoop = openLoopFor(attempts, run);
 	// A longer wait than without load rules out a timer as the reason.
 	if (openLoop.forMs < withoutLoadMs + usualRecoveryMs) return [];
-	const conclude = (loaded: RecordedRun | Error): readonly RunFinding[] =>
-		loaded instanceof Error || !loaded.staysOverloaded
-			? []
-			: [findingOf(anomalyOf(failed, openLoop, withoutLoadMs, run), openLoop)];
+	const conclude = (loaded: RecordedRun | Error): readonly RunFinding[] => {
+		if (loaded instanceof Error)
+			return [
+				unknown(
+					checker,
+					`most operations failed until the clients stopped, and a longer run under load failed: ${textOfError(loaded)}`,
+				),
+			];
+		return loaded.staysOverloaded ? [findingOf(anomalyOf(failed, openLoop, withoutLoadMs, run), openLoop)] : [];
+	};
 	return [{ checker, level: 'open', control: { ...spec, openLoop }, steps: [checker], conclude }];
 }
 
