@@ -37,9 +37,11 @@ export async function confirmInProcesses(
 ): Promise<Confirmation> {
 	const candidate = inRealTime(run, 'process', registry);
 	const usedMs = measureTime();
+	// The simulation has already waited until the deadline. Only a behavior to review may be the length of a wait.
+	const patience = signature.behavior === undefined ? { workWaitMs: usualRecoveryMs } : undefined;
 	const repetitions = await repeat(
 		candidate,
-		{ registry, versions, runtime: processRuntime, signal },
+		{ registry, versions, runtime: processRuntime, signal, patience },
 		{ times: runsMax, signature, isEnough: () => usedMs() > budgetMs },
 	);
 	const { shown, runs } = reproductionRateOf(repetitions);
