@@ -1,5 +1,5 @@
 /** The last read of a workload whose system may apply or replicate a change after it has acknowledged it. */
-import { eachProcess, limit, nothing, once, phases, repeat } from '../../harness/generator/index.ts';
+import { eachProcess, limit, nothing, once, phases, repeat, staggerMs } from '../../harness/generator/index.ts';
 import type {
 	Client,
 	ClientContext,
@@ -46,7 +46,9 @@ export function withFinalReads(workload: Workload, finalRead: FinalRead): Worklo
 	const ofEachClient = eachProcess(once({ f: `final-${finalRead.f}`, value: null }));
 	return {
 		...workload,
-		finalOperations: (...given) => phases(workload.finalOperations?.(...given) ?? nothing, ofEachClient),
+		// They keep the rate of the test, because all clients at once may overload a correct system.
+		finalOperations: (options, ...rest) =>
+			phases(workload.finalOperations?.(options, ...rest) ?? nothing, staggerMs(1000 / options.rate, ofEachClient)),
 		wrapClient: (create) =>
 			Object.assign((context: ClientContext) => wrap(create(context), context, finalRead, ledgerOf(context)), create),
 	};
