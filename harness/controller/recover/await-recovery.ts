@@ -72,7 +72,9 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
 export function faultsBehind(outages: readonly Outage[], faults: readonly FaultEvent[]): readonly FaultEvent[] {
-	const answeredAt = Math.min(...outages.map((outage) => outage.answeredAt));
+	// A kind without any answer, such as a final read, does not show when the others began to fail.
+	const answered = outages.filter((outage) => Number.isFinite(outage.answeredAt));
+	const answeredAt = Math.min(...(answered.length > 0 ? answered : outages).map((outage) => outage.answeredAt));
 	const over = new Set(faults.filter(({ type, time }) => type === 'heal' && time < answeredAt).map(({ id }) => id));
 	return faults.filter(({ type, id }) => type === 'inject' && !over.has(id));
 }

@@ -13,6 +13,7 @@ const names = [
 	'one-replica-fails',
 	'one-route-fails-for-a-while',
 	'relapse',
+	'relapse-for-good',
 	'migration-fails-writes',
 	'race-corrupts',
 ];
