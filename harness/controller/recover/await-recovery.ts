@@ -21,6 +21,10 @@ export const failedStartsMin = 3;
 /** The wait is at least this many times as long as the first start of the cluster took. */
 const startFactor = 20;
 const logLines = 10;
+/** The probes for each failure need a client for each node. */
+const probedAtOnceMax = 30;
+/** The steady load after the deadline, in operations per second. It is never above the rate of the test. */
+const load = { rate: 20, forMs: 30_000 } as const;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
@@ -52,7 +56,10 @@ export interface RecoveryTask {
 	readonly mustBeReady: boolean;
 }
 
-/** Returns undefined if there is nothing to wait for. If the deadline is missed, the affected nodes get one more restart. */
+/**
+ * Returns undefined if there is nothing to wait for. If the deadline is missed, the system gets a steady load,
+ * and then the affected nodes get one more restart.
+ */
 export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Promise<RecoveryFacts | undefined> {
 	const { cluster } = run;
 	const wait = new RecoveryWait(run, task);
@@ -60,6 +67,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	await wait.restartAfterErrors();
 	await wait.untilDeadline();
 	const logs = new Map(cluster.nodes.map((node) => [node, logExcerpt(cluster.logTail(node, logLinesRead), logLines)]));
+	await wait.underLoad();
 	const restarted = wait.nodesToRestart();
 	let restartedAt: number | undefined;
 	if (restarted.length > 0) {
@@ -134,14 +142,25 @@ class RecoveryWait {
 		});
 	}
 
+	/** Some programs recover only with more requests than the probes send, as a circuit breaker does. */
+	async underLoad(): Promise<void> {
+		if (this.#awaited.length === 0 || this.#starting.size > 0 || this.#isFinal) return;
+		const { rate, concurrency } = this.#run.test.options;
+		const awaited = this.#awaited;
+		const failing = this.#task.attempts.filter((one) =>
+			awaited.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
+		);
+		await this.#prober.repeat(failing, { rate: Math.min(rate, load.rate), concurrency, forMs: load.forMs });
+		await this.#look();
+	}
+
 	/** A node that has served clients since its last start needs no restart. */
 	nodesToRestart(): readonly NodeId[] {
-		const { faults, patience } = this.#run;
 		const starting = this.#starting;
-		const isFinal = this.#limitMs !== undefined || patience?.startWaitMs !== undefined || this.#hasUsedUpStarts;
-		if (this.#hasRecovered || isFinal || [...starting.values()].some((failed) => failed >= failedStartsMin)) return [];
+		const hasFailedStarts = [...starting.values()].some((failed) => failed >= failedStartsMin);
+		if (this.#hasRecovered || this.#isFinal || hasFailedStarts) return [];
 		if (starting.size > 0) return [...starting.keys()];
-		return [...new Set(faultsBehind(this.#awaited, faults).flatMap(restartedBy))];
+		return [...new Set(faultsBehind(this.#awaited, this.#run.faults).flatMap(restartedBy))];
 	}
 
 	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'restartedAt' | 'logs'> {
@@ -180,11 +199,13 @@ class RecoveryWait {
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
 		const open = all.filter(isOpen);
-		let left = open.length;
-		if (left === 0) return;
-		await this.#prober.drive((finish) => {
-			for (const one of open) one.round(this.#prober, this.#run.cluster.clock, () => --left === 0 && finish());
-		});
+		for (let first = 0; first < open.length; first += probedAtOnceMax) {
+			const batch = open.slice(first, first + probedAtOnceMax);
+			let left = batch.length;
+			await this.#prober.drive((finish) => {
+				for (const one of batch) one.round(this.#prober, this.#run.cluster.clock, () => --left === 0 && finish());
+			});
+		}
 	}
 
 	/** One kind may depend on another, as a `dequeue` does on an `enqueue`. */
@@ -231,6 +252,11 @@ class RecoveryWait {
 
 	get #hasRecovered(): boolean {
 		return this.#awaited.length === 0 && this.#starting.size === 0;
+	}
+
+	/** Whether nothing more is tried after the deadline. */
+	get #isFinal(): boolean {
+		return this.#limitMs !== undefined || this.#run.patience?.startWaitMs !== undefined || this.#hasUsedUpStarts;
 	}
 
 	get #limitMs(): number | undefined {

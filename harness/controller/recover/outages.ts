@@ -20,9 +20,6 @@ import { isOrdinarySeries } from './baseline.ts';
 import { calmPeriodsOf, delayedUntilOf, firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Events } from './suspect-errors.ts';
 
-/** Each probe of a key needs a client for each node, so only the keys that were redirected last are probed. */
-const probedKeysMax = 30;
-
 /** A kind of operation that has failed since its last answer. */
 export interface Outage {
 	/** Whether it fails at all nodes, for the clients of one, or for one key. */
@@ -112,7 +109,7 @@ function redirectedKeys(
 		const answeredAt = ofKey.findLast(isAnswered)!.to;
 		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
 	});
-	return outages.toSorted((a, b) => a.from - b.from).slice(-probedKeysMax);
+	return outages.toSorted((a, b) => a.from - b.from);
 }
 
 function sinceLastAnswer(

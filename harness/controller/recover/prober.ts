@@ -5,6 +5,13 @@ import { Load } from '../drive/clients/load.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
 
+interface ClosedLoop {
+	/** Operations per second, of all clients together. */
+	readonly rate: number;
+	readonly concurrency: number;
+	readonly forMs: number;
+}
+
 /**
  * Repeats operations after the end of the history, without recording them. It has clients of its own, so that a broken
  * connection of an old client cannot count against the system.
@@ -66,6 +73,28 @@ export class Prober {
 				const end = endOf({ ...completion, f: probe.f }, this.#workload);
 				this.hasAnswer ||= isAnswered(end);
 				done(end);
+			});
+		});
+	}
+
+	/** Sends these attempts again and again, each to its node. As in a test, a client waits for its answer. */
+	repeat(attempts: readonly RecoveryAttempt[], { rate, concurrency, forMs }: ClosedLoop): Promise<void> {
+		const { clock } = this.#environment.cluster;
+		const intervalNanos = 1e9 / rate;
+		let sent = 0;
+		const send = (): void => {
+			const dueAt = clock.now() + concurrency * intervalNanos;
+			const attempt = attempts[sent++ % attempts.length]!;
+			this.send(attempt, attempt.node, () => sendAfter(dueAt - clock.now()));
+		};
+		let isOver = false;
+		const sendAfter = (nanos: number): void =>
+			void clock.setTimer(Math.max(0, Math.ceil(nanos)), () => isOver || send());
+		return this.drive((finish) => {
+			for (let client = 0; client < concurrency; client++) sendAfter(client * intervalNanos);
+			clock.setTimer(forMs * 1e6, () => {
+				isOver = true;
+				finish();
 			});
 		});
 	}

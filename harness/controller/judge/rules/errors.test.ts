@@ -152,6 +152,17 @@ describe('errors that end', () => {
 		expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within [23]\ds$/)]);
 	});
 
+	it('are to review if the node recovers only with more requests than the probes send', async () => {
+		const times: number[] = [];
+		let isClosed = false;
+		const breaker = ({ since }: Request) => {
+			if (since === undefined) return false;
+			isClosed ||= since > 20 && times.push(since) > 40 && since - times.at(-40)! < 3;
+			return !isClosed && 'status 503';
+		};
+		expect(await outcomeOf(breaker)).toEqual(['unknown', expect.stringMatching(/^recovery within /)]);
+	});
+
 	it('are invalid if they break the limit', async () => {
 		const slow = ({ since }: Request) => between(0, 6, since) && 'status 503';
 		expect(await outcomeOf(slow, { recoveryLimit: '3s' })).toEqual([false, 'no-progress']);
@@ -193,7 +204,7 @@ describe('errors that never end are invalid', () => {
 	it('at one node without any fault', async () => {
 		const system = failing(({ node, now }) => node === 'n2' && now > 8 && 'status 500');
 		const { verdict } = await run({ system, seed: 1 });
-		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toMatch(/failed on n2 for 36\d.*There was no fault/);
+		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toMatch(/failed on n2 for 39\d.*There was no fault/);
 	});
 
 	it('unless they are refusals, which may be a lockout', async () => {
@@ -269,9 +280,8 @@ describe('the run without faults is the standard', () => {
 });
 
 describe('a key that a node redirects', () => {
-	const keys = 7;
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
-	const withHeir = async (heir: string | undefined, servesAll = false) => {
+	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7) => {
 		let restartedAt: number | undefined;
 		const errorOf = ({ node, value, since, now }: Request) => {
 			if (now < 1) restartedAt = undefined;
@@ -291,8 +301,8 @@ describe('a key that a node redirects', () => {
 		expect((await withHeir('n2')).valid).toBe(true);
 	});
 
-	it('is invalid if no node serves it', async () => {
-		expect((await withHeir(undefined)).checkers['recovery']?.anomalies).toMatchObject([
+	it.each([7, 67])('is invalid if no node serves it, among %d keys', async (keys) => {
+		expect((await withHeir(undefined, false, keys)).checkers['recovery']?.anomalies).toMatchObject([
 			{ type: 'no-recovery', message: expect.stringContaining('for the key 0 on all nodes') },
 		]);
 	});
