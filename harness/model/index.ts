@@ -204,7 +204,7 @@ export { eventTypes } from './history/event-columns.ts';
 export { History, type HistoryColumns, HistoryError } from './history/history.ts';
 export { mapHistory } from './history/map-operations.ts';
 export type { Completion, EventType, HistoryEvent, Invocation, Operation, Version } from './history/operation.ts';
-export { type OperationOutcome, type OutcomeFields, operationOutcomes } from './history/operation.ts';
+export { isFinalRead, type OperationOutcome, type OutcomeFields, operationOutcomes } from './history/operation.ts';
 export type { MapFunction, MappedOperation, OperationMap, UnmappedOperation } from './history/operation-map.ts';
 export type { LoggedOperation, OperationReader, Reading } from './history/operation-reader.ts';
 export { isAnswer, outcomeOf } from './history/outcome-of.ts';

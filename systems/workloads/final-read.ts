@@ -67,7 +67,7 @@ function wrap(client: Client, { eventually }: ClientContext, { f, subject }: Fin
 		const completions: Completion[] = [];
 		const look = (report: (missing: number) => void): void =>
 			invoke({ f, value: null }, (completion) => {
-				// A node that serves no reads may be a standby. The wait for the recovery judges that.
+				// A node that serves no reads may be a standby. The controller repeats the operation for as long as a recovery may take.
 				const givesUp = completion.type === 'info' || (completion.type === 'fail' && completions.length === 0);
 				completions.push(completion);
 				if (givesUp) complete(completion);

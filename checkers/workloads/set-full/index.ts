@@ -23,9 +23,10 @@ const worstMax = 8;
 
 /**
  * The checker `set-full`, after Jepsen's: a grow-only set with `add` of one element and `read` of all. A known
- * element that is missing in all later reads is lost, and so is one that a `final-read` misses. A read must not list an element twice, nor one that was never
- * added. With `linearizable: true`, every read that begins after an element is known must contain it. Without it such
- * an element is stale, and counted. With `linearizable: 'review'` it is also a behavior to review.
+ * element that is missing in all later reads is lost, and so is one that a `final-read` misses. A read must not list
+ * an element twice, nor one that was never added. With `linearizable: true`, every read that begins after an element
+ * is known must contain it. Without it such an element is stale, and counted.
+ * With `linearizable: 'review'` it is also a behavior to review.
  *
  * `unknown` if no element was ever permanently visible, because nothing was tested.
  */

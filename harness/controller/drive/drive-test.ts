@@ -99,6 +99,7 @@ class Drive {
 	readonly #waits: ClientWaits;
 	readonly #driverEnvironment: DriverEnvironment;
 	#driver: Driver;
+	#earlierHomes: ReadonlyMap<number, NodeId> = new Map();
 
 	constructor(plan: TestPlan, environment: DriveEnvironment) {
 		const { test, cluster } = environment;
@@ -143,16 +144,17 @@ class Drive {
 
 	async repeatFinalOperations(earlier: readonly GeneratorEvent[]): Promise<Pick<Driven, 'homes' | 'waits'>> {
 		const { workload, options } = this.#environment.test;
-		const { homes } = this.#driver;
+		const homes = this.#homes;
 		const operations = clients(workload.finalOperations?.(options, earlier, 1) ?? nothing);
 		const lastProcess = [...homes.keys()].reduce((a, b) => Math.max(a, b), 0);
 		const firstProcess = (Math.floor(lastProcess / options.concurrency) + 1) * options.concurrency;
+		this.#earlierHomes = homes;
 		this.#driver = new Driver(operations, { ...this.#driverEnvironment, firstProcess, listeners: [] });
 		await this.#drive((finish) => {
 			this.#driver.attach(finish);
 			this.#driver.advance();
 		});
-		return { homes: new Map([...homes, ...this.#driver.homes]), waits: this.#waits.all };
+		return { homes: this.#homes, waits: this.#waits.all };
 	}
 
 	/** Only records the faults of the first start. */
@@ -178,6 +180,10 @@ class Drive {
 			homes: this.#driver.homes,
 			waits: this.#waits.all,
 		};
+	}
+
+	get #homes(): ReadonlyMap<number, NodeId> {
+		return new Map([...this.#earlierHomes, ...this.#driver.homes]);
 	}
 
 	/** The listeners that only some plans have. */

@@ -23,6 +23,7 @@ import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { attemptsIn } from '../recover/attempts.ts';
 import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
+import { awaitFinalReads } from '../recover/final-reads.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
@@ -182,12 +183,17 @@ async function runOperations(
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
 			afterSilence: () => checks.lookAfterSilence(),
 		});
-		const isCutShort = operator === undefined || plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
-		const finalChecks = isCutShort ? undefined : await checks.run();
+		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
+		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator };
+		let end = driven;
+		const readAgain = async (): Promise<void> => {
+			end = await repeatFinalOperations([...recorder.history.events()]);
+		};
+		await awaitFinalReads(recovering, readAgain);
+		const finalChecks = await checks.run();
 		// The work for which a check has waited may have changed what the final operations have read.
-		const hasWaited = finalChecks?.checks.some(({ attempts, waited }) => attempts.length > 1 && waited.isMet);
-		const repeated = hasWaited ? await repeatFinalOperations?.([...recorder.history.events()]) : undefined;
-		return { end: repeated ?? driven, operator, finalChecks };
+		if (finalChecks?.checks.some(({ attempts, waited }) => attempts.length > 1 && waited.isMet)) await readAgain();
+		return { end, operator, finalChecks };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);
 		const failure = programFailureOf(error, cluster.clock.now());

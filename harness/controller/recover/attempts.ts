@@ -119,7 +119,10 @@ export function codeOf({ type, outcome, status }: AttemptEnd): string {
 	return status === undefined ? (outcome ?? type) : `status ${status}`;
 }
 
-/** Groups and names the occurrences of one error. Whether a client sees a timeout or a lost connection is a matter of timing, and the text of a refusal depends on the data. */
+/**
+ * Groups and names the occurrences of one error. Whether a client sees a timeout or a lost connection is a matter of timing, and
+ * the text of a refusal depends on the data.
+ */
 export function symptomOf(end: AttemptEnd): string {
 	if (end.status !== undefined || isTurnedAway(end) || end.outcome === 'refused' || !end.error) return codeOf(end);
 	return truncate(errorPattern(end.error, { keepsCodes: true }), 60);

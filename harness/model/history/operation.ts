@@ -7,6 +7,11 @@ export interface Invocation {
 	readonly value: JsonValue;
 }
 
+/** Checkers assume that no write follows a `final-read`, a `final-drain` or a `final-poll`. */
+export function isFinalRead(f: string): boolean {
+	return f.startsWith('final-');
+}
+
 /**
  * The number that the system has given to a change, such as a revision or a sequence number. For a read, it is that of the
  * change whose value was read. Lists are compared from their first item: `[epoch, counter]`.

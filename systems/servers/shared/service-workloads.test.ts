@@ -70,7 +70,8 @@ it.each([
 });
 
 describe('set, with replicas that gossip', () => {
-	const verdictOf = async (gossipMs: number, neverSent?: number) => {
+	/** @param atTheEnd what n2 does for a few seconds when the final reads begin */
+	const verdictOf = async (gossipMs: number, neverSent?: number, atTheEnd?: 'fails' | 'is silent') => {
 		const system = defineSystem({
 			name: 'gossip',
 			nodeCount: 2,
@@ -90,6 +91,9 @@ describe('set, with replicas that gossip', () => {
 					inspect: () => ({}),
 					receive(message: Message) {
 						const { type, value } = message.body as { type: string; value: number | number[] };
+						const isDown = node.id === 'n2' && type === 'read' && node.monotonic() > 2_400 && node.monotonic() < 9_000;
+						if (isDown && atTheEnd === 'fails') node.reply(message, { type: 'error', code: 11, text: 'not now' });
+						if (isDown && atTheEnd !== undefined) return;
 						if (type !== 'read') for (const element of [value].flat()) elements.add(element);
 						if (type !== 'gossip')
 							node.reply(message, { type: `${type}_ok`, value: type === 'read' ? [...elements] : value });
@@ -97,7 +101,7 @@ describe('set, with replicas that gossip', () => {
 				};
 			},
 		});
-		return (await run({ system, time: '2s', recovery: '500ms', seed: 1 })).verdict;
+		return (await run({ system, time: '2s', recovery: '500ms', operationTimeout: '500ms', seed: 1 })).verdict;
 	};
 
 	it('waits for the last elements', async () => {
@@ -113,6 +117,12 @@ describe('set, with replicas that gossip', () => {
 	it.each([3, 4, 5, 6])('finds the element %d, which one replica never gets', async (element) => {
 		const { checkers } = await verdictOf(2_000, element);
 		expect(checkers['set-full']?.anomalies).toMatchObject([{ type: 'lost-element', details: { value: element } }]);
+	});
+
+	it.each(['fails', 'is silent'] as const)('reads a replica again that %s at the end', async (atTheEnd) => {
+		const { checkers } = await verdictOf(2_000, 3, atTheEnd);
+		expect(checkers['set-full']?.anomalies).toMatchObject([{ type: 'lost-element', details: { value: 3 } }]);
+		expect((await verdictOf(2_000, undefined, atTheEnd)).checkers['set-full']?.valid).toBe(true);
 	});
 });
 

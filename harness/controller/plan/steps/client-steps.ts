@@ -1,5 +1,5 @@
 import { clients, cycle, nothing, sequence, sleepMs } from '../../../generator/index.ts';
-import { type Generator, type GeneratorEvent, type Invocation, isAnswer, outcomeOf } from '../../../model/index.ts';
+import { type Generator, type GeneratorEvent, isAnswer, isFinalRead, outcomeOf } from '../../../model/index.ts';
 import type { RecordingScript, StepContext } from './step.ts';
 
 /** After this many operations the clients pause, so that background work such as a compaction can finish. */
@@ -84,7 +84,7 @@ function readRound(
 			if (next.type === 'operation') {
 				const { time, invocation } = next.operation;
 				if (time > context.time) return { type: 'pending', rest: round, until: time };
-				if (mustBeLast(invocation)) {
+				if (isFinalRead(invocation.f)) {
 					if (!isLast) return { type: 'exhausted' };
 					work.end();
 				}
@@ -99,9 +99,4 @@ function readRound(
 		},
 	};
 	return round;
-}
-
-/** Checkers assume that no write follows a `final-read`, a `final-drain` or a `final-poll`. */
-function mustBeLast({ f }: Invocation): boolean {
-	return f.startsWith('final-');
 }
