@@ -29,15 +29,13 @@ describe.skipIf(!hasGo)('builds of a program for WASI', () => {
 	}, 300_000);
 	afterAll(() => rmSync(join(folder, 'set.wasm')));
 
-	it('have different hashes: `replay` refuses a repro of another build', async () => {
+	it('have different hashes: `replay` names the changed file', async () => {
 		await call('campaign', './set.wasm no-sync', '--jobs', '1', '--shrink-budget', '1s', ...options);
 		const repro = 'runs/latest/repro.json';
 		expect(await call('replay', repro)).toMatchObject({ exitCode: 1 });
 		appendFileSync(join(folder, 'set.wasm'), emptySection);
-		const refused = await call('replay', repro);
-		expect(refused.exitCode).toBe(254);
-		expect(refused.stderr).toContain('was written for a different build of `./set.wasm no-sync`');
-		expect(refused.stderr).toContain('with the same seed: set.wasm has changed.');
-		expect(await call('replay', repro, '--changed')).toMatchObject({ exitCode: 1 });
+		const changed = await call('replay', repro);
+		expect(changed.exitCode).toBe(1);
+		expect(changed.stderr).toContain('was written, set.wasm has changed.');
 	});
 });

@@ -1,6 +1,8 @@
 import { buffer } from 'node:stream/consumers';
 import { createGzip } from 'node:zlib';
 import type { CrashState } from '../../runtimes/fault-point-observer.ts';
+import { isWithin } from '../../runtimes/shared/host/user-code.ts';
+import { Places } from '../../runtimes/simulation/linux/index.ts';
 import { entriesOf, type StateEntry } from '../../runtimes/simulation/nodes/states/crash-state.ts';
 import { fileOf } from '../../runtimes/simulation/os/files/file-system.ts';
 import { CannotTry } from './cannot-try.ts';
@@ -13,10 +15,12 @@ export interface StoredFile extends Pick<StateEntry, 'path' | 'kind' | 'id' | 'c
 	readonly ownership: { readonly mode: number; readonly uid: number; readonly gid: number } | undefined;
 }
 
-/** The files that the program has made or changed. Throws `CannotTry` if they are too large. */
+/** The files that the program has made or changed, by their paths on the host. Throws `CannotTry` if they are too large. */
 export function storedFilesOf({ records, owners = [] }: CrashState): readonly StoredFile[] {
 	const ownerships = new Map(owners);
-	const entries = entriesOf(records).filter(({ path }) => path !== '/tmp' && !path.includes('/__pycache__'));
+	const places = Places.of([]);
+	const isOwn = (path: string): boolean => path !== '/tmp' && !isWithin(places.project?.inMachine ?? '/', path);
+	const entries = entriesOf(records).filter(({ path }) => isOwn(path) && !path.includes('/__pycache__'));
 	let total = 0;
 	return entries.map(({ records: changes, ...entry }) => {
 		const file = fileOf(changes);
@@ -24,7 +28,7 @@ export function storedFilesOf({ records, owners = [] }: CrashState): readonly St
 		if (total > bytesMax) throw new CannotTry(`the program's files have more than ${bytesMax >> 20} MB`);
 		const bytes = Buffer.alloc(file.size);
 		for (const page of file.pages()) bytes.set(page.bytes, page.at);
-		return { ...entry, bytes, ownership: ownerships.get(entry.id) };
+		return { ...entry, path: places.onHost(entry.path), bytes, ownership: ownerships.get(entry.id) };
 	});
 }
 
@@ -42,6 +46,13 @@ export async function archiveOf(files: readonly StoredFile[]): Promise<Buffer> {
 		else if (kind === 'file') archive.entry(header, bytes);
 		else archive.entry({ ...header, type: kind, ...(kind === 'symlink' && { linkname: content }) });
 	}
+	// The files may have paths of the simulation in them.
+	const { project } = Places.of([]);
+	if (
+		project !== undefined &&
+		files.some(({ bytes, content }) => bytes.includes(project.inMachine) || content?.includes(project.inMachine))
+	)
+		archive.entry({ name: project.inMachine.slice(1), type: 'symlink', linkname: project.onHost });
 	archive.finalize();
 	return buffer(archive.pipe(createGzip({ level: 1 })));
 }

@@ -88,7 +88,7 @@ export async function reprosIn(
 		const registry = registries.get(config) ?? (await registryOf(config));
 		registries.set(config, registry);
 		assertRunnable(file, repro, registry);
-		await compareBuild(file, { options: optionsOf(repro), build: repro.build }, { registry, accepts: true, note });
+		await compareBuild(file, { options: optionsOf(repro), build: repro.build }, registry, note);
 		repros.push({ file, registry });
 	}
 	return repros;

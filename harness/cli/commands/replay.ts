@@ -1,20 +1,12 @@
-import { explainRun } from '../../campaign/explain-failure.ts';
-import { replayRepro } from '../../campaign/shrink/repro/replay-repro.ts';
-import { optionsOf, type Repro, readRepro } from '../../campaign/shrink/repro/repro.ts';
-import { firstDifferentSyscall } from '../../controller/replay/first-different-syscall.ts';
-import { replay as replayRun } from '../../controller/replay/replay.ts';
+import { optionsOf, readRepro } from '../../campaign/shrink/repro/repro.ts';
 import { runTest } from '../../controller/run-test.ts';
-import { changesSince, describeChanges } from '../../controller/store/identity/changes.ts';
-import { processorChange } from '../../controller/store/identity/processor-change.ts';
 import { loadRun, loadTest } from '../../controller/store/load-run.ts';
 import { maskTrace } from '../../controller/store/secrets/mask-trace.ts';
 import { versions } from '../../controller/store/versions.ts';
 import {
-	outcomeWith,
 	type Registry,
 	type RunRecord,
 	type RuntimeName,
-	resultOf,
 	runtimeNames,
 	type TestOptions,
 	traitsOf,
@@ -27,18 +19,11 @@ import { simulation } from '../../runtimes/index.ts';
 import { isFile } from '../../runtimes/shared/host/status-of.ts';
 import { chooseRun, endedRun } from '../arguments/newest.ts';
 import { type Command, configOption, defineCommand, flag, jsonOption, text } from '../command.ts';
-import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
-import { interruptible, untilInterrupted } from '../lifecycle/interrupt.ts';
-import type { Output } from '../print/output.ts';
-import { failureName, printRun, storyLines } from '../print/print-verdict.ts';
-import { withProgress } from '../print/progress.ts';
+import { interruptible } from '../lifecycle/interrupt.ts';
 import { replayAt } from '../replay/halt/replay-at.ts';
+import { hasChanged, replayFolder, replayReproFile } from '../replay/replay-once.ts';
 import { replayRepeatedly, timesDefault } from '../replay/replay-repeatedly.ts';
 import { compareBuild } from '../replay/same-build.ts';
-
-const lookHint = 'With `--at anomaly`, the replay pauses there and shows the state, files and processes of each node.';
-
-const hasChanged = 'The system has changed since the file was written.';
 
 export const replay: Command = defineCommand({
 	usage: 'replay [run]',
@@ -51,7 +36,7 @@ export const replay: Command = defineCommand({
 		times: text('Number of repetitions, outside sim only [default: 10]'),
 		at: text('In sim, pause at a time (31.5s), when a node answers an operation (op:123), or at the `anomaly`'),
 		shell: text("With --at, open a shell in a copy of this node's files, or run the command after `--` there"),
-		changed: flag('In sim, allow a different build of the program than the repro was recorded with'),
+		changed: flag('In sim, exit with 0 if the failure is gone, although the program is a different build'),
 		...jsonOption,
 		...configOption,
 	},
@@ -72,10 +57,7 @@ export const replay: Command = defineCommand({
 			repro === undefined ? loadTest(chosen) : { options: optionsOf(repro), build: repro.build };
 		const runtime = runtimeOf(args.runtime, chosen, options);
 		const { registry } = await withConfig(builtIn, args.config ?? options.config);
-		// The replay of a folder in the simulation compares every event, and says why they differ.
-		if (repro !== undefined || !traitsOf(runtime).deterministic) {
-			await compareBuild(chosen, { options, build }, { registry, accepts: args.changed, note: output.note });
-		}
+		const { changes, isOtherBuild } = await compareBuild(chosen, { options, build }, registry, output.note);
 		if (!traitsOf(runtime).deterministic) {
 			if (args.at !== undefined) throw new UsageError(notRepeatable(runtime));
 			const times = args.times === undefined ? timesDefault : parseCount('--times', args.times);
@@ -92,45 +74,14 @@ export const replay: Command = defineCommand({
 				const recorded =
 					repro === undefined ? loadRun(chosen) : { ...(await runTraced(options, registry, signal)), repro: chosen };
 				if (repro !== undefined && recorded.verdict.traceHash !== repro.traceHash) {
-					output.note(`This run differs from the repro. ${(await whyDifferent(repro, registry)) ?? hasChanged}`);
+					output.note(`This run differs from the repro. ${changes === undefined ? hasChanged : ''}`.trimEnd());
 				}
 				const { shell, json } = args;
 				return replayAt({ recorded, at, shell, json, command: programArguments, registry, output, signal });
 			});
 		}
-		if (repro !== undefined) {
-			return replayOfRepro(chosen, registry, args.json, output);
-		}
-		const { recorded, replayed, identical, difference, isUnexplained } = await interruptible(output.note, (signal) =>
-			replayRun(chosen, { registry, runtime: simulation, versions, signal }),
-		);
-		const firstSyscall = isUnexplained
-			? await interruptible(output.note, (signal) =>
-					firstDifferentSyscall(recorded.options, { registry, runtime: simulation, versions, signal }),
-				)
-			: undefined;
-		const { valid, traceHash } = replayed.verdict;
-		const reason = `The replay differs from the original run. ${difference}`;
-		const { story = replayed.story } = recorded;
-		const outcome = identical
-			? printRun(
-					{ ...replayed, ...(story && { story }), ...(output.short && { directory: chosen }) },
-					{ registry, output },
-				)
-			: outcomeWith({ verdict: 'error', reason, system: options.system, seed: options.seed });
-		const recordedTraceHash = recorded.verdict.traceHash;
-		if (args.json)
-			output.json({ identical, difference, firstSyscall, valid, traceHash, recordedTraceHash, outcomes: [outcome] });
-		const otherCpu = identical ? processorChange(build?.processor) : undefined;
-		if (otherCpu !== undefined) output.note(`Since the run, ${otherCpu}.`);
-		if (!identical) {
-			output.note(reason);
-			if (firstSyscall !== undefined) output.note(firstSyscall);
-			return exitCodes.failed;
-		}
-		output.line(`Identical: ${replayed.history.length} events, trace hash ${traceHash}`);
-		if (valid === false) output.line(lookHint);
-		return exitCodeOf(valid);
+		const replaying = { registry, output, json: args.json, changes, isPassProof: args.changed || !isOtherBuild };
+		return repro === undefined ? replayFolder(chosen, replaying) : replayReproFile(chosen, replaying);
 	},
 });
 
@@ -161,51 +112,4 @@ async function runTraced(options: TestOptions, registry: Registry, signal: Abort
 		trace = () => maskTrace(cluster.trace());
 	};
 	return { ...(await runTest(options, { registry, runtime: simulation, versions, signal, onDeployed })), trace };
-}
-
-async function whyDifferent(repro: Repro, registry: Registry): Promise<string | undefined> {
-	const changes = describeChanges(await changesSince(repro.build, optionsOf(repro), registry));
-	return changes && `Since the file was written, ${changes}.`;
-}
-
-/** Replays a repro as a regression test: it exits with 0 if the failure does not occur any more. */
-async function replayOfRepro(file: string, registry: Registry, json: boolean, output: Output): Promise<ExitCode> {
-	const { repro, run, reproduced, identical, stretch } = await interruptible(output.note, (signal) =>
-		replayRepro(file, { registry, versions, signal }),
-	);
-	const { valid, traceHash } = run.verdict;
-	const reason = identical ? undefined : await whyDifferent(repro, registry);
-	const { id = null, state = null } = repro.finding ?? {};
-	const about = { signature: repro.found, needsAllFaults: identical && repro.shrunk === undefined };
-	const explain = (signal: AbortSignal) =>
-		withProgress(output, 'looking for the cause', () => explainRun(run, { registry, versions, signal }, about));
-	const story = reproduced ? (await untilInterrupted(output.note, explain, 'the story')).result : undefined;
-	const explained = { ...run, ...(story && { story }) };
-	const outcomes = [{ ...registry.reports.outcome(explained), finding: id, state }];
-	if (json) output.json({ reproduced, identical, valid, traceHash, recordedTraceHash: repro.traceHash, outcomes });
-	const { checker, behavior = repro.found.type } = repro.found;
-	if (!reproduced) {
-		output.line(
-			`Not reproduced: ${checker} does not find \`${behavior}\` any more. Its verdict is ${resultOf(valid)}.`,
-		);
-		if (reason) output.line(`${reason} This may be the reason.`);
-		return exitCodeOf(valid);
-	}
-	const type = failureName(repro.found, run);
-	for (const line of storyLines(explained, { registry, output })) output.line(line);
-	output.line();
-	if (stretch !== undefined) {
-		output.line(
-			`Reproduced: ${type}, but only with the start of each event multiplied by ${stretch}. ${reason ?? hasChanged}`,
-		);
-		output.line('Find and shrink the failure again for a repro that fits the program.');
-		return exitCodeOf(valid);
-	}
-	output.line(
-		identical
-			? `Reproduced: ${type}, identical event by event, trace hash ${traceHash}`
-			: `Reproduced: ${type}. ${reason ?? hasChanged} The trace hash was ${repro.traceHash} and is now ${traceHash}`,
-	);
-	if (traitsOf(run.options.runtime).deterministic) output.line(lookHint);
-	return exitCodeOf(valid);
 }

@@ -23,6 +23,8 @@ export interface ProgramIdentity {
 	readonly definition: Hashes;
 	/** Other host files that the programs used in the simulation: libraries, interpreters, modules. */
 	readonly computer?: FolderHashes;
+	/** The folders of the interpreters and servers that are installed outside the system's folders, by command. */
+	readonly installations?: { readonly [command: string]: string };
 	/** The host's CPU, if threads stalled at hardware breakpoints. Only such runs depend on it. */
 	readonly processor?: ProcessorIdentity;
 }

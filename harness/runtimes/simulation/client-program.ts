@@ -8,11 +8,11 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import type { Clock } from '../cluster.ts';
-import { absoluteCommand, withInterpreter } from '../shared/host/executable.ts';
+import { commandFromProject, withInterpreter } from '../shared/host/executable.ts';
 import { lineOf } from '../shared/node-runner/transport.ts';
 import { MemoryStorage } from '../shared/traitor/memory-storage.ts';
 import { epochMs } from './engine/epoch.ts';
-import { type LinuxPrograms, linuxPrograms, whyNoLinuxSimulation } from './linux/index.ts';
+import { type LinuxPrograms, linuxPrograms, Places, whyNoLinuxSimulation } from './linux/index.ts';
 import { addressOf } from './os/network/addresses.ts';
 import { NetworkStack } from './os/network/network-stack.ts';
 import type { Packet } from './os/network/packet.ts';
@@ -60,7 +60,8 @@ export class SimulatedClientProgram implements ClientProgram {
 		this.#context = { random, storage: new MemoryStorage(emptyDisk, whileAlive), now, monotonic: now };
 		const reason = whyNoLinuxSimulation();
 		if (reason !== undefined) throw new UsageError(`The client cannot start: ${reason}. Use \`--runtime docker\``);
-		this.#programs = linuxPrograms(process.cwd());
+		const places = Places.of([options.command]);
+		this.#programs = linuxPrograms(process.cwd(), () => ({ places }));
 		try {
 			this.#start();
 		} catch (error) {
@@ -79,7 +80,7 @@ export class SimulatedClientProgram implements ClientProgram {
 				['/etc/hosts', ['127.0.0.1 localhost', ...nodes.map((node) => `${addressOf(node)} ${node}`), ''].join('\n')],
 				['/etc/nsswitch.conf', 'hosts: files dns\n'],
 			]),
-			args: withInterpreter(absoluteCommand(command)),
+			args: withInterpreter(commandFromProject(command)),
 			env: { HOSTNAME: id, TZ: 'UTC', ...env },
 			processId: 1,
 			network: this.#network,

@@ -5,6 +5,7 @@ import { changedNames } from '../../../runtimes/shared/host/hashes.ts';
 import { flatten, presentFiles } from './host-files.ts';
 import { processorChange } from './processor-change.ts';
 import { identifyProgram, type ProgramChoice } from './program-identity.ts';
+import { relocated } from './relocate.ts';
 
 /** The names of files and images that differ between two builds. */
 export interface BuildChanges {
@@ -27,7 +28,8 @@ interface Move {
 	readonly to: string;
 }
 
-export function changesBetween(before: ProgramIdentity, now: ProgramIdentity): BuildChanges {
+export function changesBetween(recorded: ProgramIdentity, now: ProgramIdentity): BuildChanges {
+	const before = relocated(recorded, now);
 	const files = flatten(before.computer);
 	const present = flatten(now.computer);
 	// Used files are known only after a run, so a newly listed file is not a change.
@@ -74,7 +76,8 @@ export async function changesSince(
  *
  * @param now a build without such files
  */
-export async function presentBuild({ computer }: ProgramIdentity, now: ProgramIdentity): Promise<ProgramIdentity> {
+export async function presentBuild(before: ProgramIdentity, now: ProgramIdentity): Promise<ProgramIdentity> {
+	const { computer } = relocated(before, now);
 	return computer === undefined ? now : { ...now, computer: await presentFiles(computer) };
 }
 

@@ -1,9 +1,9 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { FolderHashes, Hashes, ProgramIdentity } from '../../../model/index.ts';
-import { hashOf, nameOf } from '../../../runtimes/shared/host/hashes.ts';
+import { hashOf } from '../../../runtimes/shared/host/hashes.ts';
 import { isFile } from '../../../runtimes/shared/host/status-of.ts';
-import { isWithin } from '../../../runtimes/shared/host/user-code.ts';
+import { isWithin, repositoryOf } from '../../../runtimes/shared/host/user-code.ts';
 
 /** Short, but long enough to tell two files apart. */
 const digits = 16;
@@ -14,10 +14,16 @@ export async function withHostFiles(build: ProgramIdentity, paths: Iterable<stri
 	const files = new Set([...paths].map(sourceOf).filter(isFile).map(placeOf));
 	const computer: Record<string, Record<string, string>> = {};
 	for (const path of [...files].filter((file) => !known.has(file)).sort()) {
-		const name = isWithin(path, process.cwd()) ? nameOf(path) : path;
+		const name = nameOfHostFile(path);
 		computer[dirname(name)] = { ...computer[dirname(name)], [basename(name)]: await shortHash(path) };
 	}
 	return Object.keys(computer).length === 0 ? build : { ...build, computer };
+}
+
+/** The files of the project and of its repository have relative names, because they move with it. */
+export function nameOfHostFile(path: string): string {
+	const project = process.cwd();
+	return isWithin(path, repositoryOf(project) ?? project) ? relative(project, path) || '.' : path;
 }
 
 /** The current hashes of these files. Missing files are omitted. */

@@ -10,5 +10,6 @@ export const identitySchema: z.ZodType<ProgramIdentity> = z.strictObject({
 	program: hashes,
 	definition: hashes,
 	computer: folderHashesSchema.optional(),
+	installations: z.record(z.string(), z.string()).optional(),
 	processor: z.strictObject({ model: z.string(), features: z.array(z.string()) }).optional(),
 }) as z.ZodType<ProgramIdentity>;

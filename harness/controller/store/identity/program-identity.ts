@@ -6,12 +6,18 @@ import {
 	type ProgramIdentity,
 	programOf,
 	type Registry,
+	rolesOf,
 	systemOf,
 	type TestOptions,
+	traitsOf,
 } from '../../../model/index.ts';
 import { imagesOf } from '../../../runtimes/docker/program-images.ts';
+import { withInterpreter } from '../../../runtimes/shared/host/executable.ts';
 import { hashesOfImages, hashFiles, versionOf } from '../../../runtimes/shared/host/hashes.ts';
+import { commandLinesOf } from '../../../runtimes/shared/host/installed-programs.ts';
 import { filesOfModule, isFaultline, isWithin } from '../../../runtimes/shared/host/user-code.ts';
+import { findInstallations } from '../../../runtimes/simulation/linux/machine/installations.ts';
+import { nameOfHostFile } from './host-files.ts';
 import { withNamedFiles } from './named-files.ts';
 import { filesOfProgram } from './program-files.ts';
 
@@ -28,10 +34,22 @@ export async function identifyProgram(choice: ProgramChoice, registry: Registry)
 	const definition = await hashFiles((await Promise.all(entries.map(filesOfDefinition))).flat());
 	const files = await hashFiles(filesOfProgram(program, choice.runtime));
 	const images = choice.runtime === 'docker' ? hashesOfImages(await imagesOf(program, choice)) : {};
+	const installations = traitsOf(choice.runtime).deterministic ? installationsOf(program) : [];
 	return {
+		...(installations.length > 0 && { installations: Object.fromEntries(installations) }),
 		program: { ...files, ...images },
 		definition: Object.fromEntries(Object.entries(definition).filter(([name]) => !(name in files))),
 	};
+}
+
+function installationsOf(program: Program): readonly (readonly [command: string, folder: string])[] {
+	const found = findInstallations(commandLinesOfProgram(program), process.cwd());
+	return found.map(({ command, folder }) => [command, nameOfHostFile(folder)]);
+}
+
+function commandLinesOfProgram(program: Program): readonly (readonly string[])[] {
+	if (program.kind === 'executable') return [withInterpreter(program.command)];
+	return program.kind === 'server' || program.kind === 'roles' ? commandLinesOf(rolesOf(program, ['n1'])) : [];
 }
 
 function withCompose(program: Program, { compose }: ProgramChoice): Program {

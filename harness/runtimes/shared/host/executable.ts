@@ -26,11 +26,19 @@ export function canStart({ command: [file] }: ExecutableProgram): Support {
 }
 
 /** Converts the command of an executable for another working directory: paths become absolute. */
-export function absoluteCommand([file, ...parameters]: readonly string[]): readonly [string, ...string[]] {
+export function absoluteCommand(
+	[file, ...parameters]: readonly string[],
+	absolutePath: (path: string) => string = resolve,
+): readonly [string, ...string[]] {
 	if (file === undefined) throw new UsageError('Expected a command that begins with a program, got an empty list');
 	const script = isPath(file) ? -1 : parameters.findIndex((word) => !word.startsWith('-'));
-	const absolute = parameters.map((word, index) => (namesFile(word, index === script) ? resolve(word) : word));
-	return [isPath(file) ? resolve(file) : file, ...absolute];
+	const absolute = parameters.map((word, index) => (namesFile(word, index === script) ? absolutePath(word) : word));
+	return [isPath(file) ? absolutePath(file) : file, ...absolute];
+}
+
+/** Like `absoluteCommand`, for a machine that has the project elsewhere: a path that leaves the project keeps its `..`. */
+export function commandFromProject(command: readonly string[]): readonly [string, ...string[]] {
+	return absoluteCommand(command, (path) => (path.startsWith('..') ? `${process.cwd()}/${path}` : resolve(path)));
 }
 
 /**
@@ -49,15 +57,20 @@ export function isScript(file: string): boolean {
 	return mayAccess(file, constants.R_OK) && firstBytes(file).startsWith('#!');
 }
 
+/** The words of a script's shebang line. Undefined for any other file. */
+export function interpreterOf(file: string): readonly string[] | undefined {
+	const [, line] = /^#!\s*([^\n]+)/.exec(mayAccess(file, constants.R_OK) ? firstBytes(file) : '') ?? [];
+	return line?.trim().split(/\s+/);
+}
+
 /**
  * Adds the interpreter from a script's shebang line to its command, for an environment without `env`. Does not change
  * the command of a binary.
  */
 export function withInterpreter([file, ...parameters]: readonly string[]): readonly string[] {
 	if (file === undefined || !isPath(file)) return [file ?? '', ...parameters];
-	const [, line] = /^#!\s*([^\n]+)/.exec(firstBytes(file)) ?? [];
-	if (line === undefined) return [file, ...parameters];
-	const words = line.trim().split(/\s+/);
+	const words = interpreterOf(file);
+	if (words === undefined) return [file, ...parameters];
 	const interpreter = basename(words[0]!) === 'env' ? words.slice(1).filter((word) => word !== '-S') : words;
 	return [...interpreter, file, ...parameters];
 }

@@ -68,7 +68,7 @@ async function read(path: string): Promise<string> {
 /** System programs have the same path everywhere. */
 const installed = /^\/(usr|opt|bin|sbin|lib\w*)\//;
 
-export function nameOf(path: string): string {
-	if (installed.test(path)) return path;
+function nameOf(path: string): string {
+	if (installed.test(path) && (process.cwd() === '/' || !path.startsWith(`${process.cwd()}/`))) return path;
 	return relative(process.cwd(), path).replaceAll(sep, '/');
 }

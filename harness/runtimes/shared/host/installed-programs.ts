@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute } from 'node:path';
-import type { NodeId, ServerContext, ServerProgram } from '../../../model/index.ts';
+import type { NodeId, Role, ServerContext, ServerProgram } from '../../../model/index.ts';
 import type { Support } from '../../support.ts';
 import { installCommand } from './local-programs.ts';
 import { findInPath, searchFolders, standardFolders } from './search-path.ts';
@@ -42,6 +42,15 @@ export function ownFolders(program: Installation): readonly string[] {
 export function contextBeforeStart({ port }: ServerProgram, nodes: readonly NodeId[] = ['n1']): ServerContext {
 	const refuse = (): Promise<never> => Promise.reject(new Error('The server is not running yet'));
 	return { node: nodes[0]!, nodes, address: () => ({ host: '127.0.0.1', port }), http: refuse, connect: refuse };
+}
+
+/** What these roles execute, as far as it is known before anything runs. */
+export function commandLinesOf(roles: readonly Role[]): readonly (readonly string[])[] {
+	return roles.flatMap(({ server, nodes }) => {
+		const context = contextBeforeStart(server, nodes);
+		const names = installedFiles(server).map((file) => (findInPath(basename(file)) === file ? basename(file) : file));
+		return [names, server.command?.(context) ?? [], server.setup?.(context) ?? []];
+	});
 }
 
 /** The user's PATH takes precedence, so that it can select a different build. */

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
-import { basename, delimiter, join, resolve } from 'node:path';
+import { basename, delimiter, dirname, join, resolve } from 'node:path';
+import { versionOf } from './hashes.ts';
 import { isFile, statusOf } from './status-of.ts';
 
 /** The default PATH of Debian and of Docker. */
@@ -18,8 +19,29 @@ export const standardFolders: readonly string[] = [
  * that they agree.
  */
 export function findInPath(name: string, folders: readonly string[] = searchFolders()): string | undefined {
+	const file = firstIn(folders, name);
+	if (file === undefined || standardFolders.includes(dirname(file))) return file;
+	const standard = firstIn(standardFolders, name);
+	return standard !== undefined && isLoneCopy(file, standard) ? standard : file;
+}
+
+function firstIn(folders: readonly string[], name: string): string | undefined {
 	return folders.map((folder) => join(folder, name)).find((file) => mayAccess(file, constants.X_OK));
 }
+
+/** Whether a binary is the same build as another: it has the same bytes, and no libraries of its own. */
+function isLoneCopy(file: string, original: string): boolean {
+	if (statusOf(file)?.size !== statusOf(original)?.size || existsSync(join(dirname(file), '../lib'))) return false;
+	if (![file, original].every((one) => mayAccess(one, constants.R_OK))) return false;
+	const key = `${versionOf(file)} ${versionOf(original)}`;
+	if (!copies.has(key)) {
+		const bytes = readFileSync(file);
+		copies.set(key, !bytes.subarray(0, 2).equals(Buffer.from('#!')) && bytes.equals(readFileSync(original)));
+	}
+	return copies.get(key)!;
+}
+
+const copies = new Map<string, boolean>();
 
 /**
  * The existing folders of a PATH as absolute paths, followed by the standard ones, which an ordinary user's PATH may

@@ -88,6 +88,12 @@ export function isWithin(path: string, folder: string): boolean {
 	return !relative(folder, path).startsWith('..');
 }
 
+/** The root of the Git repository that has this folder. */
+export function repositoryOf(folder: string): string | undefined {
+	if (folder === '/') return undefined;
+	return existsSync(join(folder, '.git')) ? folder : repositoryOf(dirname(folder));
+}
+
 const resolving = Symbol('resolving');
 
 /** Expressions with which a module finds its own path, and their values. */

@@ -3,7 +3,7 @@ import type { ExecutableProgram } from '../../../model/index.ts';
 import { canStart, withInterpreter } from '../../shared/host/executable.ts';
 import { supported, unsupported } from '../../support.ts';
 import { epochMs } from '../engine/epoch.ts';
-import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
+import { Places, runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import type { LoadedNodes } from '../nodes/loaded-nodes.ts';
 import type { RestartEnvironment } from '../os/restarts.ts';
@@ -39,5 +39,7 @@ function load(hasStalls: boolean, program: ExecutableProgram, restarts: RestartE
 		process.cwd(),
 		(programs) => stdioNode(programs, { command, protocol, env, epochMs, restarts }),
 		restarts.crashState,
+		undefined,
+		{ places: Places.of([command]) },
 	);
 }

@@ -30,7 +30,7 @@ export function loadLinuxNodes(
 		eventRealMs: linuxEventRealMs,
 		openFiles: (node, disk) => programs.openFiles(node, disk),
 		ownersOf: (node) => programs.ownersOf(node),
-		workingFolderOf: () => workingFolder,
+		workingFolderOf: () => files.places?.inMachine(workingFolder) ?? workingFolder,
 		usedFiles: () => [...programs.usedFiles(), ...[...setups.values()].flatMap(({ usedFiles }) => usedFiles)],
 		usesBreakpoints: () => programs.usesBreakpoints(),
 		unsimulated: () => programs.unsimulated(),

@@ -44,7 +44,18 @@ export function loadServerNodes(options: ServerNodesOptions, environment: Server
 		},
 	};
 	const loaded = roles.map(
-		({ program: given, workingFolder, after, nodes, members, hostNames, extraHosts = [], condition, image }) => {
+		({
+			program: given,
+			workingFolder,
+			after,
+			nodes,
+			members,
+			hostNames,
+			extraHosts = [],
+			condition,
+			image,
+			places,
+		}) => {
 			const program: typeof given = condition
 				? { ...given, command: ({ node }) => (met.has(node) ? condition.after : condition.before) }
 				: given;
@@ -60,7 +71,7 @@ export function loadServerNodes(options: ServerNodesOptions, environment: Server
 				},
 				environment.crashState,
 				setups,
-				image && { image },
+				{ image, places },
 			);
 		},
 	);

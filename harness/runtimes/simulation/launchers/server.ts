@@ -8,11 +8,11 @@ import {
 	type Servers,
 } from '../../../model/index.ts';
 import type { Deployment } from '../../deployment.ts';
-import { absoluteCommand } from '../../shared/host/executable.ts';
-import { areInstalled, ownFolders } from '../../shared/host/installed-programs.ts';
+import { commandFromProject } from '../../shared/host/executable.ts';
+import { areInstalled, commandLinesOf, ownFolders } from '../../shared/host/installed-programs.ts';
 import { supportOfRoles } from '../../shared/servers/each-role.ts';
 import { type Support, supported, unsupported } from '../../support.ts';
-import { runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
+import { Places, runHasStalls, whyNoLinuxSimulation } from '../linux/index.ts';
 import { simulatedPath } from '../linux/machine/path-links.ts';
 import { noBytecodeWrites } from '../linux/machine/python-bytecode.ts';
 import { NodeLogs } from '../nodes/node-logs.ts';
@@ -32,8 +32,10 @@ export const serverInSimulation: SimulationLauncher<Servers['kind']> = {
 	async deploy(deployment, options) {
 		const { program, nodes } = deployment;
 		const given = rolesOf(program, nodes);
-		const setups = await setupsOf(given, deployment).catch((error) => keepSetupLog(error, deployment));
-		const roles = given.map((role) => simulatedRoleOf(role, deployment));
+		// All roles and setups have the same places, because they may exchange paths.
+		const places = Places.of(commandLinesOf(given));
+		const setups = await setupsOf(given, places, deployment).catch((error) => keepSetupLog(error, deployment));
+		const roles = given.map((role) => ({ ...simulatedRoleOf(role, deployment), places }));
 		const servers = { roles, setups, hasStalls: runHasStalls(deployment) };
 		return SimulatedCluster.deploy(deployment, options, {
 			errorOf: serverFailed,
@@ -49,10 +51,10 @@ function runsServer(server: ServerProgram): Support {
 	return reason === undefined ? areInstalled(server) : unsupported(reason);
 }
 
-async function setupsOf(roles: readonly Role[], deployment: Deployment): Promise<Setups> {
+async function setupsOf(roles: readonly Role[], places: Places, deployment: Deployment): Promise<Setups> {
 	const setups = new Map<NodeId, SetupResult>();
 	for (const role of deployment.simulation?.crashState ? [] : roles) {
-		for (const [node, setup] of await prepareSetups(role, envOf(role.server), deployment.signal))
+		for (const [node, setup] of await prepareSetups(role, envOf(role.server), places, deployment.signal))
 			setups.set(node, setup);
 	}
 	return setups;
@@ -84,5 +86,5 @@ function keepSetupLog(error: unknown, { directory }: Deployment): never {
 /** A server starts in its data folder, but relative paths in its command refer to the user's working directory. */
 function withAbsolutePaths({ command }: ServerProgram): Pick<ServerProgram, 'command'> {
 	if (command === undefined) return {};
-	return { command: (context) => absoluteCommand(command(context)) };
+	return { command: (context) => commandFromProject(command(context)) };
 }

@@ -28,6 +28,7 @@ export function whyNoLinuxSimulation(): string | undefined {
 }
 
 export type { ImageFiles } from './machine/mounts.ts';
+export { Places } from './machine/places.ts';
 export { runHasStalls } from './stalls/seeds.ts';
 
 export interface LinuxPrograms extends LoadedProgram {
@@ -113,7 +114,7 @@ export function linuxPrograms(
 			const machine = machineOf(node);
 			const isCurrent = machine.disk.isCurrent({ losses: disk.losses ?? 0 });
 			return new OpenedMachine(machine, {
-				folder: workingFolder,
+				folder: machine.places.inMachine(workingFolder),
 				afterFailure: isCurrent ? undefined : new FileSystem(new FileStore(disk)),
 			});
 		},

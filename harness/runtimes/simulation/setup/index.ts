@@ -1,5 +1,6 @@
 import type { NodeId, Role } from '../../../model/index.ts';
-import { absoluteCommand } from '../../shared/host/executable.ts';
+import { commandFromProject } from '../../shared/host/executable.ts';
+import type { Places } from '../linux/index.ts';
 import { runSetup, type SetupCommand, type SetupResult, type Setups } from './run-setup.ts';
 import { storedSetup } from './stored-setup.ts';
 
@@ -7,6 +8,7 @@ import { storedSetup } from './stored-setup.ts';
 export async function prepareSetups(
 	{ server: program, nodes }: Role,
 	env: SetupCommand['env'],
+	places: Places,
 	signal: AbortSignal | undefined,
 ): Promise<Setups> {
 	const setups = new Map<NodeId, SetupResult>();
@@ -16,8 +18,9 @@ export async function prepareSetups(
 		const args = program.setup({ node, nodes });
 		if (args === undefined) continue;
 		const command: SetupCommand = {
-			args: absoluteCommand(args),
+			args: commandFromProject(args),
 			env,
+			places,
 			folder: program.dataFolder ?? '/',
 			seed: String(program.clonesSetup ? 0 : index),
 		};

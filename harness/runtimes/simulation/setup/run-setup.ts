@@ -4,7 +4,7 @@ import { createRandom } from '../../../model/support/seeded-random.ts';
 import { defect, unsupportedDefect } from '../../defect.ts';
 import { RuntimeError } from '../../runtime-error.ts';
 import type { InitialFiles } from '../linux/disk/initial-files.ts';
-import { linuxPrograms } from '../linux/index.ts';
+import { linuxPrograms, type Places } from '../linux/index.ts';
 import { NetworkStack } from '../os/network/network-stack.ts';
 import type { Execution, ProgramEnd, ProgramEnvironment } from '../os/program.ts';
 import { describeEnd, machineOf } from '../os/program-machine.ts';
@@ -19,6 +19,7 @@ export interface SetupCommand {
 	readonly env: Readonly<Record<string, string>>;
 	/** Its working directory. */
 	readonly folder: string;
+	readonly places?: Places;
 	/** Seeds its random numbers. It is independent of the run's seed, so that all runs can share the files. */
 	readonly seed: string;
 }
@@ -49,7 +50,7 @@ const nullDisk: Storage = {
 
 /** Runs the command alone on a simulated machine. The result is the same each time. */
 export async function runSetup(command: SetupCommand, signal?: AbortSignal): Promise<SetupResult> {
-	const programs = linuxPrograms(command.folder);
+	const programs = linuxPrograms(command.folder, () => ({ places: command.places }));
 	const log: string[] = [];
 	const clock = { nanos: 0 };
 	const loopback = new Loopback('n1', clock);

@@ -15,6 +15,7 @@ export interface FileMetadata extends FileIdentity {
 
 /** Files that have changed later belong to a simulated machine. */
 const processStart = BigInt(Math.floor(Date.now() - process.uptime() * 1000)) * 1_000_000n;
+const systemDisk = 1n;
 /** Files are numbered from here on, in the order in which programs first see them. */
 const firstInode = 1_000_000_000n;
 
@@ -73,13 +74,18 @@ export class FileIdentities {
 		return { device: this.#deviceOf(real), inode: this.#inodeOf(this.#nameOf(real)) };
 	}
 
-	/** Returns what programs see of a file. */
-	stabilize(real: FileMetadata): FileIdentity & FileTimes {
+	/**
+	 * Returns what programs see of a file. Only the system's files keep their time, because a checkout or a copy changes the others.
+	 *
+	 * @param needsTime whether another file must keep its time too
+	 */
+	stabilize(real: FileMetadata, needsTime: () => boolean = () => false): FileIdentity & FileTimes {
 		const device = this.#deviceOf(real);
 		const name = this.#nameOf(real);
 		const changed = this.#times.get(name);
 		// The mtime of a host's folder changes with each file that anyone creates there, including Faultline's output.
-		const keepsTime = !real.isFolder && changed?.mtime === undefined && real.modified < processStart;
+		const isUnchanged = !real.isFolder && changed?.mtime === undefined && real.modified < processStart;
+		const keepsTime = isUnchanged && (device === systemDisk || needsTime());
 		return { device, inode: this.#inodeOf(name), ...timesOf(changed, keepsTime ? real.modified : this.#start) };
 	}
 

@@ -7,9 +7,16 @@ import { type InitialFiles, initialFilesOf, ownersIn } from './initial-files.ts'
 import { Ownerships } from './ownership.ts';
 import { restore } from './restore.ts';
 
+/** From the paths of the host to those of a machine. */
+interface PathTranslation {
+	inMachine(path: string): string;
+	inText(text: string): string;
+}
+
 /** The disk of a machine, across its restarts: the simulated one, and the files of the same content that programs use. */
 export class MachineDisk {
 	readonly #folder: string;
+	readonly #paths: PathTranslation;
 	#files: FileSystem | undefined;
 	#mirror: DiskMirror | undefined;
 	#losses = 0;
@@ -22,7 +29,8 @@ export class MachineDisk {
 	 * @param owners of the files that the simulated disk has from its beginning
 	 * @param view set if the disk gets the host's files that programs change. The machine must then never lose power.
 	 */
-	constructor(folder: string, owners?: InitialFiles['owners'], view?: HostView) {
+	constructor(folder: string, paths: PathTranslation, owners?: InitialFiles['owners'], view?: HostView) {
+		this.#paths = paths;
 		this.#view = view;
 		this.#folder = folder;
 		this.#ownerships = new Ownerships(owners);
@@ -58,7 +66,8 @@ export class MachineDisk {
 		// A power failure may undo a rename, and the file keeps its owner and mode.
 		if (this.#files !== undefined) this.#ownerships.add(ownersIn(this.#folder, this.#files.root));
 		this.restoreIn(this.#folder, files);
-		for (const [path, content] of host.provided ?? []) writeReadable(this.#folder, path, content);
+		for (const [path, content] of host.provided ?? [])
+			writeReadable(this.#folder, this.#paths.inMachine(path), this.#paths.inText(content));
 		this.#files = files;
 		this.#mirror?.dispose();
 		this.#host = this.#view && new HostFiles(files, this.#view);

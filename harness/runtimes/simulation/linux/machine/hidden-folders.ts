@@ -6,13 +6,13 @@ export const emptyFolders = ['dev/shm', 'tmp', 'run'] as const;
 
 /** Whether a machine has this path of the host without a mount of its own. Other file systems are hidden, and so are `emptyFolders`. */
 export function isVisible(path: string): boolean {
-	return statSync(path).dev === statSync('/').dev && !emptyFolders.some((name) => path.startsWith(`/${name}/`));
+	return statSync(path).dev === statSync('/').dev && !emptyFolders.some((name) => `${path}/`.startsWith(`/${name}/`));
 }
 
 /** Whether a machine has this existing file, folder or symlink of the host. It always has the project and the folders above it. */
 export function showsHostFile(path: string): boolean {
 	const project = process.cwd();
-	if (`${project}/`.startsWith(`${path}/`)) return true;
+	if (`${project}/`.startsWith(`${path}/`) || emptyFolders.some((name) => path === `/${name}`)) return true;
 	const file = lstatSync(path).isDirectory() ? path : dirname(path);
 	return contains(project, file) || isVisible(file);
 }

@@ -29,6 +29,7 @@ import { Tracee } from '../kernel/tracee.ts';
 import { syscallInstruction } from '../kernel/vdso.ts';
 import { resetInherited } from './inherited.ts';
 import { type Disks, type MachineUser, type MountOptions, mountFiles } from './mounts.ts';
+import type { Place } from './places.ts';
 import { mapUsers } from './user-namespace.ts';
 
 const namespaces = CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWPID | CLONE_NEWNET;
@@ -136,14 +137,14 @@ export class InitProcess {
 	}
 
 	/** The folders whose files the machine has copies of. Those that contain others come first. */
-	get mounts(): readonly string[] {
+	get mounts(): readonly Place[] {
 		return this.#disks.flat();
 	}
 
 	/** The numbers of the file systems on each disk of the machine. */
 	get disks(): readonly (readonly bigint[])[] {
 		const root = `/proc/${this.#init.tid}/root`;
-		return this.#disks.map((mounts) => mounts.map((path) => statSync(root + path, { bigint: true }).dev));
+		return this.#disks.map((mounts) => mounts.map(({ inMachine }) => statSync(root + inMachine, { bigint: true }).dev));
 	}
 
 	/** Starts a program, stopped at its first instruction. Returns its host PID, or the reason why it cannot start. */

@@ -35,7 +35,7 @@ export function prepareLayers(changes: string, writable: readonly string[]): rea
 				if (entryAt(copy) === undefined) symlinkSync(readlinkSync(path), copy);
 			} else if (entry.isFile()) {
 				if (!mounts.has(path) && entryAt(copy) === undefined && isReadable(path)) copyFileSync(path, copy);
-			} else if (entry.isDirectory()) {
+			} else if (entry.isDirectory() && !entryAt(copy)?.isSymbolicLink()) {
 				makeFolder(changes, path);
 				if (ownFolders.has(path) || mounts.has(path) || !isReadable(path)) continue;
 				if ([...mounts].some((mount) => mount.startsWith(`${path}/`))) add(path);
@@ -47,6 +47,11 @@ export function prepareLayers(changes: string, writable: readonly string[]): rea
 	for (const path of serverFolders) ownChildren(changes, path);
 	for (const path of writable) ownWithParents(changes, path);
 	return layers;
+}
+
+/** Whether a folder can be mounted elsewhere with all its files. An overlay lacks the mounts below it. */
+export function mayMove(folder: string): boolean {
+	return isReadable(folder) && ![...mountPoints()].some((mount) => mount.startsWith(join(folder, '/')));
 }
 
 function mountPoints(): ReadonlySet<string> {

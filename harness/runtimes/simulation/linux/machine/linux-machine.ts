@@ -18,6 +18,7 @@ import { showsHostFile } from './hidden-folders.ts';
 import { InitProcess } from './init-process.ts';
 import type { ImageFiles } from './mounts.ts';
 import { foldersOfLinks, type PathLink, pathLinks, simulatedPath, writePathLinks } from './path-links.ts';
+import { homeFolder, Places } from './places.ts';
 import { substitutesFolder, writeHostFiles, writeSubstitutes } from './stable-files.ts';
 import { UsedFiles } from './used-files.ts';
 
@@ -32,6 +33,8 @@ export interface LinuxCommand {
 export interface MachineFiles {
 	/** Default: all host files. */
 	readonly image?: ImageFiles | undefined;
+	/** Where the machine has the project and its programs. Default: where the host has them. */
+	readonly places?: Places | undefined;
 	/** See `MachineDisk`. */
 	readonly owners?: InitialFiles['owners'] | undefined;
 	/** If set, the simulated disk gets the host's files that programs change: see `HostFiles`. */
@@ -49,6 +52,7 @@ export class LinuxMachine {
 	readonly shared: SharedState;
 	readonly clockPath = '/.faultline-clock';
 	readonly disk: MachineDisk;
+	readonly places: Places;
 	readonly usedFiles: UsedFiles;
 	/** A program has created a FIFO, so each `open` may have to wait. */
 	hasFifos = false;
@@ -75,15 +79,17 @@ export class LinuxMachine {
 	 * @param filter see `buildSeccompFilter`
 	 * @param start nanoseconds since 1970 by the node's clock
 	 */
-	constructor(name: string, filter: Buffer, start: bigint, { image, owners, isData, prepare }: MachineFiles = {}) {
+	constructor(name: string, filter: Buffer, start: bigint, files: MachineFiles = {}) {
+		const { image, owners, isData, prepare, places = Places.unchanged } = files;
+		this.places = places;
 		this.#name = name;
 		this.#image = image;
 		this.#prepare = prepare;
 		this.identities = new FileIdentities(start);
 		this.#filter = filter;
 		for (const layer of ['upper', 'work', 'root']) makeFolder(this.folder, layer);
-		this.disk = new MachineDisk(this.changes, owners, isData && { isData, shows: showsHostFile });
-		this.usedFiles = new UsedFiles(this.changes, image !== undefined);
+		this.disk = new MachineDisk(this.changes, places, owners, isData && { isData, shows: showsHostFile });
+		this.usedFiles = new UsedFiles(this.changes, image !== undefined, places);
 		const clock = join(this.changes, this.clockPath);
 		const fd = openSync(clock, 'w+');
 		fillSharedFile(fd);
@@ -92,7 +98,7 @@ export class LinuxMachine {
 		writeCpuFiles(this.changes);
 		if (image === undefined) writeHostFiles(this.changes);
 		this.#links = image === undefined ? pathLinks() : [];
-		if (image === undefined) writePathLinks(this.changes, this.#links);
+		if (image === undefined) writePathLinks(this.changes, this.#links, places);
 		this.clock = new ClockPage(fd);
 		this.shared = new SharedState(fd);
 		closeSync(fd);
@@ -114,9 +120,10 @@ export class LinuxMachine {
 	}
 
 	/** Returns the number of the program's first process, which is stopped at its first instruction; or why it cannot start. */
-	start({ args, env, folder, hasSamePids }: LinuxCommand): number | string {
+	start(command: LinuxCommand): number | string {
+		const { args, env, folder, hasSamePids } = this.#translated(command);
 		const searchPath = this.#image === undefined ? simulatedPath : standardFolders;
-		const variables = { PATH: searchPath.join(':'), HOME: '/root', ...env };
+		const variables = { PATH: searchPath.join(':'), HOME: this.#image === undefined ? homeFolder : '/root', ...env };
 		this.#init ??= this.#boot(folder, variables.PATH);
 		const [name = ''] = args;
 		const others = this.#image === undefined ? `:${simulatedPath.join(':')}` : '';
@@ -181,6 +188,25 @@ export class LinuxMachine {
 		removeFolder(this.folder);
 	}
 
+	#translated({ args, env, folder, hasSamePids }: LinuxCommand): LinuxCommand {
+		const { places } = this;
+		if (places === Places.unchanged) return { args, env, folder, hasSamePids };
+		const [name = '', ...rest] = args;
+		const inMachine = (variable: string, value: string): string =>
+			variable === 'PATH'
+				? value
+						.split(':')
+						.map((one) => places.searchFolder(one))
+						.join(':')
+				: places.inText(value);
+		return {
+			args: [...(isAbsolute(name) ? places.command(name) : [name]), ...rest.map((word) => places.inText(word))],
+			env: Object.fromEntries(Object.entries(env).map(([variable, value]) => [variable, inMachine(variable, value)])),
+			folder: places.inMachine(folder),
+			hasSamePids,
+		};
+	}
+
 	#boot(folder: string, path: string): InitProcess {
 		if (!this.#has(folder)) tryFolder(this.changes, folder);
 		// PIDs differ between machines, and from those before a restart.
@@ -190,6 +216,7 @@ export class LinuxMachine {
 			hostname: this.#name,
 			folder: this.folder,
 			image: this.#image,
+			places: this.places,
 			workingFolder: folder,
 			programFolders: [...path.split(':').filter(isAbsolute), ...foldersOfLinks(this.#links)],
 			firstPid,
@@ -218,7 +245,7 @@ export class LinuxMachine {
 		const isThere = (file: string): boolean => lstatSync(file, { throwIfNoEntry: false }) !== undefined;
 		const image = this.#image;
 		return image === undefined
-			? existsSync(path) || existsSync(join(this.changes, path))
+			? existsSync(this.places.onHost(path)) || isThere(join(this.changes, path))
 			: isThere(join(image.folder, path)) || isThere(join(this.changes, path));
 	}
 }

@@ -1,18 +1,21 @@
 import { chmodSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { entryAt, makeFolder, tryFolder } from '../../../shared/host/access.ts';
 import { statIn } from '../../../shared/host/paths-in-root.ts';
+import { isWithin } from '../../../shared/host/user-code.ts';
 import { MS_NODEV, MS_PRIVATE, MS_REC } from '../../../shared/linux-abi/mount.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { mountDevices } from '../containment/devices.ts';
 import type { SyscallInjector } from '../kernel/syscall-injector.ts';
 import { emptyFolders, isVisible, mountHidden } from './hidden-folders.ts';
 import { prepareLayers } from './layers.ts';
+import { type Place, Places } from './places.ts';
+import { preparePlaces } from './prepare-places.ts';
 
 const kernelFolders = ['dev', 'proc', 'sys'] as const;
 
-/** The mounted folders of each disk. */
-export type Disks = readonly (readonly string[])[];
+/** The mounted folders of each disk. The first disk has the system's files. */
+export type Disks = readonly (readonly Place[])[];
 
 export interface MachineUser {
 	readonly uid: number;
@@ -35,6 +38,8 @@ export interface MountOptions {
 	readonly folder: string;
 	/** Default: the files of the host. */
 	readonly image?: ImageFiles | undefined;
+	/** Default: the paths of the host. */
+	readonly places?: Places;
 	/** Where the program starts. */
 	readonly workingFolder: string;
 	/** Folders of the host with commands, which the machine sees even where it would hide them. */
@@ -66,23 +71,45 @@ function mountImage(injector: SyscallInjector, folder: string, image: ImageFiles
 		injector.run(`mount ${path}`, call.mount, ...copyOf(injector, folder, path, source));
 	}
 	mountMemory(injector, folder, ['dev/shm']);
-	return [['/', ...binds.map(([path]) => path)]];
+	return [['/', ...binds.map(([path]) => path)].map(unmoved)];
 }
 
-function mountHost(injector: SyscallInjector, { folder, workingFolder, programFolders = [] }: MountOptions): Disks {
-	const project = process.cwd();
+function mountHost(injector: SyscallInjector, options: MountOptions): Disks {
+	const { folder, workingFolder, programFolders = [], places = Places.unchanged } = options;
 	const upper = join(folder, 'upper');
+	const stays = places.project === undefined ? [process.cwd()] : [];
+	const hidden = stays.filter((project) => !isVisible(project));
 	prepareMountPoints(upper, '/', [...kernelFolders, 'tmp', 'run']);
-	if (!isVisible(project)) makeFolder(upper, project);
-	const mounts = mountRoot(injector, folder) ?? mountLayers(injector, folder, [project, workingFolder]);
+	for (const project of hidden) makeFolder(upper, project);
+	const moved = preparePlaces(upper, places);
+	const mounts = mountRoot(injector, folder) ?? mountLayers(injector, folder, [...stays, workingFolder]);
 	mountMemory(injector, folder, emptyFolders);
+	for (const { onHost, inMachine } of moved)
+		injector.run(`mount ${onHost}`, call.mount, ...copyOf(injector, folder, inMachine, onHost));
+	for (const place of places.linked) linkInMemory(injector, folder, place);
 	const builds = mountHidden(
-		programFolders,
-		project,
+		programFolders.filter((path) => !places.linked.some(({ onHost }) => isWithin(path, onHost))),
+		process.cwd(),
 		(path) => injector.attempt(call.mount, ...hiddenCopyOf(injector, folder, path)) >= 0,
 	);
-	if (!isVisible(project)) injector.run(`mount ${project}`, call.mount, ...hiddenCopyOf(injector, folder, project));
-	return [mounts, ...(isVisible(project) ? builds : [project, ...builds]).map((path) => [path])];
+	for (const project of hidden)
+		injector.run(`mount ${project}`, call.mount, ...hiddenCopyOf(injector, folder, project));
+	return [
+		mounts.map(unmoved),
+		...moved.map((place) => [place]),
+		...[...hidden, ...builds].map((path) => [unmoved(path)]),
+	];
+}
+
+function unmoved(path: string): Place {
+	return { onHost: path, inMachine: path };
+}
+
+/** A file system in memory hides the symlinks in `upper`. */
+function linkInMemory(injector: SyscallInjector, folder: string, { onHost, inMachine }: Place): void {
+	if (!emptyFolders.some((name) => onHost.startsWith(`/${name}/`))) return;
+	makeFolderInMemory(injector, folder, dirname(onHost));
+	injector.run(`link ${onHost}`, call.symlink, inMachine, join(folder, 'root', onHost));
 }
 
 /** Makes sure that the overlay of `upper` and `lower` has a real folder for each name. */
@@ -160,10 +187,14 @@ export function quoteLayer(path: string): string {
 /** Like `copyOf`, and also makes the mount point where that is in memory. */
 function hiddenCopyOf(injector: SyscallInjector, folder: string, path: string): readonly (string | number)[] {
 	const copy = copyOf(injector, folder, path);
+	makeFolderInMemory(injector, folder, path);
+	return copy;
+}
+
+function makeFolderInMemory(injector: SyscallInjector, folder: string, path: string): void {
 	const names = path.split('/');
 	for (const [i] of names.entries()) {
 		// It may exist.
 		injector.attempt(call.mkdir, join(folder, 'root', ...names.slice(0, i + 1)), 0o755);
 	}
-	return copy;
 }

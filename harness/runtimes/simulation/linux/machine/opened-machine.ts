@@ -98,7 +98,9 @@ export class OpenedMachine implements NodeFiles {
 		const empty = emptyFolderOf(this.#machine.folder);
 		const filesOf = (path: string): string => (path === '/' && existsSync(empty) ? empty : path);
 		const layers = [
-			...mounts.map((path) => [path, [makeFolder(this.#files, path), filesOf(path)]] as const),
+			...mounts.map(
+				({ onHost, inMachine }) => [inMachine, [makeFolder(this.#files, inMachine), filesOf(onHost)]] as const,
+			),
 			...emptyFolders.map((name) => [`/${name}`, [join(this.#volatile, name)]] as const),
 		];
 		// A folder comes before those in it.

@@ -12,6 +12,8 @@ import { isScript } from '../../../shared/host/executable.ts';
 import { findInPath, isOtherBuild, namesIn, searchFolders, standardFolders } from '../../../shared/host/search-path.ts';
 import { statusOf } from '../../../shared/host/status-of.ts';
 import { isVisible } from './hidden-folders.ts';
+import { isInVirtualEnvironment } from './installations.ts';
+import type { Places } from './places.ts';
 
 export const linkFolder = '/.faultline/bin';
 /** `linkFolder` takes the place of `/usr/local/sbin`, and has its commands too. */
@@ -26,8 +28,10 @@ const windowsFolder = /^\/mnt\/[a-z]\/(windows|program|users\/[^/]+\/appdata)/i;
 export interface PathLink {
 	/** The file of the host that runs. The entry has its name. */
 	readonly target: string;
-	/** The text of a script that executes the target; absent for a symbolic link. */
-	readonly wrapper?: string;
+	/** Whether it finds its files by the path under which it was started, so that a symlink would mislead it. */
+	readonly needsOwnPath: boolean;
+	/** Variables that it needs, as a shell sets them before a command. */
+	readonly variables: string;
 }
 
 let cached: { readonly key: string; readonly links: readonly PathLink[] } | undefined;
@@ -53,12 +57,16 @@ export function foldersOfLinks(links: readonly PathLink[]): readonly string[] {
 }
 
 /** @param changes the folder with the files of a new machine, which no program has touched yet */
-export function writePathLinks(changes: string, links: readonly PathLink[]): void {
+export function writePathLinks(changes: string, links: readonly PathLink[], places: Places): void {
 	const folder = makeFolder(changes, linkFolder);
-	for (const { target, wrapper } of links) {
+	for (const { target, needsOwnPath, variables } of links) {
 		const entry = join(folder, basename(target));
-		if (wrapper === undefined) symlinkSync(target, entry);
-		else writeNewFile(entry, wrapper, 0o755);
+		const command = places.command(target);
+		// If a hidden folder cannot be mounted, a wrapper fails, whereas a shell would skip a broken link and run another build.
+		const mayBeMissing = command[0] === target && ![target, realpathSync(target)].every(isVisible);
+		if (needsOwnPath || mayBeMissing)
+			writeNewFile(entry, `#!/bin/sh\n${variables}exec ${command.map(quoted).join(' ')} "$@"\n`, 0o755);
+		else symlinkSync(command[0], entry);
 	}
 }
 
@@ -81,15 +89,8 @@ function ambiguousNames(folders: readonly string[]): ReadonlySet<string> {
 }
 
 function linkTo(target: string, folders: readonly string[]): PathLink {
-	const folder = dirname(target);
-	const execute = (variables: string): PathLink => ({
-		target,
-		wrapper: `#!/bin/sh\n${variables}exec ${quoted(target)} "$@"\n`,
-	});
 	// The shims of asdf and mise look up the real program in HOME and PATH.
-	if (basename(folder) === 'shims') return execute(`HOME=${quoted(homedir())} PATH=${quoted(folders.join(':'))} `);
-	// Scripts and the Python of a virtual environment find their files by the path under which they were started.
-	const needsOwnPath = isScript(target) || existsSync(join(folder, '../pyvenv.cfg'));
-	// If a hidden folder cannot be mounted, a wrapper fails, whereas a shell would skip a broken link and run another build.
-	return needsOwnPath || ![target, realpathSync(target)].every(isVisible) ? execute('') : { target };
+	const isShim = basename(dirname(target)) === 'shims';
+	const variables = isShim ? `HOME=${quoted(homedir())} PATH=${quoted(folders.join(':'))} ` : '';
+	return { target, needsOwnPath: isShim || isScript(target) || isInVirtualEnvironment(target), variables };
 }

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Places } from './places.ts';
 
 /** Python's compiled modules, and their folder. */
 const bytecode = /\/__pycache__(\/[^/]+\.pyc)?$/;
@@ -15,9 +16,19 @@ export const noBytecodeWrites = { PYTHONDONTWRITEBYTECODE: '1' } as const;
 /**
  * Whether a path is bytecode that Python has left on the host when it ran a project there. A machine hides it, so that a run is the same
  * before and after that.
- *
- * @param changes the folder with the machine's own files
  */
-export function isLeftoverBytecode(path: string, changes: string): boolean {
-	return bytecode.test(path) && !installed.test(path) && existsSync(path) && !existsSync(join(changes, path));
+export function isLeftoverBytecode(path: string, { changes, places }: MachineView): boolean {
+	if (!bytecode.test(path) || installed.test(path)) return false;
+	return existsSync(places.onHost(path)) && !existsSync(join(changes, path));
+}
+
+interface MachineView {
+	/** The folder with the machine's own files. */
+	readonly changes: string;
+	readonly places: Places;
+}
+
+/** The bytecode of such a file is valid only as long as the file keeps its time. */
+export function isInstalledSource(path: string): boolean {
+	return path.endsWith('.py') && installed.test(path);
 }

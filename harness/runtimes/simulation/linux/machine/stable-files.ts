@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { makeFolder, writeNewFile, writeReadable } from '../../../shared/host/access.ts';
 import { nameServer } from '../../os/network/name-server.ts';
 import { cpuInfo, cpuStatistics } from './cpu-files.ts';
+import { homeFolder } from './places.ts';
 
 /** Where a machine has the files that programs read instead of others. */
 export const substitutesFolder = '/.faultline-machine';
@@ -82,7 +83,7 @@ const names: ReadonlyMap<string, string> = new Map(
  * `nobody`. Each has a group of its own.
  */
 const users = [
-	{ name: 'root', id: 0, home: '/root', shell: '/bin/sh' },
+	{ name: 'root', id: 0, home: homeFolder, shell: '/bin/sh' },
 	{ name: 'daemon', id: 1, home: '/usr/sbin', shell: '/bin/false' },
 	{ name: 'www-data', id: 33, home: '/var/www', shell: '/bin/false' },
 	{ name: 'server', id: 999, home: '/tmp', shell: '/bin/sh' },
@@ -107,6 +108,7 @@ export function writeSubstitutes(root: string): void {
 /** Replaces host files that installations change. Images have their own. */
 export function writeHostFiles(root: string): void {
 	for (const [path, lines] of Object.entries(userFiles)) writeReadable(root, path, `${lines.join('\n')}\n`);
+	makeFolder(root, homeFolder);
 	if (!existsSync(libraryCache)) return;
 	const cache = readFileSync(libraryCache);
 	writeReadable(root, libraryCache, cache);

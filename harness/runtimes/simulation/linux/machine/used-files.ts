@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
+import type { Place, Places } from './places.ts';
 
 /** A machine has its own files there, or none. The last one only says where the libraries are. */
 const ignored = /^\/(dev|proc|sys|run|tmp)\/|^\/etc\/ld\.so\.cache$/;
@@ -10,24 +11,26 @@ export class UsedFiles {
 	readonly #isFromImage: boolean;
 	readonly #seen = new Set<string>();
 	readonly #used = new Set<string>();
-	#mounts: readonly string[] = [];
+	readonly #places: Places;
+	#mounts: readonly Place[] = [];
 
 	/**
 	 * @param changes the folder with the files that are the machine's own
 	 * @param isFromImage whether all others come from an image, whose id says enough
 	 */
-	constructor(changes: string, isFromImage: boolean) {
+	constructor(changes: string, isFromImage: boolean, places: Places) {
+		this.#places = places;
 		this.#changes = changes;
 		this.#isFromImage = isFromImage;
 	}
 
-	/** Absolute paths. Some may not exist: programs also try names. */
+	/** Absolute paths on the host. Some may not exist: programs also try names. */
 	get paths(): ReadonlySet<string> {
 		return this.#used;
 	}
 
 	/** @param mounts the folders of the host that the machine sees. Some may be below `/tmp`. */
-	mounted(mounts: readonly string[]): void {
+	mounted(mounts: readonly Place[]): void {
 		this.#mounts = mounts;
 	}
 
@@ -35,8 +38,9 @@ export class UsedFiles {
 	opened(path: string): void {
 		if (this.#isFromImage || this.#seen.has(path)) return;
 		this.#seen.add(path);
-		const isHostFile = !ignored.test(path) || this.#mounts.some((folder) => path.startsWith(`${folder}/`));
-		if (isHostFile && !existsSync(join(this.#changes, path))) this.#used.add(posix.normalize(path));
+		const isHostFile = !ignored.test(path) || this.#mounts.some(({ onHost }) => path.startsWith(`${onHost}/`));
+		if (isHostFile && !existsSync(join(this.#changes, path)))
+			this.#used.add(this.#places.onHost(posix.normalize(path)));
 	}
 
 	/** @param root where the files of the program are, as this process sees their paths */

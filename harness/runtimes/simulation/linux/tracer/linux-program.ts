@@ -67,7 +67,8 @@ export class LinuxProgram implements Execution {
 	) {
 		this.#state = new ProgramState(host, machine, disk, unsimulated, trace);
 		this.#workingFolder = workingFolder;
-		this.#faultPoints = host.faultPoints && new FaultPointWatch(this.#state, host.faultPoints, workingFolder);
+		this.#faultPoints =
+			host.faultPoints && new FaultPointWatch(this.#state, host.faultPoints, machine.places.inMachine(workingFolder));
 		this.#stalls = stalls;
 		if (host.network !== undefined) host.network.udp.hosts = parseHosts(host.provided?.get('/etc/hosts') ?? '');
 		this.#whenEnded = ended;

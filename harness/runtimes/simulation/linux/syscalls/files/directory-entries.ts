@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { outputMarker } from '../../../../shared/host/output-marker.ts';
 import { DT_DIR, DT_UNKNOWN } from '../../../../shared/linux-abi/fs.ts';
 import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
+import { isVolatile } from '../../disk/disk-mirror.ts';
 import type { Tracee } from '../../kernel/tracee.ts';
 import { isLeftoverBytecode } from '../../machine/python-bytecode.ts';
 import type { SyscallOutcome } from '../../process/outcome.ts';
@@ -18,7 +19,7 @@ interface Layout {
 const dirent: Layout = { d_type: -1, d_name: 18 };
 const dirent64: Layout = { d_type: 18, d_name: 19 };
 /** Both layouts have these offsets. */
-const common = { d_ino: 0, d_reclen: 16 } as const;
+const common = { d_ino: 0, d_off: 8, d_reclen: 16 } as const;
 
 const listDirectory =
 	(layout: Layout) =>
@@ -39,10 +40,24 @@ const listDirectory =
 			const { inode } = program.machine.identities.identify({ device, inode: entry.readBigUInt64LE(common.d_ino) });
 			entry.writeBigUInt64LE(inode, common.d_ino);
 		}
-		const listing = Buffer.concat(entries);
+		const listing = Buffer.concat(isHostFolder(program, thread) ? sortedByName(entries, layout) : entries);
 		tracee.write(tracee.arg(1), listing);
 		return listing.length === size ? undefined : listing.length;
 	};
+
+function isHostFolder({ machine }: ProgramState, { process, tracee }: Thread): boolean {
+	const path = process.pathOf(tracee.int(0)) ?? '/proc';
+	return !isVolatile(path) && existsSync(machine.places.onHost(path));
+}
+
+/** The order of a host's folder depends on its file system, and on how its files were copied. */
+function sortedByName(entries: readonly Buffer[], { d_name }: Layout): readonly Buffer[] {
+	const positions = entries.map((entry) => entry.readBigUInt64LE(common.d_off));
+	const named = entries.map((entry) => ({ entry, name: entry.subarray(d_name, entry.indexOf(0, d_name)) }));
+	const sorted = named.sort((a, b) => Buffer.compare(a.name, b.name)).map(({ entry }) => entry);
+	for (const [index, entry] of sorted.entries()) entry.writeBigUInt64LE(positions[index]!, common.d_off);
+	return sorted;
+}
 
 /** Returns `undefined` if the program cannot read its own buffer. */
 function readEntries(tracee: Tracee, size: number): readonly Buffer[] | undefined {
@@ -70,7 +85,7 @@ function subfolderName(entry: Buffer, { d_type, d_name }: Layout): string | unde
 }
 
 function isBytecodeFolder({ machine }: ProgramState, { process, tracee }: Thread, name: string): boolean {
-	return name === '__pycache__' && isLeftoverBytecode(`${process.pathOf(tracee.int(0))}/${name}`, machine.changes);
+	return name === '__pycache__' && isLeftoverBytecode(`${process.pathOf(tracee.int(0))}/${name}`, machine);
 }
 
 /** Directory entries have the same inode numbers as `stat` shows. Folders with Faultline's output or with leftover bytecode are omitted. */

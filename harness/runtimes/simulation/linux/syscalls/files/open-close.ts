@@ -70,7 +70,7 @@ function open(program: ProgramState, thread: Thread, folder: number, pathAt: num
 	if ((flags & (O_ACCMODE | O_CREAT | O_TRUNC)) === 0) {
 		const input = inputNamed(process, path);
 		if (input !== undefined) return servedAs(input);
-		if (isLeftoverBytecode(path, program.machine.changes)) return -linux.ENOENT;
+		if (isLeftoverBytecode(path, program.machine)) return -linux.ENOENT;
 		const table = socketTableFor(program, process, path);
 		const substitute = table ?? substituteFor(program, thread, path);
 		if (substitute === undefined) {

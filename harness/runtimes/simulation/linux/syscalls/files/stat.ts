@@ -3,6 +3,7 @@ import { call } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import { timespec } from '../../../../shared/linux-abi/time.ts';
 import { stat } from '../../../../shared/linux-abi/x86-64/stat.ts';
 import type { FileTimes } from '../../descriptors/file-times.ts';
+import { isInstalledSource } from '../../machine/python-bytecode.ts';
 import type { ProcessCredentials } from '../../process/credentials.ts';
 import type { SyscallOutcome } from '../../process/outcome.ts';
 import type { Thread } from '../../process/process.ts';
@@ -116,7 +117,7 @@ function writeTime(facts: Buffer, at: number, time: bigint): void {
 
 /** Replaces what differs between two runs: numbers of devices and of new files, and real times. */
 const corrected =
-	(buffer: number, layout: Layout) =>
+	(buffer: number, layout: Layout, path?: number) =>
 	({ machine }: ProgramState, { tracee, process }: Thread): SyscallOutcome => {
 		return (result) => {
 			if (result !== 0) return;
@@ -130,7 +131,10 @@ const corrected =
 				modified: facts.readBigInt64LE(modified) * second + facts.readBigInt64LE(modified + 8),
 				isFolder: (facts.readUInt16LE(layout.mode) & S_IFMT) === S_IFDIR,
 			};
-			const stable = machine.identities.stabilize(real);
+			const stable = machine.identities.stabilize(
+				real,
+				() => path !== undefined && isInstalledSource(tracee.readText(tracee.arg(path))),
+			);
 			if (real.isFolder && machine.identities.isUnchangedOnDisk(real)) describeHostFolder(facts, layout);
 			writeDevice(facts, layout, stable.device);
 			facts.writeBigUInt64LE(stable.inode, inode);
@@ -169,9 +173,9 @@ const withSameSpace = (_: ProgramState, { tracee }: Thread): SyscallOutcome => {
 export const statSyscalls: Handlers = {
 	[call.statfs]: withSameSpace,
 	[call.fstatfs]: withSameSpace,
-	[call.stat]: corrected(1, statLayout),
+	[call.stat]: corrected(1, statLayout, 0),
 	[call.fstat]: corrected(1, statLayout),
-	[call.lstat]: corrected(1, statLayout),
-	[call.newfstatat]: corrected(2, statLayout),
-	[call.statx]: corrected(4, statxLayout),
+	[call.lstat]: corrected(1, statLayout, 0),
+	[call.newfstatat]: corrected(2, statLayout, 1),
+	[call.statx]: corrected(4, statxLayout, 1),
 };

@@ -29,7 +29,7 @@ export const files: Family = {
 		partial('mknod mknodat', 'Device files fail with `EPERM`.'),
 		simulated(
 			'getdents getdents64',
-			'Inode numbers are the same in every run. A listing omits folders that Faultline has created for its output, such as `runs/`.',
+			'Inode numbers are the same in every run. A listing omits folders that Faultline has created for its output, such as `runs/`. Each result for a folder of the host is sorted by name, so `seekdir` to an entry within it may skip or repeat entries.',
 		),
 		simulated('readlink readlinkat', 'Inode numbers are the same in every run.'),
 		passed('access faccessat faccessat2 getcwd chdir fchdir umask'),
