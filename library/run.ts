@@ -37,7 +37,7 @@ export interface TestDefinition extends TestSettings {
 	readonly seed?: number | string;
 	/** The mean message latency: `'5ms'`. In the simulation also `'priorities'` and `'adversary'`. */
 	readonly delays?: string;
-	/** In the simulation, switch to other seeds at these times: `'12s:77,14500ms:3'`. */
+	/** In the simulation, switch to other seeds at these times: `'12s:77,14500ms:3'`. @internal */
 	readonly branches?: string;
 	/** Your own checkers, which workloads refer to by name. */
 	readonly checkers?: readonly Checker[];

@@ -315,6 +315,7 @@ export {
 } from './run/run-options.ts';
 export type { RuntimeName, RuntimeTraits } from './run/runtime-traits.ts';
 export { runtimeNames, traitsOf } from './run/runtime-traits.ts';
+export { wordsOfSpec } from './run/spec-token.ts';
 export { describeStack, framesToShow } from './run/stack.ts';
 export type {
 	CallNote,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { replayCommand, type TestOptions } from '../model/index.ts';
+import { replayCommand, type TestOptions, wordsOfSpec } from '../model/index.ts';
 import { parseBranches, parseDelays } from './parse-randomness.ts';
 
 describe('--delays', () => {
@@ -12,14 +12,14 @@ describe('--delays', () => {
 	});
 });
 
-describe('--branches', () => {
+describe('branches', () => {
 	it('accepts moments with seeds, in order', () => {
 		expect(parseBranches('12s:77, 14500.25ms:3')).toEqual([
 			{ atMs: 12_000, seed: '77' },
 			{ atMs: 14_500.25, seed: '3' },
 		]);
 		for (const wrong of ['12:77', '12s', '12s:x', '2s:1,1s:2', '1s:1,1s:2', '']) {
-			expect(() => parseBranches(wrong)).toThrow(/--branches/);
+			expect(() => parseBranches(wrong)).toThrow(/branches/);
 		}
 	});
 
@@ -27,7 +27,8 @@ describe('--branches', () => {
 		const branches = [{ atMs: 264.476602, seed: '4294967295' }];
 		const options = { nemeses: [], branches, delays: { kind: 'priorities', untilMs: 1 } } as unknown as TestOptions;
 		const words = replayCommand({ ...options, checkTimeoutMs: 60_000, mutant: null, runtime: 'sim' }).split(' ');
-		expect(parseBranches(words[words.indexOf('--branches') + 1]!)).toEqual(branches);
-		expect(parseDelays(words[words.indexOf('--delays') + 1]!)).toEqual({ kind: 'priorities' });
+		const spec = Object.fromEntries(wordsOfSpec(words.at(-1)!));
+		expect(parseBranches(spec['branches']!)).toEqual(branches);
+		expect(parseDelays(spec['delays']!)).toEqual({ kind: 'priorities' });
 	});
 });

@@ -13,11 +13,11 @@ export function parseDelays(text: string): Delays {
 export function parseBranches(text: string): readonly SeedBranch[] {
 	const branches = text.split(',').map((branch) => parseBranch(branch.trim(), text));
 	if (branches.every(({ atMs }, i) => i === 0 || atMs > branches[i - 1]!.atMs)) return branches;
-	throw expected('--branches', 'be in order of time', text);
+	throw expected('branches', 'be in order of time', text);
 }
 
 function parseBranch(branch: string, text: string): SeedBranch {
 	const match = /^([^:]+):(\d+)$/.exec(branch);
-	if (match === null) throw expected('--branches', 'look like 12s:77,14500ms:3', text);
-	return { atMs: parseDurationMs('--branches', match[1]!), seed: String(BigInt(match[2]!)) };
+	if (match === null) throw expected('branches', 'look like 12s:77,14500ms:3', text);
+	return { atMs: parseDurationMs('branches', match[1]!), seed: String(BigInt(match[2]!)) };
 }

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CampaignLine } from '../../harness/campaign/journal/records.ts';
-import type { CampaignRun } from '../../harness/model/index.ts';
+import { type CampaignRun, wordsOfSpec } from '../../harness/model/index.ts';
 import type { Bug } from '../program.ts';
 
 /** The lines of a journal that a campaign is still writing. Its last line may be incomplete. */
@@ -32,11 +32,17 @@ function textOf({ replay, anomalies, directory }: ShownRun): string {
 	const nodes = directory === null ? undefined : join(directory, 'nodes');
 	const logs = nodes && existsSync(nodes) ? readdirSync(nodes).filter((name) => name.endsWith('.log')) : [];
 	return [
-		`replay: ${replay}`,
+		`replay: ${replay.replace(/--spec (\S+)/, (_, token: string) => spelledOut(token))}`,
 		...anomalies.map(({ type, message }) => `${type}: ${message}`),
 		...(directory === null ? [] : linesOf('fault', join(directory, 'faults.jsonl'))),
 		...logs.flatMap((name) => linesOf('log', join(nodes!, name))),
 	].join('\n');
+}
+
+function spelledOut(spec: string): string {
+	return wordsOfSpec(spec)
+		.map(([name, value]) => `--${name} ${value} `)
+		.join('');
 }
 
 /** `lost-write after kill at serving rename state.json`, `unknown with partition,crash` */

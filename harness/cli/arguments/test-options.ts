@@ -13,10 +13,9 @@ import { flag, type TextOption, text, textWithDefault } from '../command.ts';
 const repeatable = { coerce: (given: string | readonly string[]): string => [given].flat().join() };
 
 const helpOfRunOptions = Object.fromEntries(
-	runOptionEntries().map(([name, option]) => [
-		wordOf(name),
-		{ ...text(helpOf(option)), ...(option.type === 'names' && repeatable) },
-	]),
+	runOptionEntries()
+		.filter(([, { help }]) => help !== undefined)
+		.map(([name, option]) => [wordOf(name), { ...text(helpOf(option)), ...(option.type === 'names' && repeatable) }]),
 ) as Record<KebabCase<RunOptionName>, TextOption>;
 
 /** The options of `run`. A campaign has the same options. */
@@ -42,7 +41,7 @@ export const serverOptions: Readonly<Record<'port' | 'client' | 'openapi' | 'hin
 };
 
 function helpOf(option: RunOption): string {
-	if (!('default' in option)) return option.help;
+	if (!('default' in option)) return option.help!;
 	const value = option.type === 'duration' ? durationWord(option.default) : option.default;
 	return `${option.help} [default: ${value}${option.hasOwnDefault ? ", or the system's own" : ''}]`;
 }

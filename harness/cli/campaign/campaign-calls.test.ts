@@ -57,7 +57,11 @@ describe('every option of a campaign has an effect or is rejected', () => {
 		const refused = refusedWith('last-failed');
 		expect([...refused, ...heeded, ...told, 'last-failed'].sort()).toEqual([...options].sort());
 		expect(refused).toEqual(
-			expect.arrayContaining([...runOptionEntries().map(([name]) => wordOf(name)), 'strategy', 'repros']),
+			expect.arrayContaining([
+				...runOptionEntries().flatMap(([name, { help }]) => (help ? wordOf(name) : [])),
+				'strategy',
+				'repros',
+			]),
 		);
 	});
 

@@ -7,7 +7,9 @@ import {
 	serverCommandOf,
 	systemArguments,
 	UsageError,
+	wordsOfSpec,
 } from '../../model/index.ts';
+import { withoutMissing } from '../../options/campaign-arguments.ts';
 import { type LoadedConfig, namedSystems, ownSystems, withConfig } from '../../options/config.ts';
 import { decisionsFor, withProjectDecisions } from '../../options/decisions.ts';
 import { choiceOf } from '../../options/system-choice.ts';
@@ -57,7 +59,7 @@ export const run: Command = defineCommand({
 		delays: text(
 			'Mean message latency: 5ms. In sim also priorities or adversary, which --strategy sets. Not in docker',
 		),
-		branches: text('In sim, continue with other seeds from these times on: 12s:77,14500ms:3. Replay commands use it'),
+		spec: text('The load and the faults of an earlier run, as its replay command has them. Other options override it'),
 		seed: text('The number that decides all random choices. In sim, the same seed repeats the run [default: random]'),
 		write: flag('Run no test, but save what --learn-from has learned, or else an editable module for each service'),
 		...acceptOption,
@@ -89,7 +91,9 @@ export const run: Command = defineCommand({
 		['$0 run raft --mutant stale-reads --seed 1', 'Raft with a deliberate bug, which the checkers find'],
 	],
 	passesArguments: true,
-	async run(args, context) {
+	async run(given, context) {
+		const ofSpec = Object.fromEntries(given.spec === undefined ? [] : wordsOfSpec(given.spec));
+		const args = { ...given, ...ofSpec, ...withoutMissing(given) } as typeof given;
 		const { system } = args;
 		if (system === undefined) return runDetected(args, context);
 		if (!isSystemModule(system)) return runNamed(system, args, context);

@@ -1,4 +1,4 @@
-/** `--learning separate`: one run learns how a system behaves, and the others recall it. */
+/** `learning: 'separate'`: one run learns how a system behaves, and the others recall it. */
 import {
 	History,
 	type JsonValue,

@@ -204,7 +204,7 @@ function assertSimulatedDisk(
 	const option =
 		(fileSystem && `--file-system ${fileSystem}`) ??
 		(sectorSize && `--sector-size ${sectorSize}`) ??
-		(initialSync && `--initial-sync ${initialSync}`);
+		(initialSync && 'initialSync');
 	if (option === undefined) return;
 	if (runtime !== 'sim')
 		throw new UsageError(`Expected \`${option}\` only with the runtime \`sim\`, got \`${runtime}\``);

@@ -76,7 +76,7 @@ describe.skipIf(lacksLogStore())('the likely cause', { timeout: 120_000 }, () =>
 		expect(story?.likelyCause?.text).toMatch(`snapshot-store/${key} was not synced`);
 	});
 
-	it('takes `--initial-sync` for a sync, so that what it has stored is no part of a torn write', async () => {
+	it('takes `initialSync` for a sync, so that what it has stored is no part of a torn write', async () => {
 		const syncsOfAll = async (initialSync?: 'on') => {
 			const given = { system: commandOf('none'), workload: 'store', nemeses: [], steps: 4, initialSync };
 			const diskObserver = new DiskLog();

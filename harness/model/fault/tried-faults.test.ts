@@ -37,5 +37,5 @@ test('a run knows each injection of the earlier runs, and takes most others for 
 
 test('the option stays short, and other text is refused', () => {
 	expect(encodeTriedFaults(targets(5000, 'file').flatMap(alone), '1').length).toBeLessThanOrEqual(385);
-	expect(() => new TriedFaults({ seed: '1', triedFaults: 'no filter' })).toThrow('Expected `--tried-faults`');
+	expect(() => new TriedFaults({ seed: '1', triedFaults: 'no filter' })).toThrow('Expected `triedFaults`');
 });

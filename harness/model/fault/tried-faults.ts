@@ -20,7 +20,7 @@ export class TriedFaults {
 	/** Throws a `UsageError` if `triedFaults` is not a result of `encodeTriedFaults`. */
 	constructor({ seed, triedFaults = ':' }: { readonly seed: string; readonly triedFaults?: string }) {
 		if (!/^[\w+]*:[\w+]*$/.test(triedFaults))
-			throw new UsageError(`Expected \`--tried-faults\` as a campaign has printed it, got \`${triedFaults}\``);
+			throw new UsageError(`Expected \`triedFaults\` as a campaign has written it, got \`${triedFaults}\``);
 		this.#seed = seed;
 		this.#filters = triedFaults.split(':');
 	}

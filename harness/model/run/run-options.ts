@@ -2,8 +2,8 @@ import type { JsonValue } from '../support/json.ts';
 
 /** How an option is written, and which values it may have. */
 export type RunOption = {
-	/** For `--help`. */
-	readonly help: string;
+	/** For `--help`. Absent if only a campaign chooses the option. The command line then has it only within `--spec`. */
+	readonly help?: string;
 	/** The field of `TestOptions`, if it cannot be derived from the option's name. */
 	readonly field?: string;
 	/** Not printed before a run, nor in its command, while it has its default. */
@@ -41,11 +41,10 @@ export const runOptions = {
 		field: 'workloadOptions',
 		help: 'Workload options as JSON: \'{"level":"snapshot-isolation"}\'. `npx faultline list workloads` lists them',
 	},
-	/** Whether a nemesis that finds no target is an error. A swarm allows it by default. */
+	/** Whether a nemesis that finds no target is an error. A swarm allows it by default. @internal */
 	idleNemeses: {
 		type: 'choice',
 		choices: ['error', 'allowed'],
-		help: 'What it means if a nemesis never finds anything to inject its fault into: error or allowed [default: error; allowed with --nemesis swarm]',
 	},
 	/** Fault schedule, inline or as a file: `'at 5s crash primary for 2s'`. */
 	schedule: {
@@ -93,10 +92,9 @@ export const runOptions = {
 		choices: ['clock', 'progress'],
 		help: 'When faults come: by the clock, or after progress, with operations in bursts around them [default: clock]',
 	},
-	/** The triggered faults that earlier runs have tried. A campaign sets it. */
+	/** The triggered faults that earlier runs have tried. A campaign sets it. @internal */
 	triedFaults: {
 		type: 'text',
-		help: 'The faults at fault points that earlier runs have tried, so that this run prefers others; a campaign sets it',
 	},
 	/**
 	 * Runs this many operations instead of running for `time`, then kills and restarts a node, and then stops and restarts it. After a
@@ -106,11 +104,10 @@ export const runOptions = {
 		type: 'count',
 		help: 'In sim, a short run instead of --time: this many operations, then a kill and a clean stop of a node, each with a restart',
 	},
-	/** Whether a run with `steps` kills and stops a node. Use `off` for a program that keeps its data only in memory. */
+	/** Whether a run with `steps` kills and stops a node. Use `off` for a program that keeps its data only in memory. @internal */
 	restarts: {
 		type: 'choice',
 		choices: ['on', 'off'],
-		help: 'With --steps: off leaves out the kill and the stop, for a program that keeps nothing on disk [default: on]',
 	},
 	/** How long clients continue after all faults are healed, before the final operations. */
 	recovery: {
@@ -190,20 +187,20 @@ export const runOptions = {
 	/**
 	 * Whether the disk of a simulated Linux program is synced when its first start ends, as the kernel does within 35 s. A file
 	 * that the first start forgets to sync then hides no other bug.
+	 * @internal
 	 */
 	initialSync: {
 		type: 'choice',
 		choices: ['off', 'on'],
-		help: 'In sim, on protects the files that a Linux program creates in its first start from power failures, so that a missing fsync there hides no other bug [default: off]',
 	},
 	/**
 	 * How the rules of an API are learned. `limited`: for at most half of `time`. `complete`: for as long as it takes. `separate`: in a run of its own,
 	 * which all runs of a campaign share. The seed then chooses as many resources as fit into `time`.
+	 * @internal
 	 */
 	learning: {
 		type: 'choice',
 		choices: ['limited', 'complete', 'separate'],
-		help: 'How an API is learned: limited (to half of --time), complete, or separate (in a run of its own, which a campaign shares) [default: limited]',
 	},
 	/** The name of one of the `settings` of the system's servers. */
 	setting: { type: 'text', help: 'Run a built-in server with another of its safe configurations, by name' },

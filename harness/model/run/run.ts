@@ -16,6 +16,7 @@ import {
 	wordOf,
 } from './run-options.ts';
 import type { RuntimeName } from './runtime-traits.ts';
+import { type OptionWord, withSpec } from './spec-token.ts';
 import type { Story } from './story.ts';
 import { type ServerOptions, serverWords } from './system-choice.ts';
 
@@ -137,12 +138,12 @@ function isForRun({ scenario, delays }: TestOptions): boolean {
 
 /** The command that reruns the test. In the simulation the run is identical. */
 export function replayCommand(options: TestOptions): string {
-	const words = optionWords(options).flatMap(([name, value]) => [`--${name}`, value]);
+	const words = withSpec(optionWords(options)).flatMap(([name, value]) => [`--${name}`, value]);
 	return commandLine('run', options.system, ...words);
 }
 
 /** The options of a test with the names and values of the command line. */
-export function optionWords(options: TestOptions): readonly (readonly [name: string, value: string])[] {
+export function optionWords(options: TestOptions): readonly OptionWord[] {
 	const { delays, branches } = options;
 	const isDefaultRuntime = options.runtime === defaultTestOptions.runtime && !options.choosesSimulation;
 	const words: readonly (readonly [string, string | number | null | undefined])[] = [

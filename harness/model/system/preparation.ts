@@ -18,7 +18,7 @@ export interface Preparation {
 	beforeCrashes?(options: WorkloadOptions, earlier: readonly GeneratorEvent[]): Generator;
 	/** Must be finite. Without it, no crash hits the idle system. */
 	afterCrash?(options: WorkloadOptions, earlier: readonly GeneratorEvent[]): Generator;
-	/** Lets runs with `--learning separate` share one preparation. */
+	/** Lets runs with `learning: 'separate'` share one preparation. */
 	readonly separate?: SeparateLearning;
 }
 
