@@ -14,9 +14,12 @@ import { measureSimulation } from '../runtimes/shared/host/cpu-time.ts';
 import { Deadline } from '../runtimes/shared/host/deadline.ts';
 import { confirm, recorderFor } from './confirm/confirm.ts';
 import { premisesOf } from './confirm/premises.ts';
+import { earlierRepro, isSmallerRepro } from './shrink/repro/earlier-repro.ts';
+import { replayRepro } from './shrink/repro/replay-repro.ts';
 import { reportWithRepro } from './shrink/repro/report-with-repro.ts';
 import { formatRepro } from './shrink/repro/repro.ts';
 import { type ShrinkSearchOptions, type Shrunk, shrink } from './shrink/shrink.ts';
+import { chooseFailure } from './shrink/trials/failures.ts';
 import { writeFileOf } from './write-file.ts';
 
 type ExplainEnvironment = Pick<RunEnvironment, 'registry' | 'versions' | 'signal'>;
@@ -39,6 +42,11 @@ export interface ShrinkAndExplainOptions extends ShrinkSearchOptions, Pick<Expla
 	onStory?(shrunk: Shrunk): void;
 }
 
+export interface StoredShrunk extends Shrunk {
+	/** Set if the file already has a smaller repro of this failure. Nothing was written then. */
+	readonly keepsFile?: true;
+}
+
 /** The CPU time for the repetitions of one story: this much, or this many times as long as the run took. */
 const budgetMsMin = 60_000;
 const budgetFactor = 5;
@@ -59,9 +67,11 @@ export async function shrinkAndExplain(
 	environment: ExplainEnvironment,
 	options: ShrinkAndExplainOptions,
 	repeats: boolean = isExplainingOn(),
-): Promise<Shrunk> {
+): Promise<StoredShrunk> {
 	const { directory = original.directory, file = directory && join(directory, 'repro.json') } = options;
-	const smallest = await shrink(original, { ...environment, runtime: createRuntime(original.options) }, options);
+	const smallest = await continueShrinking(original, directory && join(directory, 'repro.json'), environment, options);
+	const present = earlierRepro(file, smallest.repro.found, environment);
+	if (present !== undefined && isSmallerRepro(present, smallest.repro)) return { ...smallest, keepsFile: true };
 	const withStory = (story: Story | undefined): Shrunk => ({
 		...smallest,
 		run: { ...smallest.run, ...(story && { story }) },
@@ -79,6 +89,20 @@ export async function shrinkAndExplain(
 			file,
 		});
 	return shrunk;
+}
+
+/** Continues from the repro in this file if it still shows the failure. */
+async function continueShrinking(
+	original: RunRecord,
+	file: string | undefined,
+	environment: ExplainEnvironment,
+	options: ShrinkSearchOptions,
+): Promise<Shrunk> {
+	const withRuntime = { ...environment, runtime: createRuntime(original.options) };
+	const earlier = earlierRepro(file, chooseFailure(original, options.anomaly), environment);
+	const replayed = earlier && earlier.shrunk !== 'not' ? await replayRepro(file!, environment) : undefined;
+	if (replayed?.reproduced !== true) return shrink(original, withRuntime, options);
+	return shrink(replayed.run, withRuntime, { ...options, earlier });
 }
 
 /** A run with the story of its smallest run. */

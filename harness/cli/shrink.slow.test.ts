@@ -35,6 +35,25 @@ describe('shrink and replay', () => {
 		expect(fixed.exitCode).toBe(0);
 	});
 
+	test('continues from an earlier result, and never replaces it by a larger one', { timeout: 300_000 }, async () => {
+		await call(...runOfABug, '--seed', '1', '--schedule', deposedLeader, '--out', out);
+		const folderOfRun = join(out, 'latest');
+		const own = join(folderOfRun, 'repro.json');
+		const scenarioIn = (file: string): unknown => JSON.parse(readFileSync(file, 'utf8')).options.scenario;
+		const small = join(folder, 'small.json');
+		await call('shrink', folderOfRun, '--budget', '3s', '--output', small);
+		const scenario = scenarioIn(small);
+		const whole = await call('shrink', folderOfRun, '--budget', '1ms', '--output', small);
+		expect(stderrOf(whole)).toContain('has a smaller repro of this failure');
+		expect(scenarioIn(small)).toEqual(scenario);
+		writeFileSync(own, readFileSync(small));
+		for (const source of [folderOfRun, own]) {
+			const again = await call('shrink', source, '--budget', '1ms');
+			expect([again.exitCode, again.stdout]).toEqual([1, expect.not.stringContaining('not shrunk')]);
+			expect(scenarioIn(own)).toEqual(scenario);
+		}
+	});
+
 	test('a file that is not a repro, or is from another version, is rejected with a remedy', async () => {
 		writeFileSync(repro, '{"repro": 1}');
 		const damaged = await call('replay', repro);

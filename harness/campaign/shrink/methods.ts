@@ -7,6 +7,7 @@ import { fewerFaults, fewerOperations, tryFaultSubsets } from './passes/events.t
 import { guessFromProof } from './passes/guess.ts';
 import { fewerNodes } from './passes/nodes.ts';
 import { keepProofObjects, keepProofWindow, keepSuspects, keepTheProof, recallRules } from './passes/objects.ts';
+import { keepLastFault } from './passes/obvious.ts';
 import { fewerClients, simplerOperations, smallerValues } from './passes/operations.ts';
 import { milderFaults, simplerFaults } from './passes/simpler-faults.ts';
 import { rounderTimes } from './passes/times.ts';
@@ -44,7 +45,8 @@ export interface Method extends TrialRules {
 }
 
 /** For nodes that run in this process. A trial takes milliseconds, so it tries every pass, and many seeds. */
-export function forFastTrials({ signature, objects: { whole }, environment }: ShrinkSubject): Method {
+export function forFastTrials({ signature, objects, environment }: ShrinkSubject): Method {
+	const { whole } = objects;
 	const mutant = new MutantGuard(whole, environment);
 	const guards: Guard[] = [mutant.rejects];
 	return {
@@ -58,6 +60,7 @@ export function forFastTrials({ signature, objects: { whole }, environment }: Sh
 			await mutant.checkWholeRun();
 			if (await needsEveryOperation(whole, environment)) guards.push((one) => failsWithoutFaults(one, environment));
 			trials.keepsFinalOperations = await needsFinalOperations(whole, signature, environment);
+			await trials.apply([lastFaultAlone(objects)]);
 		},
 		passesOf: fastPasses,
 	};
@@ -120,7 +123,7 @@ export function forLinuxPrograms({ signature, objects, environment, expectFailur
 			trials.keepsFinalOperations = needsOperations && whole.scenario.finalOperations.length > 0;
 			const window: Pass = ['operations', (one) => keepProofWindow(one, objects)];
 			const opening = isSmall(whole) ? [guess(fewEvents)] : [guess(guessesMax.likely), window, guess(guessesMax.first)];
-			for (const pass of opening) {
+			for (const pass of [lastFaultAlone(objects), ...opening]) {
 				await trials.apply([pass]);
 				if (trials.best !== whole) return;
 			}
@@ -141,6 +144,10 @@ export function forLinuxPrograms({ signature, objects, environment, expectFailur
 			];
 		},
 	};
+}
+
+function lastFaultAlone(objects: RunObjects): Pass {
+	return ['faults', (trials) => keepLastFault(trials, objects)];
 }
 
 /** Each step removes much at once, and makes the later trials faster. */
@@ -166,6 +173,7 @@ export function forRealTime({ signature, objects, environment }: ShrinkSubject):
 			// Assumes the result of the control run, which would take too long here.
 			trials.keepsFinalOperations =
 				objects.whole.scenario.finalOperations.length > 0 && !prefixClosedCheckers.has(signature.checker);
+			await trials.apply([lastFaultAlone(objects)]);
 		},
 		passesOf: (round) => realTimePasses(round, objects),
 	};

@@ -32,6 +32,8 @@ export interface ShrinkSearchOptions {
 	readonly budgetMs: number;
 	/** The type of the anomaly or the name of the behavior to keep, if the run shows several; default: the first one. */
 	readonly anomaly?: string | undefined;
+	/** The result of an earlier search for this failure, if the run is its replay. */
+	readonly earlier?: Repro | undefined;
 	/** Called after each pass. */
 	onProgress?(progress: ShrinkProgress): void;
 }
@@ -230,7 +232,7 @@ async function runRepeatedly(task: Task, { trials }: Search): Promise<Proof> {
 async function resultOf(task: Task, { trials, ended, correctFails }: Search, { run, share }: Proof): Promise<Shrunk> {
 	const { original, signature, objects, environment, isSimulated } = task;
 	const options = withOwnTime(trials.best);
-	const extent = extentOf(trials.best !== objects.whole, ended);
+	const extent = extentOf(trials.best !== objects.whole, ended, task.options.earlier);
 	// Outside the simulation, a candidate may have passed its few runs by chance.
 	const minimal = !isSimulated ? 'effort' : isBare(options, run, signature) ? 'smallest' : 'irreducible';
 	// A run that learns needs its idle crashes only as evidence.

@@ -1,19 +1,22 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { shrinkAndExplain } from '../../campaign/explain-failure.ts';
+import { replayRepro } from '../../campaign/shrink/repro/replay-repro.ts';
+import { type Repro, readRepro } from '../../campaign/shrink/repro/repro.ts';
 import { defaultBudget, type ShrinkProgress, type Shrunk } from '../../campaign/shrink/shrink.ts';
 import type { Size } from '../../campaign/shrink/trials/candidate.ts';
 import { formatReproductionRate } from '../../campaign/shrink/trials/reproduction-rate.ts';
 import { assertFolder, loadRun } from '../../controller/store/load-run.ts';
 import { versions } from '../../controller/store/versions.ts';
-import { commandLine, type RunRecord } from '../../model/index.ts';
+import { commandLine, type Registry, type RunRecord, UsageError } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { withConfig } from '../../options/config.ts';
 import { parseDurationMs } from '../../options/parse.ts';
+import { isFile } from '../../runtimes/shared/host/status-of.ts';
 import { chooseRun, failedRun } from '../arguments/newest.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { exitCodeOf, exitCodes } from '../exit-codes.ts';
-import { untilInterrupted } from '../lifecycle/interrupt.ts';
+import { interruptible, untilInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
 import { failureName, storyLines } from '../print/print-verdict.ts';
 import { withProgress } from '../print/progress.ts';
@@ -22,13 +25,13 @@ import { shortText } from '../print/short-text.ts';
 export const shrink: Command = defineCommand({
 	usage: 'shrink [run]',
 	description: 'Reduce a failing run to the fewest faults, operations and nodes',
-	positionals: { run: { type: 'string', describe: 'Run folder [default: the latest failed run]' } },
+	positionals: { run: { type: 'string', describe: 'Run folder or repro.json [default: the latest failed run]' } },
 	options: {
 		budget: text(
 			'Time budget (CPU time in sim). When it runs out, or on Ctrl-C, the smallest run so far is kept [default: 60s; 5m for Linux programs and outside sim]',
 		),
 		anomaly: text('Anomaly type, or behavior to review, to preserve [default: the first]'),
-		output: text('Output file [default: repro.json in the run folder]'),
+		output: text('Output file [default: the given repro, or repro.json in the run folder]'),
 		...jsonOption,
 		...configOption,
 	},
@@ -38,15 +41,14 @@ export const shrink: Command = defineCommand({
 	],
 	async run(args, { registry: builtIn, output }) {
 		const chosen = chooseRun(args.run, failedRun, output);
-		assertFolder(chosen);
-		// `latest` may soon point to another run.
-		const folder = realpathSync(chosen);
-		const run = withConfigOf(args, loadRun(folder));
-		const { registry } = await withConfig(builtIn, run.options.config);
+		const { run, registry, earlier } = await load(chosen, args.config, builtIn, output);
 		const budgetMs = parseDurationMs('--budget', args.budget ?? defaultBudget(run, registry));
-		const file = args.output ?? join(folder, 'repro.json');
+		const file = args.output ?? (run.directory === undefined ? chosen : join(run.directory, 'repro.json'));
+		if (earlier?.finding !== undefined && args.output === undefined)
+			throw new UsageError(`Expected \`--output\` with ${chosen}, because it is a tracked finding`);
 		const isNew = !existsSync(file);
-		const options = { budgetMs, anomaly: args.anomaly, file: args.output };
+		const anomaly = args.anomaly ?? earlier?.found.behavior ?? earlier?.found.type;
+		const options = { budgetMs, anomaly, file, earlier };
 		const { result: shrunk, interrupted } = await withProgress(output, 'shrinking', (show) =>
 			untilInterrupted(output.note, (signal) =>
 				shrinkAndExplain(
@@ -65,14 +67,34 @@ export const shrink: Command = defineCommand({
 				`${run.options.system} fails in the same run without its mutant: check the workload and the checker first.`,
 			);
 		}
-		if (!isNew) output.note(`${file} was overwritten`);
+		if (shrunk.keepsFile) output.note(`${file} has a smaller repro of this failure, and was left as it is`);
+		else if (!isNew) output.note(`${file} was updated`);
 		return interrupted ? exitCodes.interrupted : exitCodeOf(shrunk.run.verdict.valid);
 	},
 });
 
-/** A config given on the command line overrides the run's config, also in the repro. */
-function withConfigOf({ config }: { readonly config?: string | undefined }, run: RunRecord): RunRecord {
-	return config === undefined ? run : { ...run, options: { ...run.options, config } };
+interface Loaded {
+	readonly run: RunRecord;
+	readonly registry: Registry;
+	/** Set if the run is the replay of this repro. */
+	readonly earlier?: Repro;
+}
+
+/** @param config overrides the config of the run, also in the repro */
+async function load(path: string, config: string | undefined, builtIn: Registry, output: Output): Promise<Loaded> {
+	const withOwnConfig = (run: RunRecord): RunRecord => (config ? { ...run, options: { ...run.options, config } } : run);
+	if (!isFile(path)) {
+		assertFolder(path);
+		// `latest` may soon point to another run.
+		const run = withOwnConfig(loadRun(realpathSync(path)));
+		return { run, registry: (await withConfig(builtIn, run.options.config)).registry };
+	}
+	const { registry } = await withConfig(builtIn, config ?? readRepro(path, versions.faultline).options.config);
+	const { run, repro, reproduced } = await withProgress(output, 'replaying the repro', () =>
+		interruptible(output.note, (signal) => replayRepro(path, { registry, versions, signal })),
+	);
+	if (reproduced) return { run: withOwnConfig(run), registry, earlier: repro };
+	throw new UsageError(`Expected ${path} to fail, but it no longer does. \`${commandLine('replay', path)}\` says why`);
 }
 
 function printShrunk(

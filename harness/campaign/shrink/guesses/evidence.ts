@@ -1,4 +1,4 @@
-import { type ApiEffect, isAimed, isFields, lessonsIn, type ScenarioFault } from '../../../model/index.ts';
+import { type ApiEffect, isAimed, isFields, lessonsIn, restartedBy, type ScenarioFault } from '../../../model/index.ts';
 import { type Candidate, outcomesOf, type PlannedOperation } from '../trials/candidate.ts';
 import type { RunFailure } from '../trials/failures.ts';
 import type { RunObjects } from '../trials/objects.ts';
@@ -36,7 +36,8 @@ export class Clues {
 	/** The faults that may have caused the anomaly: the last one before it, the first one after its first operation, then the others. */
 	get suspects(): readonly Suspect[] {
 		const { anomaly, to } = this.#failure;
-		if (anomaly.type === 'failed-start') return this.#sinceLastSuccess();
+		if (anomaly.type === 'failed-start')
+			return [...new Set([...this.#beforeFailedStart(), ...this.#sinceLastSuccess()])];
 		// A single wrong answer may have any earlier cause.
 		const from = this.proof.length > 1 && anomaly.at === undefined ? this.#failure.from : Number.NEGATIVE_INFINITY;
 		const during = this.#faults.filter((fault) => fault.from <= to && fault.to >= from).toReversed();
@@ -100,6 +101,14 @@ export class Clues {
 			}
 		}
 		return [...all].sort((a, b) => a.invoked - b.invoked);
+	}
+
+	/** In a cluster, the other nodes go on serving, and later faults hit them. */
+	#beforeFailedStart(): readonly Suspect[] {
+		const { anomaly, to } = this.#failure;
+		const isOfNode = ({ planned: { fault }, from }: Suspect): boolean =>
+			from <= to && restartedBy({ fault }).some((node) => node === anomaly.at?.node);
+		return this.#faults.filter(isOfNode).slice(-1);
 	}
 
 	/** A node that never starts again has usually been broken by the first fault after the last success. */

@@ -38,7 +38,9 @@ export function sizeOfRun(candidate: Candidate, { history, faults }: RunRecord):
 	return { ...sizeOf(candidate), millis: Math.round(Math.max(last, faults.at(-1)?.time ?? 0) / 1e6) };
 }
 
-export function eventCountOf({ scenario: { operations, finalOperations, faults } }: Candidate): number {
+export function eventCountOf({
+	scenario: { operations, finalOperations, faults },
+}: Pick<Candidate, 'scenario'>): number {
 	return operations.length + finalOperations.length + faults.length;
 }
 

@@ -14,10 +14,14 @@ export type Extent = 'not' | 'partly' | 'fully';
  */
 export type EndReason = 'smallest' | 'irreducible' | 'effort' | 'budget' | 'interrupted';
 
-/** @param isSmaller whether the search found a smaller run */
-export function extentOf(isSmaller: boolean, ended: EndReason): Extent {
+/**
+ * @param isSmaller whether the search found a smaller run
+ * @param earlier the repro from which it has continued
+ */
+export function extentOf(isSmaller: boolean, ended: EndReason, earlier?: { readonly shrunk?: Extent }): Extent {
 	if (ended !== 'budget' && ended !== 'interrupted') return 'fully';
-	return isSmaller ? 'partly' : 'not';
+	if (isSmaller) return 'partly';
+	return earlier === undefined ? 'not' : (earlier.shrunk ?? 'fully');
 }
 
 /** A search for the smallest run. */
