@@ -2,6 +2,7 @@ import { type CallNote, describeStack, type Story, type TracedCall } from '../mo
 import { measureSimulation } from '../runtimes/shared/host/cpu-time.ts';
 import { explainFiles } from './causes/explain-files.ts';
 import { Draft } from './draft.ts';
+import { cutFileSteps } from './files/cut-files.ts';
 import { type DiskHistory, DiskLog } from './files/disk-log.ts';
 import { askNodes, withRows } from './nodes/ask-nodes.ts';
 import { readReplies } from './nodes/replies.ts';
@@ -10,9 +11,8 @@ import { eventsOf, proofOf } from './proof.ts';
 import { explainStalls } from './stalls.ts';
 import { chooseFaults } from './steps/choose-faults.ts';
 import { hasRoles, type Investigation } from './subject.ts';
-import { headlineOf, tellStory } from './tell-story.ts';
+import { addTrail, headlineOf, tellStory } from './tell-story.ts';
 import { type TracedRun, type TraceOptions, traceCalls } from './trace-calls.ts';
-import { trailOf } from './trail/trail.ts';
 
 /** The CPU time of the search for a stall: this much, or that of this many repetitions of the run. */
 const searchMsMin = 15_000;
@@ -72,12 +72,10 @@ async function explainPrograms(
 ): Promise<void> {
 	const { run, anomaly } = investigation;
 	const faults = eventsOf(chooseFaults(investigation, proofOf(anomaly, run.history)).all);
-	const { steps: hops = [], ...trail } =
-		draft.attemptNow('follow the value', () => trailOf(anomaly, seen, faults)) ?? {};
-	// A request comes before the fault that it triggers.
-	draft.arrange((steps) => [...hops, ...steps]);
-	draft.add(trail);
+	addTrail(investigation, seen, draft);
 	await explainFiles(investigation, seen.disks, faults, draft);
+	if (!draft.story.files.some(({ isDecisive }) => isDecisive))
+		draft.add({ steps: cutFileSteps(investigation, seen.record.trace?.() ?? []) });
 	const findStall = () => explainStalls(investigation, seen, budgetMs);
 	const race = faults.length === 0 ? await draft.attempt('find the stall that matters', findStall) : undefined;
 	draft.add(race);

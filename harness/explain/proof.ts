@@ -6,6 +6,7 @@ import {
 	isSameJson,
 	type JsonValue,
 	learn,
+	type NodeId,
 	type Operation,
 	wrongAnswerOf,
 } from '../model/index.ts';
@@ -28,6 +29,13 @@ export interface Proof {
 	readonly to: number;
 }
 
+/** A value that a client has written, and that a node lacks. */
+export interface MissingValue {
+	readonly change: Operation;
+	/** Undefined if it is not known which node has answered. */
+	readonly node: NodeId | undefined;
+}
+
 /** An operation is slow if it takes this many times as long as the fastest quarter of its kind. */
 const slowFactor = 10;
 /** The maximum number of operations of one anomaly. Some checkers name thousands. */
@@ -48,6 +56,24 @@ export function proofOf(anomaly: Anomaly, history: History): Proof {
 		...(missed && change ? [change] : [...operations, ...retried]).map(({ invokedAt }) => invokedAt),
 	);
 	return { operations, wrong, change, isMissed, retried, from, to };
+}
+
+/** The change that a read has missed, or the two that replicas disagree about. */
+export function missingValuesOf(
+	{ missed, answeredBy, type, details }: Anomaly,
+	history: History,
+): readonly MissingValue[] {
+	if (missed !== undefined)
+		return [{ change: history.operation(missed.change), node: missed.node ?? answeredBy?.[missed.by]?.node }];
+	if (type !== 'diverged-replicas' || details === undefined) return [];
+	const { nodes, values, key } = details as { nodes: NodeId[]; values?: JsonValue[]; key: string };
+	const changes = [...history.operations()].filter((one) => isChange(one) && String(one.key ?? key) === key);
+	const changeOf = (value: JsonValue) => changes.findLast((one) => String(changedValue(one)) === String(value));
+	return (values ?? []).flatMap((value, index) => {
+		// A set may have its elements as keys.
+		const change = value === null ? undefined : (changeOf(value) ?? changeOf(key));
+		return change === undefined ? [] : [{ change, node: nodes[1 - index] }];
+	});
 }
 
 /** The changes that may have been retried because of these faults. Without faults, all that may have been retried. */

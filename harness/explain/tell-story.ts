@@ -1,8 +1,9 @@
 import { type Anomaly, type RunRecord, type Story, type StoryStep, titledAnomaly } from '../model/index.ts';
 import { withoutTime } from '../model/support/log-excerpt.ts';
 import { Draft } from './draft.ts';
+import { cutFileSteps } from './files/cut-files.ts';
 import { readNodeEvents } from './nodes/node-events.ts';
-import { type FaultPeriod, proofOf } from './proof.ts';
+import { eventsOf, type FaultPeriod, proofOf } from './proof.ts';
 import { chooseFaults } from './steps/choose-faults.ts';
 import { chooseOperations, leftOut } from './steps/choose-operations.ts';
 import { clockSteps } from './steps/clock-steps.ts';
@@ -11,15 +12,31 @@ import { faultSteps } from './steps/fault-steps.ts';
 import { OperationSteps } from './steps/operation-steps.ts';
 import type { StorySubject } from './subject.ts';
 import type { TracedRun } from './trace-calls.ts';
+import { type FollowedRun, trailOf } from './trail/trail.ts';
 
 /** The maximum number of changes of states that are not decisive. */
 const statesMax = 16;
 
 /** The story that a run's own recordings tell. Secrets are masked. */
-export function storyOf(subject: StorySubject & { readonly run: RunRecord }, trace: Iterable<string>): Story {
-	const draft = new Draft({ headline: headlineOf(subject.anomaly), traceHash: subject.run.verdict.traceHash });
-	draft.add(draft.attemptNow('tell the story', () => tellStory(subject, trace)));
+export function storyOf(subject: StorySubject & { readonly run: RunRecord }, trace: () => Iterable<string>): Story {
+	const { run, anomaly, setup } = subject;
+	const draft = new Draft({ headline: headlineOf(anomaly), traceHash: run.verdict.traceHash });
+	draft.add(draft.attemptNow('tell the story', () => tellStory(subject, trace())));
+	if (!setup.isLinuxProgram) return draft.story;
+	addTrail(subject, { record: { ...run, trace }, calls: [], gapsOf: () => [] }, draft);
+	draft.add({ steps: draft.attemptNow('read the trace', () => cutFileSteps(subject, trace())) ?? [] });
 	return draft.story;
+}
+
+/** Adds the messages that carried the job or the value of an anomaly. */
+export function addTrail(subject: StorySubject, followed: FollowedRun, draft: Draft): void {
+	const { run, anomaly } = subject;
+	const faults = eventsOf(chooseFaults(subject, proofOf(anomaly, run.history)).all);
+	const { steps: hops = [], ...trail } =
+		draft.attemptNow('follow the value', () => trailOf(anomaly, followed, faults)) ?? {};
+	// A request comes before the fault that it triggers.
+	draft.arrange((steps) => [...hops, ...steps]);
+	draft.add(trail);
 }
 
 /** The anomaly's message, without the guesses that the steps replace. */

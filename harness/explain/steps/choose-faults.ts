@@ -1,6 +1,6 @@
-import { type Fault, familyOf, isAimed, type NodeId } from '../../model/index.ts';
+import { type Anomaly, type Fault, familyOf, isAimed, type NodeId } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
-import { type FaultPeriod, type Proof, periodsOf } from '../proof.ts';
+import { type FaultPeriod, missingValuesOf, type Proof, periodsOf } from '../proof.ts';
 import type { StorySubject } from '../subject.ts';
 
 /** The faults of a story. */
@@ -35,7 +35,9 @@ export function chooseFaults(subject: StorySubject, proof: Proof): ChosenFaults 
 	const all = periodsOf(run.faults).filter(({ from }) => from <= proof.to);
 	if (needsAllFaults || all.length === 0) return { all, shown: all, gaps: [] };
 	const suspects =
-		setup.isScenario && all.length <= scenarioMax ? all : suspectsOf(all, subject, proof).slice(0, suspectsMax);
+		setup.isScenario && all.length <= scenarioMax
+			? all
+			: orLast(suspectsOf(all, subject, proof).slice(0, suspectsMax), all);
 	const gap =
 		suspects.length === all.length
 			? 'It is not known whether the failure needs each fault.'
@@ -46,10 +48,13 @@ export function chooseFaults(subject: StorySubject, proof: Proof): ChosenFaults 
 /** The faults that hit the nodes of the proof while it lasted, the most harmful first. */
 function suspectsOf(
 	all: readonly FaultPeriod[],
-	{ anomaly, setup }: StorySubject,
+	{ anomaly, setup, run }: StorySubject,
 	{ from, wrong }: Proof,
 ): readonly FaultPeriod[] {
-	if (wrong === undefined) return suspectsOfNode(all, anomaly.at?.node);
+	if (wrong === undefined) {
+		const writes = missingValuesOf(anomaly, run.history).map(({ change }) => change.invokedAt);
+		return writes.length > 0 ? all.filter(({ to }) => to > Math.min(...writes)) : suspectsOfNode(all, anomaly);
+	}
 	const answering = [
 		...Object.values(anomaly.answeredBy ?? {}).map(({ node }) => node),
 		anomaly.missed?.node ?? [],
@@ -62,10 +67,20 @@ function suspectsOf(
 }
 
 /** The last fault that made the failing node lose state, and then the others from the latest on. */
-function suspectsOfNode(all: readonly FaultPeriod[], node: NodeId | undefined): readonly FaultPeriod[] {
+function suspectsOfNode(all: readonly FaultPeriod[], { type, at }: Anomaly): readonly FaultPeriod[] {
+	const node = at?.node;
 	const hitsNode = (fault: Fault): boolean => 'nodes' in fault && fault.nodes.some((one) => one === node);
 	const last = all.findLast(({ inject: { fault } }) => losesState.test(fault.kind) && hitsNode(fault));
-	return [...new Set([last ?? [], all.toReversed()].flat())];
+	// A restart wipes out what faults have left in memory, so only the node's files and a lasting clock can keep it from starting.
+	const mayLast = ({ inject: { fault } }: FaultPeriod): boolean =>
+		hitsNode(fault) && (losesState.test(fault.kind) || 'stays' in fault);
+	const others = type === 'failed-start' && last !== undefined ? all.filter(mayLast) : all;
+	return [...new Set([last ?? [], others.toReversed()].flat())];
+}
+
+/** An earlier fault may have left the state that the proof shows. */
+function orLast(suspects: readonly FaultPeriod[], all: readonly FaultPeriod[]): readonly FaultPeriod[] {
+	return suspects.length > 0 ? suspects : all.slice(-1);
 }
 
 function concerns(fault: Fault, involved: ReadonlySet<NodeId>): boolean {

@@ -2,6 +2,7 @@
 import { type FaultEvent, takesNodesDown } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { isCommitted } from '../overlap/accesses.ts';
+import { explainCursor } from './cursor.ts';
 import { type Hop, roleOf } from './hops.ts';
 import { type Explanation, quote, timeOf } from './steps.ts';
 
@@ -34,7 +35,9 @@ export function explainEnd(lost: LostJob): Explanation {
 	const bystanders = bystandersOf(lost, next);
 	const notes = new Map(bystanders.map((hop) => [hop, isPoll(hop, lost) ? `It does not return ${job}` : '']));
 	const overtaking = bystanders.map((poll) => overtakingOf(poll, lost)).find(Boolean);
-	const cause = overtaking?.cause ?? clearingOf(bystanders, lost) ?? failureOf(lost) ?? crashOf(lost, next);
+	const cursor = cursorOf(lost);
+	const cause =
+		overtaking?.cause ?? clearingOf(bystanders, lost) ?? failureOf(lost) ?? cursor?.cause ?? crashOf(lost, next);
 	const last = trail.at(-1)!;
 	const isShown = next === undefined || bystanders.some(({ shape }) => shape === next.hop.shape);
 	const { from, to } = (next?.hop ?? last).conversation;
@@ -42,12 +45,16 @@ export function explainEnd(lost: LostJob): Explanation {
 		? ''
 		: `. It lacks a step that the finished job ${next.peer} had: ${from} → ${to}: ${quote(next.hop)}`;
 	const end = {
-		time: Math.max(endOf(last), ...bystanders.map(timeOf)),
+		time: Math.max(endOf(last), ...[...bystanders, ...(cursor?.notes.keys() ?? [])].map(timeOf)),
 		node: last.conversation.from,
 		text: `the trail of ${job} ends: no later request, statement or answer has it${comparison}`,
 		...(!isShown && { hop: next.hop }),
 	};
-	return { notes: new Map([...notes, ...(overtaking?.notes ?? [])]), end, ...(cause && { cause }) };
+	return {
+		notes: new Map([...notes, ...(overtaking?.notes ?? []), ...(cursor?.notes ?? [])]),
+		end,
+		...(cause && { cause }),
+	};
 }
 
 /** The step that ends the transaction of a hop, or else the hop itself. */
@@ -144,6 +151,20 @@ function overtakingOf(poll: Hop, { job, trail, hops }: LostJob): Pick<Explanatio
 			return { notes, cause: { text: cause, hop: poll } };
 		}
 	return undefined;
+}
+
+/** The position is the cause only if the job may still have been running: otherwise the consumer had dropped it before. */
+function cursorOf({ job, trail, finished, hops, faults }: LostJob): Pick<Explanation, 'notes' | 'cause'> | undefined {
+	const taken = trail.findLast(({ returned, sent }) => returned.has(job) && !sent.has(job));
+	const crashedAt = taken && crashTimes(taken.conversation.from, faults).find((time) => time >= timeOf(taken));
+	if (taken === undefined || crashedAt === undefined) return undefined;
+	const cursor = explainCursor(job, taken, crashedAt, hops);
+	const tookAsLong = (own: readonly Hop[]): boolean => {
+		const poll = own.findIndex(({ shape, returned }) => shape === taken.shape && returned.size > 0);
+		const last = own.findLast(({ shape, sent }) => shape !== taken.shape && sent.size > 0);
+		return poll >= 0 && last !== undefined && timeOf(last) - timeOf(own[poll]!) >= (crashedAt - timeOf(taken)) / 2;
+	};
+	return [...finished.values()].some(tookAsLong) ? cursor : cursor && { notes: cursor.notes };
 }
 
 /** The key or the table was cleared as a whole while the job was waiting in it. */

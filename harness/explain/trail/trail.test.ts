@@ -103,6 +103,48 @@ describe('the trail of a lost job', () => {
 		});
 	});
 
+	describe('after a consumer has stored the position of a later message', () => {
+		const id = (job: number) => `176722560000${job}-0`;
+		const bulk = (text: string) => `$${text.length}\r\n${text}\r\n`;
+		const talk = (from: string, command: string, atMs: number, answer: string) =>
+			connection(from, 'redis', [
+				['client', redisCommand(command), atMs],
+				['server', answer],
+			]);
+		const poll = (after: number, job: number, atMs: number) =>
+			talk(
+				'worker',
+				`XREAD streams jobs ${id(after)}`,
+				atMs,
+				`*1\r\n*2\r\n${bulk('jobs')}*1\r\n*2\r\n${bulk(id(job))}${redisCommand(`id ${job}`)}`,
+			);
+		const withCrashAt = (atMs: number) =>
+			storyOf(
+				[
+					...[7, 8, 9].map((job) => talk('api', `XADD jobs * id ${job}`, 3 + job, bulk(id(job)))),
+					poll(6, 7, 20),
+					poll(7, 8, 22),
+					charge(8, 40, 200),
+					talk('worker', `SET position ${id(8)}`, 42, '+OK\r\n'),
+					talk('worker', 'GET position', atMs + 10, bulk(id(8))),
+					poll(8, 9, atMs + 12),
+				],
+				{ jobs: [7, 8, 9], crashes: [['worker', atMs]] },
+			);
+
+		it('has the commands that store and load it, and names them as the cause', () => {
+			const { steps, cause } = withCrashAt(45);
+			expect(steps).toEqual(
+				expect.arrayContaining([`worker → redis: SET position ${id(8)}`, `worker → redis: GET position ⇒ ${id(8)}`]),
+			);
+			expect(cause).toContain(`\`SET position ${id(8)}\` stored the position of a later message`);
+		});
+
+		it('does not blame them if the consumer had dropped the job long before its crash', () => {
+			expect(withCrashAt(800).cause).toBeUndefined();
+		});
+	});
+
 	it('names the step of a finished job, and no crash that came after that', () => {
 		const traffic = [push(7), push(8, 12), pop(7, 20), pop(8, 30), charge(8, 40, 200)];
 		const { steps, cause } = storyOf(traffic, { jobs: [7, 8], crashes: [['worker', 50]] });

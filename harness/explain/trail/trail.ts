@@ -18,10 +18,12 @@ import { undecodedGaps } from '../overlap/overlap.ts';
 import { Suspects } from '../overlap/suspects.ts';
 import { serviceOf, tasksOf } from '../overlap/tasks.ts';
 import { Threads } from '../overlap/threads.ts';
+import { missingValuesOf, proofOf } from '../proof.ts';
 import type { TracedRun } from '../trace-calls.ts';
 import { closingOf, explainEnd } from './end.ts';
 import { explainFork } from './fork.ts';
-import { type Hop, hopsOf, markJobs } from './hops.ts';
+import { type Hop, hopsOf, markJobs, roleOf } from './hops.ts';
+import { replicationSteps } from './replication.ts';
 import { type Explanation, HopSteps, timeOf } from './steps.ts';
 import { valuesIn } from './values.ts';
 
@@ -55,8 +57,8 @@ const doubledKinds = /^doubled-|^duplicated-element$|^(invented|impossible)-valu
 const hopsMax = 8;
 
 /**
- * Returns the steps of the trail with the code that sent each, and a likely cause if the trace shows one. Returns nothing for other
- * anomalies, and if no node has sent the job to another.
+ * Returns the steps of the trail with the code that sent each, and a likely cause if the trace shows one. A value that one replica lacks
+ * has the messages that carried it instead. Returns nothing for other anomalies, and if no node has sent the job to another.
  *
  * @param faults the faults that the anomaly needs. Default: all faults of the run.
  */
@@ -66,15 +68,29 @@ export function trailOf(
 	faults: readonly FaultEvent[] = record.faults,
 ): Partial<Story> {
 	const kind = anomaly.kind ?? anomaly.type;
-	if (record.trace === undefined || !(lostKinds.test(kind) || doubledKinds.test(kind))) return {};
 	const { history } = record;
+	const isOfJob = lostKinds.test(kind) || doubledKinds.test(kind);
+	const missing = missingValuesOf(anomaly, history);
+	if (record.trace === undefined || (!isOfJob && missing.length === 0)) return {};
 	const { conversations, undecoded } = wireOf(record.trace());
 	const suspects = new Suspects(anomaly, history);
 	const threads = new Threads(conversations, calls);
-	const hops = hopsOf(conversations).filter((hop) => timeOf(hop) <= suspects.time);
+	const all = hopsOf(conversations);
+	const hops = all.filter((hop) => timeOf(hop) <= suspects.time);
 	const search = { anomaly, history, suspects, conversations, threads, hops, faults };
 	const isLost = lostKinds.test(kind);
-	const trail = trailOfJob(search, isLost, undecoded.length === 0) ?? (isLost ? undefined : trailOfOperation(search));
+	const isComplete = undecoded.length === 0;
+	const trail = isOfJob
+		? (trailOfJob(search, isLost, isComplete) ?? (isLost ? undefined : trailOfOperation(search)))
+		: undefined;
+	const words = new HopSteps(hops, threads);
+	if (trail === undefined || trail.hops.every(isBetweenReplicas)) {
+		const { wrong } = proofOf(anomaly, history);
+		const until = wrong?.completedAt ?? Number.POSITIVE_INFINITY;
+		const replication = { hops: all, operations: [...history.operations()], words, isComplete, until };
+		const steps = missing.flatMap((value) => replicationSteps(value, replication));
+		if (steps.length > 0) return { steps, gaps: undecodedGaps(undecoded) };
+	}
 	if (trail === undefined) return {};
 	const { notes = new Map<Hop, string>(), end, cause } = trail.explanation ?? {};
 	const kept = withoutRepetitions(trail.hops).filter((hop) => !notes.has(hop));
@@ -82,7 +98,6 @@ export function trailOf(
 	const leftOut = trail.hops.filter((hop) => !own.has(hop)).length;
 	const closings = trail.hops.filter((hop) => own.has(hop)).map((hop) => closingOf(hop, hops));
 	const shown = [...new Set([...own, ...closings])].sort((a, b) => timeOf(a) - timeOf(b));
-	const words = new HopSteps(hops, threads);
 	const steps = shown.map((hop) => words.stepOf(hop, trail.job, notes.get(hop)));
 	if (end) steps.push({ time: end.time, kind: 'state', subject: end.node, text: end.text, ...words.codeOf(end.hop) });
 	const gaps = [
@@ -91,6 +106,10 @@ export function trailOf(
 		...shown.flatMap((hop) => gapsOf(words.stackOf(hop))),
 	];
 	return { steps, gaps, ...(cause && { likelyCause: { text: cause.text, ...words.codeOf(cause.hop) } }) };
+}
+
+function isBetweenReplicas({ conversation: { from, to } }: Hop): boolean {
+	return roleOf(from) === roleOf(to);
 }
 
 /** @param isComplete whether all connections were decoded. Otherwise the job may have gone on unseen */

@@ -143,12 +143,12 @@ export class History {
 		};
 	}
 
-	/** Counts operations by outcome. An open operation counts as `info`. */
-	count(): { ok: number; fail: number; info: number } {
+	/** Counts operations by outcome. An open operation counts as `info`. @param except a function that does not count */
+	count(except?: string): { ok: number; fail: number; info: number } {
 		const counts = { ok: 0, fail: 0, info: 0 };
-		const { length, types, partners } = this.#columns;
+		const { length, types, partners, functions, functionIds } = this.#columns;
 		for (let index = 0; index < length; index++) {
-			if (types[index] !== INVOKE) continue;
+			if (types[index] !== INVOKE || functions[functionIds[index]!] === except) continue;
 			const partner = partners[index]!;
 			const type = partner === -1 ? 'info' : eventTypes[types[partner]!];
 			counts[type as keyof typeof counts]++;

@@ -180,6 +180,8 @@ export interface Storage {
 	list(): readonly string[];
 	/** The number of times that writes were lost or corrupted, if the runtime simulates the disk. */
 	readonly losses?: number;
+	/** Tells the simulation that a program has opened a file which a power failure had cut. @internal */
+	readonly openedCutFile?: ((file: CutFile) => void) | undefined;
 	/** Whether a fault has filled the disk, if the runtime simulates the disk. */
 	readonly isFull?: boolean;
 	/** The pages of a Linux or WASI program's file that a failed sync has not written, if there are any. */
@@ -190,4 +192,11 @@ export interface Storage {
 	sync(then: () => void, options?: SyncOptions): void;
 	/** Starts the writeback of a Linux program's file. Only a simulated disk supports this. */
 	flush?(file: string, reason: FlushReason): void;
+}
+
+/** A file of a Linux program that a power failure has made shorter. Sizes are in bytes. @internal */
+export interface CutFile {
+	readonly path: string;
+	readonly sizeBefore: number;
+	readonly sizeAfter: number;
 }

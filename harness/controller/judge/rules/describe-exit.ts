@@ -92,13 +92,18 @@ export async function anomalyOfExit(exit: Exit, { test, faults }: RecordedRun, c
 }
 
 /** For a node program that crashed, flooded the cluster or never finished an event. */
-export function anomalyOfFailure({ type, error, node, time }: ProgramFailure, { faults, exits }: RecordedRun): Anomaly {
-	const message = `${error.message}\nIt happened at ${formatSeconds(time)}. ${lastFaultBefore(time, faults)}`;
+export async function anomalyOfFailure(
+	{ type, error, node, time }: ProgramFailure,
+	{ faults, exits }: RecordedRun,
+): Promise<Anomaly> {
 	const exit = exits.find(({ endsRun }) => endsRun);
+	const stack = exit && (await stackOf(exit));
+	const summary = stack === undefined ? error.message : `${error.message}\nIts stack: ${stack}`;
+	const message = `${summary}\nIt happened at ${formatSeconds(time)}. ${lastFaultBefore(time, faults)}`;
 	return {
 		type,
 		message,
-		summary: error.message,
+		summary,
 		operations: [],
 		at: { timeNanos: time, node },
 		...(exit && { log: excerptOf(exit) }),

@@ -43,6 +43,7 @@ export function lateStart(node: NodeId, seenAt: number, run: RecoveredRun): Anom
 	return {
 		type: 'no-progress',
 		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
+		summary: symptom,
 		operations: [],
 		at: { timeNanos: from, node },
 	};
@@ -85,6 +86,7 @@ export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun
 	return {
 		type: 'no-progress',
 		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
+		summary: symptom,
 		...evidenceOf(failed),
 		at: { timeNanos: Math.min(...outages.map(({ from }) => from)) },
 	};

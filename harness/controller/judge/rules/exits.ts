@@ -54,11 +54,11 @@ export async function exits(run: RecordedRun, context: RuleContext): Promise<rea
 }
 
 /** A program has ended the run. A node program is not restarted, so its run has no other verdict. */
-export function programFailures(run: RecordedRun): readonly RunFinding[] {
+export async function programFailures(run: RecordedRun): Promise<readonly RunFinding[]> {
 	const failure = 'error' in run.end ? run.end : run.laterFailure;
 	if (failure === undefined) return [];
 	const checker = run.laterFailure?.step ?? 'programs';
-	const anomaly = anomalyOfFailure(failure, run);
+	const anomaly = await anomalyOfFailure(failure, run);
 	const proven = [invalid(checker, anomaly)];
 	const last = isServer(run) ? undefined : exitsOf(run).find(({ exit }) => exit.endsRun);
 	if (failure.type !== 'node-crashed' || (last?.cause !== 'after-fault' && last?.cause !== 'crash-on-disk'))

@@ -1,5 +1,13 @@
 /** Rules that need no model, but a cluster that has recovered: its replicas, its own checker, its actions and its backups. */
-import { type Anomaly, actionOf, maskText, truncate, UsageError } from '../../../model/index.ts';
+import {
+	type Anomaly,
+	actionOf,
+	isSameJson,
+	type JsonValue,
+	maskText,
+	truncate,
+	UsageError,
+} from '../../../model/index.ts';
 import { formatSeconds, listOf } from '../../../model/support/words.ts';
 import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyFailed } from '../../drive/faults/operator.ts';
@@ -51,8 +59,23 @@ function diverged(pair: ReplicaPair, when: string): Anomaly {
 		message: `${when}, \`${key}\` is ${first} on ${a.node}, but ${second} on ${b.node}.${more}`,
 		meaning: 'Two replicas have different data, and neither is catching up.',
 		operations: [],
-		details: { nodes: [a.node, b.node], key, ...(isAtOnePosition(pair) && { position: a.position! }) },
+		details: {
+			nodes: [a.node, b.node],
+			key,
+			values: firstDifference(a.data[key], b.data[key]),
+			...(isAtOnePosition(pair) && { position: a.position! }),
+		},
 	};
+}
+
+/** The first two numbers or strings in which two values differ; `null` where one has none. */
+function firstDifference(a: JsonValue | undefined, b: JsonValue | undefined): JsonValue[] {
+	const [first, second] = [a, b].map(
+		(value) => (typeof value === 'object' ? (value ?? {}) : {}) as Record<string, JsonValue>,
+	);
+	const name = Object.keys({ ...first, ...second }).find((one) => !isSameJson(first![one], second![one]));
+	if (name !== undefined) return firstDifference(first![name], second![name]);
+	return [a, b].map((value) => (typeof value === 'object' ? null : (value ?? null)));
 }
 
 /** Shortens two texts so that their first difference is visible. */

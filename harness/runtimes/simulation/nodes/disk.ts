@@ -34,6 +34,7 @@ export interface DiskEnvironment {
 	/** Set if a `DiskObserver` watches. */
 	readonly watch?: DiskWatch | undefined;
 	syncBegan?(): void;
+	readonly openedCutFile?: Storage['openedCutFile'];
 	/** Runs the task later, unless the node crashes before. */
 	schedule(delayNanos: number, task: () => void): void;
 	/** Returns a copy of the detail, which shares nothing with the program. */
@@ -134,6 +135,10 @@ export class SimulatedDisk implements Storage {
 		const records = this.#visible.get(file);
 		if (records !== undefined && this.#condition.unreadable) throw new DiskError(`EIO: \`${file}\` cannot be read`);
 		return records === undefined ? [] : copyOf(records);
+	}
+
+	get openedCutFile(): Storage['openedCutFile'] {
+		return this.#environment.openedCutFile;
 	}
 
 	list(): readonly string[] {

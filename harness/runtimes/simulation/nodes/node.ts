@@ -128,6 +128,7 @@ export class SimulatedNode {
 			pageCache: environment.pageCache,
 			watch: environment.disks?.watchOf(id),
 			syncBegan: () => this.syncs.began(environment.now()),
+			openedCutFile: (file) => environment.trace.note(environment.now(), this.#label('cut-file', ''), { ...file }),
 			random: environment.draws.random(`disk:${id}`),
 			schedule: (delay, task) => schedule(environment.now() + delay, task),
 			record: (kind, file, detail) => this.#record(kind, file, detail),

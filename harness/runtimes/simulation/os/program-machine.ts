@@ -14,7 +14,15 @@ const clockSkewMaxNanos = 5_000_000;
 /** The clocks, the files and the randomness of a node, as a program uses them. */
 export type ProgramMachine = Pick<
 	ProgramEnvironment,
-	'openDisk' | 'checkDisk' | 'losses' | 'monotonicNanos' | 'wallNanos' | 'random' | 'fillRandom' | 'faultPoints'
+	| 'openDisk'
+	| 'checkDisk'
+	| 'losses'
+	| 'openedCutFile'
+	| 'monotonicNanos'
+	| 'wallNanos'
+	| 'random'
+	| 'fillRandom'
+	| 'faultPoints'
 >;
 
 /** What a machine needs from its node. */
@@ -28,6 +36,7 @@ export function machineOf(context: MachineContext, epochMs: number): ProgramMach
 		openDisk: (options, before) => new FileSystem(new FileStore(storage, options), before),
 		checkDisk: () => void new FileStore(storage).nameChanges(),
 		losses: storage.losses ?? 0,
+		openedCutFile: storage.openedCutFile,
 		monotonicNanos: () => monotonicNanos(context),
 		wallNanos: () => toNanos(context.now() + epochMs) + skew,
 		random,

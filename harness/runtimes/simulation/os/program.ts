@@ -1,4 +1,4 @@
-import type { DiskRefusal, Random, RunningProcess } from '../../../model/index.ts';
+import type { DiskRefusal, Random, RunningProcess, Storage } from '../../../model/index.ts';
 import type { NodeExit, ProcessEnd } from '../../exits.ts';
 import type { FileStoreOptions } from './files/file-store.ts';
 import type { FileSystem } from './files/file-system.ts';
@@ -31,6 +31,8 @@ export interface ProgramEnvironment extends NodeClocks, HasFaultPoints {
 	checkDisk(): void;
 	/** The number of times that the disk has lost or corrupted writes. */
 	readonly losses: number;
+	/** See `Storage`. */
+	readonly openedCutFile?: Storage['openedCutFile'];
 	/** Files that exist after every start but are not stored on the disk, by absolute path. */
 	readonly provided?: ReadonlyMap<string, string>;
 	/** Absent if the program communicates only through stdin and stdout. */

@@ -24,6 +24,7 @@ export const traceKinds = [
 	'treason',
 	'inspected',
 	'power-failure',
+	'cut-file',
 ] as const;
 
 export type TraceKind = (typeof traceKinds)[number];

@@ -1,6 +1,7 @@
 import { writeReadable } from '../../../shared/host/access.ts';
 import type { FileSystem } from '../../os/files/file-system.ts';
 import type { ProgramEnvironment } from '../../os/program.ts';
+import { CutFiles } from './cut-files.ts';
 import { DiskMirror } from './disk-mirror.ts';
 import { type HostFile, HostFiles, type HostView } from './host-files.ts';
 import { type InitialFiles, initialFilesOf, ownersIn } from './initial-files.ts';
@@ -15,6 +16,8 @@ interface PathTranslation {
 
 /** The disk of a machine, across its restarts: the simulated one, and the files of the same content that programs use. */
 export class MachineDisk {
+	/** Undefined before the first power failure. */
+	cutFiles: CutFiles | undefined;
 	readonly #folder: string;
 	readonly #paths: PathTranslation;
 	#files: FileSystem | undefined;
@@ -65,6 +68,8 @@ export class MachineDisk {
 		const files = host.openDisk({ isLinux: true }, this.#files);
 		// A power failure may undo a rename, and the file keeps its owner and mode.
 		if (this.#files !== undefined) this.#ownerships.add(ownersIn(this.#folder, this.#files.root));
+		if (this.#files !== undefined && host.openedCutFile !== undefined)
+			this.cutFiles = new CutFiles(this.#files.root, files.root, host.openedCutFile);
 		this.restoreIn(this.#folder, files);
 		for (const [path, content] of host.provided ?? [])
 			writeReadable(this.#folder, this.#paths.inMachine(path), this.#paths.inText(content));

@@ -18,7 +18,7 @@ import { replayEvent, replayPass } from './loopback-pairs.ts';
 export interface ReplayTarget {
 	wakeFutex(word: string, count: number): number;
 	fileWritten(process: Process, fd: number, bytes: Uint8Array, position: number, time: number): void;
-	readonly machine: { readonly usedFiles: { opened(path: string): void } };
+	readonly machine: { openedForReading(path: string): void };
 	readonly locks: { happened(): void };
 }
 
@@ -36,7 +36,7 @@ export function replayLog(program: ReplayTarget, process: Process, log: Buffer, 
 		}
 		const content = log.subarray(at, at + size);
 		if (kind === recordKinds.passed) readers.push(replayPass(process.open.get(fd) as SocketOpen, content));
-		else if (kind === recordKinds.opened) program.machine.usedFiles.opened(posix.normalize(content.toString()));
+		else if (kind === recordKinds.opened) program.machine.openedForReading(posix.normalize(content.toString()));
 		else replayWrite(program, process, kind, fd, content);
 		at += Math.ceil(size / 4) * 4;
 	}

@@ -4,6 +4,7 @@ import { makeFolder, removeFolder, tryFolder, writeReadable } from '../../../sha
 import { realFolderOf } from '../../../shared/host/paths-in-root.ts';
 import { standardFolders } from '../../../shared/host/search-path.ts';
 import { kill } from '../../../shared/linux-abi/libc.ts';
+import { homeFolder } from '../../os/users.ts';
 import { ClockPage } from '../clock/clock-page.ts';
 import { FileIdentities } from '../descriptors/file-identities.ts';
 import type { HostView } from '../disk/host-files.ts';
@@ -18,7 +19,7 @@ import { showsHostFile } from './hidden-folders.ts';
 import { InitProcess } from './init-process.ts';
 import type { ImageFiles } from './mounts.ts';
 import { foldersOfLinks, type PathLink, pathLinks, simulatedPath, writePathLinks } from './path-links.ts';
-import { homeFolder, Places } from './places.ts';
+import { Places } from './places.ts';
 import { substitutesFolder, writeHostFiles, writeSubstitutes } from './stable-files.ts';
 import { UsedFiles } from './used-files.ts';
 
@@ -66,6 +67,7 @@ export class LinuxMachine {
 	readonly folder: string = makeMachineFolder();
 	#init: InitProcess | undefined;
 	#boots = 0;
+	#workingFolder = '/';
 	/** The last pid that was assigned before the previous command started. */
 	#pidBeforeStart: number | undefined;
 	/** Whether a program runs on it. */
@@ -122,6 +124,7 @@ export class LinuxMachine {
 	/** Returns the number of the program's first process, which is stopped at its first instruction; or why it cannot start. */
 	start(command: LinuxCommand): number | string {
 		const { args, env, folder, hasSamePids } = this.#translated(command);
+		this.#workingFolder = folder;
 		const searchPath = this.#image === undefined ? simulatedPath : standardFolders;
 		const variables = { PATH: searchPath.join(':'), HOME: this.#image === undefined ? homeFolder : '/root', ...env };
 		this.#init ??= this.#boot(folder, variables.PATH);
@@ -141,6 +144,16 @@ export class LinuxMachine {
 		});
 		this.isUsed = typeof result === 'number';
 		return result;
+	}
+
+	/** @param path absolute, as the program sees it */
+	openedForReading(path: string): void {
+		this.usedFiles.opened(path);
+		this.openedForUpdate(path);
+	}
+
+	openedForUpdate(path: string): void {
+		this.disk.cutFiles?.opened(path, this.#workingFolder);
 	}
 
 	/** Ends processes of the program. The machine stays on. */

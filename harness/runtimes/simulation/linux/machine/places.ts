@@ -12,8 +12,6 @@ import { mayMove } from './layers.ts';
 
 /** No name begins with a dot, because web frameworks refuse to serve such paths. */
 const base = '/faultline';
-/** The home folder of every program. It is empty. */
-export const homeFolder: string = `${base}/home`;
 /** The number of parents that a project has in a machine, unless its repository needs more. */
 const parentsMin = 4;
 /** A project in one of these folders stays where it is. */

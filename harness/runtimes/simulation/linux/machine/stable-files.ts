@@ -2,8 +2,8 @@ import { existsSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { makeFolder, writeNewFile, writeReadable } from '../../../shared/host/access.ts';
 import { nameServer } from '../../os/network/name-server.ts';
+import { homeFolder, users } from '../../os/users.ts';
 import { cpuInfo, cpuStatistics } from './cpu-files.ts';
-import { homeFolder } from './places.ts';
 
 /** Where a machine has the files that programs read instead of others. */
 export const substitutesFolder = '/.faultline-machine';
@@ -78,17 +78,6 @@ const names: ReadonlyMap<string, string> = new Map(
 	Object.keys(contents).map((path, i) => [path, `${substitutesFolder}/${i}`]),
 );
 
-/**
- * The same users on every host: `server` is the one that official images use as well, and web servers run as `www-data`, `daemon` or
- * `nobody`. Each has a group of its own.
- */
-const users = [
-	{ name: 'root', id: 0, home: homeFolder, shell: '/bin/sh' },
-	{ name: 'daemon', id: 1, home: '/usr/sbin', shell: '/bin/false' },
-	{ name: 'www-data', id: 33, home: '/var/www', shell: '/bin/false' },
-	{ name: 'server', id: 999, home: '/tmp', shell: '/bin/sh' },
-	{ name: 'nobody', id: 65_534, home: '/nonexistent', shell: '/bin/false' },
-] as const;
 const userFiles: Readonly<Record<string, readonly string[]>> = {
 	'etc/passwd': users.map(({ name, id, home, shell }) => `${name}:x:${id}:${id}::${home}:${shell}`),
 	'etc/group': [...users.map(({ name, id }) => `${name}:x:${id}:`), 'nogroup:x:65534:'],

@@ -42,6 +42,8 @@ export interface PosixTimer {
 export interface ProcessMachine {
 	/** Where the host has the files of the program. */
 	readonly root: string;
+	/** See `Places`. */
+	readonly places: { onHost(path: string): string };
 	/** See `SharedState`. */
 	readonly shared: {
 		takeTable(connections: SharedConnections): number;
@@ -171,6 +173,11 @@ export class Process {
 		} catch {
 			return 'a process';
 		}
+	}
+
+	/** Where the host has a file of its machine. */
+	hostPathOf(path: string): string {
+		return this.#machine.places.onHost(path);
 	}
 
 	/** The path of that program in the machine. */

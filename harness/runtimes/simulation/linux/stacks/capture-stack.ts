@@ -44,7 +44,8 @@ export function captureStack(thread: Thread, machineRoot: string, position: Posi
 		let ownFrames = 0;
 		for (const frame of framesOf({ thread, position, code, memory, gaps })) {
 			if (frame.file !== undefined && frame.origin === undefined) ownFrames++;
-			if (frames.push(frame) === framesMax || ownFrames === ownFramesMax) break;
+			const onHost = frame.file === undefined ? frame : { ...frame, file: process.hostPathOf(frame.file) };
+			if (frames.push(onHost) === framesMax || ownFrames === ownFramesMax) break;
 		}
 	} catch {
 		// The program's memory and files can contain anything. The frames so far are right.

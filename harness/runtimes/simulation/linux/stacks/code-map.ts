@@ -83,6 +83,9 @@ function load(process: Process, mapping: Mapping): LoadedModule | undefined {
 	const module = CodeModule.at(root + path);
 	const bias = module.biasOf(mapping.from, mapping.offset);
 	const name = (path === process.executable && startedAs) || module.name;
-	mapping.loaded = bias === undefined ? undefined : { module, bias, file: { path, name, ...module.version } };
+	mapping.loaded =
+		bias === undefined
+			? undefined
+			: { module, bias, file: { path: process.hostPathOf(path), name, ...module.version } };
 	return mapping.loaded;
 }

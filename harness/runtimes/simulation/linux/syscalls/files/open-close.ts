@@ -74,7 +74,7 @@ function open(program: ProgramState, thread: Thread, folder: number, pathAt: num
 		const table = socketTableFor(program, process, path);
 		const substitute = table ?? substituteFor(program, thread, path);
 		if (substitute === undefined) {
-			program.machine.usedFiles.opened(path);
+			program.machine.openedForReading(path);
 			return passthrough;
 		}
 		openInstead(program, thread, substitute);
@@ -87,6 +87,7 @@ function open(program: ProgramState, thread: Thread, folder: number, pathAt: num
 		if ((flags & O_NOFOLLOW) === 0) openInstead(program, thread, '/dev/null');
 		return servedAs(output);
 	}
+	if ((flags & (O_WRONLY | O_TRUNC)) === 0) program.machine.openedForUpdate(path);
 	// The simulated disk learns of an existing file when it changes.
 	if ((flags & (O_CREAT | O_TRUNC | __O_TMPFILE)) === 0) return passthrough;
 	const isNew =
