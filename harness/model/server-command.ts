@@ -3,7 +3,7 @@ import { commandWithoutSecrets, hideKnownSecrets, valueWithoutSecrets } from './
 import { replaceSecretsInHints } from './secrets/in-hints.ts';
 import { moveToEnvironment } from './secrets/known-secrets.ts';
 import { splitCommandLine } from './support/command-line.ts';
-import { UsageError } from './support/errors.ts';
+import { didYouMean, UsageError } from './support/errors.ts';
 
 /** A server that a command starts, with the options of `faultline run "COMMAND" --port …`. */
 export interface ServerDefinition {
@@ -19,7 +19,12 @@ export interface ServerDefinition {
 	readonly hints?: string | undefined;
 	/** A description that `--learn-from` has written. On the command line, it may also be a test command or a HAR file. */
 	readonly learnFrom?: string | undefined;
+	/** The servers that it needs: `postgresql`, `redis`, or `postgresql,redis`. It gets their addresses as `DATABASE_URL` and `REDIS_URL`. */
+	readonly with?: string | undefined;
 }
+
+/** The choices of `--with`. */
+const dependencyNames = ['postgresql', 'redis'] as const;
 
 /** Stands for an OpenAPI description that the server serves at one of the usual paths. */
 export const served = 'served';
@@ -35,7 +40,8 @@ export interface ServerCommand {
 }
 
 /** Validates a server, fills in its defaults, and moves its secrets to the environment. Throws a `UsageError`. */
-export function chooseServer({ command, port, client, openapi, hints, learnFrom }: ServerDefinition): SystemChoice {
+export function chooseServer(definition: ServerDefinition): SystemChoice {
+	const { command, port, client, openapi, hints, learnFrom } = definition;
 	if (client !== undefined && learnFrom !== undefined)
 		throw new UsageError('Expected `--learn-from` or `--client`, got both: only one of them can send the requests');
 	if (learnFrom?.trim() === '')
@@ -60,7 +66,17 @@ export function chooseServer({ command, port, client, openapi, hints, learnFrom 
 				}
 			: { client: valueWithoutSecrets(client) };
 	const system = commandWithoutSecrets(command);
-	return { system, server: { port: checkPort(port ?? portIn(system), system), ...requests } };
+	const dependencies = definition.with !== undefined && { with: checkDependencies(definition.with) };
+	return { system, server: { port: checkPort(port ?? portIn(system), system), ...requests, ...dependencies } };
+}
+
+function checkDependencies(given: string): string {
+	const names = given.split(',').map((name) => name.trim());
+	const unknown = names.find((name) => !dependencyNames.some((known) => known === name));
+	if (unknown === undefined) return dependencyNames.filter((name) => names.includes(name)).join();
+	throw new UsageError(
+		`Expected \`--with\` to be postgresql, redis or both, got \`${unknown}\`.${didYouMean(unknown, dependencyNames)} Other servers need a definition: docs/deployments.md`,
+	);
 }
 
 function checkPort(port: number | string | undefined, command: string): number {

@@ -19,6 +19,7 @@ const serverShape = {
 	openapi: z.string().optional(),
 	hints: z.string().optional(),
 	learnFrom: z.string().optional(),
+	with: z.string().optional(),
 } satisfies Record<keyof ServerDefinition, z.ZodType>;
 
 /** The schema is strict, because a mistyped option would be ignored. */

@@ -7,6 +7,7 @@ import {
 	UsageError,
 } from '../../harness/model/index.ts';
 import { serviceWorkloads } from '../servers/shared/service-workloads.ts';
+import { withDependencies } from './dependencies.ts';
 import { moduleText } from './module-text.ts';
 import { describedService } from './openapi/index.ts';
 
@@ -23,11 +24,11 @@ export function commandServer(
 ): System {
 	if (command[0]?.endsWith('.wasm'))
 		throw new UsageError(`\`${command[0]}\` cannot listen on a port. ${noWasmServers}`);
-	const program = { command: () => command, env, port: requests.port, dataFolder: folder };
+	const server = { command: () => command, env, port: requests.port, dataFolder: folder };
 	if ('openapi' in requests)
 		return describedService({
 			name,
-			program: { ...program, forwardsPort: true },
+			...withDependencies({ ...server, forwardsPort: true }, requests.with),
 			description: requests.openapi,
 			learned: requests.learnFrom,
 			hints: requests.hints,
@@ -36,8 +37,7 @@ export function commandServer(
 	return {
 		name,
 		description: 'A server that was given as a command line',
-		program,
-		nodeCount: 1,
+		...withDependencies(server, requests.with),
 		createClient,
 		workloads: serviceWorkloads,
 		nemeses: ['crash'],
@@ -52,6 +52,10 @@ export function partOfCommand(server: ServerCommand, folder: string): ComposePar
 	const { command, env, options: requests } = server;
 	const { port } = requests;
 	if (!('openapi' in requests)) return undefined;
+	const system = commandServer(server, undefined, folder);
+	const part = { service: 'service', what: `${command.join(' ')}, port ${port}`, notes: [], system };
+	// A module with roles is written by hand: docs/deployments.md.
+	if (requests.with !== undefined) return part;
 	const program = {
 		command: 'COMMAND',
 		...(Object.keys(env).length > 0 && { env }),
@@ -69,6 +73,5 @@ export function partOfCommand(server: ServerCommand, folder: string): ComposePar
 	const source = moduleText('describedService', options, `${folder}/`)
 		.replace("'COMMAND'", () => `() => ${JSON.stringify(command)}`)
 		.replace("'FOLDER'", 'process.cwd()');
-	const system = commandServer(server, undefined, folder);
-	return { service: 'service', what: `${command.join(' ')}, port ${port}`, notes: [], system, source };
+	return { ...part, source };
 }

@@ -30,13 +30,16 @@ export const testOptions: Readonly<Record<TestOptionName, TextOption>> = {
 };
 
 /** A server is a command line with a port, and a client or a description. */
-export const serverOptions: Readonly<Record<'port' | 'client' | 'openapi' | 'hints' | 'learn-from', TextOption>> = {
+export const serverOptions: Readonly<
+	Record<'port' | 'client' | 'openapi' | 'hints' | 'learn-from' | 'with', TextOption>
+> = {
 	port: text('Port of a server given as a command line: "java -jar orders.jar"'),
 	client: text('Client for that server: a module that exports one, or a program: client.ts, "python3 client.py"'),
 	openapi: text(
 		'OpenAPI description, used if there is no --client: a file or a URL path [default: common paths such as /openapi.json]',
 	),
 	'learn-from': text('Learn the requests from a test command, a HAR file, or the file that --write has saved'),
+	with: text('Servers that it needs: postgresql, redis or both. It gets DATABASE_URL and REDIS_URL'),
 	hints: text('Hints that extend the OpenAPI description: items.sku = "ABC-1"; durable'),
 };
 

@@ -1,5 +1,10 @@
 /** The validated options of a server. They hold references instead of secrets, so they are safe to record. */
-export type ServerOptions =
+export type ServerOptions = RequestOptions & {
+	/** The built-in servers that it needs: `postgresql,redis`. */
+	readonly with?: string | undefined;
+};
+
+type RequestOptions =
 	/** `client` is a module, or the command line of a program. */
 	| { readonly port: number; readonly client: string }
 	/** In a run, `learnFrom` is a description that was learned from a recording. */

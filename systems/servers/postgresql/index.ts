@@ -1,4 +1,5 @@
 import type { System } from '../../../harness/model/index.ts';
+import type { KnownServerSystem } from '../../../harness/model/system/role-definition.ts';
 import { isolationWorkloads, newListsWorkload } from '../../workloads/isolation/index.ts';
 import { faultsOfServer } from '../shared/tolerated.ts';
 import { register } from '../shared/workloads.ts';
@@ -7,13 +8,16 @@ import { amcheck } from './amcheck.ts';
 import { mixingClient, postgresqlClient, replicaReadingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { ids } from './ids.ts';
-import { type Isolation, postgresqlServer, usualSettings } from './program.ts';
+import { emptyServer, type Isolation, postgresqlServer, usualSettings } from './program.ts';
 import { postgresqlReplicas } from './replicas.ts';
 import { postgresqlStandby } from './standby.ts';
 import { storeWorkloads } from './store.ts';
 import { storeRows } from './store-rows.ts';
 
 export type { Isolation };
+
+/** PostgreSQL for a service that creates its own tables. */
+export const emptyPostgresql: KnownServerSystem = { name: 'postgresql', program: emptyServer(), loadClient };
 
 /**
  * What each level guarantees, by its name in the checker `transactions`. On a single server, every committed

@@ -58,6 +58,15 @@ export function postgresqlServer(settings: PostgresqlSettings): ServerProgram {
 	};
 }
 
+/** One server with its ordinary settings, whose database has no table. */
+export function emptyServer(): ServerProgram {
+	const isReady = async ({ node, address }: ServerContext): Promise<boolean> => {
+		await ask(address(node), 'SELECT 1');
+		return true;
+	};
+	return { ...postgresqlServer(usualSettings), isReady };
+}
+
 /** A node restarts its server if this file exists at the exit. */
 export const restartFile = '/tmp/restart';
 

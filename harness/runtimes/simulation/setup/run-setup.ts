@@ -9,6 +9,7 @@ import { NetworkStack } from '../os/network/network-stack.ts';
 import type { Execution, ProgramEnd, ProgramEnvironment } from '../os/program.ts';
 import { describeEnd, machineOf } from '../os/program-machine.ts';
 import { NotSimulated, UnsupportedFeature } from '../os/simulation-limit.ts';
+import { adviceOnUsers } from '../os/users.ts';
 
 /** The initial files of each node. */
 export type Setups = ReadonlyMap<NodeId, SetupResult>;
@@ -120,7 +121,7 @@ export class SetupError extends RuntimeError {
 	constructor(how: string, log: readonly string[]) {
 		super(
 			'node-not-ready',
-			`The setup of the server ${how}. The end of its log:\n${log.slice(-logLinesKept).join('\n')}`,
+			`The setup of the server ${how}. The end of its log:\n${log.slice(-logLinesKept).join('\n')}${adviceOnUsers(log)}`,
 		);
 		this.log = log;
 	}
