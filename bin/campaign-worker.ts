@@ -15,7 +15,9 @@ const cache = new RunCache();
 
 /** Executes one simulated run of a campaign in its own thread. */
 export default async function work(task: WorkerTask): Promise<ExecutedRun> {
-	return runPlanned(task.planned, { ...(await environmentOf(task)), runtime: simulation, cache });
+	const environment = { ...(await environmentOf(task)), runtime: simulation, cache };
+	if (!task.keepsUnfinished) return runPlanned(task.planned, environment);
+	return withInterruption(task.thread, (signal) => runPlanned(task.planned, { ...environment, signal }, true));
 }
 
 /** Shrinks and explains a failure. */

@@ -2,7 +2,6 @@ import { titledAnomaly } from '../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	commandLine,
-	commandOf,
 	describeConfirmation,
 	describeUnsimulated,
 	type Operation,
@@ -14,6 +13,7 @@ import {
 	type Story,
 	type StoryStep,
 } from '../harness/model/index.ts';
+import { commandOf } from '../harness/model/run/replay-command.ts';
 import { describeFault, nodesOfRun } from './faults/describe-fault.ts';
 import { faultSpans } from './faults/fault-spans.ts';
 import { formatSeconds } from './text/format.ts';

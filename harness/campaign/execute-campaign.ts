@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import {
 	type CampaignReporter,
 	type CampaignSummary,
@@ -7,8 +9,10 @@ import {
 	type RuntimeName,
 	type Thresholds,
 } from '../model/index.ts';
+import { timeByPhase } from '../model/support/phases.ts';
 import { countOf } from '../model/support/words.ts';
 import { createRuntime } from '../runtimes/index.ts';
+import { describeTime } from './describe-time.ts';
 import { FaultPointSearch } from './fault-points/fault-point-search.ts';
 import { faultPointTestsOf } from './fault-points/fault-point-tests.ts';
 import { combinationsOf, countRuns, planRuns, runKey, runtimesOf } from './plan/plan.ts';
@@ -19,7 +23,7 @@ import { hasNothingToTest } from './scheduler/seed-search.ts';
 import type { CampaignSession } from './session.ts';
 import { type Shrinker, smallestRunOf } from './shrink-failures.ts';
 import type { Executor, JobExecutor } from './workers/executor.ts';
-import { reportedPart } from './workers/run-planned.ts';
+import { reportedPart, unfinishedFolder } from './workers/run-planned.ts';
 
 export interface ExecutionEnvironment {
 	readonly registry: Registry;
@@ -90,6 +94,7 @@ export async function executeCampaign(
 		for (const { name } of hasStarted && campaign.shard === null ? faultPoints : [])
 			if (!tried.has(name)) note(`The campaign ended before it had tried a fault point of ${name}.`);
 		if (stopped > 0) note(`The budget ran out: stopped ${countOf(stopped, 'simulation')} without a verdict.`);
+		if (stopped > 0 && summary.runs.length === 0) note(whyNoVerdict(campaign));
 		return summary;
 	} catch (error) {
 		environment.onInterrupted?.({
@@ -105,6 +110,12 @@ export async function executeCampaign(
 		journal?.close();
 		await executors.close();
 	}
+}
+
+function whyNoVerdict({ out }: ResolvedCampaign): string {
+	const folder = out === null ? undefined : join(out, unfinishedFolder);
+	const kept = folder !== undefined && existsSync(folder) ? `The history and the logs so far are in ${folder}.` : '';
+	return [describeTime(timeByPhase()), kept].filter(Boolean).join('\n');
 }
 
 function workOf(

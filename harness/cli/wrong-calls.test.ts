@@ -49,7 +49,7 @@ describe('a wrong call exits with 254 and a remedy', () => {
 		[['replay', '--', 'ls'], 'Expected `--at` with a command after `--`, got only `ls`'],
 		[['replay', 'nowhere'], "Expected a run's folder, got `nowhere`: the folder does not exist"],
 		[['shrink', 'nowhere'], "Expected a run's folder, got `nowhere`: the folder does not exist"],
-		[['shrink', good], `Expected a run's folder, got \`${good}\`: it is a file`],
+		[['shrink', good], `${good} is not JSON`],
 		[['show-report'], '`show-report` is now `npx faultline report --open`'],
 		[['merge-reports', 'shards'], '`merge-reports` is now `npx faultline report --merge`'],
 		[['report', '--open', 'nowhere'], 'Expected a report in `nowhere`'],

@@ -4,15 +4,18 @@ import { storyOf } from '../explain/tell-story.ts';
 import {
 	contactsOf,
 	hasFailure,
+	learn,
 	maskError,
 	programTraitsOf,
 	type RunRecord,
-	replayCommand,
 	type TestOptions,
 	traitsOf,
 	type Verdict,
 	worst,
 } from '../model/index.ts';
+import { replayCommand } from '../model/run/replay-command.ts';
+import { enterPhase } from '../model/support/phases.ts';
+import { countOf } from '../model/support/words.ts';
 import { loadForClients } from '../runtimes/clients/virtual-time/install.ts';
 import { claimOwnException, withBugReport } from '../runtimes/defect.ts';
 import { cached, type RunEnvironment, unobserved } from './execute/environment.ts';
@@ -51,6 +54,10 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 		const startedAt = performance.now();
 		const run = await executeTest(spec, test, environment, folder);
 		environment.onRemoved?.();
+		using _ = enterPhase({
+			kind: 'check',
+			describe: () => `checking ${countOf(run.history.length >> 1, 'operation')}`,
+		});
 		const forJudge = judgeEnvironmentOf(environment, folder);
 		const results = await judge(run, forJudge);
 		// They may cost a further run, so only a stored verdict has them. It is kept if that run is interrupted.
@@ -99,6 +106,7 @@ async function executeTest(
 
 /** Executes a control run. The result may stay in a cache, so it keeps no reference to the cluster. */
 async function observe(spec: RunSpec, environment: CachingEnvironment): Promise<RecordedRun> {
+	using _ = enterPhase({ describe: () => 'control run' });
 	const run = await executeTest(spec, await prepare(spec, environment), environment);
 	return withoutCluster(run);
 }
@@ -142,7 +150,7 @@ function judgeEnvironmentOf(environment: CachingEnvironment, folder: RunFolder |
 function withStory(run: RunRecord, { test, trace }: RecordedRun): RunRecord {
 	const failure = hasFailure(run.verdict) ? firstFailureOf(run) : undefined;
 	if (failure === undefined) return run;
-	return { ...run, story: storyOf({ run, ...failure, setup: setupOf(test), needsAllFaults: false }, trace()) };
+	return { ...run, story: storyOf({ run, ...failure, setup: setupOf(test), needsAllFaults: false }, trace) };
 }
 
 /** What a story needs to know of a test. */
@@ -172,7 +180,7 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 		mutant,
 		seed: Number.isSafeInteger(Number(seed)) ? Number(seed) : seed,
 		traceHash,
-		operations: history.count(),
+		operations: history.count(learn),
 		...('idle' in end && end.idle.length > 0 && { nemesesWithoutTarget: end.idle }),
 		...(unsimulated.length > 0 && { unsimulated }),
 		checkers,

@@ -213,6 +213,7 @@ export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './node/m
 export { errorCodes, homeOf, isDefinite, isError, nodeNames } from './node/message.ts';
 export type {
 	CreateNode,
+	CutFile,
 	DiskRefusal,
 	FlushReason,
 	Inspection,
@@ -300,7 +301,7 @@ export type {
 	ShrunkRun,
 	TestOptions,
 } from './run/run.ts';
-export { commandOf, defaultTestOptions, nodesOf, optionWords, ownStoryOf, replayCommand } from './run/run.ts';
+export { defaultTestOptions, nodesOf, optionWords, ownStoryOf } from './run/run.ts';
 export {
 	durationWord,
 	fieldOf,
@@ -315,7 +316,6 @@ export {
 } from './run/run-options.ts';
 export type { RuntimeName, RuntimeTraits } from './run/runtime-traits.ts';
 export { runtimeNames, traitsOf } from './run/runtime-traits.ts';
-export { wordsOfSpec } from './run/spec-token.ts';
 export { describeStack, framesToShow } from './run/stack.ts';
 export type {
 	CallNote,

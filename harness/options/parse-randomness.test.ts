@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { replayCommand, type TestOptions, wordsOfSpec } from '../model/index.ts';
+import type { TestOptions } from '../model/index.ts';
+import { replayCommand, wordsOfSpec } from '../model/run/replay-command.ts';
 import { parseBranches, parseDelays } from './parse-randomness.ts';
 
 describe('--delays', () => {

@@ -1,7 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CampaignLine } from '../../harness/campaign/journal/records.ts';
-import { type CampaignRun, wordsOfSpec } from '../../harness/model/index.ts';
+import type { CampaignRun } from '../../harness/model/index.ts';
+import { wordsOfSpec } from '../../harness/model/run/replay-command.ts';
 import type { Bug } from '../program.ts';
 
 /** The lines of a journal that a campaign is still writing. Its last line may be incomplete. */

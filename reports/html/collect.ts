@@ -3,7 +3,6 @@ import { titledAnomaly } from '../../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	type CheckerResult,
-	commandOf,
 	describeUnsimulated,
 	type HistorySource,
 	inOrderOfAnswers,
@@ -13,6 +12,7 @@ import {
 	serverWords,
 	type Verdict,
 } from '../../harness/model/index.ts';
+import { commandOf } from '../../harness/model/run/replay-command.ts';
 import { routerOf } from '../../harness/wire/route.ts';
 import { describeFault, nodesOfRun } from '../faults/describe-fault.ts';
 import { faultSpans } from '../faults/fault-spans.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type CheckerResult, replayCommand } from '../../harness/model/index.ts';
+import type { CheckerResult } from '../../harness/model/index.ts';
+import { replayCommand } from '../../harness/model/run/replay-command.ts';
 import { lostElement } from '../fixtures/lost-element.ts';
 import { nastyRun } from '../fixtures/nasty.ts';
 import { staleRead } from '../fixtures/stale-read.ts';

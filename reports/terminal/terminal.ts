@@ -3,7 +3,6 @@ import { titledAnomaly } from '../../harness/model/checker/anomaly-title.ts';
 import {
 	type Anomaly,
 	type CheckerResult,
-	commandOf,
 	describeUnsimulated,
 	type Operation,
 	ownStoryOf,
@@ -11,6 +10,7 @@ import {
 	reviewItemsOf,
 	type TestOptions,
 } from '../../harness/model/index.ts';
+import { commandOf } from '../../harness/model/run/replay-command.ts';
 import { countOf } from '../../harness/model/support/words.ts';
 import { formatDuration, formatSeconds } from '../text/format.ts';
 import { escapeControl, formatValue, legible } from '../text/format-value.ts';

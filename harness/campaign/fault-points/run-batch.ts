@@ -8,12 +8,12 @@ import {
 	isConnectionEffect,
 	kindsOfTrials,
 	mergeFaultPoints,
-	replayCommand,
 	statementOf,
 	type TestOptions,
 	type TrialBatch,
 	type UndecidedTrial,
 } from '../../model/index.ts';
+import { replayCommand } from '../../model/run/replay-command.ts';
 import { type BatchPlan, planBatch } from './batches.ts';
 import { Failures } from './failures.ts';
 import { type DiskState, faultsOfBoth, recover, secondCrashesOf, statesOf } from './filter.ts';

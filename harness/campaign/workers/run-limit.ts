@@ -99,8 +99,10 @@ export class RunLimit implements Disposable {
 	}
 
 	#end(reason: 'budget' | 'cpu'): void {
+		if (this.reached !== undefined) return;
 		this.reached = reason;
-		this.#terminate();
+		if (reason === 'budget') this.#abort();
+		else this.#terminate();
 	}
 
 	/** The pool terminates the thread as soon as the signal aborts. */

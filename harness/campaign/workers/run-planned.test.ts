@@ -1,7 +1,7 @@
-import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { PrimaryNode, primary, registry } from '../../controller/execute/fixtures/primary-system.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import type { Checker, NodeContext, PlannedRun, Registry, System, Validity } from '../../model/index.ts';
@@ -53,6 +53,23 @@ async function runOf(change: Partial<Registry>, repeat: boolean) {
 }
 
 describe('runPlanned', () => {
+	it('keeps the history and the logs of a run that the budget has stopped', async () => {
+		const own = mkdtempSync(join(tmpdir(), 'faultline-unfinished-'));
+		onTestFinished(() => rmSync(own, { recursive: true }));
+		const stop = new AbortController();
+		const createNode = (context: NodeContext) => {
+			context.setTimer('stop', 300, () => stop.abort());
+			return new PrimaryNode(context);
+		};
+		const stopping = { ...registry, systems: [{ ...primary, createNode }] };
+		const options = resolveOptions({ system: 'primary', nemeses: [], timeMs: 3_600_000 }, stopping, () => '1');
+		const versions = { faultline: '0.1.0', node: 'v20' };
+		const environment = { registry: stopping, runtime: simulation, versions, out: own, signal: stop.signal };
+		await expect(runPlanned({ options, project: 'p', mix: 'none' }, environment, true)).rejects.toThrow('Interrupted');
+		expect(readFileSync(join(own, 'unfinished/latest/history.jsonl'), 'utf8')).toContain('"invoke"');
+		expect(readdirSync(join(own, 'unfinished/latest/nodes'))).toContain('n1.log');
+	});
+
 	it('stores nothing for a valid run', async () => {
 		const run = await runOf({}, true);
 		expect(run).toMatchObject({ result: 'valid', project: 'p', mix: 'none', seed: '1', directory: null, text: null });

@@ -1,11 +1,12 @@
+import { join } from 'node:path';
 import { type RecordedEvents, type RunEnvironment, runTest } from '../../controller/run-test.ts';
+import { RunFolder } from '../../controller/store/run-folder.ts';
 import {
 	type CampaignRun,
 	type FaultPointReport,
 	forbiddenBehaviorOf,
 	type PlannedRun,
 	type RunRecord,
-	replayCommand,
 	resultOf,
 	reviewItemsOf,
 	reviewReason,
@@ -19,6 +20,7 @@ import {
 	type Verdict,
 } from '../../model/index.ts';
 import { isClient } from '../../model/node/message.ts';
+import { replayCommand } from '../../model/run/replay-command.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { createSimulation } from '../../runtimes/index.ts';
@@ -61,19 +63,27 @@ export function repetitionOf({ options, project, mix, fault, result, traceHash }
 /**
  * Executes one run or batch of a campaign. A simulation keeps no trace and is not stored, unless it ends with an error or `repeats` a
  * failure. If a repetition differs, the result is a nondeterminism error instead of an anomaly.
+ *
+ * @param keepsUnfinished whether an interrupted run leaves its history and its logs in `unfinishedFolder`
  */
-export async function runPlanned(planned: PlannedRun, environment: RunEnvironment): Promise<ExecutedRun> {
+export async function runPlanned(
+	planned: PlannedRun,
+	environment: RunEnvironment,
+	keepsUnfinished = false,
+): Promise<ExecutedRun> {
 	const startedAt = performance.now();
 	const cpuMs = measureSimulation();
 	const costs = () => ({ millis: Math.round(performance.now() - startedAt), cpuMs: Math.round(cpuMs()) });
 	let directory: string | null = null;
 	let recorded: RecordedEvents | undefined;
+	let cluster: Cluster | undefined;
 	// An observed run never comes from the cache, but the further runs that it needs may.
 	const observers = {
 		onFolder(path: string): void {
 			directory = path;
 		},
-		onDeployed(_: unknown, recording: RecordedEvents): void {
+		onDeployed(deployed: Cluster, recording: RecordedEvents): void {
+			cluster = deployed;
 			recorded = recording;
 		},
 	};
@@ -87,12 +97,32 @@ export async function runPlanned(planned: PlannedRun, environment: RunEnvironmen
 		const used = run.usedFiles && { usedFiles: run.usedFiles };
 		return { ...describe(planned), replay, ...judge(run, environment), ...costs(), ...used };
 	} catch (error) {
-		if (environment.signal?.aborted) throw error;
+		if (environment.signal?.aborted) {
+			if (keepsUnfinished && cluster && recorded) storeUnfinished(planned.options, cluster, recorded, environment);
+			throw error;
+		}
 		const call = environment.callOf && { replay: environment.callOf(planned.options) };
 		const hasStarted = recorded !== undefined && recorded.faults.length + recorded.history.count().ok > 0;
 		const start = (!hasStarted || error instanceof UsageError) && { hasNotStarted: true as const };
 		return { ...describe(planned), ...call, ...failed(error, directory), ...start, ...costs() };
 	}
+}
+
+/** In the output folder of a campaign. */
+export const unfinishedFolder = 'unfinished';
+
+function storeUnfinished(
+	options: TestOptions,
+	cluster: Cluster,
+	{ history, faults }: RecordedEvents,
+	{ out, versions }: RunEnvironment,
+): void {
+	if (out === undefined) return;
+	const folder = RunFolder.create(join(out, unfinishedFolder), { options, versions }, false);
+	for (const event of history.events()) folder.appendEvent(event);
+	for (const event of faults) folder.appendFault(event);
+	for (const node of cluster.nodes) folder.writeNodeLog(node, cluster.logTail(node, Number.POSITIVE_INFINITY));
+	folder.close();
 }
 
 /** The record of a run that could not finish because of an error in its environment. */

@@ -1,5 +1,6 @@
 import type { Piscina } from 'piscina';
 import type { PlannedRun } from '../../model/index.ts';
+import { listenToWorkers } from '../../model/support/phases.ts';
 import { RunLimit, type ThreadLink } from './run-limit.ts';
 import { type ExecutedRun, failedRun } from './run-planned.ts';
 
@@ -15,6 +16,8 @@ export interface MeasuredTask {
 /** A task of a campaign's worker: one simulation. */
 export interface WorkerTask extends MeasuredTask {
 	readonly planned: PlannedRun;
+	/** Whether the run stores what it has recorded if it is interrupted. The pool sets it. */
+	readonly keepsUnfinished?: boolean;
 	/** The folder for runs that are not valid; `null` to store none. */
 	readonly out: string | null;
 	/** The user's config. The worker loads it too, for its systems. */
@@ -42,14 +45,19 @@ export interface WorkerPool {
  */
 export function createWorkerPool(file: string, jobs: number, runTimeoutMs: number): WorkerPool {
 	let pool: Promise<Piscina> | undefined;
+	let hasEndedRun = false;
 	const getPool = () => (pool ??= startPool(file, jobs));
 	return {
 		async run(task, signal, budgetMs = Number.POSITIVE_INFINITY) {
 			const startedAt = performance.now();
-			using limit = new RunLimit(runTimeoutMs, budgetMs + graceMs, signal);
+			// Until a run has ended, an unfinished one is all that the user would get.
+			const keepsUnfinished = !hasEndedRun;
+			using limit = new RunLimit(runTimeoutMs, budgetMs + graceMs, signal, keepsUnfinished ? graceMs : 0);
 			try {
 				const threads = await getPool();
-				return (await threads.run({ ...task, thread: limit.thread }, { signal: limit.signal })) as ExecutedRun;
+				const run = await threads.run({ ...task, keepsUnfinished, thread: limit.thread }, { signal: limit.signal });
+				hasEndedRun = true;
+				return run as ExecutedRun;
 			} catch (error) {
 				if (signal.aborted) throw error;
 				if (limit.reached === 'budget') return undefined;
@@ -84,6 +92,7 @@ export function createWorkerPool(file: string, jobs: number, runTimeoutMs: numbe
 
 /** The package takes a tenth of a second to load, which only campaigns need. */
 async function startPool(file: string, jobs: number): Promise<Piscina> {
+	listenToWorkers();
 	const { Piscina } = await import('piscina');
 	return new Piscina({
 		// Node.js aborts the process if a thread is terminated in `require` of an ES module. Piscina uses `import` only if `require`

@@ -13,7 +13,7 @@ import type { Output } from '../print/output.ts';
 
 /** The options of a server that is given as a command line. */
 export type ServerArguments = {
-	readonly [Name in 'port' | 'client' | 'openapi' | 'hints' | 'learn-from']?: string | undefined;
+	readonly [Name in 'port' | 'client' | 'openapi' | 'hints' | 'learn-from' | 'with']?: string | undefined;
 };
 
 /**
@@ -26,13 +26,14 @@ export function chooseSystem(word: string, parameters: readonly string[], server
 	const command = commandOf(word, parameters);
 	const { port, client, openapi, hints, 'learn-from': learnFrom } = server;
 	return isServer(server)
-		? chooseServer({ command, port, client, openapi, hints, learnFrom })
+		? chooseServer({ command, port, client, openapi, hints, learnFrom, with: server.with })
 		: { system: commandWithoutSecrets(command) };
 }
 
 /** Whether the options make a command a server. */
-export function isServer({ port, client, openapi, hints, 'learn-from': learnFrom }: ServerArguments): boolean {
-	return (port ?? client ?? openapi ?? hints ?? learnFrom) !== undefined;
+export function isServer(server: ServerArguments): boolean {
+	const { port, client, openapi, hints, 'learn-from': learnFrom } = server;
+	return (port ?? client ?? openapi ?? hints ?? learnFrom ?? server.with) !== undefined;
 }
 
 function commandOf(word: string, parameters: readonly string[]): string {
@@ -51,8 +52,11 @@ export function noteMovedSecrets(output: Output): void {
 	output.note(`Secrets are not recorded. Before a replay, set them: export ${exports}`);
 }
 
-/** Throws a `UsageError` for `--hints` or `--learn-from` together with a file that defines the systems, where they would have no effect. */
-export function refuseUnusedHints({ hints, 'learn-from': learnFrom }: ServerArguments, file: string): void {
+/** Throws a `UsageError` for `--hints`, `--learn-from` or `--with` together with a file that defines the systems, where they would have no effect. */
+export function refuseUnusedHints(server: ServerArguments, file: string): void {
+	const { hints, 'learn-from': learnFrom } = server;
+	if (server.with !== undefined)
+		throw new UsageError(`Expected the command of a service with \`--with\`, got ${file}. Add the server to that file`);
 	if (learnFrom !== undefined)
 		throw new UsageError(
 			`Expected the command of a service with \`--learn-from\`, got ${file}. A file that \`--write\` has saved can be the description of any service`,

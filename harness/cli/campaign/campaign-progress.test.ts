@@ -50,10 +50,9 @@ test('one run is in the singular', () => {
 test('the line counts a failure once, from its verdict on, and names the coverage and the phase', () => {
 	const view = new CampaignView(0, () => 0);
 	const tested = { faults: { crash: 3, pause: 1 }, nanos: 1, isVirtual: true };
-	const triedFaults = ['serving sync log\nkill', 'serving sync log\nEIO', 'recovery rename state\nkill'];
-	const run = { ...ended(planned('1', 'default'), 'invalid'), tested, triedFaults };
+	const run = { ...ended(planned('1', 'default'), 'invalid'), tested };
 	const job = { phase: 'recording', planned: run } as const;
-	const results = '1 run: 0 valid, 1 invalid, 0 unknown; covered 2 kinds of faults, 2 fault points';
+	const results = '1 run: 0 valid, 1 invalid, 0 unknown; covered 2 kinds of faults';
 	view.reporter.onFound?.(run);
 	view.reporter.onJobBegin?.(job);
 	expect(view.results()).toBe(`${results}; now recording`);

@@ -5,7 +5,6 @@ import {
 	type CampaignRun,
 	closingLine,
 	defaultMix,
-	describeFaultPoint,
 	type FaultPointReport,
 	FaultPointTally,
 	faultPointsMix,
@@ -45,7 +44,6 @@ export class CampaignView {
 	/** The time at which each began. */
 	readonly #running = new Map<CampaignJob, number>();
 	readonly #kindsOfFaults = new Set<string>();
-	readonly #faultPointsHit = new Set<string>();
 	#planned: number | null = null;
 	#budgetMs: number | null = null;
 	#lastFailure: CampaignRun | undefined;
@@ -115,21 +113,15 @@ export class CampaignView {
 		this.#ended.set(runKey(run), run);
 		if (run.result !== 'valid') this.#lastFailure = run;
 		for (const kind of Object.keys(run.tested?.faults ?? {})) this.#kindsOfFaults.add(kind);
-		for (const key of run.triedFaults ?? []) this.#faultPointsHit.add(key.split('\n', 1).join());
 	}
 
-	/** Fault points count by their names, because only trials know their stacks. */
+	/** It counts fault points as the summary does. */
 	#coverage(): readonly string[] {
-		const tests = this.#tally.update(this.#faultPointReports);
-		const faultPoints = tests.flatMap((test) => test.faultPoints);
+		const faultPoints = this.#tally.update(this.#faultPointReports).flatMap((test) => test.faultPoints);
 		const tried = faultPoints.filter((faultPoint) => faultPoint.tried.length > 0);
-		const hit = new Set([...this.#faultPointsHit, ...tried.map(describeFaultPoint)]);
-		const known = new Set([...hit, ...faultPoints.map(describeFaultPoint)]);
-		const trials = tests.reduce((sum, { states, runs }) => sum + states + runs, 0);
 		const parts = [
 			this.#kindsOfFaults.size > 0 && `${countOf(this.#kindsOfFaults.size, 'kind')} of faults`,
-			known.size > 0 && `${faultPoints.length === 0 ? '' : `${hit.size} of `}${countOf(known.size, 'fault point')}`,
-			trials > 0 && countOf(trials, 'single fault'),
+			faultPoints.length > 0 && `single faults at ${tried.length} of ${countOf(faultPoints.length, 'fault point')}`,
 		].filter((part) => part !== false);
 		return parts.length === 0 ? [] : [`covered ${parts.join(', ')}`];
 	}

@@ -7,8 +7,8 @@ import {
 	serverCommandOf,
 	systemArguments,
 	UsageError,
-	wordsOfSpec,
 } from '../../model/index.ts';
+import { wordsOfSpec } from '../../model/run/replay-command.ts';
 import { withoutMissing } from '../../options/campaign-arguments.ts';
 import { type LoadedConfig, namedSystems, ownSystems, withConfig } from '../../options/config.ts';
 import { decisionsFor, withProjectDecisions } from '../../options/decisions.ts';

@@ -16,7 +16,8 @@ import { isFile } from '../../runtimes/shared/host/status-of.ts';
 import { chooseRun, failedRun } from '../arguments/newest.ts';
 import { type Command, configOption, defineCommand, jsonOption, text } from '../command.ts';
 import { exitCodeOf, exitCodes } from '../exit-codes.ts';
-import { interruptible, untilInterrupted } from '../lifecycle/interrupt.ts';
+import { untilInterrupted } from '../lifecycle/interrupt.ts';
+import { runShown } from '../lifecycle/run-shown.ts';
 import type { Output } from '../print/output.ts';
 import { failureName, storyLines } from '../print/print-verdict.ts';
 import { withProgress } from '../print/progress.ts';
@@ -90,8 +91,8 @@ async function load(path: string, config: string | undefined, builtIn: Registry,
 		return { run, registry: (await withConfig(builtIn, run.options.config)).registry };
 	}
 	const { registry } = await withConfig(builtIn, config ?? readRepro(path, versions.faultline).options.config);
-	const { run, repro, reproduced } = await withProgress(output, 'replaying the repro', () =>
-		interruptible(output.note, (signal) => replayRepro(path, { registry, versions, signal })),
+	const { run, repro, reproduced } = await runShown(output, 'replaying the repro', (signal) =>
+		replayRepro(path, { registry, versions, signal }),
 	);
 	if (reproduced) return { run: withOwnConfig(run), registry, earlier: repro };
 	throw new UsageError(`Expected ${path} to fail, but it no longer does. \`${commandLine('replay', path)}\` says why`);

@@ -1,4 +1,6 @@
 import { hearBusy } from '../../model/support/busy-programs.ts';
+import { describePhases } from '../../model/support/phases.ts';
+import { formatDuration } from '../../model/support/words.ts';
 import type { Output } from './output.ts';
 
 /** The progress display of a long task. */
@@ -14,15 +16,18 @@ const silenceMsMax = 60_000;
 
 /**
  * On a terminal, redraws in place. Elsewhere, prints a line every ten seconds if there is news, and otherwise once a minute.
- * Prints nothing with `--json`, and nothing for a coding agent.
+ * Each line ends with the current phase. Prints nothing with `--json`, and nothing for a coding agent.
  *
  * @param news the part of the description that is not the elapsed time
  */
 export function startProgress(output: Output, describe: () => string, news: () => string = describe): ProgressDisplay {
 	if (output.short) return { stop() {} };
 	let busy = { text: '', until: 0 };
-	const withBusy = (text: () => string) => () => `${text()}${performance.now() < busy.until ? `; ${busy.text}` : ''}`;
-	const display = output.live ? redraw(output, withBusy(describe)) : append(output, withBusy(describe), withBusy(news));
+	const withPhase = (text: () => string) => (): string =>
+		[text(), describePhases(), performance.now() < busy.until ? busy.text : ''].filter(Boolean).join('; ');
+	const display = output.live
+		? redraw(output, withPhase(describe))
+		: append(output, withPhase(describe), withPhase(news));
 	const stopHearing = hearBusy((text) => {
 		busy = { text: text.replace(/\p{Cc}/gu, '?'), until: performance.now() + appendMs };
 		display.update();
@@ -76,7 +81,11 @@ export async function withProgress<T>(
 	task: (onProgress: (text: string) => void) => Promise<T>,
 ): Promise<T> {
 	let latest = first;
-	const progress = startProgress(output, () => latest);
+	const startedAt = performance.now();
+	const progress = startProgress(
+		output,
+		() => `${latest} (${formatDuration((performance.now() - startedAt) * 1e6, 1)})`,
+	);
 	try {
 		return await task((text) => {
 			latest = text;

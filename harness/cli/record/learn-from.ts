@@ -11,7 +11,7 @@ import type { LoadedConfig } from '../../options/config.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { type ExitCode, exitCodes } from '../exit-codes.ts';
-import { interruptible } from '../lifecycle/interrupt.ts';
+import { runShown } from '../lifecycle/run-shown.ts';
 import type { Output } from '../print/output.ts';
 import { withInherited } from '../run/detect-project.ts';
 import { readHar } from './read-har.ts';
@@ -50,7 +50,7 @@ export async function withLearnedRequests(
 	if (args.write && existsSync(writtenFile))
 		throw new UsageError(`Expected no file ${writtenFile}. Remove it to regenerate it`);
 	const { learnFrom: _, ...plain } = server;
-	const recording = await interruptible(output.note, (signal) =>
+	const recording = await runShown(output, 'recording the requests', (signal) =>
 		kind === 'har'
 			? fromHar(source, server.port, output, signal)
 			: fromCommand(source, { ...choice, server: plain }, args, loaded, output, signal),

@@ -14,7 +14,8 @@ import {
 } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
-import { interruptible, untilInterrupted } from '../lifecycle/interrupt.ts';
+import { untilInterrupted } from '../lifecycle/interrupt.ts';
+import { runShown } from '../lifecycle/run-shown.ts';
 import type { Output } from '../print/output.ts';
 import { failureName, printRun, storyLines } from '../print/print-verdict.ts';
 import { withProgress } from '../print/progress.ts';
@@ -37,21 +38,23 @@ export interface Replaying {
 export async function replayFolder(folder: string, replaying: Replaying): Promise<ExitCode> {
 	const { registry, output, json } = replaying;
 	const environment = { registry, runtime: simulation, versions };
-	const result = await interruptible(output.note, (signal) => replay(folder, { ...environment, signal }));
+	const result = await runShown(output, 'replaying', (signal) => replay(folder, { ...environment, signal }));
 	const { recorded, replayed, identical, difference, isUnexplained } = result;
 	const firstSyscall = isUnexplained
-		? await interruptible(output.note, (signal) => firstDifferentSyscall(recorded.options, { ...environment, signal }))
+		? await runShown(output, 'looking for the first syscall that differs', (signal) =>
+				firstDifferentSyscall(recorded.options, { ...environment, signal }),
+			)
 		: undefined;
 	const { valid, traceHash } = replayed.verdict;
 	const [failure] = signedFailures(recorded);
 	const reproduced = failure && showsFailure(replayed, failure.signature, 'operation');
 	const reason = `The replay differs from the original run. ${difference}`;
 	const story = identical ? (recorded.story ?? replayed.story) : replayed.story;
-	const shown = { ...replayed, ...(story && { story }), ...(identical && output.short && { directory: folder }) };
+	const printed = { ...replayed, ...(story && { story }), ...(identical && output.short && { directory: folder }) };
 	const { system, seed } = recorded.options;
 	const outcome = isUnexplained
 		? outcomeWith({ verdict: 'error', reason, system, seed })
-		: printRun(shown, { registry, output });
+		: printRun(printed, { registry, output });
 	const recordedTraceHash = recorded.verdict.traceHash;
 	if (json)
 		output.json({
@@ -88,7 +91,7 @@ function printRecurrence({ recorded, replayed }: Replay, replaying: Replaying): 
 /** Replays a repro as a regression test: it exits with 0 if the failure does not occur any more. */
 export async function replayReproFile(file: string, replaying: Replaying): Promise<ExitCode> {
 	const { registry, output, json, changes } = replaying;
-	const { repro, run, reproduced, identical, stretch } = await interruptible(output.note, (signal) =>
+	const { repro, run, reproduced, identical, stretch } = await runShown(output, 'replaying', (signal) =>
 		replayRepro(file, { registry, versions, signal }),
 	);
 	const { valid, traceHash } = run.verdict;

@@ -24,7 +24,8 @@ import {
 import { createRuntime, simulation } from '../../runtimes/index.ts';
 import { isFile } from '../../runtimes/shared/host/status-of.ts';
 import { type ExitCode, exitCodeOf, exitCodes } from '../exit-codes.ts';
-import { interruptible, untilInterrupted } from '../lifecycle/interrupt.ts';
+import { untilInterrupted } from '../lifecycle/interrupt.ts';
+import { runShown } from '../lifecycle/run-shown.ts';
 import type { Output } from '../print/output.ts';
 import { printRun } from '../print/print-verdict.ts';
 import { startProgress } from '../print/progress.ts';
@@ -82,7 +83,7 @@ async function read(repeated: Repeated): Promise<{ candidate: Candidate; signatu
 	const options = { ...optionsOf(repro), scenario: repro.options.scenario };
 	if (options.runtime === runtime) return { candidate: options, signature: repro.found };
 	// Only a run shows when a triggered fault comes, and which node leads.
-	const run = await interruptible(output.note, (signal) =>
+	const run = await runShown(output, 'replaying in the simulation', (signal) =>
 		runTest(options, { registry, versions, runtime: simulation, signal, checkers: [] }),
 	);
 	return { candidate: converted(run, repeated), signature: repro.found };

@@ -18,7 +18,7 @@ import {
 	type ServerArguments,
 } from '../arguments/program-name.ts';
 import type { CommandEnvironment } from '../command.ts';
-import { interruptible } from '../lifecycle/interrupt.ts';
+import { runShown } from '../lifecycle/run-shown.ts';
 import { composeFileHere, withoutServices } from './project/find-compose.ts';
 import { findStart } from './start/find-start.ts';
 import { describeStart, type FoundStart } from './start/found-start.ts';
@@ -147,7 +147,7 @@ async function startOnce(choice: SystemChoice, words: TestWords, environment: Co
 	const options = resolveOptions({ ...given, nemeses: [] }, registry, () => '1');
 	const started = new AbortController();
 	const common = { registry, versions, runtime: createRuntime(options), onDeployed: () => started.abort() };
-	await interruptible(environment.output.note, (signal) =>
+	await runShown(environment.output, 'trying the command', (signal) =>
 		runTest(options, { ...common, signal: AbortSignal.any([signal, started.signal]) }).catch((error) => {
 			if (!started.signal.aborted) throw error;
 		}),

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { explainRun, isExplainingOn, shrinkAndExplain, storeStory } from '../../campaign/explain-failure.ts';
 import { formatExtent } from '../../campaign/shrink/trials/extent.ts';
+import { hasSlowTrials } from '../../campaign/shrink/trials/judges.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { firstFailureOf } from '../../explain/subject.ts';
 import {
@@ -36,7 +37,9 @@ const budgetMs = 60_000;
 export async function reportRun(run: RunRecord, environment: ReportEnvironment, moreSeeds?: string): Promise<Outcome> {
 	const { registry, output } = environment;
 	if (!isWorthShrinking(run)) return printRun(run, environment, moreSeeds);
-	if (!output.short) output.line(registry.reports.terminal(run, { color: output.color, storyFollows: true }));
+	// The smallest run of a Linux program may take a minute to find.
+	const storyFollows = !hasSlowTrials(run.options, registry);
+	if (!output.short) output.line(registry.reports.terminal(run, { color: output.color, storyFollows }));
 	const outcome = await printSmallestRun(run, firstFailureOf(run)!.signature, environment);
 	if (output.short) output.line(shortText(outcome));
 	return outcome;

@@ -4,7 +4,7 @@ import { type PreparedTest, prepareTest } from '../../controller/prepare/prepare
 import type { PartialTestOptions } from '../../controller/prepare/resolve-options.ts';
 import { type RunEnvironment, runTest as runInEnvironment } from '../../controller/run-test.ts';
 import { drawSeed, versions } from '../../controller/store/versions.ts';
-import { optionWords, type Registry, type RunRecord, type TestOptions, traitsOf } from '../../model/index.ts';
+import { optionWords, type Registry, type RunRecord, type TestOptions } from '../../model/index.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
@@ -55,25 +55,16 @@ function announcer(output: Output): (test: PreparedTest) => void {
 async function withProgress(test: PreparedTest, output: Output, environment: RunEnvironment): Promise<RunRecord> {
 	const { options, program } = test;
 	const startedAt = performance.now();
-	const planned = traitsOf(options.runtime).deterministic
-		? ''
-		: ` (clients run for ${formatDuration((options.timeMs + options.recoveryMs) * 1e6)})`;
-	let wait: string | undefined;
 	const progress = startProgress(
 		output,
-		() =>
-			`${options.system}: running for ${formatDuration((performance.now() - startedAt) * 1e6, 1)}${wait === undefined ? planned : `: ${wait}`}`,
-		() => wait ?? 'running',
+		() => `running for ${formatDuration((performance.now() - startedAt) * 1e6, 1)}`,
 	);
 	let folder: string | undefined;
 	try {
 		const onFolder = (path: string): void => {
 			folder = path;
 		};
-		const onRecoveryWait = (text: string): void => {
-			wait = text;
-		};
-		return await runInEnvironment(options, { ...environment, onFolder, onRecoveryWait });
+		return await runInEnvironment(options, { ...environment, onFolder });
 	} catch (error) {
 		if (folder !== undefined) output.note(`The partial recording is in ${folder}`);
 		const takesVariables = program.kind !== 'node' && program.kind !== 'compose';

@@ -8,6 +8,7 @@ import {
 	traitsOf,
 	usualDeadlineMs,
 } from '../../model/index.ts';
+import { enterPhase } from '../../model/support/phases.ts';
 import { countOf } from '../../model/support/words.ts';
 import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
@@ -18,8 +19,6 @@ export interface Waiting {
 	readonly test: PreparedTest;
 	readonly faults: readonly FaultEvent[];
 	readonly patience?: Patience | undefined;
-	/** Tells the user what the run waits for, and how long. */
-	readonly onWait?: ((text: string) => void) | undefined;
 }
 
 /** @param neededMs a longer time that this system needs. The user's limit comes first */
@@ -41,9 +40,11 @@ export function postponementMsOf({ test, faults }: Waiting): number | undefined 
 	return errorMs <= usualDeadlineMs ? errorMs : undefined;
 }
 
-export function describeWait(what: string, deadlineMs: number, { options }: PreparedTest): string {
+/** Tells the user what the run waits for, and how long. */
+export function enterWait(what: string, deadlineMs: number, { options }: PreparedTest): Disposable {
 	const time = deadlineMs % 60_000 === 0 ? countOf(deadlineMs / 60_000, 'minute') : `${Math.ceil(deadlineMs / 1000)} s`;
-	return `waiting up to ${time}${traitsOf(options.runtime).deterministic ? ' of virtual time' : ''} for ${what}`;
+	const text = `waiting up to ${time}${traitsOf(options.runtime).deterministic ? ' of virtual time' : ''} for ${what}`;
+	return enterPhase({ kind: 'wait', describe: () => text });
 }
 
 /** How the wait of an operation has ended. */
@@ -53,6 +54,7 @@ export type EndedClientWait = Waited & Pick<ClientWait, 'subject' | 'limitMs'>;
 export class ClientWaits {
 	readonly #run: Waiting;
 	readonly #waits = new Map<ClientWait, Waited>();
+	#phase: Disposable | undefined;
 
 	constructor(run: Waiting) {
 		this.#run = run;
@@ -68,9 +70,15 @@ export class ClientWaits {
 
 	/** Call it after each look. */
 	update(wait: ClientWait, waited: Waited): void {
-		if (this.#waits.size === 0 && !waited.isMet)
-			this.#run.onWait?.(describeWait(`the ${wait.subject} to take effect`, this.deadlineMsOf(wait), this.#run.test));
+		if (!waited.isMet)
+			this.#phase ??= enterWait(`the ${wait.subject} to take effect`, this.deadlineMsOf(wait), this.#run.test);
 		this.#waits.set(wait, waited);
+	}
+
+	/** Call it when the operations have ended. */
+	end(): void {
+		this.#phase?.[Symbol.dispose]();
+		this.#phase = undefined;
 	}
 }
 

@@ -262,6 +262,8 @@ class Drive {
 			// Stopping the driver closes the connections of the clients.
 			if (error instanceof AbortedError) this.#driver.stop(error);
 			throw error;
+		} finally {
+			this.#waits.end();
 		}
 	}
 

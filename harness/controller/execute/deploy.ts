@@ -8,6 +8,7 @@ import type { RunPlan } from '../plan/plan-run.ts';
 import { adviseOtherRuntimes } from '../prepare/other-runtimes.ts';
 import { fileNameOf } from '../store/file-name.ts';
 import { isWanted, type RunEnvironment } from './environment.ts';
+import { enterStart } from './run-phases.ts';
 
 export type EventLimits = Pick<SimulationSettings, 'eventRealMs' | 'sampledEvent'>;
 
@@ -24,6 +25,7 @@ const recoveryBusyMsMax = 300;
 /** Starts the nodes of a run. */
 export async function deploy(plan: RunPlan, environment: RunEnvironment, options: DeployOptions): Promise<Cluster> {
 	const { runtime, registry } = environment;
+	using _ = enterStart(plan.test);
 	try {
 		return await runtime.deploy(deploymentOf(plan, environment, options));
 	} catch (error) {

@@ -38,8 +38,6 @@ export interface RunObservers {
 	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: RecordedEvents): void;
-	/** Called when the run begins to wait for a recovery, with a sentence that says what it waits for, and how long. */
-	onRecoveryWait?(text: string): void;
 	/** Called when the nodes are removed and the recording is stored. The checks follow. */
 	onRemoved?(): void;
 	/** Called with the path of the run's folder when it exists. */

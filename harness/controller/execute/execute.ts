@@ -30,6 +30,7 @@ import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';
 import { type RecordedEvents, type RunEnvironment, unobserved } from './environment.ts';
 import { type Logs, logsOf } from './logged-errors.ts';
+import { OperationPhases } from './run-phases.ts';
 
 /** Everything that the executor has recorded about a run. Secrets are not masked. */
 export interface RecordedRun extends RecordedEvents, ClusterFacts, AfterOperations {
@@ -126,9 +127,9 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		const hasStarted = cluster.hasStarted !== false;
 		const startLogs = logsOf(cluster);
 		const { history, faults, refusedFaults } = recorder;
-		const { patience, onRecoveryWait: onWait } = environment;
-		const recovering = { test, cluster, history, faults, patience, onWait };
-		const { end, operator, finalChecks } = await runOperations(run, plan, recovering, recorder);
+		const recovering = { test, cluster, history, faults, patience: environment.patience };
+		using phases = new OperationPhases(test, history, cluster.clock);
+		const { end, operator, finalChecks } = await runOperations(run, plan, recovering, recorder, phases);
 		// The trace hash ends here, so that it does not depend on the chosen checkers.
 		const facts = factsOf(cluster);
 		const isComplete = plan.recordingRun?.isComplete !== false;
@@ -172,13 +173,17 @@ async function runOperations(
 	plan: RunPlan,
 	recovering: RecoveringRun,
 	recorder: Recorder,
+	phases: OperationPhases,
 ): Promise<OperationsEnd> {
 	const { cluster } = recovering;
 	const checks = new FinalChecks(recovering);
 	try {
 		const { driven, operator, repeatFinalOperations } = await driveTest(plan, {
 			...recovering,
-			recordEvent: (event) => recorder.recordEvent(event),
+			recordEvent(event) {
+				phases.saw(event.f);
+				recorder.recordEvent(event);
+			},
 			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
 			afterSilence: () => checks.lookAfterSilence(),

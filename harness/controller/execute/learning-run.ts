@@ -10,6 +10,7 @@ import {
 	UsageError,
 	type Verdict,
 } from '../../model/index.ts';
+import { enterPhase } from '../../model/support/phases.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { crashOf, type Exit } from '../../runtimes/exits.ts';
@@ -113,6 +114,7 @@ async function learn(
 		exits = () => cluster.exits();
 	};
 	const isJudged = spec.learningTask === undefined;
+	using _phase = enterPhase({ describe: () => 'learning run' });
 	try {
 		const { verdict } = await runTest(spec, { ...whole, onDeployed, ...(!isJudged && { checkers: [] }) });
 		if (isJudged && hasProblem(verdict, test)) return undefined;

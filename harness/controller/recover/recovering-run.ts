@@ -1,7 +1,7 @@
 import { type History, type NodeId, UsageError } from '../../model/index.ts';
 import { typeOutsideJson } from '../../model/support/json.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
-import { describeWait, type Waiting, workDeadlineMsOf } from '../drive/deadline.ts';
+import { enterWait, type Waiting, workDeadlineMsOf } from '../drive/deadline.ts';
 import { Eventually, type Waited } from '../drive/eventually.ts';
 
 /** A run whose faults are healed and whose operations have ended. Its cluster still runs. */
@@ -28,11 +28,11 @@ export async function eventually(run: RecoveringRun, condition: AwaitedCondition
 	const { clock } = run.cluster;
 	const { since = clock.now(), deadlineMs = workDeadlineMsOf(run) } = condition;
 	const wait = new Eventually(deadlineMs, since);
-	for (let looks = 0; ; looks++) {
+	using _ = enterWait(condition.what, deadlineMs, run.test);
+	for (;;) {
 		const beganAt = clock.now();
 		const pause = wait.afterLook(await condition.look(), beganAt, clock.now());
 		if (pause === undefined || condition.isHopeless?.()) return wait.waited;
-		if (looks === 0) run.onWait?.(describeWait(condition.what, deadlineMs, run.test));
 		await sleep(run.cluster, pause);
 	}
 }

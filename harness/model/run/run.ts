@@ -4,7 +4,6 @@ import type { History } from '../history/history.ts';
 import type { ReachedAssertions } from '../node/assertions.ts';
 import { type NodeId, nodeNames } from '../node/message.ts';
 import type { Delays, Scenario, SeedBranch } from '../scenario.ts';
-import { commandLine } from '../support/command-line.ts';
 import type { ProcessorIdentity, ProgramIdentity } from './program-identity.ts';
 import {
 	durationWord,
@@ -16,7 +15,6 @@ import {
 	wordOf,
 } from './run-options.ts';
 import type { RuntimeName } from './runtime-traits.ts';
-import { type OptionWord, withSpec } from './spec-token.ts';
 import type { Story } from './story.ts';
 import { type ServerOptions, serverWords } from './system-choice.ts';
 
@@ -122,25 +120,8 @@ export function ownStoryOf({ story }: RunRecord): Story | undefined {
 	return story?.isShrunk ? undefined : story;
 }
 
-/** The command, or the library call, that reproduces this verdict. */
-export function commandOf(run: RunRecord): string {
-	const { source, call, repro, directory, options } = run;
-	if (source !== undefined) return source.command;
-	if (call !== undefined) return call;
-	const file = repro ?? (isForRun(options) ? undefined : directory);
-	return file === undefined ? replayCommand(options) : commandLine('replay', file);
-}
-
-/** Whether options of `faultline run` can express this test. Scenarios and shrunk delays need a file. */
-function isForRun({ scenario, delays }: TestOptions): boolean {
-	return scenario === undefined && delays?.kind !== 'constant';
-}
-
-/** The command that reruns the test. In the simulation the run is identical. */
-export function replayCommand(options: TestOptions): string {
-	const words = withSpec(optionWords(options)).flatMap(([name, value]) => [`--${name}`, value]);
-	return commandLine('run', options.system, ...words);
-}
+/** The name of an option on the command line, and its value. */
+export type OptionWord = readonly [name: string, value: string];
 
 /** The options of a test with the names and values of the command line. */
 export function optionWords(options: TestOptions): readonly OptionWord[] {

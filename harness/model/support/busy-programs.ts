@@ -1,5 +1,6 @@
 /* The tracer tells the progress line which thread of a program keeps a run busy. The tracer may be in a worker thread. */
 import { BroadcastChannel, isMainThread } from 'node:worker_threads';
+import { reportPhases } from './phases.ts';
 
 const channelName = 'faultline-busy-programs';
 const listeners = new Set<(text: string) => void>();
@@ -8,6 +9,7 @@ const listeners = new Set<(text: string) => void>();
 export function reportBusy(text: string): void {
 	for (const listener of listeners) listener(text);
 	if (isMainThread) return;
+	reportPhases();
 	const channel = new BroadcastChannel(channelName);
 	channel.postMessage(text);
 	channel.close();

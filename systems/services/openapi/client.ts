@@ -28,11 +28,22 @@ import { matchHints } from './match-hints.ts';
 import { learnedLessonsIn, readCallsTask } from './read-lessons.ts';
 import { type ApiResponse, describe, isAbsent, isOk, requestsOf, type SendApiRequest } from './requests.ts';
 import { Recall } from './scenario/recall.ts';
+import { Statuses } from './unreachable-api.ts';
 import { ApiUser } from './user.ts';
 
+interface DescribedApi {
+	/** The description, with the paths at which the service answers. */
+	readonly api: Api;
+	/** The base path that it names. */
+	readonly basePath: string;
+	/** Its file, or the path at which it is served. */
+	readonly place: string;
+	/** Returns the path of a served description with another base path. */
+	findOther(): Promise<string | undefined>;
+}
+
 export interface ApiClientOptions {
-	/** Returns the description with the paths at which the service answers, and the base path that it names. */
-	readonly readApi: (send: SendApiRequest, sleep: Sleep) => Promise<{ readonly api: Api; readonly basePath: string }>;
+	readonly readApi: (send: SendApiRequest, sleep: Sleep) => Promise<DescribedApi>;
 	readonly hints: () => Hints;
 	readonly examine?: ((context: ClientContext) => Promise<void>) | undefined;
 }
@@ -67,13 +78,15 @@ export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOpti
 			{ operations: operations.filter((one) => hints.includes(one.path)).length },
 			...(api.unresolvedPaths ?? []).map((skipped) => ({ skipped, reason: 'its `$ref` cannot be resolved' })),
 		];
-		return { api, hints, notes, session: { send, sleep, numbers: new Numbers() } };
+		return { api, described, hints, notes, session: { send, sleep, numbers: new Numbers() } };
 	}
 
 	async function* learnResources(context: ClientContext, send: SendApiRequest, limit: number): Lessons {
-		const { api, hints, notes, session } = await meetService(context, send);
+		const { api, described, hints, notes, session } = await meetService(context, send);
+		const statuses = new Statuses(session.send);
 		yield* notes;
-		yield* lessons(api, hints, session, context.random, limit);
+		yield* lessons(api, hints, { ...session, send: statuses.send }, context.random, limit);
+		await statuses.assertReachable(api, described.place, described.findOther);
 	}
 
 	/** The last lesson is `called`, unless an operation has ended the test. */

@@ -13,7 +13,7 @@ import { servedPaths } from './description/served-paths.ts';
 import { withRecording } from './description/with-recording.ts';
 import { parseHints } from './hints.ts';
 import { withSafeRetries } from './learn/retry.ts';
-import { atServedBase, fetchDescription } from './served-description.ts';
+import { atServedBase, fetchDescription, findOtherDescription, withExistingPaths } from './served-description.ts';
 import { objectsWorkload } from './workload.ts';
 
 const usualNemeses = ['crash', 'pause'];
@@ -61,12 +61,16 @@ export function describedService({
 	let recorded: Api | undefined;
 	const paths = description === served ? servedPaths : [description];
 	const readApi: ApiClientOptions['readApi'] = async (send, sleep) => {
-		const described =
-			api ?? (await fetchDescription(paths, send, sleep, description === served ? recorded : undefined));
+		const fromRecording = description === served && recorded ? { api: recorded, place: learned! } : undefined;
+		const first = api ? { api, place: description } : await fetchDescription(paths, send, sleep, fromRecording);
+		const source = api || first === fromRecording ? first : await withExistingPaths(first, paths, send);
+		const described = source.api;
 		const found = described === recorded ? described : await atServedBase(described, withSafeRetries(send, sleep));
 		return {
 			api: recorded && found !== recorded ? withRecording(found, recorded) : found,
 			basePath: described.basePath,
+			place: source.place,
+			findOther: async () => (await findOtherDescription(source, servedPaths, send))?.place,
 		};
 	};
 	return {

@@ -1,24 +1,29 @@
 import { UsageError } from '../../../harness/model/index.ts';
 import { type Api, readDescription, withoutBasePath } from './description/read-description.ts';
 import { isAbsent, isOk, type SendApiRequest } from './requests.ts';
+import { plainReadsOf } from './unreachable-api.ts';
 
 const attemptsMax = 5;
+
+/** A description, and the path at which the service serves it. */
+export interface ServedApi {
+	readonly api: Api;
+	readonly place: string;
+}
 
 /** Asks a service for its description, trying each path in turn. If it serves none, it returns `otherwise`, or rejects with a `UsageError`. */
 export async function fetchDescription(
 	places: readonly string[],
 	send: SendApiRequest,
 	sleep: (ms: number) => Promise<void>,
-	otherwise?: Api,
-): Promise<Api> {
+	otherwise?: ServedApi,
+): Promise<ServedApi> {
 	let reason = '';
 	for (let attempt = 1; attempt <= attemptsMax; attempt++) {
 		for (const [index, place] of places.entries()) {
 			const answer = await send({ method: 'GET', path: place });
 			const text = isOk(answer) ? textOf(answer.body) : '';
-			// A script is not JSON, and the parser picks the format by file name.
-			const name = place.replace(/\.js$/, '.json');
-			if (places.length === 1 ? isNotHtml(text) : isDescription(text)) return readDescription(name, text);
+			if (places.length === 1 ? isNotHtml(text) : isDescription(text)) return read(place, text);
 			if (index === 0) reason = isOk(answer) ? 'something else' : `status ${answer.status}`;
 			if (typeof answer.status !== 'number') break;
 			if (otherwise !== undefined && index === places.length - 1) return otherwise;
@@ -31,9 +36,44 @@ export async function fetchDescription(
 	);
 }
 
+/** A script is not JSON, and the parser picks the format by file name. */
+async function read(place: string, text: string): Promise<ServedApi> {
+	return { api: await readDescription(place.replace(/\.js$/, '.json'), text), place };
+}
+
+/** A description at another of these places that has another base path. An application may serve one for each of its mounts. */
+export async function findOtherDescription(
+	{ api, place: used }: ServedApi,
+	places: readonly string[],
+	send: SendApiRequest,
+): Promise<ServedApi | undefined> {
+	for (const place of places.filter((one) => one !== used)) {
+		const answer = await send({ method: 'GET', path: place });
+		const text = isOk(answer) ? textOf(answer.body) : '';
+		const other = isDescription(text) ? await read(place, text).catch(() => undefined) : undefined;
+		if (other !== undefined && other.api.basePath !== api.basePath) return other;
+	}
+	return undefined;
+}
+
+/** Takes another served description if the service has its paths, and not those of the first one. */
+export async function withExistingPaths(
+	first: ServedApi,
+	places: readonly string[],
+	send: SendApiRequest,
+): Promise<ServedApi> {
+	const isMissing = async ({ api }: ServedApi): Promise<boolean> => {
+		const [probe] = plainReadsOf(api);
+		return probe !== undefined && isAbsent(await send({ method: 'GET', path: probe.path }));
+	};
+	const other =
+		places.length > 1 && (await isMissing(first)) ? await findOtherDescription(first, places, send) : undefined;
+	return other === undefined || (await isMissing(other)) ? first : other;
+}
+
 /** A description may name the base path of a public server, while the service itself answers at its root. */
 export async function atServedBase(api: Api, send: SendApiRequest): Promise<Api> {
-	const probe = api.operations.find(({ method, path }) => method === 'GET' && !path.includes('{'));
+	const [probe] = plainReadsOf(api);
 	if (api.basePath === '' || probe === undefined) return api;
 	if (!isAbsent(await send({ method: 'GET', path: probe.path }))) return api;
 	const atRoot = await send({ method: 'GET', path: probe.path.slice(api.basePath.length) });

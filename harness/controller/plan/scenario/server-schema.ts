@@ -1,13 +1,13 @@
 import * as z from 'zod';
 import { mayHaveOptionsInName, type ServerOptions } from '../../../model/index.ts';
 
-const port = z.int().min(1).max(65_535);
+const common = { port: z.int().min(1).max(65_535), with: z.string().optional() };
 
 /** The schema of `TestOptions.server` in files. */
 export const serverSchema: z.ZodType<ServerOptions | null> = z
 	.union([
-		z.strictObject({ port, client: z.string() }),
-		z.strictObject({ port, openapi: z.string(), hints: z.string().optional(), learnFrom: z.string().optional() }),
+		z.strictObject({ ...common, client: z.string() }),
+		z.strictObject({ ...common, openapi: z.string(), hints: z.string().optional(), learnFrom: z.string().optional() }),
 	])
 	.nullable();
 

@@ -1,5 +1,6 @@
 /** Finds a request that succeeds for each operation of an API. It changes the service at will, so it needs a copy of its own. */
 
+import { setLearningStep } from '../../../../harness/model/support/phases.ts';
 import {
 	type CallRecipe,
 	type CallsTask,
@@ -53,7 +54,8 @@ export async function* learnCalls(
 		yield { calls: [call] };
 	}
 	let isComplete = suspects === undefined;
-	for (const operation of isComplete ? inOrder(operations) : []) {
+	for (const [index, operation] of (isComplete ? inOrder(operations) : []).entries()) {
+		setLearningStep(`how to call ${operation.method} ${operation.path}, ${index + 1} of ${operations.length}`);
 		const result = await learner.learn(operation);
 		if (result === undefined) continue;
 		learner.add(result.call);

@@ -1,4 +1,5 @@
 import type { Random } from '../../../../harness/model/index.ts';
+import { setLearningStep } from '../../../../harness/model/support/phases.ts';
 import type { ApiOperation } from '../description/operations.ts';
 import type { Api } from '../description/read-description.ts';
 import { parametersIn, type Resource, withoutSlash } from '../description/resources.ts';
@@ -40,7 +41,8 @@ export async function* lessons(
 	let open = included.slice(0, limit);
 	for (const isLast of [false, true]) {
 		const failed: Resource[] = [];
-		for (const resource of open) {
+		for (const [index, resource] of open.entries()) {
+			setLearningStep(`${resource.collection}${isLast ? ' again' : ''}, ${index + 1} of ${open.length}`);
 			const result = await learnOne(resource, probed, hints, session, random);
 			if (!(result instanceof Skipped)) {
 				probed.push(result);
@@ -55,7 +57,10 @@ export async function* lessons(
 		}
 		open = failed;
 	}
-	for (const one of probed) yield* effectLessons(one, probed, hints, random);
+	for (const [index, one] of probed.entries()) {
+		setLearningStep(`the actions of ${one.resource.collection}, ${index + 1} of ${probed.length}`);
+		yield* effectLessons(one, probed, hints, random);
+	}
 }
 
 function* skippedResources([next, ...others]: readonly Resource[]): Generator<LearnedLesson> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withSpec, wordsOfSpec } from './spec-token.ts';
+import { withSpec, wordsOfSpec } from './replay-command.ts';
 
 const choices = [
 	['nemesis', 'fault-point-kill,delay'],
