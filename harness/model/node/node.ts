@@ -180,7 +180,7 @@ export interface Storage {
 	list(): readonly string[];
 	/** The number of times that writes were lost or corrupted, if the runtime simulates the disk. */
 	readonly losses?: number;
-	/** Tells the simulation that a program has opened a file which a power failure had cut. @internal */
+	/** Tells the simulation that a program has opened a file which a power failure had cut. */
 	readonly openedCutFile?: ((file: CutFile) => void) | undefined;
 	/** Whether a fault has filled the disk, if the runtime simulates the disk. */
 	readonly isFull?: boolean;
@@ -194,7 +194,7 @@ export interface Storage {
 	flush?(file: string, reason: FlushReason): void;
 }
 
-/** A file of a Linux program that a power failure has made shorter. Sizes are in bytes. @internal */
+/** A file of a Linux program that a power failure has made shorter. Sizes are in bytes. */
 export interface CutFile {
 	readonly path: string;
 	readonly sizeBefore: number;
