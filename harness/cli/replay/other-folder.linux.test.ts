@@ -14,6 +14,8 @@ pwd -P; where /proc/self/exe; echo "$HOME"; ls -A "$HOME"; ls -f parts; stat -c 
 BUG=\${BUG-cache} exec python3 items.py
 `;
 
+const nobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=-all'];
+
 function write(path: string, text: string): void {
 	mkdirSync(dirname(path), { recursive: true });
 	writeFileSync(path, text, { mode: 0o755 });
@@ -64,9 +66,20 @@ describe.skipIf(whyNoPython !== undefined)('a replay in another folder', () => {
 	});
 
 	it.skipIf(process.getuid?.() !== 0)('is identical for another user', async () => {
-		const nobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=-all'];
 		const { all } = await faultline(copy, tools, ['replay', 'failure/repro.json'], nobody);
 		expect(all).toContain('identical event by event');
+	});
+
+	it.skipIf(process.getuid?.() !== 0)('names a file of the run that the other user may not read', async () => {
+		const file = join(root, 'private/library.so');
+		write(file, '');
+		chmodSync(dirname(file), 0o700);
+		const repro = JSON.parse(readFileSync(join(copy, 'failure/repro.json'), 'utf8'));
+		repro.build.computer[dirname(file)] = { 'library.so': '0' };
+		writeFileSync(join(copy, 'private.json'), JSON.stringify(repro));
+		const { all, exitCode } = await faultline(copy, tools, ['replay', 'private.json'], nobody);
+		expect(all).toContain(`${file} is missing`);
+		expect(exitCode).toBe(1);
 	});
 
 	it.each(['failure', 'failure/repro.json'])(

@@ -1,8 +1,8 @@
 import { basename, isAbsolute } from 'node:path';
 import type { Hashes, ProgramIdentity, Registry } from '../../../model/index.ts';
-import { listOf } from '../../../model/support/words.ts';
+import { countOf, listOf } from '../../../model/support/words.ts';
 import { changedNames } from '../../../runtimes/shared/host/hashes.ts';
-import { flatten, presentFiles } from './host-files.ts';
+import { flatten, isSameContent, presentFiles } from './host-files.ts';
 import { processorChange } from './processor-change.ts';
 import { identifyProgram, type ProgramChoice } from './program-identity.ts';
 import { relocated } from './relocate.ts';
@@ -17,6 +17,8 @@ export interface BuildChanges {
 	readonly computer?: readonly string[];
 	/** The files in `computer` that no longer exist. */
 	readonly missing?: readonly string[];
+	/** The files in `computer` that are Python modules with the same content, and have lost or gained their bytecode. */
+	readonly recompiled?: readonly string[];
 	/** Programs that are now found in a different folder. */
 	readonly moved?: readonly Move[];
 	/** How the CPU differs, if the run depends on it. */
@@ -34,11 +36,13 @@ export function changesBetween(recorded: ProgramIdentity, now: ProgramIdentity):
 	const present = flatten(now.computer);
 	// Used files are known only after a run, so a newly listed file is not a change.
 	const computer = Object.keys(files).filter((name) => files[name] !== present[name]);
+	const recompiled = computer.filter((name) => isSameContent(files[name]!, present[name]));
 	const moved = movesBetween(before.program, now.program);
 	return {
 		program: changedNames(before.program, now.program),
 		definition: changedNames(before.definition, now.definition),
 		...(computer.length > 0 && { computer, missing: computer.filter((name) => !(name in present)) }),
+		...(recompiled.length > 0 && { recompiled }),
 		...(moved.length > 0 && { moved }),
 	};
 }
@@ -92,18 +96,25 @@ export function describeChanges({
 	definition,
 	computer = [],
 	missing = [],
+	recompiled = [],
 	moved = [],
 	processor,
 }: BuildChanges): string | undefined {
 	const names = new Set([...program, ...definition, ...computer]);
-	for (const name of [...missing, ...moved.flatMap(({ from, to }) => [from, to])]) names.delete(name);
+	for (const name of [...missing, ...recompiled, ...moved.flatMap(({ from, to }) => [from, to])]) names.delete(name);
 	const parts = [
 		...moved.map(({ from, to }) => `\`${basename(from)}\` is ${to} instead of ${from}`),
 		...sentence([...names], 'has changed', 'have changed'),
 		...sentence(missing, 'is missing', 'are missing'),
+		...(recompiled.length === 0 ? [] : [describeRecompiled(recompiled)]),
 		...(processor === undefined ? [] : [processor]),
 	];
 	return parts.length === 0 ? undefined : listOf(parts);
+}
+
+function describeRecompiled(modules: readonly string[]): string {
+	const advice = 'the bytecode stays valid in a copy that keeps the times of files, as `cp -a` does';
+	return `the bytecode of ${countOf(modules.length, 'Python module')} has changed (${advice})`;
 }
 
 function sentence(names: readonly string[], one: string, several: string): readonly string[] {

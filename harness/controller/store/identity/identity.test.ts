@@ -125,6 +125,19 @@ describe('host files', () => {
 		expect(told).toBe(`\`kv\` is /opt/kv/bin/kv instead of /usr/bin/kv, ${a} has changed and ${b} is missing`);
 		expect(describeChanges(changesBetween(before, before))).toBeUndefined();
 	});
+
+	it('have changed if the bytecode of an installed Python module has become stale', async () => {
+		const source = write('lib/python3.12/site-packages/a.py', 'pass');
+		const header = Buffer.alloc(16);
+		header.writeUInt32LE(1_000, 8);
+		writeFileSync(write('lib/python3.12/site-packages/__pycache__/a.cpython-312.pyc', ''), header);
+		utimesSync(source, 1_000, 1_000);
+		const before = await withHostFiles(none, [source]);
+		const changes = async () => describeChanges(changesBetween(before, await presentBuild(before, none)));
+		expect(await changes()).toBeUndefined();
+		utimesSync(source, 2_000, 2_000);
+		expect(await changes()).toMatch(/^the bytecode of 1 Python module has changed/);
+	});
 });
 
 describe('the identity of a program', () => {

@@ -1,5 +1,6 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
+import { constants, existsSync, readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { mayAccess } from '../../../shared/host/search-path.ts';
 import type { Places } from './places.ts';
 
 /** Python's compiled modules, and their folder. */
@@ -31,4 +32,21 @@ interface MachineView {
 /** The bytecode of such a file is valid only as long as the file keeps its time. */
 export function isInstalledSource(path: string): boolean {
 	return path.endsWith('.py') && installed.test(path);
+}
+
+/**
+ * Whether Python imports an installed module from its bytecode, without compiling it. A copy that does not keep the times of files
+ * makes the bytecode stale.
+ *
+ * @param source the path of the module on the host
+ */
+export function hasCurrentBytecode(source: string): boolean {
+	const version = /\/python(\d)\.(\d+)t?\//.exec(source)?.slice(1).join('');
+	const file = join(dirname(source), '__pycache__', `${basename(source, '.py')}.cpython-${version}.pyc`);
+	if (!mayAccess(file, constants.R_OK)) return false;
+	// The header has four words: a magic number, flags, and the time and size of the source (PEP 552).
+	const header = readFileSync(file);
+	if (header.length < 16) return false;
+	const isHashBased = header.readUInt32LE(4) !== 0;
+	return isHashBased || header.readUInt32LE(8) === Math.floor(statSync(source).mtimeMs / 1000);
 }
