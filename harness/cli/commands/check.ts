@@ -28,6 +28,7 @@ import { type ExitCode, exitCodeOf, exitCodeOfError } from '../exit-codes.ts';
 import type { Output } from '../print/output.ts';
 import { printError } from '../print/print-error.ts';
 import { printRun } from '../print/print-verdict.ts';
+import { withProgress } from '../print/progress.ts';
 
 export const check: Command = defineCommand({
 	usage: 'check <files..>',
@@ -75,7 +76,9 @@ export const check: Command = defineCommand({
 		let wrong: ExitCode | undefined;
 		for (const file of args.files) {
 			try {
-				const checked = await checkFile(file, format, judge, timeoutMs, { successMin, allow, forbid });
+				const checked = await withProgress(environment.output, `checking ${file}, for at most ${args.timeout}`, () =>
+					checkFile(file, format, judge, timeoutMs, { successMin, allow, forbid }),
+				);
 				validities.push(checked.result.valid);
 				if (args.json) environment.output.json(summarize(checked, environment));
 				describe(checked, environment);

@@ -3,6 +3,7 @@ import { commandLine } from '../../model/index.ts';
 import type { CrashTest } from '../../runtimes/simulation/exec/check/crash-test.ts';
 import { exitCodeOf } from '../exit-codes.ts';
 import type { Output } from '../print/output.ts';
+import { withProgress } from '../print/progress.ts';
 import { describeReport } from './describe-report.ts';
 import { noteUnsimulated } from './describe-result.ts';
 import { HostInput } from './standard-input.ts';
@@ -17,22 +18,23 @@ interface CheckRun {
 /** Checks the states that the command can leave, and prints the report. Returns the exit code. */
 export async function execCheck(test: Omit<CrashTest, 'input'>, { output, json, options }: CheckRun): Promise<number> {
 	const input = new HostInput();
-	const progress = (done: number, total: number, failed: number): void => {
-		if (output.live)
-			output.drawBelow(
-				`${done} of ${total} faults${failed === 0 ? '' : `, ${failed} failed. Ctrl-C prints the findings so far`}`,
-			);
-	};
-	const report = await checkCrashes({ ...test, input: () => input.fromStart(), progress }).finally(() => {
-		if (output.live) output.drawBelow(undefined);
-		input.close();
-	});
+	const report = await withProgress(output, 'recording the fault points', (show) =>
+		checkCrashes({
+			...test,
+			input: () => input.fromStart(),
+			progress: (done, total, failed) => show(describeProgress(done, total, failed)),
+		}),
+	).finally(() => input.close());
 	const repeat = (fault: string): string =>
 		commandLine('exec', ...wordsOf({ ...options, only: fault }), '--', ...test.args);
 	if (json) output.json({ ...report, findings: report.findings.map((one) => ({ ...one, repeat: repeat(one.fault) })) });
 	else output.line(describeReport(report, test, repeat, output.chalk).join('\n'));
 	noteUnsimulated(output, report.unsimulated);
 	return exitCodeOf(report.valid);
+}
+
+function describeProgress(done: number, total: number, failed: number): string {
+	return `${done} of ${total} faults${failed === 0 ? '' : `, ${failed} failed. Ctrl-C prints the findings so far`}`;
 }
 
 function wordsOf(options: CheckRun['options']): readonly string[] {

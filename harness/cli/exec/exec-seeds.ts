@@ -5,6 +5,7 @@ import type { CommandResult, SimulatedCommand } from '../../runtimes/simulation/
 import { runCommand } from '../../runtimes/simulation/exec/run-command.ts';
 import { exitCodes } from '../exit-codes.ts';
 import type { Output } from '../print/output.ts';
+import { startProgress } from '../print/progress.ts';
 import { describeEnd, noteUnsimulated } from './describe-result.ts';
 import { HostInput } from './standard-input.ts';
 
@@ -38,9 +39,11 @@ export async function execSeeds(
 	const failed: SeedRun[] = [];
 	let unsimulated: readonly UnsimulatedCall[] = [];
 	let count = 0;
+	let current = String(ranges[0]?.first);
+	const progress = startProgress(output, () => `running seed ${current}: ${failed.length} of ${count} failed so far`);
 	try {
 		for (const seed of seedsOf(ranges)) {
-			if (output.live) output.drawBelow(`seed ${seed}`);
+			current = seed;
 			const run = await runSeed(command, seed, input).catch((error) => {
 				if (!(error instanceof UsageError || command.signal?.aborted))
 					output.note(`faultline: seed ${seed} has no result: ${repeatCommand(command, { seed }, options)}`);
@@ -54,7 +57,7 @@ export async function execSeeds(
 			output.line(`seed ${seed}: ${describeEnd(run)}`);
 		}
 	} finally {
-		if (output.live) output.drawBelow(undefined);
+		progress.stop();
 		input.close();
 	}
 	noteUnsimulated(output, unsimulated);
