@@ -52,7 +52,6 @@ export interface ServerProcessOptions {
 const startScript = `
 folder=$1 start=$2 project=$3 current=$4; shift 4
 root=$folder/root
-mount --make-rprivate /
 mount -t overlay overlay -o "nodev,lowerdir=/,upperdir=$folder/upper,workdir=$folder/work" "$root"
 ${devicesScript}
 mount -t tmpfs -o mode=1777 tmpfs "$root/dev/shm"
@@ -92,6 +91,7 @@ export class ServerProcess {
 			`--net=/proc/${keeper}/ns/net`,
 			'unshare',
 			'--mount',
+			'--propagation=slave',
 			'--ipc',
 			'--pid',
 			'--fork',

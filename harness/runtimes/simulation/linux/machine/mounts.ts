@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { entryAt, makeFolder, tryFolder } from '../../../shared/host/access.ts';
 import { statIn } from '../../../shared/host/paths-in-root.ts';
 import { isWithin } from '../../../shared/host/user-code.ts';
-import { MS_NODEV, MS_PRIVATE, MS_REC } from '../../../shared/linux-abi/mount.ts';
+import { MS_NODEV, MS_REC, MS_SLAVE } from '../../../shared/linux-abi/mount.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
 import { mountDevices } from '../containment/devices.ts';
 import type { SyscallInjector } from '../kernel/syscall-injector.ts';
@@ -52,7 +52,8 @@ export interface MountOptions {
  */
 export function mountFiles(injector: SyscallInjector, options: MountOptions): Disks {
 	const { folder, image } = options;
-	injector.run('mount /', call.mount, 'none', '/', 0, MS_REC | MS_PRIVATE, 0);
+	// A private copy would keep each file system in use that the host unmounts, such as the volume of a container.
+	injector.run('mount /', call.mount, 'none', '/', 0, MS_REC | MS_SLAVE, 0);
 	return image === undefined ? mountHost(injector, options) : mountImage(injector, folder, image);
 }
 
