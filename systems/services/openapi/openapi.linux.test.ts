@@ -94,7 +94,10 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 	});
 
 	it('gives one title to two books, and the two requests remain after shrinking', async () => {
-		const failed = await run({ ...short, system: serviceWith('unique'), time: '2s', nemesis: 'none', seed: 1 });
+		const test = { ...short, system: serviceWith('unique'), time: '2s', nemesis: 'none' };
+		// Few seeds hit the race, and the host's Python decides which.
+		let failed = await run({ ...test, seed: 1 });
+		for (let seed = 2; seed <= 30 && failed.verdict.valid === true; seed++) failed = await run({ ...test, seed });
 		expect(failed.verdict.checkers['api-objects']?.anomalies[0]).toMatchObject({ type: 'duplicated-value' });
 		expect(await shrink(failed)).toMatchObject({ after: { operations: 2 }, ended: 'smallest' });
 	});
