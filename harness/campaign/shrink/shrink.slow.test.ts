@@ -7,7 +7,7 @@ import { versions } from '../../controller/store/versions.ts';
 import type { Checker, RunRecord } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { formatRepro } from './repro/repro.ts';
-import { shrink } from './shrink.ts';
+import { type ShrinkProgress, shrink } from './shrink.ts';
 
 const environment: RunEnvironment = { registry, runtime: createSimulation({ keepTrace: false }), versions };
 const budgetMs = 300_000;
@@ -52,7 +52,9 @@ describe('shrink', () => {
 		expect(hurried).toMatchObject({ ended: 'budget', candidates: 0, needsAllFaults: false });
 		expect(hurried.after).toEqual(hurried.before);
 		const controller = new AbortController();
-		const onProgress = (): void => controller.abort();
+		const onProgress = ({ size }: ShrinkProgress): void => {
+			if (size.operations < hurried.before.operations) controller.abort();
+		};
 		const { signal } = controller;
 		const interrupted = await shrink(run, { ...environment, signal }, { budgetMs, onProgress });
 		expect(interrupted.ended).toBe('interrupted');
