@@ -101,3 +101,23 @@ describe.skipIf(whyNoPython !== undefined)('a replay in another folder', () => {
 		expect(await faultline(copy, tools, ['replay', 'failure/repro.json', '--changed'])).toMatchObject({ exitCode: 0 });
 	});
 });
+
+it.skipIf(whyNoPython !== undefined)('a project in the temporary folder sees the rest of its repository', async () => {
+	const repository = join(root, 'repository');
+	const project = join(repository, 'services/items');
+	cpSync('examples/items', project, { recursive: true });
+	write(join(repository, '.git/HEAD'), '');
+	write(join(repository, 'start.sh'), 'exec python3 items.py');
+	const test = [
+		'sh ../../start.sh',
+		'--port',
+		'8080',
+		'--openapi',
+		'openapi.json',
+		'--nemesis',
+		'none',
+		'--time',
+		'2s',
+	];
+	expect((await faultline(project, '/usr/bin', ['run', ...test, '--seed', '1'])).all).toMatch(/^VALID /m);
+});

@@ -29,9 +29,10 @@ function firstIn(folders: readonly string[], name: string): string | undefined {
 	return folders.map((folder) => join(folder, name)).find((file) => mayAccess(file, constants.X_OK));
 }
 
-/** Whether a binary is the same build as another: it has the same bytes, and no libraries of its own. */
+/** Whether a binary is the same build as another: it has the same bytes, and no libraries or virtual environment of its own. */
 function isLoneCopy(file: string, original: string): boolean {
-	if (statusOf(file)?.size !== statusOf(original)?.size || existsSync(join(dirname(file), '../lib'))) return false;
+	if (statusOf(file)?.size !== statusOf(original)?.size) return false;
+	if (['../lib', '../pyvenv.cfg'].some((own) => existsSync(join(dirname(file), own)))) return false;
 	if (![file, original].every((one) => mayAccess(one, constants.R_OK))) return false;
 	const key = `${versionOf(file)} ${versionOf(original)}`;
 	if (!copies.has(key)) {

@@ -37,8 +37,8 @@ describe.skipIf(whyNoPython !== undefined)('files in the simulation', () => {
 				commands: [['sh', '-c', script]],
 				fault: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' },
 			});
-			const name = sync === 'sync' ? `${folder}-moved` : folder;
-			expect(lines.filter((line) => line.startsWith('/'))).toEqual(
+			const name = sync === 'sync' ? 'net-contract-moved' : 'net-contract';
+			expect(lines.flatMap((line) => line.split('/fixtures/')[1] ?? [])).toEqual(
 				[...readdirSync(folder), 'new'].sort().map((file) => `${name}/${file}`),
 			);
 		},

@@ -44,7 +44,7 @@ function contains(outer: string, folder: string): boolean {
 }
 
 /** The outermost comes first. A machine keeps its own `/tmp`, `/dev` and so on. */
-function hiddenAncestors(folder: string): readonly string[] {
+export function hiddenAncestors(folder: string): readonly string[] {
 	const isOwn = /^\/(tmp|run|dev|dev\/shm|(proc|sys)(\/.*)?)?$/.test(folder);
 	if (isOwn || isVisible(folder)) return [];
 	return [...hiddenAncestors(dirname(folder)).filter((outer) => contains(outer, folder)), folder];

@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { interpreterOf } from '../../../shared/host/executable.ts';
 import { isWithin, repositoryOf } from '../../../shared/host/user-code.ts';
-import { isVisible } from './hidden-folders.ts';
+import { hiddenAncestors, isVisible } from './hidden-folders.ts';
 import { findInstallations, type Installation, isInVirtualEnvironment } from './installations.ts';
 import { mayMove } from './layers.ts';
 
@@ -141,9 +141,16 @@ function placeOfProject(folder: string): Place {
 	return { onHost: folder, inMachine: join(base, ...parents, 'project') };
 }
 
-/** It ends before a parent that a machine hides. */
+/** It ends before a parent that a machine hides, unless the project needs it. */
 function parentsOf({ onHost, inMachine }: Place): readonly Place[] {
 	const parent = { onHost: dirname(onHost), inMachine: dirname(inMachine) };
-	if (onHost === '/' || parent.inMachine === base || !isVisible(parent.onHost)) return [];
-	return [parent, ...parentsOf(parent)];
+	if (onHost === '/' || parent.inMachine === base) return [];
+	return isVisible(parent.onHost) || isInWorkspace(parent.onHost) ? [parent, ...parentsOf(parent)] : [];
+}
+
+/** Whether a hidden folder belongs to a repository, or has packages that Node.js finds from a folder below it. */
+function isInWorkspace(folder: string): boolean {
+	return hiddenAncestors(folder).some((outer) =>
+		['.git', 'node_modules'].some((name) => existsSync(join(outer, name))),
+	);
 }
