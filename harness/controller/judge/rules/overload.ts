@@ -52,11 +52,11 @@ function failedUntilEnd(
 	recoveryNanos: number,
 ): readonly RecoveryAttempt[] {
 	const healed = attempts.filter(({ from }) => from >= healedAt);
-	const untilLast = healed.slice(0, healed.findLastIndex(mayBeOverload) + 1);
-	const last = untilLast.at(-1);
+	const failed = healed.filter(mayBeOverload);
+	const last = failed.at(-1);
 	if (last === undefined || last.to < healedAt + recoveryNanos - 1e9) return [];
-	const failed = untilLast.filter(mayBeOverload);
-	const atEnd = untilLast.filter(({ from }) => from >= last.from - recoveryNanos / 2);
+	const loadedUntil = Math.max(last.from, healedAt + recoveryNanos);
+	const atEnd = healed.filter(({ from }) => from >= last.from - recoveryNanos / 2 && from <= loadedUntil);
 	return atEnd.filter(mayBeOverload).length > atEnd.length / 2 ? failed : [];
 }
 
