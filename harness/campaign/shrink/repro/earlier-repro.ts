@@ -1,7 +1,7 @@
 /** The result of an earlier search. A new search continues from it, and never replaces it by a larger one. */
 import type { RunEnvironment } from '../../../controller/run-test.ts';
-import { changesBetween, describeChanges } from '../../../controller/store/identity/changes.ts';
-import { isSameJson, type Signature, UsageError } from '../../../model/index.ts';
+import { changesBetween } from '../../../controller/store/identity/changes.ts';
+import { type Signature, UsageError } from '../../../model/index.ts';
 import { isFile } from '../../../runtimes/shared/host/status-of.ts';
 import { eventCountOf } from '../trials/candidate.ts';
 import { type Repro, readRepro } from './repro.ts';
@@ -25,10 +25,13 @@ export function earlierRepro(
 
 /** Whether a repro of the same test and build has fewer operations and faults than another. */
 export function isSmallerRepro(one: Repro, other: Repro): boolean {
-	const [test, otherTest] = [one, other].map(({ options }) => [options.system, options.workload, options.mutant]);
-	if (!isSameJson(test, otherTest) || eventCountOf(one.options) >= eventCountOf(other.options)) return false;
+	if (!isSameTest(one, other) || eventCountOf(one.options) >= eventCountOf(other.options)) return false;
 	if (one.build === undefined || other.build === undefined) return one.build === other.build;
 	// A smaller run may use other files of the host.
-	const { computer: _, missing: __, ...changes } = changesBetween(one.build, other.build);
-	return describeChanges(changes) === undefined;
+	const { program, definition } = changesBetween(one.build, other.build);
+	return program.length === 0 && definition.length === 0;
+}
+
+function isSameTest({ options: one }: Repro, { options: other }: Repro): boolean {
+	return one.system === other.system && one.workload === other.workload && one.mutant === other.mutant;
 }

@@ -70,12 +70,16 @@ function diverged(pair: ReplicaPair, when: string): Anomaly {
 
 /** The first two numbers or strings in which two values differ; `null` where one has none. */
 function firstDifference(a: JsonValue | undefined, b: JsonValue | undefined): JsonValue[] {
-	const [first, second] = [a, b].map(
-		(value) => (typeof value === 'object' ? (value ?? {}) : {}) as Record<string, JsonValue>,
-	);
-	const name = Object.keys({ ...first, ...second }).find((one) => !isSameJson(first![one], second![one]));
-	if (name !== undefined) return firstDifference(first![name], second![name]);
+	const first = membersOf(a);
+	const second = membersOf(b);
+	const name = Object.keys({ ...first, ...second }).find((one) => !isSameJson(first[one], second[one]));
+	if (name !== undefined) return firstDifference(first[name], second[name]);
 	return [a, b].map((value) => (typeof value === 'object' ? null : (value ?? null)));
+}
+
+/** The fields of an object, or the elements of an array by their index. */
+function membersOf(value: JsonValue | undefined): Readonly<Record<string, JsonValue>> {
+	return typeof value === 'object' && value !== null ? Object.fromEntries(Object.entries(value)) : {};
 }
 
 /** Shortens two texts so that their first difference is visible. */
