@@ -9,6 +9,7 @@ import { callRounds, invocationOf, repeatable } from './calls/call-rounds.ts';
 import { controlRun } from './control-run/control-run.ts';
 import { createdIn, idCreatedBy } from './created-objects.ts';
 import { changeOf, changesOf, creation, get, learning, read } from './invocations.ts';
+import { Numbers } from './learn/objects.ts';
 import type { LearnedResource } from './learned.ts';
 import { learnedCallsIn, learnedRulesIn } from './read-lessons.ts';
 import { makeValues } from './recipe.ts';
@@ -26,7 +27,10 @@ export const objectsWorkload: Workload = {
 	description: 'Creates, reads, changes and deletes the objects of an API, with rules learned from sequential requests',
 	preparation: {
 		operations: () => scripted(learning()),
-		beforeCrashes: (_, earlier) => forEachResource(earlier, createSamples),
+		beforeCrashes(_, earlier) {
+			const numbers = new Numbers(firstSampleNumber);
+			return forEachResource(earlier, (resource) => createSamples(resource, numbers));
+		},
 		afterCrash: (_, earlier) => forEachResource(earlier, (resource) => readAll(resource, createdIn(earlier, resource))),
 		separate: separateLearning(),
 	},
@@ -37,7 +41,8 @@ export const objectsWorkload: Workload = {
 	finalOperations(_, earlier = [], round = 0) {
 		const calls = learnedCallsIn(earlier);
 		if (calls !== undefined) return scripted(sendAll(repeatable(calls).map((call) => invocationOf(call))));
-		return forEachResource(earlier, (resource) => finalRequests(resource, createdIn(earlier, resource), round));
+		const numbers = new Numbers(firstFinalNumber + round * numbersPerRound);
+		return forEachResource(earlier, (resource) => finalRequests(resource, createdIn(earlier, resource), numbers));
 	},
 	options: [
 		{
@@ -62,9 +67,12 @@ const samplesMin = 3;
 const samplesMax = 8;
 /** The final reads ask for the samples, and for this many of the newest objects. */
 const finalReadsMax = 60;
-/** Values are made from numbers. Learning uses lower ones, and the rounds higher ones. */
+/**
+ * Values are made from numbers. Learning uses lower ones, and the rounds higher ones. No two resources get the same number, because
+ * they may share a namespace, as users and organizations do.
+ */
 const firstSampleNumber = 800_000;
-const firstFinalNumber = 900_000;
+const firstFinalNumber = 900_001;
 const numbersPerRound = 1000;
 
 /** A script that returns false if the service has stayed unavailable. */
@@ -80,33 +88,35 @@ function forEachResource(
 	return scripted(all());
 }
 
-function createSamples(resource: LearnedResource): Requests {
+function* createSamples(resource: LearnedResource, numbers: Numbers): Requests {
 	const choices = Object.values(resource.fields).map((recipe) => (recipe.kind === 'choice' ? recipe.values.length : 0));
-	return create(resource, Math.min(samplesMax, Math.max(samplesMin, ...choices)), firstSampleNumber);
+	const count = Math.min(samplesMax, Math.max(samplesMin, ...choices));
+	for (let i = 0; i < count; i++)
+		if (isUnavailable(yield* retried(() => creation(resource, numbers.next())))) return false;
+	return true;
 }
 
 /**
  * Reads the objects, and then shows that each kind of write still works. The second list has one more object, unless pagination
  * truncates it. That shows whether the first one was complete.
  */
-function* finalRequests(resource: LearnedResource, ids: readonly string[], round: number): Requests {
+function* finalRequests(resource: LearnedResource, ids: readonly string[], numbers: Numbers): Requests {
 	const lists = resource.list === undefined ? [] : [get(resource.list)];
 	const chosen = [...new Set([...ids.slice(0, samplesMin), ...ids.slice(-finalReadsMax)])];
 	if (!(yield* sendAll(lists)) || !(yield* readAll(resource, chosen))) return false;
-	let n = firstFinalNumber + round * numbersPerRound;
-	const created = yield* retried(() => creation(resource, ++n));
+	let n = 0;
+	const created = yield* retried(() => {
+		n = numbers.next();
+		return creation(resource, n);
+	});
 	if (isUnavailable(created)) return false;
 	const sent = makeValues(resource.fields, n);
 	const id = idCreatedBy(created, sent, resource);
 	const changes =
-		id === undefined ? [] : changesOf(resource).map((change) => changeOf(change, resource, { id, sent }, ++n));
+		id === undefined
+			? []
+			: changesOf(resource).map((change) => changeOf(change, resource, { id, sent }, numbers.next()));
 	return yield* sendAll([...lists, ...changes]);
-}
-
-function* create(resource: LearnedResource, count: number, firstNumber: number): Requests {
-	let n = firstNumber;
-	for (let i = 0; i < count; i++) if (isUnavailable(yield* retried(() => creation(resource, n++)))) return false;
-	return true;
 }
 
 function readAll(resource: LearnedResource, ids: readonly string[]): Requests {

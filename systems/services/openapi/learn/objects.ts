@@ -14,7 +14,12 @@ import { retryServerErrors, type Sleep } from './retry.ts';
 
 /** Numbers for new values. One client learns, so each number is used once. */
 export class Numbers {
-	#last = 1000;
+	#last: number;
+
+	constructor(first = 1001) {
+		this.#last = first - 1;
+	}
+
 	next(): number {
 		return ++this.#last;
 	}
