@@ -19,18 +19,13 @@ const barWidth = 24;
 const runningLinesMax = 16;
 
 /**
- * Shows the progress of a campaign: a window on a terminal, and elsewhere a line each minute.
+ * Shows the progress of a campaign: a window on a terminal, and elsewhere lines.
  *
  * @param earlier the number of runs that an interrupted campaign had finished, which are excluded from the rate
  */
 export function showProgress(output: Output, earlier: number): { readonly reporter: CampaignReporter; stop(): void } {
 	const view = new CampaignView(earlier);
-	const progress = startProgress(
-		output,
-		() => (output.live ? view.window(output.columns) : view.line()),
-		// The reporters announce the news.
-		() => '',
-	);
+	const progress = startProgress(output, () => (output.live ? view.window(output.columns) : view.line()));
 	return { reporter: { ...view.reporter, onEnd: () => progress.stop() }, stop: () => progress.stop() };
 }
 

@@ -1,19 +1,21 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { reportBusy } from '../../model/support/busy-programs.ts';
+import { nowUnlessInterrupted } from '../../model/support/interruption.ts';
 import { enterPhase } from '../../model/support/phases.ts';
 import type { Output } from './output.ts';
 import { startProgress } from './progress.ts';
 
-test('a log gets a line when there is news, and otherwise one a minute', () => {
+test('a log gets a line every ten seconds, also while a checker keeps the timer from firing', () => {
 	vi.useFakeTimers({ now: 0 });
 	onTestFinished(() => void vi.useRealTimers());
 	const lines: string[] = [];
 	const output = { live: false, short: false, line: (text: string) => void lines.push(text) } as Output;
-	const news = (): string => (Date.now() < 25_000 ? '0 runs' : '1 run');
-	const progress = startProgress(output, () => `${news()}, ${Date.now() / 1000} s`, news);
-	vi.advanceTimersByTime(100_000);
+	const progress = startProgress(output, () => `checking, ${performance.now() / 1000} s`);
+	vi.advanceTimersByTime(25_000);
+	vi.spyOn(performance, 'now').mockReturnValue(31_000);
+	nowUnlessInterrupted();
 	progress.stop();
-	expect(lines).toEqual(['0 runs, 10 s', '1 run, 30 s', '1 run, 90 s']);
+	expect(lines).toEqual(['checking, 10 s', 'checking, 20 s', 'checking, 31 s']);
 });
 
 test('the line names a busy thread, also while that keeps the timer from firing', () => {

@@ -1,4 +1,5 @@
 import { hearBusy } from '../../model/support/busy-programs.ts';
+import { onCheckerTick } from '../../model/support/interruption.ts';
 import { describePhases } from '../../model/support/phases.ts';
 import { formatDuration } from '../../model/support/words.ts';
 import type { Output } from './output.ts';
@@ -11,23 +12,18 @@ export interface ProgressDisplay {
 
 const redrawMs = 200;
 const appendMs = 10_000;
-/** Some CI servers end a job that prints nothing for minutes. */
-const silenceMsMax = 60_000;
 
 /**
- * On a terminal, redraws in place. Elsewhere, prints a line every ten seconds if there is news, and otherwise once a minute.
- * Each line ends with the current phase. Prints nothing with `--json`, and nothing for a coding agent.
- *
- * @param news the part of the description that is not the elapsed time
+ * On a terminal, redraws in place. Elsewhere, prints a line every ten seconds. Each line ends with the current phase. Prints nothing
+ * with `--json`, and nothing for a coding agent.
  */
-export function startProgress(output: Output, describe: () => string, news: () => string = describe): ProgressDisplay {
+export function startProgress(output: Output, describe: () => string): ProgressDisplay {
 	if (output.short) return { stop() {} };
 	let busy = { text: '', until: 0 };
-	const withPhase = (text: () => string) => (): string =>
-		[text(), describePhases(), performance.now() < busy.until ? busy.text : ''].filter(Boolean).join('; ');
-	const display = output.live
-		? redraw(output, withPhase(describe))
-		: append(output, withPhase(describe), withPhase(news));
+	const withPhase = (): string =>
+		[describe(), describePhases(), performance.now() < busy.until ? busy.text : ''].filter(Boolean).join('; ');
+	const display = output.live ? redraw(output, withPhase) : append(output, withPhase);
+	const stopTicking = onCheckerTick(display.update);
 	const stopHearing = hearBusy((text) => {
 		busy = { text: text.replace(/\p{Cc}/gu, '?'), until: performance.now() + appendMs };
 		display.update();
@@ -35,30 +31,26 @@ export function startProgress(output: Output, describe: () => string, news: () =
 	return {
 		stop() {
 			stopHearing();
+			stopTicking();
 			display.stop();
 		},
 	};
 }
 
 interface Display extends ProgressDisplay {
-	/** Does what is due. A busy program may keep the timer from firing. */
+	/** Does what is due. A busy program or a checker may keep the timer from firing. */
 	update(): void;
 }
 
-function append(output: Output, describe: () => string, news: () => string): Display {
-	let told: string | undefined;
-	let silenceMs = 0;
+function append(output: Output, describe: () => string): Display {
 	let dueAt = performance.now() + appendMs;
-	const tick = (): void => {
-		dueAt = performance.now() + appendMs;
-		silenceMs += appendMs;
-		if (news() === told && silenceMs < silenceMsMax) return;
-		told = news();
-		silenceMs = 0;
+	const update = (): void => {
+		if (performance.now() < dueAt) return;
+		while (dueAt <= performance.now()) dueAt += appendMs;
 		output.line(describe());
 	};
-	const timer = setInterval(tick, appendMs);
-	return { stop: () => clearInterval(timer), update: () => performance.now() > dueAt && tick() };
+	const timer = setInterval(update, redrawMs);
+	return { stop: () => clearInterval(timer), update };
 }
 
 function redraw(output: Output, describe: () => string): Display {

@@ -3,6 +3,7 @@
  * "Metastable Failures in Distributed Systems", HotOS 2021, section 2).
  */
 import { usualRecoveryMs } from '../../model/index.ts';
+import { enterPhase } from '../../model/support/phases.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
 import { deadlineMsOf } from '../drive/deadline.ts';
 import type { OpenLoop } from '../plan/run-spec.ts';
@@ -44,6 +45,11 @@ async function serves(
 	const beganAt = clock.now();
 	let served = 0;
 	let isServing = false;
+	const seconds = (): number => Math.round((clock.now() - beganAt) / 1e9);
+	using _ = enterPhase({
+		kind: 'wait',
+		describe: () => `testing for an overload, ${seconds()} of ${Math.ceil(forMs / 1000)} s`,
+	});
 	await prober.drive((finish) => {
 		const send = (count: number): void => {
 			if (count > 0 && count % sample === 0) {

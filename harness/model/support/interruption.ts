@@ -34,10 +34,25 @@ export function throwIfInterrupted(): void {
 	}
 }
 
+const ticks = new Set<() => void>();
+const tickMs = 200;
+let tickedAt = 0;
+
+/** Calls a function a few times a second while a checker keeps timers from firing, until the returned function is called. */
+export function onCheckerTick(tick: () => void): () => void {
+	ticks.add(tick);
+	return () => void ticks.delete(tick);
+}
+
 /** The clock of the deadlines of checkers: `performance.now()`. Throws like `throwIfInterrupted`. */
 export function nowUnlessInterrupted(): number {
 	throwIfInterrupted();
-	return performance.now();
+	const now = performance.now();
+	if (Math.abs(now - tickedAt) >= tickMs) {
+		tickedAt = now;
+		for (const tick of ticks) tick();
+	}
+	return now;
 }
 
 /** Settles like a promise, but rejects as soon as a signal of `watchInterruption` aborts. The work behind the promise goes on. */

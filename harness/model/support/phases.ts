@@ -1,5 +1,6 @@
 /** What each thread is doing, for the progress line and for the account of a campaign's time. */
 import { BroadcastChannel, isMainThread, threadId } from 'node:worker_threads';
+import { onCheckerTick } from './interruption.ts';
 
 /** The kinds of work that a user can shorten in different ways. */
 export type PhaseKind = 'start' | 'learning' | 'operations' | 'wait' | 'check';
@@ -27,7 +28,7 @@ const reportMs = 1_000;
 const active: Phase[] = [];
 const spent: TimeByPhase = {};
 let countedAt = 0;
-let _reporter: NodeJS.Timeout | undefined;
+let isReporting = false;
 /** The latest report of each worker, and when it came. */
 const reports = new Map<number, Report & { readonly at: number }>();
 let listener: BroadcastChannel | undefined;
@@ -36,13 +37,19 @@ let listener: BroadcastChannel | undefined;
 export function enterPhase(phase: Phase): Disposable {
 	count();
 	active.push(phase);
-	if (!isMainThread) _reporter ??= setInterval(reportPhases, reportMs).unref();
+	if (!isMainThread && !isReporting) startReporting();
 	return {
 		[Symbol.dispose]() {
 			count();
 			active.splice(active.indexOf(phase), 1);
 		},
 	};
+}
+
+function startReporting(): void {
+	isReporting = true;
+	setInterval(reportPhases, reportMs).unref();
+	onCheckerTick(reportPhases);
 }
 
 /** Call it in the main thread before any worker starts. */

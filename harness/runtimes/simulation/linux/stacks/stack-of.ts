@@ -35,7 +35,8 @@ function* framesOf(thread: Thread, code: CodeMap): Iterable<string> {
 	if (loaded?.module.python === undefined) return;
 	const { minor, address } = loaded.module.python;
 	for (const frame of pythonFrames(memory, minor, loaded.bias + address, thread.tracee.get(registers.fsBase))) {
-		const position = frame.instruction === undefined ? `:${frame.line}` : `+${frame.instruction}`;
+		const line = frame.line === undefined ? '' : `:${frame.line}`;
+		const position = frame.instruction === undefined ? line : `+${frame.instruction}`;
 		yield `${frame.function} ${basename(frame.file)}${position}`;
 	}
 }
