@@ -5,6 +5,7 @@ const phases: Readonly<Record<PhaseKind, { readonly name: string; readonly remed
 	start: { name: 'starting the nodes', remedy: 'A larger `--budget` helps, or a server that does less at its start' },
 	learning: { name: 'learning the API', remedy: "`--hints 'only /path'` learns fewer resources" },
 	operations: { name: 'the operations', remedy: 'A shorter `--time` or a lower `--rate` makes a run cheaper' },
+	recovery: { name: 'the operations after the faults', remedy: 'A shorter `--recovery` makes a run cheaper' },
 	wait: { name: 'waiting for a recovery or for work', remedy: '`--recovery-limit 30s` shortens these waits' },
 	check: { name: 'checking', remedy: 'A shorter `--time` or a lower `--concurrency` makes a history easier to check' },
 };

@@ -1,6 +1,10 @@
+import { channel } from 'node:diagnostics_channel';
 import type { CampaignJob, CampaignReporter, CampaignRun, FaultPointReport, PlannedRun } from '../../model/index.ts';
 import { runKey } from '../plan/plan.ts';
 import type { ExecutedRun } from '../workers/run-planned.ts';
+
+/** Publishes each `CampaignJob` when it begins, for profilers such as `bench -- search`. */
+const begunJobs = channel('faultline:job');
 
 export interface CampaignEnvironment {
 	readonly reporters: readonly CampaignReporter[];
@@ -76,6 +80,7 @@ export class CampaignState {
 
 	/** Tells the reporters about a job while it runs. */
 	async during<Result>(job: CampaignJob, work: () => Promise<Result>): Promise<Result> {
+		begunJobs.publish(job);
 		this.tell((reporter) => reporter.onJobBegin?.(job));
 		try {
 			return await work();

@@ -1,3 +1,4 @@
+import { channel } from 'node:diagnostics_channel';
 import { join } from 'node:path';
 import { type RecordedEvents, type RunEnvironment, runTest } from '../../controller/run-test.ts';
 import { RunFolder } from '../../controller/store/run-folder.ts';
@@ -29,6 +30,8 @@ import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster
 import { runBatch } from '../fault-points/run-batch.ts';
 
 const untraced = createSimulation({ keepTrace: false });
+/** Publishes the `RunRecord` of each run, for profilers such as `bench -- search`. */
+const judgedRuns = channel('faultline:run');
 
 /** The same seed gave two different runs, so no result of this system is reliable. */
 class NondeterminismError extends Error {
@@ -93,6 +96,7 @@ export async function runPlanned(
 			return { ...describe(planned), ...withoutVerdict, result: 'valid', ...costs(), faultPointReport };
 		}
 		const run = await execute(planned, { ...environment, ...observers });
+		judgedRuns.publish(run);
 		const replay = run.call ?? replayCommand(run.options);
 		const used = run.usedFiles && { usedFiles: run.usedFiles };
 		return { ...describe(planned), replay, ...judge(run, environment), ...costs(), ...used };

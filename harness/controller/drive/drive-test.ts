@@ -40,6 +40,8 @@ export interface DriveEnvironment extends Waiting {
 	recordFault(event: FaultEvent | RefusedFault): void;
 	/** Called before the first operation. */
 	onDeployed(): void;
+	/** Called when the last fault is healed. */
+	onHealed(): void;
 	/** Called when the silence of a quiet run is over. The final operations wait for it. */
 	afterSilence(): Promise<void>;
 }
@@ -118,6 +120,7 @@ class Drive {
 		this.#nemesisProcess = this.#createNemesisProcess(load);
 		this.#missed = this.#listen(new MissedFaults(options, cluster));
 		this.#usage = this.#listen(new UsageMeter(cluster, plan.nemeses.length > 0));
+		this.#listen({ onHealed: environment.onHealed });
 		this.#listenForPlan(contacts);
 		this.#driverEnvironment = {
 			clock: cluster.clock,

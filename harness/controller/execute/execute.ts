@@ -186,6 +186,7 @@ async function runOperations(
 			},
 			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
+			onHealed: () => phases.healed(),
 			afterSilence: () => checks.lookAfterSilence(),
 		});
 		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;

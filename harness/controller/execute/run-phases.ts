@@ -18,6 +18,7 @@ export class OperationPhases implements Disposable {
 	readonly #describe: () => string;
 	readonly #start = starts;
 	#isLearning = false;
+	#isHealed = false;
 	#phase: Disposable;
 
 	constructor({ options }: PreparedTest, history: History, clock: Clock) {
@@ -39,6 +40,13 @@ export class OperationPhases implements Disposable {
 		this.#phase = this.#enter();
 	}
 
+	/** Call it when the last fault is healed. */
+	healed(): void {
+		this.#isHealed = true;
+		this[Symbol.dispose]();
+		this.#phase = this.#enter();
+	}
+
 	[Symbol.dispose](): void {
 		this.#phase[Symbol.dispose]();
 		setLearningStep(undefined);
@@ -46,7 +54,8 @@ export class OperationPhases implements Disposable {
 
 	#enter(): Disposable {
 		const start = `start ${this.#start}`;
-		if (!this.#isLearning) return enterPhase({ kind: 'operations', describe: () => `${start}, ${this.#describe()}` });
+		const kind = this.#isHealed ? 'recovery' : 'operations';
+		if (!this.#isLearning) return enterPhase({ kind, describe: () => `${start}, ${this.#describe()}` });
 		return enterPhase({ kind: 'learning', describe: () => `${start}, learning ${learningStep() ?? 'the API'}` });
 	}
 }

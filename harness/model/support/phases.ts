@@ -1,9 +1,10 @@
 /** What each thread is doing, for the progress line and for the account of a campaign's time. */
+import { channel as diagnosticsChannel } from 'node:diagnostics_channel';
 import { BroadcastChannel, isMainThread, threadId } from 'node:worker_threads';
 import { onCheckerTick } from './interruption.ts';
 
 /** The kinds of work that a user can shorten in different ways. */
-export type PhaseKind = 'start' | 'learning' | 'operations' | 'wait' | 'check';
+export type PhaseKind = 'start' | 'learning' | 'operations' | 'recovery' | 'wait' | 'check';
 
 /** A part of a command. Phases nest: a control run has a start. */
 export interface Phase {
@@ -26,6 +27,8 @@ const channelName = 'faultline-phases';
 const reportMs = 1_000;
 
 const active: Phase[] = [];
+/** Publishes `active` after each change, for profilers such as `bench -- search`. */
+const changes = diagnosticsChannel('faultline:phases');
 const spent: TimeByPhase = {};
 let countedAt = 0;
 let isReporting = false;
@@ -37,11 +40,13 @@ let listener: BroadcastChannel | undefined;
 export function enterPhase(phase: Phase): Disposable {
 	count();
 	active.push(phase);
+	changes.publish(active);
 	if (!isMainThread && !isReporting) startReporting();
 	return {
 		[Symbol.dispose]() {
 			count();
 			active.splice(active.indexOf(phase), 1);
+			changes.publish(active);
 		},
 	};
 }
