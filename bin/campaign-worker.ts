@@ -1,6 +1,7 @@
 import { type Repetition, type RepetitionResult, runRepetition } from '../harness/campaign/benchmark/run-repetition.ts';
 import { type ShrinkTask, shrinkOne } from '../harness/campaign/shrink-failures.ts';
 import { type ShrinkMessage, toMessage } from '../harness/campaign/workers/executor.ts';
+import { keepOptimizedCode } from '../harness/campaign/workers/keep-optimized-code.ts';
 import { linkThread, withInterruption } from '../harness/campaign/workers/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/workers/run-planned.ts';
 import type { WorkerTask } from '../harness/campaign/workers/worker-pool.ts';
@@ -11,6 +12,7 @@ import { withConfig } from '../harness/options/config.ts';
 import { createSimulation, simulation } from '../harness/runtimes/index.ts';
 import { registry as builtIn } from '../registry.ts';
 
+keepOptimizedCode();
 const cache = new RunCache();
 
 /** Executes one simulated run of a campaign in its own thread. */

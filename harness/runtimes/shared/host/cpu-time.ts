@@ -11,12 +11,12 @@ export type Stopwatch = () => number;
  * threads may use up the limit, as if it counted real time.
  */
 export function measureThread(thread: string | undefined = nameThread()): Stopwatch {
-	const ofProcess = measureProcess();
 	const start = thread === undefined ? undefined : cpuMsOf(thread);
-	if (thread === undefined || start === undefined) return ofProcess;
+	if (thread === undefined || start === undefined) return measureProcess();
+	const realMs = measureTime();
 	return () => {
 		const now = cpuMsOf(thread);
-		return now === undefined ? ofProcess() : now - start;
+		return now === undefined ? realMs() : now - start;
 	};
 }
 

@@ -57,6 +57,7 @@ function watch(
 	const { slots, limits } = workerData;
 	let last = -1;
 	let lastThread = 0;
+	let hasLooked = false;
 	let startMs = 0;
 	let lookedMs = 0;
 	let untilLookMs = 0;
@@ -89,13 +90,16 @@ function watch(
 		}
 	};
 	let measureAtMs = 0;
+	let measureStoppingAtMs = 0;
 	// Memory grows only while a thread runs, so it is enough to measure the machine of that thread.
 	const measure = (thread: number): void => {
 		const beganMs = performance.now();
 		if (beganMs < measureAtMs) return;
 		if (!memory.exceeds(thread, Atomics.load(slots, 5))) {
 			// Many processes take long to measure.
-			measureAtMs = beganMs + Math.max(limits.memoryMs, 5 * (performance.now() - beganMs));
+			const tookMs = performance.now() - beganMs;
+			measureAtMs = beganMs + Math.max(limits.memoryMs, 5 * tookMs);
+			measureStoppingAtMs = beganMs + Math.min(5 * limits.memoryMs, 100 * tookMs);
 			return;
 		}
 		const running = Atomics.load(slots, 0);
@@ -106,12 +110,16 @@ function watch(
 		const thread = Atomics.load(slots, 0);
 		if (thread <= 0) return;
 		const count = Atomics.load(slots, 1);
+		const hasStopped = count !== last || thread !== lastThread;
+		// Reading /proc is expensive. A thread that keeps stopping needs no look, unless it has spun before.
+		const needsLook = !hasStopped || Atomics.load(slots, 4) < limits.computingMs;
 		try {
-			look(thread, count !== last || thread !== lastThread);
-			measure(thread);
+			if (needsLook) look(thread, hasStopped || !hasLooked);
+			if (!hasStopped || performance.now() >= measureStoppingAtMs) measure(thread);
 		} catch {
 			// The thread has ended.
 		}
+		hasLooked = needsLook;
 		last = count;
 		lastThread = thread;
 	}, limits.intervalMs);
