@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { execa } from 'execa';
 import pg from 'pg';
-import { resolveOptions } from '../../harness/controller/prepare/resolve-options.ts';
+import { type PartialTestOptions, resolveOptions } from '../../harness/controller/prepare/resolve-options.ts';
 import { runTest } from '../../harness/controller/run-test.ts';
 import { versions } from '../../harness/controller/store/versions.ts';
 import { asyncClient, defineSystem, type RuntimeName, type System, textOfError } from '../../harness/model/index.ts';
@@ -9,6 +9,7 @@ import type { RoleDefinitions } from '../../harness/model/system/role-definition
 import { createRuntime } from '../../harness/runtimes/index.ts';
 import { measureThread } from '../../harness/runtimes/shared/host/cpu-time.ts';
 import { loadLibC } from '../../harness/runtimes/shared/linux-abi/libc.ts';
+import { countStops } from '../../harness/runtimes/simulation/linux/kernel/tracee.ts';
 import { measureProcessTree } from '../../known-bugs/measure/tree-cpu-time.ts';
 import { registry } from '../../registry.ts';
 import { postgresql, redis, serviceWorkloads } from '../../systems/index.ts';
@@ -17,6 +18,8 @@ import { type Measurement, median } from './measurement.ts';
 const folder = resolve('tools/bench/stacks');
 const operationsPerSecond = 50;
 const timeMs = 4_000;
+/** The run whose ptrace stops are counted. Its restarts cause most of them. */
+const fixedRun = { nemeses: ['crash', 'pause'], timeMs: 3_000, recoveryMs: 2_000, rate: 20 };
 
 const words = (line: string): readonly string[] => line.split(' ');
 const web = (line: string, ...dependsOn: string[]) => ({ command: words(line), port: 8080, dependsOn });
@@ -82,6 +85,7 @@ async function measure(name: string) {
 		const system = systemOf(name);
 		const first = await run(system, 'sim');
 		const second = await run(system, 'sim');
+		const fixed = await run(system, 'sim', fixedRun);
 		const onLinux = await run(system, 'process');
 		const linuxSeconds = onLinux.seconds - onLinux.ownSeconds;
 		return {
@@ -90,6 +94,7 @@ async function measure(name: string) {
 			repeats: first.traceHash === second.traceHash,
 			cpuSeconds: { first: rounded(first.seconds), second: rounded(second.seconds), linux: rounded(linuxSeconds) },
 			operations: { sim: first.operations, linux: onLinux.operations },
+			fixedRun: { stops: fixed.stops, traceHash: fixed.traceHash },
 			shareOfPrograms: rounded(1 - second.ownSeconds / second.seconds),
 		};
 	} finally {
@@ -122,15 +127,16 @@ function systemOf(name: string): System {
 }
 
 /** `seconds` is the CPU time of the process tree, and `ownSeconds` that of Faultline. */
-async function run(system: System, runtime: RuntimeName) {
+async function run(system: System, runtime: RuntimeName, given: Partial<PartialTestOptions> = {}) {
 	const own = { ...registry, systems: [system] };
-	const options = resolveOptions({ system: system.name, runtime, nemeses: [] }, own, () => '1');
+	const options = resolveOptions({ system: system.name, runtime, nemeses: [], ...given }, own, () => '1');
 	const programsMs = measurePrograms();
 	const usage = process.cpuUsage();
+	const stopsBefore = countStops();
 	const { verdict } = await runTest(options, { registry: own, runtime: createRuntime(options), versions });
 	const { user, system: kernel } = process.cpuUsage(usage);
 	const ownSeconds = (user + kernel) / 1e6;
-	return { ...verdict, seconds: ownSeconds + programsMs() / 1000, ownSeconds };
+	return { ...verdict, seconds: ownSeconds + programsMs() / 1000, ownSeconds, stops: countStops() - stopsBefore };
 }
 
 /** The CPU time of the processes that this thread starts, in milliseconds. */

@@ -70,7 +70,7 @@ async function costsOf(system: System, given: Partial<PartialTestOptions>) {
 const runs = [
 	[redis, { nodeCount: 1 }, { stops: 1_849, events: 2_156 }],
 	[etcd, { nodeCount: 3 }, { stops: 13_032, events: 14_110 }],
-	[pythonService, {}, { stops: 6_866, events: 3_952 }],
+	[pythonService, {}, { stops: 3_599, events: 3_952 }],
 ] as const;
 
 for (const [system, options, expected] of runs)

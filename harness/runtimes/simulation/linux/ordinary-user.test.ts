@@ -36,3 +36,12 @@ it.skipIf(whyNoPython !== undefined || process.getuid?.() !== 0)(
 		expect(ordinary).toEqual(own);
 	},
 );
+
+it.skipIf(whyNoPython !== undefined || process.getuid?.() !== 0)(
+	'the fast path describes files as the tracer does, for both',
+	async () => {
+		const noDifferences = ['unchanged []', 'changed []', 'as another user []'];
+		expect((await simulateAsNobody('known_files.py')).lines).toEqual(noDifferences);
+		expect((await simulate('known_files.py')).lines).toEqual(noDifferences);
+	},
+);

@@ -10,6 +10,7 @@
 #include <poll.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/times.h>
 #include <sys/uio.h>
@@ -18,6 +19,7 @@
 #define CLOCK ((struct clockPage *)(SHARED_ADDRESS + OFFSET_CLOCK))
 #define NOW (CLOCK->now)
 #define STATE ((struct state *)(SHARED_ADDRESS + OFFSET_STATE))
+#define KNOWN ((struct knownFiles *)(SHARED_ADDRESS + OFFSET_KNOWN_FILES))
 #define LOG ((u8 *)(SHARED_ADDRESS + OFFSET_LOG))
 #define RECEIVED ((u8 *)(SHARED_ADDRESS + OFFSET_RECEIVED))
 // Like `pointer->field`, but the compiler must assume that it aliases any other value of the field's type.
@@ -184,6 +186,7 @@ INLINE i64 writeFile(i64 number, i64 fd, i64 buffer, u64 size, i64 position) {
 	struct fileWrite *logged = (struct fileWrite *)append(RECORD_FILE_WRITTEN, fd, sizeof *logged + count)->payload;
 	logged->position = number == SYS_write ? kernel(SYS_lseek, fd, 0, SEEK_CUR, 0) - count : position;
 	logged->time = NOW + SYSCALL_NANOS;
+	STATE->hasWritten = 1;
 	copy(logged->bytes, (u8 *)buffer, count);
 	return count;
 }
@@ -214,7 +217,21 @@ INLINE i64 sendVector(i64 fd, struct descriptor *d, const struct iovec *parts, i
 	return size;
 }
 
-#define PREFIX(a, b, c) ('/' | a << 8 | b << 16 | c << 24)
+// Stubs have no data section for strings, so they compare words of four characters.
+#define CHARS(a, b, c, d) (a | b << 8 | c << 16 | d << 24)
+#define PREFIX(a, b, c) CHARS('/', a, b, c)
+
+// Whether a path has `/lib/python3.11/`, with any version. machine/python-bytecode.ts knows further places of installed modules.
+INLINE int isInPythonLibrary(const u8 *path, u32 size) {
+	for (u32 i = 0; i + 12 < size; i++) {
+		const u32 *words = (const u32 *)(path + i);
+		if (words[0] != PREFIX('l', 'i', 'b') || words[1] != PREFIX('p', 'y', 't') || words[2] != CHARS('h', 'o', 'n', '3')) continue;
+		const u8 *rest = path + i + 12;
+		while (*rest == '.' || (*rest >= '0' && *rest <= '9')) rest++;
+		return *rest == '/';
+	}
+	return 0;
+}
 
 // `openat` of an absolute path, for reading. The tracer substitutes some files in /dev, /etc, /proc and /sys, so it also gets
 // paths that may lead there, such as `//proc` and `/usr/../proc`. It also hides some of Python's bytecode.
@@ -225,18 +242,49 @@ INLINE i64 openForReading(const u8 *path, i32 flags) {
 		if (path[size] == '.' && path[size + 1] == '.') return UNHANDLED;
 	}
 	if (size < 4 || size == LOGGED_PATH_MAX || path[1] == '/' || path[1] == '.') return UNHANDLED;
-	if (*(u32 *)(path + size - 4) == ('.' | 'p' << 8 | 'y' << 16 | 'c' << 24)) return UNHANDLED;
+	if (*(u32 *)(path + size - 4) == CHARS('.', 'p', 'y', 'c') && !isInPythonLibrary(path, size)) return UNHANDLED;
 	u32 start = *(u32 *)path;
 	if (start == PREFIX('d', 'e', 'v') || start == PREFIX('e', 't', 'c') || start == PREFIX('p', 'r', 'o') || start == PREFIX('s', 'y', 's')) return UNHANDLED;
 	copy(append(RECORD_OPENED, 0, size)->payload, path, size);
 	return kernel(SYS_openat, AT_FDCWD, (i64)path, flags, 0);
 }
 
-// `newfstatat` of a missing file, as in every search of a path. It would take two stops. The tracer must correct other results.
-INLINE i64 statMissing(i64 directory, i64 path, i64 buffer, i64 flags) {
-	if (STATE->used + 2 > STATE->budget || (flags & AT_EMPTY_PATH) != 0) return UNHANDLED;
+// Corrects the result of `newfstatat` as syscalls/files/stat.ts does. Returns 0 if only the tracer can do that.
+INLINE int stabilize(struct stat *facts, const u8 *path) {
+	struct knownFile *file = KNOWN->files + facts->st_ino % KNOWN_FILES_MAX;
+	int isFolder = S_ISDIR(facts->st_mode);
+	if ((!isFolder && !S_ISREG(facts->st_mode)) || path == NULL || STATE->hasWritten) return 0;
+	if (file->boot != KNOWN->boot || file->inode != facts->st_ino || file->device != facts->st_dev) return 0;
+	if ((u64)facts->st_mtim.tv_sec > UINT_MAX || KNOWN->machineStart < 0) return 0;
+
+	u32 size = 0;
+	while (path[size] != 0) size++;
+	int isSource = size >= 3 && *(u32 *)(path + size - 3) == CHARS('.', 'p', 'y', 0);
+	if (isSource && !isInPythonLibrary(path, size)) return 0;
+	i64 modified = facts->st_mtim.tv_sec * NANOS_PER_SECOND + facts->st_mtim.tv_nsec;
+	int keepsTime = !isFolder && modified < KNOWN->processStart && (file->stableDevice == KNOWN->systemDisk || isSource);
+	i64 time = keepsTime ? modified : KNOWN->machineStart;
+
+	facts->st_atim = facts->st_mtim = facts->st_ctim = (struct timespec){ time / NANOS_PER_SECOND, time % NANOS_PER_SECOND };
+	facts->st_dev = file->stableDevice;
+	facts->st_ino = file->stableInode;
+	if (isFolder && file->stableDevice <= KNOWN->lastDisk) {
+		facts->st_size = 4096;
+		facts->st_blocks = 8;
+		facts->st_nlink = facts->st_nlink > 0;
+	}
+	if (KNOWN->hasOneUser) {
+		facts->st_uid = facts->st_uid == 0 ? STATE->user : 0;
+		facts->st_gid = facts->st_gid == 0 ? STATE->group : 0;
+	}
+	return 1;
+}
+
+// `newfstatat`, which would take two stops.
+INLINE i64 statFile(i64 directory, i64 path, i64 buffer, i64 flags) {
+	if (STATE->used + 2 > STATE->budget && NOW + SYSCALL_NANOS > STATE->limit) return UNHANDLED;
 	i64 result = kernel(SYS_newfstatat, directory, path, buffer, flags);
-	if (result >= 0) return UNHANDLED;
+	if (result == 0 ? !stabilize((struct stat *)buffer, (u8 *)path) : (flags & AT_EMPTY_PATH) != 0) return UNHANDLED;
 	STATE->used++;
 	return result;
 }
@@ -344,7 +392,7 @@ STUB(fastPath) static i64 handle(i64 first, i64 second, i64 third, i64 fourth, i
 	if (number == SYS_futex) result = (int)second == FUTEX_WAKE_PRIVATE && first != 0 ? wakeFutex(first, third) : UNHANDLED;
 	else if (number == SYS_times) result = readTicks((u64 *)first);
 	else if (number == SYS_openat) result = openForReading((u8 *)second, third);
-	else if (number == SYS_newfstatat) result = statMissing(first, second, third, fourth);
+	else if (number == SYS_newfstatat) result = statFile(first, second, third, fourth);
 	else if ((u64)first < DESCRIPTORS_MAX && STATE->table != NULL) result = handleDescriptor(first, second, third, fourth, fifth, number);
 	if (result != UNHANDLED) {
 		STATE->used++;

@@ -12,11 +12,12 @@ int main(void) {
 	printf("\n/** Where each tracee maps the shared file. */\nexport const sharedAddress = 0x%lx;\n", SHARED_ADDRESS);
 	GROUP(offsets, "Byte offsets in the shared file.",
 		HEX(clock, OFFSET_CLOCK); HEX(path, OFFSET_PATH); HEX(scratch, OFFSET_SCRATCH); HEX(state, OFFSET_STATE);
-		HEX(log, OFFSET_LOG); HEX(received, OFFSET_RECEIVED); HEX(tables, OFFSET_TABLES);
+		HEX(log, OFFSET_LOG); HEX(received, OFFSET_RECEIVED); HEX(tables, OFFSET_TABLES); HEX(knownFiles, OFFSET_KNOWN_FILES);
 		HEX(virtualClock, OFFSET_VIRTUAL_CLOCK); HEX(fastPath, OFFSET_FAST_PATH); HEX(faultEntry, OFFSET_FAULT_ENTRY); HEX(codeEnd, OFFSET_CODE_END);
 		HEX(detours, OFFSET_DETOURS); HEX(end, OFFSET_END));
 	GROUP(capacities, "Sizes of the areas in the shared file.",
-		VALUE(clockSlotBytes, CLOCK_SLOT_SIZE); VALUE(descriptors, DESCRIPTORS_MAX); VALUE(waiters, WAITERS_MAX));
+		VALUE(clockSlotBytes, CLOCK_SLOT_SIZE); VALUE(descriptors, DESCRIPTORS_MAX); VALUE(waiters, WAITERS_MAX);
+		VALUE(knownFiles, KNOWN_FILES_MAX));
 	GROUP(nanos, "Virtual time in nanoseconds.",
 		VALUE(clockRead, CLOCK_READ_NANOS); VALUE(syscall, SYSCALL_NANOS); VALUE(times, TIMES_NANOS); VALUE(tick, TICK_NANOS));
 	GROUP(clockWords, "Indexes of 32-bit words in `struct clockPage`.",
@@ -26,7 +27,14 @@ int main(void) {
 	GROUP(stateWords, "Indexes of 32-bit words in `struct state`.",
 		WORD(state, budget); WORD(state, used); WORD(state, generation); WORD(state, logged); WORD(state, table);
 		WORD(state, locksAreAwaited); WORD(state, waiterCount); WORD(state, waiters); WORD(state, limit);
-		WORD(state, unpolled); WORD(state, stopsAtFiles); WORD(state, clockReads));
+		WORD(state, unpolled); WORD(state, stopsAtFiles); WORD(state, clockReads); WORD(state, hasWritten);
+		WORD(state, user); WORD(state, group));
+	GROUP(knownFileBytes, "Byte offsets in `struct knownFile`.",
+		BYTE(knownFile, inode); BYTE(knownFile, device); BYTE(knownFile, boot); BYTE(knownFile, stableDevice);
+		BYTE(knownFile, stableInode); VALUE(size, sizeof(struct knownFile)));
+	GROUP(knownFilesBytes, "Byte offsets in `struct knownFiles`.",
+		BYTE(knownFiles, processStart); BYTE(knownFiles, machineStart); BYTE(knownFiles, boot); BYTE(knownFiles, systemDisk);
+		BYTE(knownFiles, lastDisk); BYTE(knownFiles, hasOneUser); BYTE(knownFiles, files));
 	GROUP(descriptorWords, "Indexes of 32-bit words in `struct descriptor`.",
 		WORD(descriptor, kind); WORD(descriptor, generation); WORD(descriptor, at); WORD(descriptor, size);
 		WORD(descriptor, roomAndBlocking); VALUE(count, sizeof(struct descriptor) / 4));

@@ -12,12 +12,13 @@ export const offsets = {
 	log: 0x10000,
 	received: 0x20000,
 	tables: 0x40000,
-	virtualClock: 0x220000,
-	fastPath: 0x221000,
-	faultEntry: 0x221088,
-	codeEnd: 0x222000,
-	detours: 0x230000,
-	end: 0x330000,
+	knownFiles: 0x220000,
+	virtualClock: 0x2f0000,
+	fastPath: 0x2f1000,
+	faultEntry: 0x2f1088,
+	codeEnd: 0x2f3000,
+	detours: 0x300000,
+	end: 0x400000,
 } as const;
 
 /** Sizes of the areas in the shared file. */
@@ -25,6 +26,7 @@ export const capacities = {
 	clockSlotBytes: 256,
 	descriptors: 1024,
 	waiters: 32,
+	knownFiles: 32768,
 } as const;
 
 /** Virtual time in nanoseconds. */
@@ -61,6 +63,30 @@ export const stateWords = {
 	unpolled: 82,
 	stopsAtFiles: 83,
 	clockReads: 84,
+	hasWritten: 85,
+	user: 86,
+	group: 87,
+} as const;
+
+/** Byte offsets in `struct knownFile`. */
+export const knownFileBytes = {
+	inode: 0,
+	device: 8,
+	boot: 12,
+	stableDevice: 16,
+	stableInode: 20,
+	size: 24,
+} as const;
+
+/** Byte offsets in `struct knownFiles`. */
+export const knownFilesBytes = {
+	processStart: 0,
+	machineStart: 8,
+	boot: 16,
+	systemDisk: 20,
+	lastDisk: 24,
+	hasOneUser: 28,
+	files: 32,
 } as const;
 
 /** Indexes of 32-bit words in `struct descriptor`. */

@@ -23,19 +23,21 @@ enum {
 	OFFSET_LOG = 0x10000, // struct record, one after the other
 	OFFSET_RECEIVED = 0x20000, // Bytes that sockets have received.
 	OFFSET_TABLES = 0x40000, // For each process: struct descriptor[DESCRIPTORS_MAX]
-	OFFSET_VIRTUAL_CLOCK = 0x220000, // The code of virtual-clock.c, one function in each slot.
-	OFFSET_FAST_PATH = 0x221000, // The code of fast-path.c.
+	OFFSET_KNOWN_FILES = 0x220000, // struct knownFiles
+	OFFSET_VIRTUAL_CLOCK = 0x2f0000, // The code of virtual-clock.c, one function in each slot.
+	OFFSET_FAST_PATH = 0x2f1000, // The code of fast-path.c.
 	OFFSET_FAULT_ENTRY = OFFSET_FAST_PATH + 0x88,
 	OFFSET_RDTSC_ENTRY = OFFSET_FAST_PATH + 0xb0,
-	OFFSET_CODE_END = 0x222000,
-	OFFSET_DETOURS = 0x230000, // Mapped near the program's own code, not at SHARED_ADDRESS.
-	OFFSET_END = 0x330000,
+	OFFSET_CODE_END = 0x2f3000,
+	OFFSET_DETOURS = 0x300000, // Mapped near the program's own code, not at SHARED_ADDRESS.
+	OFFSET_END = 0x400000,
 };
 
 enum {
 	CLOCK_SLOT_SIZE = 256,
 	DESCRIPTORS_MAX = 1024,
 	WAITERS_MAX = 32,
+	KNOWN_FILES_MAX = 32768,
 	WRITE_MAX = 16384, // Larger writes stop the tracee.
 };
 
@@ -72,6 +74,8 @@ struct state {
 	u32 unpolled; // 1 + the descriptor of a loopback socket whose input epoll has not reported yet, or 0.
 	u32 stopsAtFiles; // The tracer must see each access to a file: the program uses inotify, or the disk is full.
 	u32 clockReads; // How often the running thread has read a clock since its last syscall.
+	u32 hasWritten; // The log has a write to a file, so `struct knownFiles` may be out of date.
+	u32 user, group; // The effective ids of the running process on a machine with one user.
 };
 
 // The kernel serves the kinds up to KIND_OTHER. The tracer emulates the others.
@@ -100,6 +104,17 @@ struct descriptor {
 	unsigned short epoll; // In the reader of a pair: the epoll that watches it, perhaps with REPORTS_OUTPUT, and the `data` of its events.
 	u64 data;
 };
+
+// The numbers that programs see of a file whose times none of them has changed. An entry of another boot is empty.
+struct knownFile { u64 inode; u32 device, boot, stableDevice, stableInode; };
+
+// See `StatRules` in simulation/linux/descriptors/file-identities.ts.
+struct knownFiles {
+	i64 processStart, machineStart;
+	u32 boot, systemDisk, lastDisk, hasOneUser;
+	struct knownFile files[KNOWN_FILES_MAX]; // By the low bits of the inode.
+};
+_Static_assert(sizeof(struct knownFiles) <= OFFSET_VIRTUAL_CLOCK - OFFSET_KNOWN_FILES);
 
 // What fast-path.c has done. The tracer replays the log at the next stop.
 enum recordKind {

@@ -13,6 +13,20 @@ export interface FileMetadata extends FileIdentity {
 	readonly isFolder: boolean;
 }
 
+/** What `stabilize` needs beside the numbers of a file. Times are in nanoseconds since 1970. */
+export interface StatRules {
+	readonly processStart: bigint;
+	readonly machineStart: bigint;
+	readonly systemDisk: bigint;
+	readonly lastDisk: bigint;
+}
+
+/** A copy of the numbers of the files whose times no program has changed. It may forget any of them. */
+export interface IdentityCache {
+	add(real: FileIdentity, stable: FileIdentity): void;
+	remove(real: FileIdentity): void;
+}
+
 /** Files that have changed later belong to a simulated machine. */
 const processStart = BigInt(Math.floor(Date.now() - process.uptime() * 1000)) * 1_000_000n;
 const systemDisk = 1n;
@@ -32,10 +46,16 @@ export class FileIdentities {
 	readonly #inodes = new Map<string, bigint>();
 	readonly #times = new Map<string, ChangedTimes>();
 	readonly #start: bigint;
+	readonly #cache: IdentityCache | undefined;
 
 	/** @param start the time of all files that the machine has had from its beginning, in nanoseconds since 1970 */
-	constructor(start: bigint) {
+	constructor(start: bigint, cache?: IdentityCache) {
 		this.#start = start;
+		this.#cache = cache;
+	}
+
+	get rules(): StatRules {
+		return { processStart, machineStart: this.#start, systemDisk, lastDisk: this.#lastDisk };
 	}
 
 	/**
@@ -71,7 +91,10 @@ export class FileIdentities {
 
 	/** Returns the numbers that programs see instead of the kernel's. */
 	identify(real: FileIdentity): FileIdentity {
-		return { device: this.#deviceOf(real), inode: this.#inodeOf(this.#nameOf(real)) };
+		const name = this.#nameOf(real);
+		const stable = { device: this.#deviceOf(real), inode: this.#inodeOf(name) };
+		if (!this.#times.has(name)) this.#cache?.add(real, stable);
+		return stable;
 	}
 
 	/**
@@ -80,13 +103,12 @@ export class FileIdentities {
 	 * @param needsTime whether another file must keep its time too
 	 */
 	stabilize(real: FileMetadata, needsTime: () => boolean = () => false): FileIdentity & FileTimes {
-		const device = this.#deviceOf(real);
-		const name = this.#nameOf(real);
-		const changed = this.#times.get(name);
+		const { device, inode } = this.identify(real);
+		const changed = this.#times.get(this.#nameOf(real));
 		// The mtime of a host's folder changes with each file that anyone creates there, including Faultline's output.
 		const isUnchanged = !real.isFolder && changed?.mtime === undefined && real.modified < processStart;
 		const keepsTime = isUnchanged && (device === systemDisk || needsTime());
-		return { device, inode: this.#inodeOf(name), ...timesOf(changed, keepsTime ? real.modified : this.#start) };
+		return { device, inode, ...timesOf(changed, keepsTime ? real.modified : this.#start) };
 	}
 
 	#changedTimesOf(file: FileIdentity): ChangedTimes {
@@ -95,6 +117,7 @@ export class FileIdentities {
 		if (known !== undefined) return known;
 		const times = unchangedTimes();
 		this.#times.set(name, times);
+		this.#cache?.remove(file);
 		return times;
 	}
 

@@ -13,13 +13,14 @@ import type { SharedConnections } from '../descriptors/descriptor-kinds.ts';
 import type { SocketOpen } from '../descriptors/open-files.ts';
 import type { Process, Thread } from '../process/process.ts';
 import { CallSites } from './call-sites.ts';
+import { KnownFiles } from './known-files.ts';
 import { type ReplayTarget, replayLog } from './log.ts';
 import { readerOf } from './loopback-pairs.ts';
 import { type FastPathMapping, mapSharedFile, releaseMapping } from './shared-mapping.ts';
 
 const descriptorsMax = capacities.descriptors;
 const tableSize = descriptorsMax * field.count * 4;
-const tableCount = Math.floor((offsets.virtualClock - offsets.tables) / tableSize);
+const tableCount = Math.floor((offsets.knownFiles - offsets.tables) / tableSize);
 const contentSize = offsets.tables - offsets.received;
 /** More is read with a stop, which costs little in comparison. */
 const sharedReadMax = 16_384;
@@ -47,6 +48,7 @@ const roomOf = ({ socket, isNonblocking }: SocketOpen): number =>
  */
 export class SharedState {
 	readonly sites: CallSites;
+	readonly knownFiles: KnownFiles;
 	#mapping: FastPathMapping | undefined;
 	#bytes: Buffer;
 	#words: Uint32Array;
@@ -65,6 +67,7 @@ export class SharedState {
 		this.#words = new Uint32Array(this.#bytes.buffer, this.#bytes.byteOffset, offsets.end / 4);
 		this.#log = this.#bytes.subarray(offsets.log, offsets.received);
 		this.sites = new CallSites(this.#bytes.subarray(offsets.detours, offsets.end));
+		this.knownFiles = new KnownFiles(this.#bytes.subarray(offsets.knownFiles, offsets.virtualClock));
 		this.#set(state.generation, 1);
 	}
 
@@ -92,6 +95,8 @@ export class SharedState {
 		this.#refresh(process);
 		this.#set(state.budget, Math.max(0, stops - 1));
 		this.#set(state.used, 0);
+		this.#set(state.user, process.credentials.user.effective);
+		this.#set(state.group, process.credentials.group.effective);
 		this.#set(state.clockReads, Math.min(clockReads, 2 ** 30));
 		this.#set(state.limit, limit);
 		this.#set(state.limit + 1, limit / 2 ** 32);
@@ -149,6 +154,7 @@ export class SharedState {
 		this.#set(state.logged, 0);
 		const readers = replayLog(program, process, this.#log, end);
 		this.#set(state.unpolled, 0);
+		this.#set(state.hasWritten, 0);
 		// Their bytes were in the log, and other threads may wait for them.
 		if (readers.some(({ available }) => available > 0)) this.networkChanged();
 		return used;
@@ -260,6 +266,7 @@ export class SharedState {
 	}
 
 	dispose(): void {
+		this.knownFiles.dispose();
 		this.#bytes = Buffer.alloc(0);
 		this.#log = this.#bytes;
 		this.#words = new Uint32Array(0);

@@ -87,7 +87,6 @@ export class LinuxMachine {
 		this.#name = name;
 		this.#image = image;
 		this.#prepare = prepare;
-		this.identities = new FileIdentities(start);
 		this.#filter = filter;
 		for (const layer of ['upper', 'work', 'root']) makeFolder(this.folder, layer);
 		this.disk = new MachineDisk(this.changes, places, owners, isData && { isData, shows: showsHostFile });
@@ -103,6 +102,7 @@ export class LinuxMachine {
 		if (image === undefined) writePathLinks(this.changes, this.#links, places);
 		this.clock = new ClockPage(fd);
 		this.shared = new SharedState(fd);
+		this.identities = new FileIdentities(start, this.shared.knownFiles);
 		closeSync(fd);
 	}
 
@@ -236,6 +236,7 @@ export class LinuxMachine {
 			filter: this.#filter,
 		});
 		this.identities.turnedOn(init.disks);
+		this.shared.knownFiles.turnedOn(this.identities.rules, init.hasOneUser);
 		this.usedFiles.mounted(init.mounts);
 		try {
 			this.#prepare?.(`/proc/${init.pid}/root`);

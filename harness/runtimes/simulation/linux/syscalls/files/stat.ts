@@ -115,7 +115,7 @@ function writeTime(facts: Buffer, at: number, time: bigint): void {
 	facts.writeBigInt64LE(nanos, at + timespec.tv_nsec);
 }
 
-/** Replaces what differs between two runs: numbers of devices and of new files, and real times. */
+/** Replaces what differs between two runs: numbers of devices and of new files, and real times. `fast-path.c` must do the same. */
 const corrected =
 	(buffer: number, layout: Layout, path?: number) =>
 	({ machine }: ProgramState, { tracee, process }: Thread): SyscallOutcome => {
