@@ -139,7 +139,7 @@ function workOf(
 			.map((test) => new FaultPointSearch(test, shard)),
 		shrinker: {
 			wants: (run) => shrinker.wants({ run }),
-			shrink: (run) => shrinker.shrink({ run }, 1, (task) => executors.of(runtime).shrink(task)),
+			shrink: (run, limitMs) => shrinker.shrink({ run }, 1, (task) => executors.of(runtime).shrink(task), limitMs),
 		},
 		jobs: jobsOf(campaign, runtime),
 		capacity: () => queue?.capacity?.(),

@@ -13,6 +13,7 @@ import {
 	traitsOf,
 } from '../model/index.ts';
 import { measureSimulation, measureTime } from '../runtimes/shared/host/cpu-time.ts';
+import { Deadline } from '../runtimes/shared/host/deadline.ts';
 import { shrinkAndExplain } from './explain-failure.ts';
 import { runKey } from './plan/plan.ts';
 import type { Shrunk } from './shrink/shrink.ts';
@@ -39,6 +40,8 @@ export interface ShrinkTask extends FailureOfRun {
 	readonly directory: string;
 	/** See `ShrinkOptions`. */
 	readonly budgetMs: number;
+	/** After this time, shrinking and story end as if they were interrupted. */
+	readonly limitMs: number;
 }
 
 export interface ShrinkResult extends Pick<ShrunkFailure, 'shrunk' | 'file'> {
@@ -60,6 +63,8 @@ export class Shrinker {
 	readonly shrunk: ShrunkFailure[] = [];
 	readonly #options: ShrinkerOptions;
 	readonly #tried = new Map<string, FailureOfRun>();
+	/** The keys of the failures whose shrinking or story has reached its limit. */
+	readonly #paused = new Set<string>();
 	#leftMs: number;
 
 	constructor(options: ShrinkerOptions) {
@@ -77,30 +82,45 @@ export class Shrinker {
 	 * Returns the time that it took, in milliseconds.
 	 *
 	 * @param waiting the number of failures that may come after it
+	 * @param limitMs the time after which it pauses. `shrinkRest` continues from the repro
 	 */
 	async shrink(
 		failure: FailureOfRun,
 		waiting: number,
 		execute: (task: ShrinkTask) => Promise<ShrinkResult>,
+		limitMs: number = Number.POSITIVE_INFINITY,
 	): Promise<number> {
 		const { run } = failure;
-		const earlier = [...this.#tried.values()].filter((other) => other.run === run).length;
+		const key = keyOf(failure);
+		const earlier = [...this.#tried.values()].filter((other) => other.run === run && keyOf(other) !== key).length;
 		const directory = earlier === 0 ? run.directory! : join(run.directory!, `review-${earlier}`);
 		// A failure at a fault point is short already, so it leaves time for the others.
 		const budgetMs = run.fault === undefined ? this.#leftMs : this.#leftMs / (1 + waiting);
-		this.#tried.set(keyOf(failure), failure);
+		this.#tried.set(key, failure);
 		const elapsedMs = measureTime();
-		const result = await execute({ ...failure, directory, budgetMs }).catch((error) => {
+		const result = await execute({ ...failure, directory, budgetMs, limitMs }).catch((error) => {
 			if (!['AbortError', 'AbortedError'].includes(error.name)) this.#options.onError?.(failure, error);
 		});
-		if (result) this.shrunk.push({ ...failure, shrunk: result.shrunk, file: result.file });
+		if (result) this.#keep({ ...failure, shrunk: result.shrunk, file: result.file });
 		const usedMs = result ? result.usedMs : elapsedMs();
 		this.#leftMs -= usedMs;
+		if (usedMs >= limitMs) this.#paused.add(key);
 		return usedMs;
+	}
+
+	/** A continued search replaces its earlier result. */
+	#keep(failure: ShrunkFailure): void {
+		const index = this.shrunk.findIndex((other) => keyOf(other) === keyOf(failure));
+		if (index === -1) this.shrunk.push(failure);
+		else this.shrunk[index] = { ...failure, shrunk: { ...failure.shrunk, before: this.shrunk[index]!.shrunk.before } };
 	}
 
 	/** Shrinks the kinds that are left, in this thread. If the signal aborts, the smallest run so far is the result. */
 	async shrinkRest(runs: readonly CampaignRun[], environment: ShrinkEnvironment): Promise<readonly ShrunkFailure[]> {
+		// Even without a budget, each gets the rest of its story.
+		for (const key of this.#paused)
+			if (!environment.signal?.aborted)
+				await this.shrink(this.#tried.get(key)!, 0, (task) => shrinkOne(task, environment));
 		const rest =
 			this.#options.budgetMs === 0 ? [] : failuresToShrink(runs).filter((one) => !this.#tried.has(keyOf(one)));
 		for (const [index, failure] of rest.entries()) {
@@ -153,15 +173,16 @@ export function comparePlanOrder(a: CampaignRun, b: CampaignRun): number {
 
 /** Shrinks and explains a failure, and stores the results. */
 export async function shrinkOne(
-	{ run, toReview, directory, budgetMs }: ShrinkTask,
+	{ run, toReview, directory, budgetMs, limitMs }: ShrinkTask,
 	{ registry, signal }: ShrinkEnvironment,
 ): Promise<ShrinkResult> {
 	const usedMs = traitsOf(run.runtime).deterministic ? measureSimulation() : measureTime();
+	using deadline = new Deadline(limitMs, usedMs, signal);
 	const main = mainAnomaly(run);
 	const options = { budgetMs, directory, anomaly: toReview ?? main?.behavior ?? main?.type };
 	const shrunk = await shrinkAndExplain(
 		loadRun(run.directory!),
-		{ registry, versions, ...(signal && { signal }) },
+		{ registry, versions, signal: deadline.signal },
 		options,
 	);
 	return { shrunk, file: join(directory, 'repro.json'), usedMs: usedMs() };

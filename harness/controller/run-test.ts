@@ -50,7 +50,8 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 	let folder: RunFolder | undefined;
 	try {
 		const test = await prepare(spec, environment);
-		folder = await openFolder(spec.options, environment);
+		const { storesIf } = environment;
+		if (storesIf === undefined) folder = await openFolder(spec.options, environment);
 		const startedAt = performance.now();
 		const run = await executeTest(spec, test, environment, folder);
 		environment.onRemoved?.();
@@ -58,13 +59,22 @@ async function runOnce(spec: RunSpec, given: RunEnvironment): Promise<RunRecord>
 			kind: 'check',
 			describe: () => `checking ${countOf(run.history.length >> 1, 'operation')}`,
 		});
-		const forJudge = judgeEnvironmentOf(environment, folder);
+		const files = new Map<string, string>();
+		const forJudge = judgeEnvironmentOf(environment, files);
 		const results = await judge(run, forJudge);
+		if (storesIf !== undefined) {
+			const record = recordOf(run, verdictOf(run, results, startedAt), environment);
+			const untraced = maskRun(withStory(record, { ...run, trace: () => [] }));
+			if (!storesIf(untraced)) return untraced;
+			folder = await openFolder(spec.options, environment);
+			folder?.writeRecording(run);
+		}
+		for (const [name, content] of files) folder?.writeFile(name, content);
 		// They may cost a further run, so only a stored verdict has them. It is kept if that run is interrupted.
 		const loggedErrors =
 			folder === undefined
 				? []
-				: await unusualErrorsOf(results, run, forJudge).catch((error) =>
+				: await unusualErrorsOf(results, run, storesIf === undefined ? forJudge : undefined).catch((error) =>
 						environment.signal?.aborted ? [] : Promise.reject(error),
 					);
 		const checkers = nameAnsweringNodes(results, run.history, run.trace);
@@ -125,7 +135,7 @@ async function openFolder(options: TestOptions, environment: RunEnvironment): Pr
 	return folder;
 }
 
-function judgeEnvironmentOf(environment: CachingEnvironment, folder: RunFolder | undefined): JudgeEnvironment {
+function judgeEnvironmentOf(environment: CachingEnvironment, files: Map<string, string>): JudgeEnvironment {
 	const { registry, runtime, checkers, patience, signal } = environment;
 	const further = { ...unobserved(environment), cache: environment.cache };
 	// In real time, only the rules of one run share a control run.
@@ -143,7 +153,7 @@ function judgeEnvironmentOf(environment: CachingEnvironment, folder: RunFolder |
 			);
 		},
 		repeat: async (spec) => (await runTest(spec, further)).verdict.checkers,
-		writeFile: (name, content) => folder?.writeFile(name, content),
+		writeFile: (name, content) => void files.set(name, content),
 	};
 }
 

@@ -253,7 +253,6 @@ export {
 	type CampaignFinding,
 	findingKeysOf,
 	findingsOf,
-	foldersPerFinding,
 	isToReview,
 	kindOfBehavior,
 	kindOfFailure,

@@ -2,13 +2,7 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import {
-	type CampaignRun,
-	describeCoverage,
-	faultPointCoverageOf,
-	foldersPerFinding,
-	kindOfFailure,
-} from '../../harness/model/index.ts';
+import { type CampaignRun, describeCoverage, faultPointCoverageOf, kindOfFailure } from '../../harness/model/index.ts';
 import type { Bug, ReleasedProgram } from '../program.ts';
 import { bugsShownBy, describeRun, readJournal, runsIn } from './journal.ts';
 import { cacheFolder, releaseOf } from './releases.ts';
@@ -89,10 +83,10 @@ export async function search(program: ReleasedProgram, options: SearchOptions): 
 	return { cpuSeconds: usedSeconds, found: sightings.found, ...coverageOf(journal), others: sightings.others, folder };
 }
 
-/** Symptoms are in the logs, and a campaign stores only the first runs of a finding. Two bugs may be one finding. */
+/** Symptoms are in the logs, and a campaign stores only the first run of a finding. Two bugs may be one finding. */
 function isNeverStored(run: CampaignRun, runs: readonly CampaignRun[]): boolean {
 	const alike = runs.filter((other) => kindOfFailure(other) === kindOfFailure(run)).map(({ replay }) => replay);
-	return lacksFolder(run) && [...new Set(alike)].indexOf(run.replay) >= foldersPerFinding;
+	return lacksFolder(run) && alike[0] !== run.replay;
 }
 
 function lacksFolder({ result, directory }: CampaignRun): boolean {

@@ -1,5 +1,12 @@
 import { channel } from 'node:diagnostics_channel';
-import type { CampaignJob, CampaignReporter, CampaignRun, FaultPointReport, PlannedRun } from '../../model/index.ts';
+import {
+	type CampaignJob,
+	type CampaignReporter,
+	type CampaignRun,
+	type FaultPointReport,
+	findingKeysOf,
+	type PlannedRun,
+} from '../../model/index.ts';
 import { runKey } from '../plan/plan.ts';
 import type { ExecutedRun } from '../workers/run-planned.ts';
 
@@ -33,6 +40,8 @@ export interface EarlierRuns {
 /** What the searches of a campaign share: the executor, the results so far, and the time that is left. */
 export class CampaignState {
 	readonly faultPointReports: FaultPointReport[];
+	/** The keys of the findings that have a folder. */
+	readonly storedFindings: Set<string> = new Set();
 	/** The number of runs that are not valid. */
 	failures = 0;
 	/** The end of the current runtime's budget, in the time of `elapsedMs`. */
@@ -40,7 +49,7 @@ export class CampaignState {
 	readonly #environment: CampaignEnvironment;
 	readonly #bail: number;
 	readonly #runs = new Map<string, CampaignRun>();
-	#startedAt: number;
+	readonly #startedAt: number;
 
 	/** @param bail the number of failures that ends the search */
 	constructor(environment: CampaignEnvironment, bail: number | null) {
@@ -73,11 +82,6 @@ export class CampaignState {
 		return this.#environment.earlier;
 	}
 
-	/** Takes time off the clock that another budget pays for. */
-	refund(millis: number): void {
-		this.#startedAt += millis;
-	}
-
 	/** Tells the reporters about a job while it runs. */
 	async during<Result>(job: CampaignJob, work: () => Promise<Result>): Promise<Result> {
 		begunJobs.publish(job);
@@ -104,6 +108,7 @@ export class CampaignState {
 		const before = this.#runs.get(runKey(run));
 		this.failures += Number(run.result !== 'valid') - Number(before !== undefined && before.result !== 'valid');
 		this.#runs.set(runKey(run), run);
+		if (run.directory !== null) for (const key of findingKeysOf(run)) this.storedFindings.add(key);
 	}
 
 	/** Counts a failure that is not recorded yet, and reports it once. */

@@ -1,8 +1,8 @@
 import { removeRunFolder } from '../../controller/store/run-folder.ts';
 import {
 	type CampaignRun,
+	faultPointsMix,
 	findingKeysOf,
-	foldersPerFinding,
 	kindOfFailure,
 	type PlannedRun,
 	traitsOf,
@@ -18,13 +18,13 @@ import type { SeedSearch } from './seed-search.ts';
 export interface FailureShrinker {
 	/** Whether the failure is of a kind that it has not tried, and its budget has time left. */
 	wants(run: CampaignRun): boolean;
-	/** Returns the CPU time, in milliseconds. */
-	shrink(run: CampaignRun): Promise<number>;
+	/** Pauses after `limitMs` of CPU time. Returns the CPU time, in milliseconds. */
+	shrink(run: CampaignRun, limitMs: number): Promise<number>;
 }
 
 /**
- * What follows a run that is not valid. The first failure of each kind is recorded, and then shrunk and explained. After that, a few
- * more are recorded. A recording repeats the run, and so confirms that it is deterministic.
+ * What follows a run that is not valid. The first run of each finding is recorded unless it has a folder, and a failure is then shrunk
+ * and explained. Further runs of a finding only count.
  */
 export class FollowUps implements Search {
 	readonly kind = 'followUps';
@@ -32,101 +32,70 @@ export class FollowUps implements Search {
 	readonly #state: CampaignState;
 	readonly #seeds: Pick<SeedSearch, 'isNeeded' | 'isPast'>;
 	readonly #shrinker: FailureShrinker | undefined;
-	readonly #parallelJobs: number;
-	/** By `kindOfFailure`. */
+	/** By the key of a finding. */
 	readonly #firsts = new Map<string, CampaignRun>();
 	readonly #unrecorded = new Set<CampaignRun>();
-	/** For each finding, the number of runs that have a folder or will get one. */
-	readonly #folders = new Map<string, number>();
+	#leftMs: number;
 	#isShrinking = false;
 
+	/** @param limitMs the CPU time of all follow-ups while the seeds go on */
 	constructor(
 		state: CampaignState,
 		seeds: Pick<SeedSearch, 'isNeeded' | 'isPast'>,
 		shrinker: FailureShrinker | undefined,
-		parallelJobs: number,
+		limitMs: number,
 	) {
 		this.#state = state;
 		this.#seeds = seeds;
 		this.#shrinker = shrinker;
-		this.#parallelJobs = parallelJobs;
+		this.#leftMs = limitMs;
 	}
 
 	/** Counts and reports a run. */
 	add(run: CampaignRun): void {
-		if (run.result === 'invalid' || run.result === 'unknown') this.#noteKind(run);
-		const getsFolder = run.result !== 'valid' && this.#takeFolder(run);
-		if (getsFolder && awaitsRecording(run)) {
+		const isFirst = this.#noteFindings(run);
+		if (isFirst && awaitsRecording(run)) {
 			this.#unrecorded.add(run);
 			this.#state.announce(run);
-		} else if (!getsFolder && run.result === 'error' && run.directory !== null && traitsOf(run.runtime).deterministic) {
+		} else if (!isFirst && run.result === 'error' && run.directory !== null && traitsOf(run.runtime).deterministic) {
 			removeRunFolder(run.directory);
 			this.#state.end({ ...run, directory: null });
 		} else this.#state.end(run);
 	}
 
 	next(): SchedulerJob | undefined {
-		const firsts = [...this.#firsts.values()].sort(
-			(a, b) => Number(b.result === 'invalid') - Number(a.result === 'invalid'),
-		);
-		const first = firsts.find((run) => this.#unrecorded.has(run));
+		const unrecorded = [...this.#unrecorded].filter((run) => !this.#seeds.isNeeded || this.#canRepeat(run));
+		const first = unrecorded.find(({ result }) => result === 'invalid') ?? unrecorded[0];
 		if (first !== undefined) return this.#recording(first);
-		const recorded = firsts.find((run) => this.#mayShrink(run));
+		const recorded = [...this.#firsts.values()].find((run) => this.#mayShrink(run));
 		return recorded && (() => this.#shrink(recorded));
 	}
 
-	/** The recordings of failures whose kind is known. They add only a folder and a report, so shrinking goes first. */
-	duplicates(): Search {
-		const waiting = (): CampaignRun | undefined => {
-			for (const run of this.#unrecorded) {
-				const first = this.#firsts.get(kindOfFailure(run))!;
-				if (first !== run && !this.#awaitsShrinking(first)) return run;
-			}
-			return undefined;
-		};
-		return {
-			kind: 'repeats',
-			isNeeded: true,
-			get advanceMs() {
-				return waiting()?.cpuMs ?? 0;
-			},
-			next: () => {
-				const run = waiting();
-				return run !== undefined && this.#state.leftMs > 0 ? this.#recording(run, this.#state.leftMs) : undefined;
-			},
-		};
+	/** Returns whether the run is the first of one of its findings, in the order of the plan. */
+	#noteFindings(run: CampaignRun): boolean {
+		const keys = findingKeysOf(run).filter((key) => {
+			const first = this.#firsts.get(key);
+			return first === undefined || runKey(first) === runKey(run) || comparePlanOrder(run, first) < 0;
+		});
+		for (const key of keys) this.#firsts.set(key, run);
+		return keys.length > 0;
 	}
 
-	/** Reports the failures that are still not recorded. */
-	end(): void {
-		for (const run of this.#unrecorded) this.#state.end(run);
-		this.#unrecorded.clear();
+	#canRepeat({ cpuMs = 0 }: CampaignRun): boolean {
+		return cpuMs < this.#leftMs;
 	}
 
-	#noteKind(run: CampaignRun): void {
-		const first = this.#firsts.get(kindOfFailure(run));
-		if (first === undefined || runKey(first) === runKey(run) || comparePlanOrder(run, first) < 0)
-			this.#firsts.set(kindOfFailure(run), run);
-	}
-
-	#takeFolder(run: CampaignRun): boolean {
-		const keys = findingKeysOf(run);
-		const isFirst = this.#firsts.get(kindOfFailure(run)) === run;
-		if (!isFirst && keys.every((key) => (this.#folders.get(key) ?? 0) >= foldersPerFinding)) return false;
-		for (const key of keys) this.#folders.set(key, (this.#folders.get(key) ?? 0) + 1);
-		return true;
-	}
-
-	#recording(run: CampaignRun, budgetMs = Number.POSITIVE_INFINITY): SchedulerJob {
+	#recording(run: CampaignRun): SchedulerJob {
 		this.#unrecorded.delete(run);
 		return async () => {
-			const executed = await this.#state.execute('recording', repetitionOf(run), budgetMs);
+			const executed = await this.#state.execute('recording', repetitionOf(run), Number.POSITIVE_INFINITY);
 			const recorded = executed === undefined ? run : await this.#keepRecording(run, executed);
-			if (this.#firsts.get(kindOfFailure(run)) === run) this.#firsts.set(kindOfFailure(run), recorded);
+			const cpuMs = executed?.cpuMs ?? 0;
+			this.#leftMs -= cpuMs;
+			this.#noteFindings(recorded);
 			this.#state.end(recorded);
 			// The cause of a new failure is what the user waits for, so it follows in the same job.
-			const isFirst = this.#firsts.get(kindOfFailure(run)) === recorded;
-			return (executed?.cpuMs ?? 0) + (isFirst && this.#mayShrink(recorded) ? await this.#shrink(recorded) : 0);
+			return cpuMs + (this.#mayShrink(recorded) ? await this.#shrink(recorded) : 0);
 		};
 	}
 
@@ -140,35 +109,31 @@ export class FollowUps implements Search {
 		return reportedPart(executed);
 	}
 
-	#awaitsShrinking(run: CampaignRun): boolean {
-		return run.result === 'invalid' && run.whyNotStored === undefined && this.#shrinker?.wants(run) === true;
-	}
-
 	/**
 	 * It waits for the runs of earlier seeds, so that the shrunk run does not depend on the number of workers. After the last run, the
 	 * caller shrinks what is left.
 	 */
 	#mayShrink(run: CampaignRun): boolean {
-		if (this.#isShrinking || !this.#seeds.isNeeded || run.directory === null) return false;
-		return this.#awaitsShrinking(run) && (run.fault !== undefined || this.#seeds.isPast(run.seed));
+		if (this.#isShrinking || !this.#seeds.isNeeded || !this.#canRepeat(run)) return false;
+		if (run.result !== 'invalid' || run.directory === null || this.#firsts.get(kindOfFailure(run)) !== run)
+			return false;
+		return this.#shrinker?.wants(run) === true && (run.fault !== undefined || this.#seeds.isPast(run.seed));
 	}
 
 	async #shrink(run: CampaignRun): Promise<number> {
 		this.#isShrinking = true;
-		// `--shrink-budget` pays for it. The clock is set back while it runs, because the other workers go on.
-		const timer = setInterval(() => this.#state.refund(refundMs / this.#parallelJobs), refundMs);
 		try {
-			return await this.#state.during({ phase: 'shrinking', planned: run }, () => this.#shrinker!.shrink(run));
+			const job = { phase: 'shrinking', planned: run } as const;
+			const cpuMs = await this.#state.during(job, () => this.#shrinker!.shrink(run, this.#leftMs));
+			this.#leftMs -= cpuMs;
+			return cpuMs;
 		} finally {
-			clearInterval(timer);
 			this.#isShrinking = false;
 		}
 	}
 }
 
-const refundMs = 100;
-
-/** Repeats one valid simulation of each test, preferably one with faults. A different result is an error of that run. */
+/** Repeats one simulation of each test, preferably one with faults. A different result is an error of that run. */
 export class DeterminismChecks implements Search {
 	readonly kind = 'repeats';
 	readonly #state: CampaignState;
@@ -189,7 +154,9 @@ export class DeterminismChecks implements Search {
 
 	add(run: CampaignRun): void {
 		const test = testKey(run);
-		if (run.result !== 'valid' || !traitsOf(run.runtime).deterministic || this.#checked.has(test)) return;
+		// The recording of a failure is a repetition too, and so is the run that confirms a trial.
+		const isUnchecked = run.result !== 'error' && !awaitsRecording(run) && run.mix !== faultPointsMix;
+		if (!isUnchecked || !traitsOf(run.runtime).deterministic || this.#checked.has(test)) return;
 		const earlier = this.#waiting.get(test);
 		if (earlier === undefined || (earlier.nemeses.length === 0 && run.nemeses.length > 0)) this.#waiting.set(test, run);
 	}
@@ -199,7 +166,7 @@ export class DeterminismChecks implements Search {
 		if (run === undefined || this.#state.isOver) return undefined;
 		this.#waiting.delete(testKey(run));
 		this.#checked.add(testKey(run));
-		return () => this.#repeat(repetitionOf(run));
+		return () => this.#repeat({ ...repetitionOf(run), storedFindings: findingKeysOf(run) });
 	}
 
 	async #repeat(planned: PlannedRun): Promise<number> {

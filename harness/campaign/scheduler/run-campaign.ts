@@ -3,7 +3,7 @@ import type { FaultPointSearch } from '../fault-points/fault-point-search.ts';
 import { type CampaignEnvironment, CampaignState } from './campaign-state.ts';
 import { FaultPointSearches } from './fault-point-searches.ts';
 import { DeterminismChecks, type FailureShrinker, FollowUps } from './follow-ups.ts';
-import { CampaignScheduler } from './scheduler.ts';
+import { CampaignScheduler, followUpShare } from './scheduler.ts';
 import { type RunPlanner, SeedSearch } from './seed-search.ts';
 
 /** The work in one runtime. */
@@ -66,10 +66,10 @@ async function search(
 		checks.add(run);
 	};
 	const seeds = new SeedSearch(state, plan, { runTimeoutMs, runsPerSeed }, onVerdict);
-	const followUps = new FollowUps(state, seeds, shrinker, jobs);
+	const followUps = new FollowUps(state, seeds, shrinker, followUpShare * state.leftMs * jobs);
 	const checks = new DeterminismChecks(state);
 	const trials = new FaultPointSearches(state, faultPoints, seeds, onVerdict);
-	const scheduler = new CampaignScheduler([seeds, trials, followUps, checks, followUps.duplicates()]);
+	const scheduler = new CampaignScheduler([seeds, trials, followUps, checks]);
 	for (const run of state.earlier?.runs.values() ?? []) if (run.runtime === runtime) onVerdict(run);
 	const running = new Tasks();
 	for (;;) {
@@ -82,7 +82,6 @@ async function search(
 		else break;
 	}
 	signal?.throwIfAborted();
-	followUps.end();
 }
 
 /** Running tasks. `Promise.race` would keep a reaction on each of them for every task that ends. */

@@ -31,7 +31,7 @@ test('searches share CPU time by their weights, whatever a job costs', async () 
 
 test('a search without a job saves no time for later', async () => {
 	const turns = await turnsOf({ seeds: () => 100, followUps: (turn) => (turn < 100 ? undefined : 100) }, 130);
-	expect(countIn(turns.slice(100), 'followUps')).toBeLessThanOrEqual(11);
+	expect(countIn(turns.slice(100), 'followUps')).toBeLessThanOrEqual(9);
 });
 
 const lost = { result: 'invalid', anomalies: [{ checker: 'set', type: 'lost', message: 'lost' }] } as const;
@@ -48,8 +48,9 @@ interface Setup extends Partial<CampaignLimits> {
 async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }: Setup) {
 	const events: string[] = [];
 	const shrunk = new Set<string>();
-	const run = async ({ options: { seed }, repeats }: PlannedRun): Promise<ExecutedRun> => {
-		events.push(`${repeats === undefined ? 'run' : repeats.result === 'valid' ? 'repeat' : 'record'} ${seed}`);
+	const limits: number[] = [];
+	const run = async ({ options: { seed }, repeats, storedFindings }: PlannedRun): Promise<ExecutedRun> => {
+		events.push(`${repeats === undefined ? 'run' : storedFindings ? 'repeat' : 'record'} ${seed}`);
 		const directory = repeats === undefined ? null : 'folder';
 		return {
 			...endedRun(Number(seed)),
@@ -60,10 +61,11 @@ async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }:
 	};
 	const shrinker = {
 		wants: ({ anomalies }: CampaignRun) => !shrunk.has(anomalies[0]!.type),
-		async shrink({ anomalies, seed }: CampaignRun) {
+		async shrink({ anomalies, seed }: CampaignRun, limitMs: number) {
+			limits.push(limitMs);
 			shrunk.add(anomalies[0]!.type);
 			events.push(`shrink ${seed}`);
-			return 500;
+			return Math.min(500, limitMs);
 		},
 	};
 	const { runs } = await runCampaign(
@@ -86,7 +88,7 @@ async function campaign({ seeds, jobs = 1, earlier = [], resultOf, ...options }:
 			earlier: { runs: new Map(earlier.map((one) => [runKey(one), one])), faultPointReports: [], millis: 0 },
 		},
 	);
-	return { events, runs };
+	return { events, runs, limits };
 }
 
 test('the check of determinism waits for its share, and a short campaign has it at its end', async () => {
@@ -102,12 +104,26 @@ test('a repetition that differs replaces the valid run', async () => {
 	expect(runs).toMatchObject([error, { result: 'valid' }]);
 });
 
-test('a failure is announced with its verdict, is shrunk before others are repeated, and has a few folders', async () => {
+test('a failure is announced with its verdict, is shrunk at once, and costs nothing when it comes again', async () => {
 	const { events, runs } = await campaign({ seeds: 30, resultOf: () => lost });
 	expect(events.slice(0, 4)).toEqual(['run 1', 'found 1', 'record 1', 'shrink 1']);
-	expect(events.filter((event) => event.startsWith('shrink'))).toEqual(['shrink 1']);
-	expect(events.indexOf('record 2')).toBeGreaterThan(events.indexOf('run 12'));
-	expect(runs.map(({ directory }) => directory)).toEqual([...Array(3).fill('folder'), ...Array(27).fill(null)]);
+	expect(events.slice(4).filter((event) => !event.startsWith('run'))).toEqual([]);
+	expect(runs.map(({ directory }) => directory)).toEqual(['folder', ...Array(29).fill(null)]);
+});
+
+test('a failure that has its folder is not recorded', async () => {
+	const { events } = await campaign({ seeds: 3, resultOf: () => ({ ...lost, directory: 'folder' }) });
+	expect(events).toEqual(['run 1', 'shrink 1', 'run 2', 'run 3', 'repeat 1']);
+});
+
+test('all follow-ups together get a quarter of the budget, and the others wait for the last run', async () => {
+	vi.useFakeTimers({ toFake: ['performance'] });
+	onTestFinished(() => void vi.useRealTimers());
+	const resultOf = (seed: number) =>
+		seed > 3 ? undefined : { ...lost, anomalies: [{ checker: 'set', type: `type ${seed}`, message: 'wrong' }] };
+	const { events, limits } = await campaign({ seeds: 90, budgetMs: 4_000, resultOf });
+	expect(limits).toEqual([900, 300]);
+	expect(events.slice(-2)).toEqual(['run 90', 'record 3']);
 });
 
 test('a failure that cannot be recorded stays a failure', async () => {

@@ -5,7 +5,8 @@
  * start-time fair queueing (Goyal, Vin and Cheng, SIGCOMM 1996).
  *
  * - Time is the CPU time that a worker reports for a job, so a busy host does not change the shares.
- * - A job is never preempted. A long one puts its search in debt, and the others catch up afterwards.
+ * - A job is never preempted. A long one puts its search in debt, and the others catch up afterwards. Only shrinking ends when the
+ *   follow-ups have had their share of `--budget`, and continues after the campaign.
  * - A search without a job saves no time for later.
  * - Searches with equal accounts go in the order of the table, so a campaign begins with a run.
  * - A job that only prepares or checks is paid in advance, so that it does not come first: the first recording of fault points, and each
@@ -22,10 +23,13 @@ const weights = {
 	/** Trials of one fault at one fault point. They are finite, and leave their share to the seeds when they are done. */
 	faultPoints: 4,
 	/** The recording, shrinking and story of the first failure of each kind. */
-	followUps: 6,
-	/** Each of the two searches that find nothing new: the check of determinism, and the recording of a few more failures of a kind. */
+	followUps: 4,
+	/** The check of determinism, which finds nothing new. */
 	repeats: 1,
 } as const;
+
+/** The most that all follow-ups together get of `--budget`. */
+export const followUpShare: number = weights.followUps / (weights.followUps + weights.seeds);
 
 /** Does a piece of work, and returns its CPU time in milliseconds. */
 export type SchedulerJob = () => Promise<number>;

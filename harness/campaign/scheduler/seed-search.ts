@@ -93,7 +93,8 @@ export class SeedSearch implements Search {
 			return 0;
 		}
 		this.#running.add(planned);
-		const executed = await this.#state.execute('running', planned, this.#state.leftMs);
+		const storedFindings = [...this.#state.storedFindings];
+		const executed = await this.#state.execute('running', { ...planned, storedFindings }, this.#state.leftMs);
 		if (executed !== undefined) {
 			await this.#state.keep(executed);
 			this.#learn(executed);

@@ -1,12 +1,17 @@
 import { channel } from 'node:diagnostics_channel';
 import { join } from 'node:path';
+import { logsOf } from '../../controller/execute/logged-errors.ts';
+import { partsOf } from '../../controller/prepare/prepare-test.ts';
 import { type RecordedEvents, type RunEnvironment, runTest } from '../../controller/run-test.ts';
-import { RunFolder } from '../../controller/store/run-folder.ts';
+import { RunFolder, RunFolderError, removeRunFolder } from '../../controller/store/run-folder.ts';
 import {
 	type CampaignRun,
 	type FaultPointReport,
+	findingKeysOf,
 	forbiddenBehaviorOf,
 	type PlannedRun,
+	programOf,
+	programTraitsOf,
 	type RunRecord,
 	resultOf,
 	reviewItemsOf,
@@ -29,6 +34,7 @@ import { measureSimulation } from '../../runtimes/shared/host/cpu-time.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { runBatch } from '../fault-points/run-batch.ts';
 
+const traced = createSimulation();
 const untraced = createSimulation({ keepTrace: false });
 /** Publishes the `RunRecord` of each run, for profilers such as `bench -- search`. */
 const judgedRuns = channel('faultline:run');
@@ -64,8 +70,8 @@ export function repetitionOf({ options, project, mix, fault, result, traceHash }
 }
 
 /**
- * Executes one run or batch of a campaign. A simulation keeps no trace and is not stored, unless it ends with an error or `repeats` a
- * failure. If a repetition differs, the result is a nondeterminism error instead of an anomaly.
+ * Executes one run or batch of a campaign. A simulation is stored if it ends with an error, `repeats` a failure, or shows a new finding in a
+ * Linux program. If a repetition differs, the result is a nondeterminism error instead of an anomaly.
  *
  * @param keepsUnfinished whether an interrupted run leaves its history and its logs in `unfinishedFolder`
  */
@@ -123,9 +129,7 @@ function storeUnfinished(
 ): void {
 	if (out === undefined) return;
 	const folder = RunFolder.create(join(out, unfinishedFolder), { options, versions }, false);
-	for (const event of history.events()) folder.appendEvent(event);
-	for (const event of faults) folder.appendFault(event);
-	for (const node of cluster.nodes) folder.writeNodeLog(node, cluster.logTail(node, Number.POSITIVE_INFINITY));
+	folder.writeRecording({ history, faults, logs: () => logsOf(cluster) });
 	folder.close();
 }
 
@@ -143,14 +147,15 @@ async function reportOn(
 	return { options, project, ...reported, ...(await runBatch(options, batch, { ...quiet, runtime: untraced })) };
 }
 
-async function execute({ options, repeats }: PlannedRun, environment: RunEnvironment): Promise<RunRecord> {
+async function execute(planned: PlannedRun, environment: RunEnvironment): Promise<RunRecord> {
+	const { options, repeats, storedFindings } = planned;
 	if (!traitsOf(options.runtime).deterministic) return runTest(options, environment);
 	const { out, ...quiet } = environment;
-	const record = (): Promise<RunRecord> => runTest(options, { ...environment, runtime: createSimulation() });
+	const record = (): Promise<RunRecord> => runTest(options, { ...environment, runtime: traced });
 	const run =
-		repeats !== undefined && repeats.result !== 'valid'
+		repeats !== undefined && repeats.result !== 'valid' && storedFindings === undefined
 			? await record()
-			: await runTest(options, { ...quiet, runtime: untraced }).catch(async (error) => {
+			: await search(planned, environment).catch(async (error) => {
 					// The logs of the nodes explain the error.
 					if (out !== undefined && !environment.signal?.aborted) await record();
 					throw error;
@@ -164,6 +169,36 @@ async function execute({ options, repeats }: PlannedRun, environment: RunEnviron
 	return run;
 }
 
+/** The trace of a Linux program costs little beside the program. That of nodes in this thread would slow down every run. */
+async function search(planned: PlannedRun, { out, ...quiet }: RunEnvironment): Promise<RunRecord> {
+	const { options, storedFindings } = planned;
+	const { isLinuxProgram } = programTraitsOf(programOf(partsOf(options, quiet.registry).system));
+	if (out === undefined || storedFindings === undefined || !isLinuxProgram)
+		return runTest(options, { ...quiet, runtime: untraced });
+	let judged: RunRecord | undefined;
+	let folder: string | undefined;
+	try {
+		return await runTest(options, {
+			...quiet,
+			out,
+			runtime: traced,
+			onFolder(path) {
+				folder = path;
+			},
+			storesIf(run) {
+				judged = run;
+				const keys = findingKeysOf({ ...describe(planned), ...judge(run, quiet), millis: 0 });
+				return keys.some((key) => !storedFindings.includes(key));
+			},
+		});
+	} catch (error) {
+		// A full disk must not take the verdict away.
+		if (judged === undefined || !(error instanceof RunFolderError)) throw error;
+		if (folder !== undefined) removeRunFolder(folder);
+		return judged;
+	}
+}
+
 /** Runs a test twice more, and says whether a client or a node is the first to act differently. */
 async function firstDifference(options: TestOptions, environment: RunEnvironment): Promise<string> {
 	const traceOf = async (): Promise<readonly string[]> => {
@@ -171,7 +206,7 @@ async function firstDifference(options: TestOptions, environment: RunEnvironment
 		const onDeployed = (cluster: Cluster): void => {
 			if (isDeterministic(cluster)) trace = () => cluster.trace();
 		};
-		await runTest(options, { ...environment, runtime: createSimulation(), checkers: [], onDeployed });
+		await runTest(options, { ...environment, runtime: traced, checkers: [], onDeployed });
 		return [...trace()];
 	};
 	const first = await traceOf();

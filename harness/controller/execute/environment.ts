@@ -1,4 +1,4 @@
-import type { FaultEvent, History, Registry, TestOptions } from '../../model/index.ts';
+import type { FaultEvent, History, Registry, RunRecord, TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { DiskObserver } from '../../runtimes/disk-observer.ts';
 import type { FaultPointObserver } from '../../runtimes/fault-point-observer.ts';
@@ -16,6 +16,8 @@ export interface RunEnvironment extends RunObservers {
 	readonly versions: Versions;
 	/** The parent folder of run folders. By default nothing is written. */
 	readonly out?: string;
+	/** Decides after the verdict whether a simulation gets its folder. By default it has one from its start. */
+	storesIf?(run: RunRecord): boolean;
 	/** The names of the checkers to run. Default: all. */
 	readonly checkers?: readonly string[];
 	/** Shortens the waits for a system that is down. A verdict other than valid is then only a suspected failure. */

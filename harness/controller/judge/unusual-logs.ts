@@ -4,11 +4,15 @@ import { describeLoggedErrors, errorsIn, type LoggedError } from '../execute/log
 import type { Results } from './check.ts';
 import { type JudgeEnvironment, orError, withoutFaults } from './control-runs.ts';
 
-/** For results that are not valid: the logged errors that a run without faults does not have. See `Verdict.loggedErrors`. */
+/**
+ * For results that are not valid: the logged errors that a run without faults does not have. See `Verdict.loggedErrors`.
+ *
+ * @param environment undefined if they are not worth a further run
+ */
 export async function unusualErrorsOf(
 	results: Results,
 	run: RecordedRun,
-	environment: JudgeEnvironment,
+	environment: JudgeEnvironment | undefined,
 ): Promise<readonly string[]> {
 	const all = Object.values(results);
 	const result = all.find(({ valid }) => valid === false) ?? all.find(({ valid }) => valid !== true);
@@ -16,16 +20,21 @@ export async function unusualErrorsOf(
 	return describeLoggedErrors(await withoutOrdinary(errorsIn(run.logs()), run, environment), beginOf(result, run));
 }
 
-/** In real time, a run without faults would take as long again, so the lines before the first operation stand in for it. */
+/** Without that run, and in real time, the lines before the first operation stand in for it. */
 async function withoutOrdinary(
 	errors: readonly LoggedError[],
 	{ test, faults, startLogs }: RecordedRun,
-	environment: JudgeEnvironment,
+	environment: JudgeEnvironment | undefined,
 ): Promise<readonly LoggedError[]> {
 	const except = (ordinary: readonly LoggedError[], all: readonly LoggedError[]): readonly LoggedError[] =>
 		all.filter(({ pattern }) => !ordinary.some((one) => one.pattern === pattern));
 	const sinceStart = except(errorsIn(startLogs), errors);
-	if (sinceStart.length === 0 || faults.length === 0 || !traitsOf(test.options.runtime).deterministic)
+	if (
+		environment === undefined ||
+		sinceStart.length === 0 ||
+		faults.length === 0 ||
+		!traitsOf(test.options.runtime).deterministic
+	)
 		return sinceStart;
 	const control = await orError(environment.observe(withoutFaults(test.options), []));
 	return control instanceof Error ? sinceStart : except(errorsIn(control.logs()), sinceStart);

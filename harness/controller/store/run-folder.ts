@@ -13,6 +13,7 @@ import {
 import { basename, join, resolve } from 'node:path';
 import {
 	type FaultEvent,
+	type History,
 	type HistoryEvent,
 	maskData,
 	type ProgramIdentity,
@@ -45,6 +46,16 @@ export interface TestRecord {
 	readonly build?: ProgramIdentity;
 	/** Known only after the servers have started. */
 	readonly image?: ServerImage;
+}
+
+/** What a simulation has recorded in memory. */
+export interface MemoryRecording {
+	readonly history: History;
+	readonly faults: readonly FaultEvent[];
+	readonly refusedFaults?: readonly RefusedFault[];
+	/** The lines of each node. */
+	logs(): ReadonlyMap<string, readonly string[]>;
+	trace?(): Iterable<string>;
 }
 
 /**
@@ -109,6 +120,15 @@ export class RunFolder {
 		const text = `${this.#waiting.join('\n')}\n`;
 		this.#waiting.length = 0;
 		guard(this.path, () => writeWhole(this.#history, text));
+	}
+
+	/** Stores a run that had no folder while it ran. */
+	writeRecording({ history, faults, refusedFaults = [], logs, trace }: MemoryRecording): void {
+		for (const event of history.events()) this.appendEvent(event);
+		this.flush();
+		for (const event of [...faults, ...refusedFaults].sort((a, b) => a.time - b.time)) this.appendFault(event);
+		for (const [node, lines] of logs()) this.writeNodeLog(node, lines);
+		if (trace !== undefined) this.writeTrace(trace());
 	}
 
 	/** Writes in chunks, because a trace may be too large for memory. */

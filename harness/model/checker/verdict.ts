@@ -183,7 +183,7 @@ export interface Verdict {
 	readonly unsimulated?: readonly UnsimulatedCall[];
 	readonly operations: { readonly ok: number; readonly fail: number; readonly info: number };
 	readonly checkers: { readonly [name: string]: CheckerResult };
-	/** If the run is not valid: the first logged error that a run without faults does not have, and the most frequent one, as sentences. */
+	/** If the run is not valid: the first logged error that ordinary operation does not have, and the most frequent one, as sentences. */
 	readonly loggedErrors?: readonly string[];
 	readonly millis: number;
 }

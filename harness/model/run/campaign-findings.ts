@@ -5,9 +5,6 @@ import { behaviorsToReview } from './campaign-outcome.ts';
 import { groupOf } from './fault-point-search.ts';
 import { describeSystem } from './system-choice.ts';
 
-/** The number of simulations of each finding that a campaign stores. The seed of any other replays it. */
-export const foldersPerFinding = 3;
-
 /** The runs of a campaign that fail in the same way, or have the same behavior to review. */
 export interface CampaignFinding {
 	readonly result: 'invalid' | 'to-review' | 'error' | 'unknown';

@@ -67,6 +67,8 @@ export interface PlannedRun {
 	readonly fault?: FaultAtPoint;
 	/** Set if the run repeats one that had this result. It must have the same again, and is stored unless it is valid. */
 	readonly repeats?: Pick<CampaignRun, 'result' | 'traceHash'>;
+	/** The keys of the findings that have a folder. If set, a simulation is stored only for another finding: see `findingKeysOf`. */
+	readonly storedFindings?: readonly string[];
 	/** If set, this is no run but a batch of the trials at the fault points of `options`. Its result is a `FaultPointReport`. */
 	readonly batch?: TrialBatch;
 }
@@ -98,7 +100,7 @@ export interface CampaignPlan {
 }
 
 /** One run of a campaign, for reporters. It is plain JSON data, because workers send it and blob files store it. */
-export interface CampaignRun extends Omit<PlannedRun, 'batch' | 'repeats'> {
+export interface CampaignRun extends Omit<PlannedRun, 'batch' | 'repeats' | 'storedFindings'> {
 	readonly system: string;
 	readonly workload: string;
 	/** Names of nemeses; empty for none. */
@@ -209,11 +211,11 @@ export interface CampaignReporter {
 	onBegin?(plan: CampaignPlan): void;
 	onJobBegin?(job: CampaignJob): void;
 	onJobEnd?(job: CampaignJob): void;
-	/** Called as soon as a simulation has a verdict other than valid. `onRunEnd` follows when the run is recorded, or comes alone if it is not to be recorded. */
+	/** Called for a failed simulation that must be repeated to get its folder. `onRunEnd` follows then. Other runs have only `onRunEnd`. */
 	onFound?(run: CampaignRun): void;
 	/** Called instead of `onRunEnd` for a failure at a fault point, if the same fault at an earlier fault point stands for it. */
 	onWithdrawn?(run: CampaignRun): void;
-	/** Called again for a valid run whose repetition has another result. */
+	/** Called again for a run whose repetition has another result. */
 	onRunEnd?(run: CampaignRun): void;
 	/** Called with all reports so far when a batch of the trials at fault points has ended. */
 	onFaultPoints?(reports: readonly FaultPointReport[]): void;
