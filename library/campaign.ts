@@ -84,7 +84,7 @@ async function load(config: FaultlineConfig | string): Promise<LoadedConfig> {
 
 /** The options that a campaign may choose for each run. */
 const variedOptions =
-	/^(workload|nemesis|idle-nemeses|mutant|schedule|steps|restarts|nodes|concurrency|rate|time|pace|tried-faults|learning|recovery-load|setting|initial-sync|delays|seed)$/;
+	/^(workload|nemesis|idle-nemeses|mutant|schedule|steps|restarts|nodes|concurrency|rate|time|pace|size|tried-faults|learning|recovery-load|setting|initial-sync|delays|seed)$/;
 
 /** The call of `run` that repeats a run of the campaign. */
 function runCallOf(options: TestOptions): string {

@@ -118,7 +118,7 @@ export function runtimesOf(
  */
 export function runKey({ options, project, mix }: Pick<PlannedRun, 'options' | 'project' | 'mix'>): string {
 	// A resumed campaign has other experience.
-	const { timeMs: _, rate: __, delays: ___, triedFaults: ____, ...chosen } = options;
+	const { timeMs: _, rate: __, delays: ___, triedFaults: ____, size: _____, ...chosen } = options;
 	return JSON.stringify([project, mix, mix === defaultMix ? chosen : options]);
 }
 

@@ -2,8 +2,9 @@
  * The runs of a campaign that leaves the choice of faults to Faultline. Nobody knows what a bug needs, so cheap runs come first, and
  * everything comes sooner or later:
  *
- * - The lengths follow Luby's sequence. It gives each length about the same total time, and has no upper limit. The load has one: a
- *   higher rate would overload each correct system at some point.
+ * - Each workload gets a small run with faults before any run grows.
+ * - Then the lengths and the sizes follow Luby's sequence. It gives each about the same total time, and has no upper limit. The load has
+ *   one: a higher rate would overload each correct system at some point.
  * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
  *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
  * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
@@ -26,6 +27,7 @@ import {
 	nemesesFor,
 	nodesOf,
 	programOf,
+	programTraitsOf,
 	promiseOf,
 	replicaGroupsOf,
 	type System,
@@ -57,6 +59,9 @@ const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 	error: 'fault-point-error',
 };
 
+/** The `size` of the smallest run of a Linux program: a few seconds of CPU time. */
+const smallestSize = 180_000;
+
 /** More faults in one run would keep the system down, and hide each other. */
 const newKindsPerRun = 2;
 
@@ -79,7 +84,13 @@ export class RunVariation {
 	readonly #dealt = new Map<string, number>();
 	readonly #triedKinds = new Set<string>();
 	#firstSeed: string | undefined;
+	/** The number of runs so far. */
+	#count = 0;
+	/** The position in Luby's sequence. */
 	#position = 0;
+	/** The further workloads that have had no run. */
+	#newWorkloads: Workload[] | undefined;
+	#hasHadFaults = false;
 	/** The size of each run, by seed. */
 	readonly #sizes = new Map<string, number>();
 	/** The longest that a run has taken for each unit of its size. */
@@ -104,20 +115,32 @@ export class RunVariation {
 	/** Returns the next run. Call it for every seed in order, also for those of other shards. */
 	next(seed: string, experience: Experience): TestOptions {
 		this.#firstSeed ??= seed;
-		const test = this.#withSetup(this.#withCluster({ ...this.#given, seed }));
-		const sized = this.#withSize(test, experience);
-		const faults = this.#deal('faults', faultDeck);
+		const given = { ...this.#given, seed };
+		const [usual, ...others] = this.#workloadsOf(given);
+		this.#newWorkloads ??= createRandom(seed, 'new workloads').shuffle(others);
+		const newWorkload = this.#hasHadFaults ? this.#newWorkloads.shift() : undefined;
+		// After these, half of the runs have the default workload.
+		const deck = [usual, ...others, ...others.slice(1).map(() => usual)];
+		const workload = newWorkload ?? (this.#hasHadFaults ? this.#deal('workload', deck) : usual);
+		const test = this.#withSetup(this.#withCluster(given, workload));
+		const sized = this.#withSize(test, newWorkload ? 1 : luby(this.#position++), experience);
+		const faults = newWorkload ? this.#deal('first faults', faultDeck.slice(1)) : this.#deal('faults', faultDeck);
+		this.#count++;
+		this.#hasHadFaults ||= faults !== 'none';
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
 		const drawn = this.#withFaults(sized);
 		return faults === 'faultPoints' && this.#usesFaultPoints ? this.#atFaultPoints(drawn, sized, experience) : drawn;
 	}
 
-	#withCluster(test: PartialTestOptions): PartialTestOptions {
+	/** The default workload comes first. */
+	#workloadsOf(test: PartialTestOptions): readonly [Workload, ...Workload[]] {
 		const { system, workload: usual } = this.#partsOf(test);
 		const isOpen = test.workload === undefined && test.mutant == null && test.workloadOptions === undefined;
-		const others = isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [];
-		// Half of the runs have the default workload.
-		const workload = this.#deal('workload', [usual, ...others, ...others.slice(1).map(() => usual)]);
+		return [usual, ...(isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [])];
+	}
+
+	#withCluster(test: PartialTestOptions, workload: Workload): PartialTestOptions {
+		const { system } = this.#partsOf(test);
 		const named = { ...test, workload: workload.name };
 		const { nodeCount, nodeNames } = this.#resolve(named);
 		if ((test.nodeCount ?? workload.nodeCount ?? nodeNames) !== undefined) return named;
@@ -132,7 +155,7 @@ export class RunVariation {
 		const setting = test.setting ?? this.#deal('setting', [undefined, ...settingsOf(programOf(system))]);
 		if (workload.preparation?.separate !== undefined) {
 			// The first run does not wait for the learning run and its restarts. The others share one, so their disks must agree.
-			const isShared = this.#position > 0 && traitsOf(this.#resolve(test).runtime).deterministic;
+			const isShared = this.#count > 0 && traitsOf(this.#resolve(test).runtime).deterministic;
 			return { ...test, setting, learning: test.learning ?? (isShared ? 'separate' : 'complete') };
 		}
 		// A file that the first start forgets to sync would hide every other bug.
@@ -144,21 +167,24 @@ export class RunVariation {
 	 * The shortest run lasts as long as the system may take to recover, and so outlasts its timeouts. Without clients only time makes
 	 * the system work, so the shortest run has the usual time, and its faults follow the clock.
 	 */
-	#withSize(test: PartialTestOptions, experience: Experience): PartialTestOptions {
+	#withSize(test: PartialTestOptions, factor: number, experience: Experience): PartialTestOptions {
 		const usual = this.#resolve(test);
-		const { hasNoClients } = this.#partsOf(test).workload;
+		const { system, workload } = this.#partsOf(test);
+		const { hasNoClients } = workload;
 		const shortestMs = hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
 		const load = this.#deal('load', ['usual', 'quiet', 'usual', 'busy'] as const);
-		let length = test.timeMs === undefined ? luby(this.#position) : 1;
+		let length = test.timeMs === undefined ? factor : 1;
 		const sizeMax = this.#sizeMax(experience);
 		while (length > 1 && length > sizeMax) length /= 2;
-		this.#position++;
 		this.#sizes.set(test.seed!, length);
 		const { concurrency, rate } = { usual, ...loadsOf(usual) }[load];
+		const pace = test.pace ?? (hasNoClients ? undefined : 'progress');
+		const isExpensive = usual.runtime === 'sim' && programTraitsOf(programOf(system)).isLinuxProgram;
 		return {
 			...test,
+			...(isExpensive && pace === 'progress' && test.timeMs === undefined && { size: length * smallestSize }),
 			timeMs: test.timeMs ?? length * shortestMs,
-			pace: test.pace ?? (hasNoClients ? undefined : 'progress'),
+			pace,
 			rate: test.rate ?? rate,
 			// A workload with one client may rely on the order of its operations.
 			concurrency: test.concurrency ?? (usual.concurrency === 1 ? 1 : concurrency),

@@ -56,6 +56,8 @@ export interface Driven {
 	readonly messagesBetweenNodes: number | null;
 	/** In nanoseconds. Set only if just a quorum was healed. */
 	readonly quorumHealedAt?: number | undefined;
+	/** See `Verdict`. */
+	readonly shortenedAt?: number | undefined;
 	/** The node that each process has contacted first. */
 	readonly homes?: ReadonlyMap<number, NodeId>;
 	readonly waits?: readonly EndedClientWait[];
@@ -180,6 +182,7 @@ class Drive {
 			// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 			usageAfterHealing: isPartial ? undefined : this.#usage.sinceHealing(),
 			quorumHealedAt: isPartial ? this.#usage.healedAt : undefined,
+			shortenedAt: this.#plan.pace?.shortenedAt,
 			homes: this.#driver.homes,
 			waits: this.#waits.all,
 		};
@@ -203,6 +206,11 @@ class Drive {
 			this.#listen(new RefusalWatch(test.workload, restart, patience));
 		}
 		if (pace) this.#listen(pace);
+		if (isDeterministic(cluster))
+			pace?.countWork({
+				work: () => cluster.work(),
+				lacksFault: () => this.#missed.wouldFail(this.#nemesisProcess.idle()),
+			});
 		if (giveUpMs !== undefined)
 			this.#listen(new LostRequests(clock, giveUpMs * 1e6, (lost) => this.#driver.moveOn(lost.process, lost)));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);

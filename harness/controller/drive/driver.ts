@@ -226,7 +226,7 @@ export class Driver implements LoadTarget {
 				this.#faultsInFlight--;
 				if (isLast) {
 					this.#release('nemesis');
-					for (const listener of this.#environment.listeners) listener.onHealed?.();
+					for (const listener of this.#environment.listeners) listener.onHealed?.(this.#environment.clock.now());
 				}
 				this.#tell(this.#eventOf('nemesis', eventTypeOf[outcome], invocation));
 				this.#advance();

@@ -6,6 +6,6 @@ export interface RunListener {
 	onEvent?(event: Omit<HistoryEvent, 'index'>): void;
 	/** A fault has taken effect, or was healed. */
 	onFault?(event: FaultEvent): void;
-	/** The last fault was healed. */
-	onHealed?(): void;
+	/** The last fault was healed, at this time in nanoseconds. */
+	onHealed?(time: number): void;
 }

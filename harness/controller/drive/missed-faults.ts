@@ -31,6 +31,12 @@ export class MissedFaults implements RunListener {
 		this.#injected.add(fault.kind);
 	}
 
+	/** Whether `names` might throw if the run ended now. */
+	wouldFail(idle: readonly Nemesis[]): boolean {
+		if (this.#options.idleNemeses === 'allowed') return false;
+		return idle.length > 0 || (isDeterministic(this.#cluster) && this.#cluster.faultsWithoutEffect().length > 0);
+	}
+
 	/**
 	 * The names of the nemeses and faults without an effect. Throws a `RuntimeError` if the user has asked for one of them.
 	 *

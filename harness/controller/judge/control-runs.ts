@@ -26,14 +26,20 @@ export async function orError<Result>(run: Promise<Result>): Promise<Result | Er
 	}
 }
 
-/** The same test without its faults. */
-export function withoutFaults({ schedule: _, heal: __, scenario, ...options }: TestOptions): RunSpec {
-	return { options: { ...options, nemeses: [], ...(scenario && { scenario: { ...scenario, faults: [] } }) } };
+/** The same run without its faults. It lasts as long, although it would use up its size at another time. */
+export function withoutFaults({ spec, end }: RecordedRun): RunSpec {
+	const shortensAt = 'error' in end ? undefined : end.shortenedAt;
+	return { options: optionsWithoutFaults(spec.options), ...(shortensAt !== undefined && { shortensAt }) };
 }
 
 /** A run that only starts the nodes. */
-export function onlyStart(options: TestOptions): RunSpec {
-	return withoutFaults({ ...options, scenario: { operations: [], finalOperations: [], faults: [], endMs: 0 } });
+export function onlyStart({ spec }: RecordedRun): RunSpec {
+	const scenario = { operations: [], finalOperations: [], faults: [], endMs: 0 };
+	return { options: optionsWithoutFaults({ ...spec.options, scenario }) };
+}
+
+function optionsWithoutFaults({ schedule: _, heal: __, size: ___, scenario, ...options }: TestOptions): TestOptions {
+	return { ...options, nemeses: [], ...(scenario && { scenario: { ...scenario, faults: [] } }) };
 }
 
 /** Whether a changed run is the same as this one up to the change. */

@@ -23,9 +23,10 @@ export async function unusualErrorsOf(
 /** Without that run, and in real time, the lines before the first operation stand in for it. */
 async function withoutOrdinary(
 	errors: readonly LoggedError[],
-	{ test, faults, startLogs }: RecordedRun,
+	run: RecordedRun,
 	environment: JudgeEnvironment | undefined,
 ): Promise<readonly LoggedError[]> {
+	const { test, faults, startLogs } = run;
 	const except = (ordinary: readonly LoggedError[], all: readonly LoggedError[]): readonly LoggedError[] =>
 		all.filter(({ pattern }) => !ordinary.some((one) => one.pattern === pattern));
 	const sinceStart = except(errorsIn(startLogs), errors);
@@ -36,7 +37,7 @@ async function withoutOrdinary(
 		!traitsOf(test.options.runtime).deterministic
 	)
 		return sinceStart;
-	const control = await orError(environment.observe(withoutFaults(test.options), []));
+	const control = await orError(environment.observe(withoutFaults(run), []));
 	return control instanceof Error ? sinceStart : except(errorsIn(control.logs()), sinceStart);
 }
 

@@ -30,7 +30,7 @@ import type { PlannedSchedule } from '../prepare/schedule/plan-schedule.ts';
 import { healing } from './heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
 import { afterOpenRequests } from './open-requests.ts';
-import type { Pace } from './pace/pace.ts';
+import { endingAt, type Pace } from './pace/pace.ts';
 
 /**
  * The phases of a run. For `timeMs` clients work while nemeses inject and heal faults. Then everything is healed, and
@@ -104,11 +104,13 @@ function mainPhase(
 	const staggered = staggerMs(1000 / rate, lasting);
 	const paced = pace?.operations(staggered, schedule === undefined ? timeMs : undefined) ?? staggered;
 	const until = (ms: number): Generator => timeLimitMs(Math.max(0, ms - beganMs), paced);
-	const operations = clients(isQuiet(options) ? sequence([until(timeMs), silenceUntilMs(endMs)]) : until(endMs));
+	const quiet = (): Generator => sequence([endingAt(() => pace?.shortenedAt, until(timeMs)), silenceUntilMs(endMs)]);
+	const shortened = (whole: Generator): Generator => (pace ? endingAt(() => pace.recoveryEndsAt, whole) : whole);
+	const operations = clients(shortened(isQuiet(options) ? quiet() : until(endMs)));
 	if (schedule === undefined) return operations;
 	const faults = nemesis(sequence([schedule, healing(options)]));
 	if (isQuiet(options)) return any(operations, faults);
-	return any(untilRecovered(Math.max(0, endMs - beganMs), recoveryMs, clients(paced)), faults);
+	return any(untilRecovered(Math.max(0, endMs - beganMs), recoveryMs, clients(shortened(paced))), faults);
 }
 
 /** Throws a `UsageError` if the function of a workload returned something else, such as a single operation. */

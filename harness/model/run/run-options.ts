@@ -92,6 +92,14 @@ export const runOptions = {
 		choices: ['clock', 'progress'],
 		help: 'When faults come: by the clock, or after progress, with operations in bursts around them [default: clock]',
 	},
+	/**
+	 * With the pace `progress`, a simulation ends its faults before `time` if it would do more than this work, counted in ptrace stops. A
+	 * campaign sets it.
+	 * @internal
+	 */
+	size: {
+		type: 'count',
+	},
 	/** The triggered faults that earlier runs have tried. A campaign sets it. @internal */
 	triedFaults: {
 		type: 'text',

@@ -48,6 +48,8 @@ export interface DeterministicCluster extends Cluster {
 	usedFiles(): readonly string[];
 	/** Whether threads stall at hardware breakpoints. The run then depends on the host's CPU. */
 	usesBreakpoints(): boolean;
+	/** What the nodes and the network have done since the first start: see `workWeights`. */
+	work(): number;
 	/** The syscalls, flags and options that the programs have used so far, and that were ignored or refused. */
 	unsimulated(): readonly UnsimulatedCall[];
 }

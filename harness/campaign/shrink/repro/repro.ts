@@ -106,6 +106,7 @@ const notKept: readonly RunOptionName[] = [
 	'nodes',
 	'time',
 	'pace',
+	'size',
 	'triedFaults',
 	'heal',
 	'checkTimeout',

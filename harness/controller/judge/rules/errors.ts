@@ -23,12 +23,12 @@ const significance = 0.01;
 
 /** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
 export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
-	const { spec, test, faults } = run;
+	const { spec, faults } = run;
 	const suspects = suspectsOf(run);
 	const report = (some: readonly SuspectErrors[]) => findingsOf(some, run);
 	if (faults.length === 0) return report(suspects);
 	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
-	return beyond(withoutFaults(test.options), suspects, (further) => [
+	return beyond(withoutFaults(run), suspects, (further) => [
 		...report(further.filter((errors) => !isAroundChange(errors))),
 		...beyond({ ...spec, restartsOnly: true }, further.filter(isAroundChange), report),
 	]);

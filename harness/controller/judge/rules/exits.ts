@@ -82,8 +82,9 @@ export async function programFailures(run: RecordedRun): Promise<readonly RunFin
 export function ifItStartsWithoutFaults(
 	checker: string,
 	findings: readonly RunFinding[],
-	{ test, history, faults }: RecordedRun,
+	run: RecordedRun,
 ): readonly RunFinding[] {
+	const { test, history, faults } = run;
 	const injections = faults.flatMap(({ fault }) => (isAimed(fault) ? fault : []));
 	const hasWorked = history.count().ok > 0 && !injections.some(({ at }) => at.phase === 'first-start');
 	if (injections.length === 0 || hasWorked) return findings;
@@ -94,7 +95,7 @@ export function ifItStartsWithoutFaults(
 		if (hasAddresses || control.history.count().ok > 0 || history.length === 0) return findings;
 		return [unknown(checker, 'no operation succeeded after the fault, but none succeeds without faults either')];
 	};
-	return [{ checker, level: 'open', control: (hasAddresses ? onlyStart : withoutFaults)(test.options), conclude }];
+	return [{ checker, level: 'open', control: (hasAddresses ? onlyStart : withoutFaults)(run), conclude }];
 }
 
 /** Describes the first crash of a control run, if it has one that the user has not allowed. */
@@ -166,7 +167,7 @@ async function findingsOf(named: NamedExit, count: number, run: RecordedRun): Pr
 function needsFault(
 	checker: string,
 	{ name }: NamedExit,
-	{ spec }: RecordedRun,
+	run: RecordedRun,
 	ifNot: () => RuleFindings,
 	ifSo: readonly RunFinding[],
 ): OpenFinding {
@@ -175,7 +176,7 @@ function needsFault(
 	return {
 		checker,
 		level: 'open',
-		control: withoutFaults(spec.options),
+		control: withoutFaults(run),
 		conclude: (control) => (!(control instanceof Error) && exitsOf(control).some(isSame) ? ifNot() : ifSo),
 	};
 }

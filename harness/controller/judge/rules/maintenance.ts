@@ -120,9 +120,9 @@ export function actions(run: RecordedRun): readonly RunFinding[] {
 }
 
 /** An attempt without an answer may have had its effect. So the control run repeats all actions of the run, and then this one. */
-function failedAction({ fault, waited, error, hasWorked }: RetriedAction, { test, faults }: RecordedRun): RunFinding {
+function failedAction({ fault, waited, error, hasWorked }: RetriedAction, run: RecordedRun): RunFinding {
 	const checker = 'actions';
-	const earlier = faults.flatMap((event) =>
+	const earlier = run.faults.flatMap((event) =>
 		event.type === 'inject' && event.fault.kind === 'action' ? event.fault : [],
 	);
 	const subject = `The action \`${fault.name}\``;
@@ -136,7 +136,7 @@ function failedAction({ fault, waited, error, hasWorked }: RetriedAction, { test
 	return {
 		checker,
 		level: 'open',
-		control: { ...withoutFaults(test.options), finalActions: [...earlier, fault] },
+		control: { ...withoutFaults(run), finalActions: [...earlier, fault] },
 		steps: [checker],
 		conclude(control) {
 			const tried = control instanceof Error ? undefined : control.actions;

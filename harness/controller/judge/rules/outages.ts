@@ -196,7 +196,7 @@ function ofEndless(all: readonly ProbedOutage[], run: RecoveredRun): readonly Ru
 		if (!(control instanceof Error)) return byControlRun(confirmed, control, run);
 		return confirmed.map((outage) => lasting(outage, 'The run without faults has ended with an error', run));
 	};
-	return [{ checker, level: 'open', control: withoutFaults(run.test.options), conclude }, ...unconfirmed];
+	return [{ checker, level: 'open', control: withoutFaults(run), conclude }, ...unconfirmed];
 }
 
 /** An error may belong to the requests that happened to come last, and a failure without an outcome may be a refusal. */

@@ -44,9 +44,19 @@ export class RecoveryEvidence {
 		if (!this.hasBegun) this.#collectAgain();
 	}
 
-	/** The earliest time of the next operation, in nanoseconds. */
-	restsUntil(): number {
-		if (this.#state !== 'watching' || !this.#hasJustSucceeded) return 0;
+	/**
+	 * The earliest time of the next operation, in nanoseconds.
+	 *
+	 * @param isSizeUsedUp a system that serves then gets single operations, also while a slow kind of operation is still missing
+	 */
+	restsUntil(isSizeUsedUp: boolean): number {
+		const serves = this.#state === 'collecting' && this.#served >= burstsMin * this.#scale.burst;
+		const isWatching = this.#state === 'watching' || (serves && isSizeUsedUp);
+		return isWatching && this.#hasJustSucceeded ? this.watchesAt : 0;
+	}
+
+	/** The time of the next single operation, in nanoseconds. */
+	get watchesAt(): number {
 		return this.#invokedAt + (this.#options.recoveryMs * 1e6) / (watchingBursts * this.#scale.burst);
 	}
 

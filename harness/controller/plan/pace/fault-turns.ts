@@ -13,6 +13,7 @@ import {
 	takesNodesDown,
 } from '../../../model/index.ts';
 import type { ClientProgress } from './progress.ts';
+import type { RunSize } from './run-size.ts';
 import type { PaceScale } from './scale.ts';
 
 /** The share of faults that do not wait for progress: many bugs need a second fault before the system has recovered. */
@@ -27,6 +28,14 @@ const armedBeats = 8;
 const healRetryNanos = 20e6;
 
 const never = Number.POSITIVE_INFINITY;
+
+/** The time with faults. */
+interface Period {
+	readonly from: number;
+	readonly until: number;
+	/** It begins earlier if the run has used this `share` of its size. */
+	readonly fromShare: number;
+}
 
 interface Turn {
 	readonly nemesis: Nemesis;
@@ -47,10 +56,11 @@ interface Turn {
 export class FaultTurns implements Generator {
 	/** The nemeses, in the order in which they get their turns. */
 	#turns: readonly Turn[];
-	readonly #period: { readonly from: number; readonly until: number };
+	#period: Period;
 	readonly #scale: PaceScale;
 	readonly #progress: ClientProgress;
 	readonly #random: Random;
+	readonly #size: () => RunSize | undefined;
 	/** The end of the pause after the last fault. */
 	#pausedUntil: number;
 	/** The time of the next fault, once it is known. */
@@ -64,11 +74,13 @@ export class FaultTurns implements Generator {
 
 	constructor(
 		nemeses: readonly Nemesis[],
-		period: { readonly from: number; readonly until: number },
+		period: Period,
 		scale: PaceScale,
 		progress: ClientProgress,
 		random: Random,
+		size: () => RunSize | undefined,
 	) {
+		this.#size = size;
 		this.#turns = random
 			.shuffle(nemeses)
 			.map((nemesis) => ({ nemesis, state: 'free', at: 0, since: 0, hasHadTurn: false }));
@@ -84,6 +96,16 @@ export class FaultTurns implements Generator {
 	awaitsProgressFrom(now: number): number {
 		const turn = this.#nextTurn(now);
 		return turn === undefined || this.#dueAt !== never ? never : Math.max(this.#pausedUntil, turn.at);
+	}
+
+	/** For a run whose size has ended its faults: whether the last ones have ended too, or have had their time. */
+	isOver(now: number): boolean {
+		const { changedAt } = this.#progress;
+		const isDone = ({ state, hasHadTurn }: Turn): boolean => state === 'free' && hasHadTurn;
+		return (
+			now < this.#period.until &&
+			(this.#turns.every(isDone) || now >= Math.max(changedAt, this.#period.from) + this.#scale.patience)
+		);
 	}
 
 	/** Call it at each success. Returns whether the next fault has waited for it, and now comes within the next operations. */
@@ -107,6 +129,7 @@ export class FaultTurns implements Generator {
 	}
 
 	next({ time, freeProcesses }: GeneratorContext): Next {
+		this.#beginIfDue(time);
 		const next = this.#nextTurn(time);
 		let first: Turn | undefined;
 		let firstAt = never;
@@ -138,6 +161,23 @@ export class FaultTurns implements Generator {
 		return this;
 	}
 
+	#beginIfDue(now: number): void {
+		const { from, fromShare } = this.#period;
+		if (now >= from || (this.#size()?.share ?? 0) <= fromShare) return;
+		this.#pausedUntil -= from - now;
+		this.#period = { ...this.#period, from: now };
+	}
+
+	/** The nemeses that the run's size still allows. Each gets its first turn. Where starts are expensive, the other faults get more. */
+	#affordable(): readonly Turn[] {
+		const size = this.#size();
+		if (size?.endsFaults) return this.#turns.filter(({ hasHadTurn }) => !hasHadTurn);
+		if (!size?.isMostlyRestarts) return this.#turns;
+		const isCheap = ({ nemesis }: Turn): boolean =>
+			nemesis.waitForCall !== undefined || !nemesis.kinds.some(takesNodesDown);
+		return this.#turns.some(isCheap) ? this.#turns.filter((turn) => isCheap(turn) || !turn.hasHadTurn) : this.#turns;
+	}
+
 	#turnOf(name: unknown): Turn | undefined {
 		return this.#turns.find(({ nemesis }) => nemesis.name === name);
 	}
@@ -148,7 +188,7 @@ export class FaultTurns implements Generator {
 		const isInjecting = this.#turns.some(
 			(turn) => isAtFaultPoints(turn) && turn.state !== 'free' && turn.state !== 'healing',
 		);
-		const free = this.#turns.filter((turn) => turn.state === 'free' && !(isInjecting && isAtFaultPoints(turn)));
+		const free = this.#affordable().filter((turn) => turn.state === 'free' && !(isInjecting && isAtFaultPoints(turn)));
 		return free.find(({ at }) => at <= now) ?? free.toSorted((a, b) => a.at - b.at)[0];
 	}
 
@@ -209,6 +249,7 @@ export class FaultTurns implements Generator {
 	#injected(turn: Turn, fault: Fault, time: number): void {
 		const { beat } = this.#scale;
 		const restarts = takesNodesDown(fault.kind);
+		if (restarts && 'nodes' in fault) this.#size()?.countRestarts(fault.nodes.length);
 		this.#requeue(turn);
 		turn.state = 'active';
 		turn.since = time;

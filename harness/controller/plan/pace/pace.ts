@@ -1,9 +1,9 @@
 /**
  * `--pace progress`. Operations and restarts cost CPU time, and idle virtual time costs little. So a fault comes when the system has
  * acknowledged something new (`FaultTurns`), clients work in bursts around the faults (`Bursts`), and they slow down when they have
- * seen the recovery (`RecoveryEvidence`).
+ * seen the recovery (`RecoveryEvidence`). A run that has used up its size (`RunSize`) ends its faults early.
  */
-import { pending, rewrap, updateInner } from '../../../generator/next.ts';
+import { exhausted, pending, rewrap, updateInner } from '../../../generator/next.ts';
 import {
 	defaultTestOptions,
 	type FaultEvent,
@@ -21,18 +21,29 @@ import { createRandom } from '../../../model/support/seeded-random.ts';
 import { RecoveryEvidence } from './evidence.ts';
 import { FaultTurns } from './fault-turns.ts';
 import { type ClientEvent, ClientProgress } from './progress.ts';
+import { RunSize, type WorkSource } from './run-size.ts';
 import { giveUpMsOf, type PaceScale, scaleOf } from './scale.ts';
+
+const never = Number.POSITIVE_INFINITY;
 
 /** The pace of one run. It hears all events, and its generators decide by them. Times are in nanoseconds. */
 export class Pace {
 	readonly scale: PaceScale;
 	readonly giveUpMs: number;
+	/** When the recovery time began, if that was before the end of `timeMs`. */
+	shortenedAt: number | undefined;
 	readonly #options: TestOptions;
 	readonly #hasClients: boolean;
 	readonly #progress: ClientProgress;
 	readonly #bursts: Bursts;
 	readonly #evidence: RecoveryEvidence;
 	#turns: FaultTurns | undefined;
+	#size: RunSize | undefined;
+	/** See `RunSpec`. */
+	#shortensAt = never;
+	/** When the recovery time is to begin, in a run that has nothing to heal. */
+	#recoveryFrom = never;
+	#healedAt = never;
 	#rateFactor = 1;
 
 	/** @param contacts the nodes that clients contact */
@@ -46,11 +57,28 @@ export class Pace {
 		this.#evidence = new RecoveryEvidence(options, this.scale, workload);
 	}
 
+	/** Call it when the nodes of a simulation have started. */
+	countWork(source: WorkSource): void {
+		const { size, nodeCount } = this.#options;
+		if (size !== undefined) this.#size = new RunSize(size, nodeCount, source);
+	}
+
+	/** Makes a run without faults as long as another one that was shortened. */
+	shortenAt(time: number): void {
+		this.#shortensAt = time;
+	}
+
+	/** The end of the recovery time of a shortened run, as soon as it is known. */
+	get recoveryEndsAt(): number {
+		return Math.max(this.shortenedAt ?? never, this.#healedAt) + Math.round(this.#options.recoveryMs * 1e6);
+	}
+
 	onEvent(event: ClientEvent): void {
 		this.#progress.onEvent(event);
 		this.#evidence.onEvent(event);
 		if (event.type === 'invoke') this.#bursts.invoked(event.time, this.#rateFactor);
 		else if (event.type === 'ok' && this.#turns?.becomesDue(event.time)) this.#bursts.surroundFault();
+		this.#shortenIfDue(event.time);
 	}
 
 	onFault(event: FaultEvent): void {
@@ -68,21 +96,26 @@ export class Pace {
 	}
 
 	/** Call it when the faults have been healed. */
-	onHealed(): void {
+	onHealed(time: number): void {
+		this.#healedAt = time;
 		this.#evidence.begin();
 	}
 
 	/**
-	 * The operations of the nemeses between these times. The generator does not end by itself. In half of the runs that are longer
+	 * The operations of the nemeses between these times. The generator ends only in a shortened run. In half of the runs that are longer
 	 * than a span, the faults begin late, because a history grows faster without them.
 	 */
 	faults(nemeses: readonly Nemesis[], fromMs: number, untilMs: number): Generator {
 		const start = createRandom(this.#options.seed, 'first fault');
 		const delay = start.chance(1 / 2) ? start.next() * Math.max(0, (untilMs - fromMs) * 1e6 - this.scale.span) : 0;
-		const period = { from: Math.round(fromMs * 1e6 + delay), until: Math.round(untilMs * 1e6) };
+		const period = {
+			from: Math.round(fromMs * 1e6 + delay),
+			until: Math.round(untilMs * 1e6),
+			fromShare: delay / Math.max(1, (untilMs - fromMs) * 1e6),
+		};
 		const random = createRandom(this.#options.seed, 'turns');
-		this.#turns = new FaultTurns(nemeses, period, this.scale, this.#progress, random);
-		return this.#turns;
+		this.#turns = new FaultTurns(nemeses, period, this.scale, this.#progress, random, () => this.#size);
+		return endingAt(() => this.shortenedAt, this.#turns);
 	}
 
 	/**
@@ -91,11 +124,13 @@ export class Pace {
 	 * @param recoveryFromMs when the recovery time begins, in a run that has nothing to heal
 	 */
 	operations(generator: Generator, recoveryFromMs: number = Number.POSITIVE_INFINITY): Generator {
+		this.#recoveryFrom = recoveryFromMs * 1e6;
 		const wrap = (rest: Generator): Generator => this.operations(rest, recoveryFromMs);
 		const self: Generator = {
 			next: (context) => {
+				this.#size?.begin();
 				this.#rateFactor = context.rateFactor ?? 1;
-				if (context.time >= recoveryFromMs * 1e6) this.#evidence.begin();
+				if (context.time >= this.#recoveryFrom) this.#evidence.begin();
 				const until = this.#restsUntil(context.time);
 				return until > context.time ? pending(self, Math.ceil(until)) : rewrap(generator.next(context), wrap);
 			},
@@ -104,10 +139,43 @@ export class Pace {
 		return self;
 	}
 
+	#areFaultsOver(now: number): boolean {
+		return (
+			now >= this.#shortensAt ||
+			(this.#size?.endsFaults === true && (this.#turns?.isOver(now) ?? now < this.#recoveryFrom))
+		);
+	}
+
+	/** Delays, a schedule and the healing of a quorum have their times, so such a run keeps its length, with few operations. */
+	#shortenIfDue(now: number): void {
+		const { delays, schedule, heal } = this.#options;
+		if (this.#evidence.hasBegun || (this.shortenedAt ?? delays ?? schedule ?? heal) !== undefined) return;
+		if (!this.#areFaultsOver(now)) return;
+		this.shortenedAt = now;
+		if (this.#turns === undefined) this.onHealed(now);
+	}
+
 	#restsUntil(now: number): number {
-		if (this.#evidence.hasBegun) return this.#evidence.restsUntil();
+		if (this.#evidence.hasBegun) return this.#evidence.restsUntil(this.#size?.isUsedUp ?? false);
+		if (this.#areFaultsOver(now) && this.#progress.failures === 0) return this.#evidence.watchesAt;
 		return this.#bursts.restUntil(this.#turns?.awaitsProgressFrom(now) ?? Number.POSITIVE_INFINITY);
 	}
+}
+
+/** Ends a generator at a time that becomes known during the run, in nanoseconds. */
+export function endingAt(endOf: () => number | undefined, generator: Generator): Generator {
+	const wrap = (rest: Generator): Generator => endingAt(endOf, rest);
+	const self: Generator = {
+		next(context) {
+			const end = endOf() ?? never;
+			if (context.time >= end) return exhausted;
+			const next = generator.next(context);
+			if (next.type === 'pending' && end !== never) return pending(wrap(next.rest), Math.min(end, next.until ?? end));
+			return next.type === 'operation' && next.operation.time >= end ? pending(self, end) : rewrap(next, wrap);
+		},
+		update: (context, event) => updateInner(self, generator, wrap, context, event),
+	};
+	return self;
 }
 
 /**

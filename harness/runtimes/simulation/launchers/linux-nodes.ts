@@ -33,6 +33,7 @@ export function loadLinuxNodes(
 		workingFolderOf: () => files.places?.inMachine(workingFolder) ?? workingFolder,
 		usedFiles: () => [...programs.usedFiles(), ...[...setups.values()].flatMap(({ usedFiles }) => usedFiles)],
 		usesBreakpoints: () => programs.usesBreakpoints(),
+		work: () => programs.work(),
 		unsimulated: () => programs.unsimulated(),
 		dispose: () => programs.dispose(),
 	};

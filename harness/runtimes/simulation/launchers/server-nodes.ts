@@ -87,6 +87,7 @@ function merge(all: readonly LoadedNodes[], of: (node: NodeId) => LoadedNodes): 
 		workingFolderOf: (node) => of(node).workingFolderOf?.(node),
 		usedFiles: () => [...new Set(all.flatMap((one) => one.usedFiles?.() ?? []))],
 		usesBreakpoints: () => all.some((one) => one.usesBreakpoints?.()),
+		work: () => all.reduce((sum, one) => sum + (one.work?.() ?? 0), 0),
 		unsimulated: () => all.flatMap((one) => one.unsimulated?.() ?? []),
 		dispose() {
 			for (const one of all) one.dispose?.();

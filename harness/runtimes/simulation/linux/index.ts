@@ -36,6 +36,8 @@ export interface LinuxPrograms extends LoadedProgram {
 	usedFiles(): readonly string[];
 	/** Whether threads stall at hardware breakpoints. The run then depends on the host's CPU. */
 	usesBreakpoints(): boolean;
+	/** What the programs have done so far: see `workWeights`. */
+	work(): number;
 	/** The syscalls, flags and options that the programs have used so far, and that were ignored or refused. */
 	unsimulated(): readonly UnsimulatedCall[];
 	/** The files of a node at this moment. The programs must not run until they are disposed of. */
@@ -109,6 +111,7 @@ export function linuxPrograms(
 		},
 		usedFiles: () => [...new Set([...machines.values()].flatMap(({ usedFiles }) => [...usedFiles.paths]))],
 		usesBreakpoints: () => stalls?.usesBreakpoints ?? false,
+		work: () => [...machines.values()].reduce((sum, { work }) => sum + work, stalls?.stops ?? 0),
 		unsimulated: () => unsimulated.list(),
 		openFiles(node, disk) {
 			const machine = machineOf(node);

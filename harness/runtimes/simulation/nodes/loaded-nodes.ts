@@ -17,6 +17,8 @@ export interface LoadedNodes {
 	usedFiles?(): readonly string[];
 	/** Whether threads of Linux programs stall at hardware breakpoints. */
 	usesBreakpoints?(): boolean;
+	/** What Linux programs have done so far: see `workWeights`. */
+	work?(): number;
 	/** What Linux programs have used so far, and the simulation has ignored or refused. */
 	unsimulated?(): readonly UnsimulatedCall[];
 	/** Call it after all nodes have stopped. */

@@ -76,6 +76,8 @@ export class LinuxMachine {
 	bootId: string | undefined;
 	/** How many Unix sockets have got a generated name. */
 	autobinds = 0;
+	/** What its programs have done so far: see `workWeights`. */
+	work = 0;
 
 	/**
 	 * @param filter see `buildSeccompFilter`

@@ -4,6 +4,7 @@ import { CLONE_CHILD_CLEARTID, CLONE_THREAD, CLONE_VM } from '../../../shared/li
 import { PTRACE_CONT, PTRACE_SYSCALL } from '../../../shared/linux-abi/ptrace.ts';
 import { SIGKILL } from '../../../shared/linux-abi/signal.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
+import { workWeights } from '../../engine/work.ts';
 import { waitForExits } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
 import { Process } from '../process/process.ts';
@@ -22,6 +23,7 @@ export function forked(program: ProgramState, thread: Thread, waitsForChild: boo
 		owner.startedAt = program.now;
 		program.processes.set(tid, owner);
 		program.exits.forked(owner);
+		program.machine.work += workWeights.process;
 	}
 	const child = program.addThread(tid, owner);
 	if ((cloneFlags & CLONE_CHILD_CLEARTID) !== 0) child.clearAddress = clearAddress;

@@ -8,6 +8,8 @@ const credit = { first: 30_000, perSlice: 8, resumed: 4_000 } as const;
 export class StallWork {
 	/** Whether the host has hardware breakpoints, and a program of the run has used them. */
 	usesBreakpoints = false;
+	/** The stops so far. */
+	stops = 0;
 	#credit: number = credit.first;
 	#isSaving = false;
 
@@ -19,6 +21,7 @@ export class StallWork {
 	}
 
 	charge(stops: number): void {
+		this.stops += stops;
 		this.#credit -= stops;
 	}
 }

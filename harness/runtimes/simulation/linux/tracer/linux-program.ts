@@ -1,6 +1,8 @@
 import type { RunningProcess } from '../../../../model/index.ts';
 import { LineOutput } from '../../../shared/line-output.ts';
 import { SIGTERM } from '../../../shared/linux-abi/signal.ts';
+import { nanos } from '../../../shared/linux-abi/stubs/layout.generated.ts';
+import { workWeights } from '../../engine/work.ts';
 import { parseHosts } from '../../os/network/name-server.ts';
 import {
 	type Execution,
@@ -104,6 +106,7 @@ export class LinuxProgram implements Execution {
 		});
 		this.#synchronize();
 		const { machine, processes, scheduler } = this.#state;
+		machine.work += workWeights.start;
 		const pid = this.#startFirst();
 		if (typeof pid === 'string') {
 			this.end = { trap: new SimulationLimit(`cannot start: ${pid}`) };
@@ -233,14 +236,17 @@ export class LinuxProgram implements Execution {
 	}
 
 	#runUntilAllWait(): void {
-		const { scheduler, clock, host, timers } = this.#state;
+		const { scheduler, clock, host, timers, machine } = this.#state;
 		const limit = host.monotonicNanos() + upNanos + leadMaxNanos;
 		const { mappings } = this.#state.disk;
 		this.#state.limit = limit;
 		mappings.scanIfDue(clock.now);
 		for (let thread = this.#next(); thread !== undefined; thread = this.#next()) {
+			const beganAt = clock.now;
 			startSlice(this.#state, thread);
 			continueThread(this.#state, thread);
+			// The fast path counts no syscalls, but each advances the clock.
+			machine.work += workWeights.slice + workWeights.syscall * Math.floor((clock.now - beganAt) / nanos.syscall);
 			mappings.scheduleScan(clock.now);
 			chargeCpuTime(this.#state, thread);
 			if (this.#state.exitCode !== undefined) {
