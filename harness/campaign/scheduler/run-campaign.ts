@@ -76,10 +76,12 @@ async function search(
 		// After an interruption, a job may still return what it has.
 		if (!signal?.aborted) running.throwFailure();
 		const isFree = !signal?.aborted && running.count < (capacity?.() ?? jobs);
+		const hadSeeds = seeds.isNeeded;
 		const job = isFree ? scheduler.start() : undefined;
 		if (job !== undefined) running.add(job);
 		else if (running.count > 0) await running.nextEnd();
-		else break;
+		// Follow-ups may have waited for the end of the seeds.
+		else if (seeds.isNeeded === hadSeeds) break;
 	}
 	signal?.throwIfAborted();
 }
