@@ -13,8 +13,8 @@ import {
 } from '../harness/model/index.ts';
 
 /** A crash after one of these leaves the same files as a crash before it. */
-const ignoredCalls: readonly FaultPointCall[] = ['open', 'read', 'request'];
-/** The probability of an injection at a fault point that has never been hit. It is below 1, so that seeds differ. */
+const ignoredCalls: readonly FaultPointCall[] = ['open', 'read'];
+/** The probability of an injection at a fault point that has never had this kind of fault. It is below 1, so that seeds differ. */
 const untriedChance = 3 / 4;
 /** Each wait remembers at most this many earlier calls at a fault point. Otherwise a long run would have ever fewer injections. */
 const rememberedCalls = 3;
@@ -52,8 +52,8 @@ export const faultPointError: Nemesis = atRareFaultPoints(
 export const faultPoints: readonly Nemesis[] = [faultPointKill, faultPointPowerFailure, faultPointError];
 
 /**
- * Begins with a fault point that no fault has hit. Among the others it prefers rare ones, and those that have not had this kind of
- * fault in this situation.
+ * Begins with a fault point that has not had its kind of fault. Among the others it prefers rare ones, and those that have not had it
+ * beside the fault that is active now.
  *
  * @param weightOf from 0 to 1
  */
@@ -77,7 +77,7 @@ function atRareFaultPoints(
 				if (fault === undefined) return undefined;
 				const rarity = 1 / count(view, describeFaultPoint(call.at));
 				const chance = eagerness * rarity * weightOf(call);
-				const chances = { faultPoint: untriedChance, combination: chance, nothing: chance / 2 };
+				const chances = { faultPoint: untriedChance, kind: untriedChance, combination: chance, nothing: chance / 2 };
 				return view.random.chance(chances[noveltyOf(fault)]) ? fault : undefined;
 			};
 		},

@@ -91,8 +91,10 @@ export async function executeCampaign(
 		if (!hasStarted && summary.runs.length > 0 && summary.runs.length < (runs ?? Number.POSITIVE_INFINITY))
 			note('The campaign ended early, because no test could run.');
 		const tried = new Set((summary.faultPointReports ?? []).map(faultPointTestOf));
-		for (const { name } of hasStarted && campaign.shard === null ? faultPoints : [])
-			if (!tried.has(name)) note(`The campaign ended before it had tried a fault point of ${name}.`);
+		const hitSystems = new Set(summary.runs.filter(({ triedFaults }) => triedFaults).map(({ system }) => system));
+		for (const { name, test } of hasStarted && campaign.shard === null ? faultPoints : [])
+			if (!tried.has(name) && !(test.mode === 'default' && hitSystems.has(test.options.system)))
+				note(`The campaign ended before it had tried a fault point of ${name}.`);
 		if (stopped > 0) note(`The budget ran out: stopped ${countOf(stopped, 'simulation')} without a verdict.`);
 		if (stopped > 0 && summary.runs.length === 0) note(whyNoVerdict(campaign));
 		return summary;

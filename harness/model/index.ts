@@ -197,7 +197,14 @@ export {
 	nodeChoiceWords,
 	parseNodeChoice,
 } from './fault/node-choice.ts';
-export { encodeTriedFaults, type Novelty, TriedFaults, triedFaultsIn } from './fault/tried-faults.ts';
+export {
+	countHitFaultPoints,
+	encodeTriedFaults,
+	type Novelty,
+	prefixesOf,
+	TriedFaults,
+	triedFaultsIn,
+} from './fault/tried-faults.ts';
 export { defaultWorkloadOf, findSystem, systemOf } from './find-system.ts';
 export type { Generator, GeneratorContext, GeneratorEvent, Next, ProcessId, Scheduled } from './generator.ts';
 export { eventTypes } from './history/event-columns.ts';
@@ -429,6 +436,7 @@ export {
 	dependenciesOf,
 	externalNodesOf,
 	hostNamesOf,
+	infrastructureOf,
 	mapServers,
 	replicaGroupsOf,
 	roleOf,

@@ -2,6 +2,7 @@ import { describeCounts } from '../../harness/model/checker/api-coverage.ts';
 import {
 	type CampaignSummary,
 	countAssertions,
+	countHitFaultPoints,
 	countsOf,
 	describeSkipped,
 	describeUnsimulated,
@@ -24,10 +25,12 @@ export function coverageLine({ runs, faultPointReports = [] }: CampaignSummary):
 	const faultPoints = faultPointCoverageOf(faultPointReports).flatMap((test) => test.faultPoints);
 	const tried = faultPoints.filter((faultPoint) => faultPoint.tried.length > 0).length;
 	const assertions = countAssertions(runs);
+	const hit = countHitFaultPoints(runs);
 	const parts = [
 		many(runs.length, 'run'),
 		`${many(all, 'operation')} (${ok === all && all > 0 ? 'all' : formatCount(ok)} succeeded)`,
 		kinds.length === 0 ? 'no random faults' : `${many(sum(faults.map(([, count]) => count)), 'fault')} ${named}`,
+		hit > 0 && `${many(hit, 'fault point')} hit in these runs`,
 		faultPoints.length > 0 &&
 			`single faults at ${tried} of ${many(faultPoints.length, 'fault point')} (syscalls of the program)`,
 		assertions.length > 0 &&

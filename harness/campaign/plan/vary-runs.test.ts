@@ -49,6 +49,23 @@ test("the lengths follow Luby's sequence, in units of the recovery time", () => 
 	expect(luby(2 ** 20 - 2)).toBe(2 ** 19);
 });
 
+test('the sizes of Linux programs grow with the lengths, unless the user has set the time', () => {
+	const runs = runsOf('etcd', { workload: 'register' });
+	expect(valuesOf(runs, ({ size, timeMs }) => size! / timeMs)).toEqual(new Set([runs[0]!.size! / 10_000]));
+	expect(runs[0]!.size).toBeGreaterThan(0);
+	expect(valuesOf(runsOf('etcd', { time: '20s' }), ({ size }) => size)).toEqual(new Set([undefined]));
+});
+
+test.each(['etcd', 'postgresql'])('each workload of %s has faults before a run grows', (system) => {
+	const runs = runsOf(system);
+	const small = runs.slice(
+		0,
+		runs.findIndex(({ size }) => size !== runs[0]!.size),
+	);
+	const workloadsOf = (some: readonly TestOptions[]) => valuesOf(some, ({ workload }) => workload);
+	expect(workloadsOf(small.filter(({ nemeses }) => nemeses.length > 0))).toEqual(workloadsOf(runs));
+});
+
 test('the rate stays within twice the usual one, which a correct system can serve', () => {
 	const busy = runsOf('etcd', { workload: 'register' }).filter(({ rate }) => rate > 100);
 	expect(new Set(busy.map(({ rate }) => rate))).toEqual(new Set([200]));

@@ -13,7 +13,7 @@
  * Options that the user has set are kept. Every choice ends up in the options of the run, so its replay command needs no campaign.
  */
 import { effectKindsOf } from '../../controller/prepare/exploration/effect-kinds.ts';
-import { promisedNemeses } from '../../controller/prepare/exploration/promised-nemeses.ts';
+import { possibleActions, promisedNemeses } from '../../controller/prepare/exploration/promised-nemeses.ts';
 import { type DrawEnvironment, resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import { loadsOf, swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
@@ -50,8 +50,8 @@ export interface Experience {
 	readonly cannotStart: boolean;
 }
 
-/** `faultPoints`: the crashes are at fault points instead of at random times. */
-const faultDeck = ['none', 'faultPoints', 'times', 'faultPoints'] as const;
+/** `faultPoints`: all faults are at fault points. `mixed`: only the crashes are. `times`: all come at random times. */
+const faultDeck = ['none', 'faultPoints', 'times', 'mixed'] as const;
 
 const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 	kill: 'fault-point-kill',
@@ -128,8 +128,10 @@ export class RunVariation {
 		this.#count++;
 		this.#hasHadFaults ||= faults !== 'none';
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
+		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(sized).includes('kill');
+		if (isSweep) return this.#atFaultPoints(this.#withActions(sized), sized, experience);
 		const drawn = this.#withFaults(sized);
-		return faults === 'faultPoints' && this.#usesFaultPoints ? this.#atFaultPoints(drawn, sized, experience) : drawn;
+		return faults === 'times' || !this.#usesFaultPoints ? drawn : this.#atFaultPoints(drawn, sized, experience);
 	}
 
 	/** The default workload comes first. */
@@ -212,6 +214,16 @@ export class RunVariation {
 		return isDrawn ? this.#withDamage(this.#withNewKinds(options, system), system) : options;
 	}
 
+	/** Actions reach fault points that no operation does. */
+	#withActions(test: PartialTestOptions): TestOptions {
+		const { system, workload } = this.#partsOf(test);
+		const mix = mixOf(test, system, workload);
+		const options = this.#resolve(test);
+		const isAction = (name: string): boolean => name === anyActionName || Object.hasOwn(system.actions ?? {}, name);
+		const nemeses = mix.includes(swarmName) ? possibleActions(system, options.nodeCount) : mix.filter(isAction);
+		return { ...options, nemeses };
+	}
+
 	#withNewKinds(options: TestOptions, system: System): TestOptions {
 		const { registry, runtimeOf } = this.#environment;
 		const drawn = this.#nemesesOf(options);
@@ -290,6 +302,10 @@ export class RunVariation {
 	#partsOf(test: PartialTestOptions): { readonly system: System; readonly workload: Workload } {
 		return partsOf(this.#resolve(test), this.#environment.registry);
 	}
+}
+
+export function hasFaultsAtFaultPoints({ nemeses }: TestOptions): boolean {
+	return Object.values(faultPointNemeses).some((name) => nemeses.includes(name));
 }
 
 /** The workloads that a campaign tests beside the default one. */

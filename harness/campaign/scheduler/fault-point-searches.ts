@@ -28,7 +28,7 @@ export class FaultPointSearches implements Search {
 	readonly kind = 'faultPoints';
 	readonly #state: CampaignState;
 	readonly #usedMs: Map<FaultPointSearch, number>;
-	readonly #seeds: Pick<SeedSearch, 'firstRunMs'>;
+	readonly #seeds: Pick<SeedSearch, 'firstRunMs' | 'outperformsTrials'>;
 	readonly #onVerdict: (run: CampaignRun) => void;
 	/** The reports of an interrupted campaign, by index and test. */
 	readonly #earlier: ReadonlyMap<string, FaultPointReport>;
@@ -43,7 +43,7 @@ export class FaultPointSearches implements Search {
 	constructor(
 		state: CampaignState,
 		searches: readonly FaultPointSearch[],
-		seeds: Pick<SeedSearch, 'firstRunMs'>,
+		seeds: Pick<SeedSearch, 'firstRunMs' | 'outperformsTrials'>,
 		onVerdict: (run: CampaignRun) => void,
 	) {
 		this.#onVerdict = onVerdict;
@@ -67,7 +67,8 @@ export class FaultPointSearches implements Search {
 	next(): SchedulerJob | undefined {
 		const open = this.#open().sort((a, b) => this.#usedMs.get(a)! - this.#usedMs.get(b)! || a.begun - b.begun);
 		const usedMs = [...this.#usedMs.values()].reduce((sum, one) => sum + one, 0);
-		const search = (usedMs <= 2 * this.#recordingsMs && open.find(({ begun }) => begun > 0)) || open[0];
+		const mayRecordNext = usedMs > 2 * this.#recordingsMs;
+		const search = open.find(({ begun }) => mayRecordNext || begun > 0) ?? open[0];
 		if (search === undefined) return undefined;
 		const isRecording = search.begun === 0;
 		const planned = search.nextBatch();
@@ -80,8 +81,11 @@ export class FaultPointSearches implements Search {
 	}
 
 	#open(): FaultPointSearch[] {
-		const isOpen = ({ isExhausted, test }: FaultPointSearch): boolean =>
-			!isExhausted && (test.mode === 'all' || this.#seeds.firstRunMs !== undefined);
+		const isOpen = ({ isExhausted, test, begun }: FaultPointSearch): boolean => {
+			if (isExhausted) return false;
+			if (test.mode === 'all' || begun > 0) return true;
+			return this.#seeds.firstRunMs !== undefined && (test.mode === 'on' || !this.#seeds.outperformsTrials(test));
+		};
 		return this.#state.isOver ? [] : [...this.#usedMs.keys()].filter(isOpen);
 	}
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
 	type CampaignSummary,
 	campaignExitCode,
+	defaultMix,
 	defaultThresholds,
 	type FaultPointFailure,
 	type FaultPointReport,
@@ -116,6 +117,35 @@ test('batches begin when the runs have paid for a recording, go on until none is
 	expect(executed).toBe('run run run run 0 1 failure 2 3 4 5 run 6 run');
 	expect(coverage).toMatchObject({ tried: 6, states: 1, isComplete: true });
 	expect(coverage.failures).toMatchObject([{ others: ['kill at recovery rename state'] }]);
+});
+
+test.each([
+	['an expensive program waits until its runs try nothing new', true, 12],
+	['a cheap program does not wait', false, 4],
+])('the recording of %s', async (_, isShortened, runsBefore) => {
+	const jobs: PlannedRun[] = [];
+	const runs = Array.from({ length: 30 }, (_, seed) => ({
+		options: { ...options, seed: String(seed), nemeses: ['fault-point-kill'] },
+		project: null,
+		mix: defaultMix,
+	}));
+	const run = async (planned: PlannedRun) => {
+		jobs.push(planned);
+		if (planned.batch !== undefined) return { ...endedRun(1), faultPointReport: reportOf(planned) };
+		const file = Math.min(Number(planned.options.seed), 9);
+		const triedFaults = ['write', 'sync'].map((call) => `serving ${call} ${file}\nkill alone`);
+		const tested = { faults: {}, nanos: 1, isVirtual: true, ...(isShortened && { isShortened }) };
+		return { ...endedRun(1), options: planned.options, mix: planned.mix, cpuMs: 80, triedFaults, tested };
+	};
+	const faultPoints = [new FaultPointSearch({ options, project: null, kinds: ['kill'], mode: 'default' }, null)];
+	await runCampaign(
+		[{ runtime: 'sim', plan: () => runs, faultPoints, jobs: 1 }],
+		{ budgetMs: null, bail: null, thresholds: defaultThresholds },
+		{ run, reporters: [] },
+	);
+	const before = jobs.findIndex(({ batch }) => batch !== undefined);
+	expect(before).toBeGreaterThanOrEqual(runsBefore);
+	expect(before).toBeLessThan(runsBefore + 5);
 });
 
 test('a budget does not change the order', async () => {

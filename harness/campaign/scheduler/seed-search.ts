@@ -1,6 +1,6 @@
-import type { CampaignRun, PlannedRun } from '../../model/index.ts';
+import { type CampaignRun, defaultMix, type PlannedRun, prefixesOf } from '../../model/index.ts';
 import { runKey, testKey } from '../plan/plan.ts';
-import type { Experience } from '../plan/vary-runs.ts';
+import { type Experience, hasFaultsAtFaultPoints } from '../plan/vary-runs.ts';
 import { type ExecutedRun, reportedPart } from '../workers/run-planned.ts';
 import type { CampaignState } from './campaign-state.ts';
 import type { SchedulerJob, Search } from './scheduler.ts';
@@ -14,6 +14,10 @@ const timeoutMargin = 4;
 /** What the runs of one test have shown so far. */
 interface TestRecord {
 	readonly triedFaults: Set<string>;
+	/** For each of the last two runs with faults at fault points, how many pairs of fault point and kind of fault it has added. */
+	newPairs: readonly number[];
+	/** Whether a run has used up its size. */
+	isExpensive: boolean;
 	/** The CPU time of each valid run since the last call of the planner, by seed. */
 	durationsMs: Map<string, number>;
 	state: 'new' | 'started' | 'cannot-start';
@@ -68,6 +72,15 @@ export class SeedSearch implements Search {
 		return !this.#isExhausted && !this.#state.isOver;
 	}
 
+	/**
+	 * Whether a recording of this test would not pay. A trial of an expensive program costs about as much as a run, and tries one fault.
+	 * So it waits while the runs try more new ones than that.
+	 */
+	outperformsTrials({ options, project }: Pick<PlannedRun, 'options' | 'project'>): boolean {
+		const { isExpensive, newPairs } = this.#recordOf(testKey({ options, project, mix: defaultMix }));
+		return isExpensive && newPairs.some((count) => count > 1);
+	}
+
 	/** Whether all runs up to this seed have ended. */
 	isPast(seed: string): boolean {
 		const isEarlier = ({ options }: PlannedRun): boolean => BigInt(options.seed) <= BigInt(seed);
@@ -106,7 +119,11 @@ export class SeedSearch implements Search {
 
 	#learn(run: ExecutedRun): void {
 		const record = this.#recordOf(testKey(run));
+		const pairsBefore = countPairs(record);
 		for (const key of run.triedFaults ?? []) record.triedFaults.add(key);
+		if (hasFaultsAtFaultPoints(run.options))
+			record.newPairs = [...record.newPairs.slice(-1), countPairs(record) - pairsBefore];
+		record.isExpensive ||= run.tested?.isShortened === true;
 		if (run.result === 'valid') record.durationsMs.set(run.seed, run.cpuMs ?? 0);
 		this.#cpuMs += run.cpuMs ?? 0;
 		this.#wallMs += run.millis;
@@ -119,10 +136,20 @@ export class SeedSearch implements Search {
 	}
 
 	#recordOf(test: string): TestRecord {
-		const record = this.#tests.get(test) ?? { triedFaults: new Set(), durationsMs: new Map(), state: 'new' };
+		const record = this.#tests.get(test) ?? {
+			triedFaults: new Set(),
+			newPairs: [],
+			isExpensive: false,
+			durationsMs: new Map(),
+			state: 'new',
+		};
 		this.#tests.set(test, record);
 		return record;
 	}
+}
+
+function countPairs({ triedFaults }: TestRecord): number {
+	return new Set([...triedFaults].map((key) => prefixesOf(key)[1])).size;
 }
 
 /** Whether a service without faults let no operation of its API be tested, for example because it needs a login. */

@@ -1,9 +1,11 @@
 import { clients, nothing } from '../../generator/index.ts';
 import {
+	type AimedFault,
 	contactsOf,
 	type FaultEvent,
 	type GeneratorEvent,
 	type HistoryEvent,
+	infrastructureOf,
 	isAimed,
 	type NodeId,
 	type RefusedFault,
@@ -14,6 +16,7 @@ import {
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { AbortedError, RuntimeError } from '../../runtimes/runtime-error.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
+import type { FaultWorth } from '../plan/pace/fault-turns.ts';
 import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
@@ -228,6 +231,11 @@ class Drive {
 		const random = cluster.random('failover');
 		const failover = new Failover({ nemeses: waiting, nodeCount, timeMs, operationTimeoutMs, isPaced, random });
 		const triedFaults = new TriedFaults(test.options);
+		const infrastructure = infrastructureOf(test.program);
+		const worthOf = (fault: AimedFault): FaultWorth => {
+			if (infrastructure.includes(fault.nodes[0]!)) return 'infrastructure';
+			return ['faultPoint', 'kind'].includes(triedFaults.noveltyOf(fault)) ? 'untried' : 'tried';
+		};
 		this.#listeners.push(recovery, failover, triedFaults);
 		return new NemesisProcess({
 			cluster,
@@ -241,6 +249,7 @@ class Drive {
 			aim: {
 				noveltyOf: (fault) => triedFaults.noveltyOf(fault),
 				permits: (call) => pace?.permitsInjection(call, cluster.clock.now()) ?? true,
+				accepts: (fault) => pace?.accepts(worthOf(fault)) ?? true,
 			},
 			actions: new RunningActions(this.operator, cluster.clock, this.#recordFault),
 			record: this.#recordFault,

@@ -30,7 +30,12 @@ test('a run knows each injection of the earlier runs, and takes most others for 
 	const triedFaults = new TriedFaults({ seed: '7', triedFaults: encodeTriedFaults(tried.flatMap(alone), '7') });
 	const novelties = (some: readonly string[]) => some.map((target) => triedFaults.noveltyOf(killAt(target)));
 	expect(new Set(novelties(tried))).toEqual(new Set(['nothing']));
-	expect(novelties(targets(100, 'new')).filter((one) => one === 'faultPoint').length).toBeGreaterThan(80);
+	const isUntried = (novelty: string): boolean => novelty === 'faultPoint' || novelty === 'kind';
+	expect(novelties(targets(100, 'new')).filter(isUntried).length).toBeGreaterThan(90);
+	const powerFailures = tried.map((target) =>
+		triedFaults.noveltyOf({ ...killAt(target), kind: 'crash', unsynced: 'lost' }),
+	);
+	expect(powerFailures.filter((one) => one === 'kind').length).toBeGreaterThan(75);
 	triedFaults.onFault(event('inject', 0, pause));
 	expect(novelties(tried).filter((one) => one === 'combination').length).toBeGreaterThan(80);
 });

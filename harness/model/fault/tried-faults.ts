@@ -5,14 +5,15 @@ import { stateFrom } from '../support/hash-words.ts';
 import { type AimedFault, type FaultEvent, isAimed } from './fault.ts';
 import { describeFaultPoint } from './fault-point.ts';
 
-/** What is new about an injection: its fault point, or only its combination of fault point, kind of fault, and other active fault. */
-export type Novelty = 'faultPoint' | 'combination' | 'nothing';
+/** What is new about an injection: its fault point, its kind of fault at that fault point, or only the other active fault. */
+export type Novelty = 'faultPoint' | 'kind' | 'combination' | 'nothing';
 
 /** The triggered faults that a run knows: its own, and those of the option `triedFaults`. */
 export class TriedFaults {
 	/** The keys of the run's own injections: see `triedFaultsIn`. */
 	readonly keys: Set<string> = new Set();
-	readonly #faultPoints = new Set<string>();
+	/** Their `prefixesOf`. */
+	readonly #prefixes = new Set<string>();
 	readonly #active = new Map<number, string>();
 	readonly #seed: string;
 	readonly #filters: readonly string[];
@@ -31,18 +32,21 @@ export class TriedFaults {
 			return;
 		}
 		if (isAimed(fault)) {
-			this.keys.add(this.#keyOf(fault));
-			this.#faultPoints.add(describeFaultPoint(fault.at));
+			const key = this.#keyOf(fault);
+			this.keys.add(key);
+			for (const prefix of prefixesOf(key)) this.#prefixes.add(prefix);
 		}
 		this.#active.set(id, fault.kind === 'action' ? fault.name : fault.kind);
 	}
 
 	/** What would be new about this fault if it was injected now. */
 	noveltyOf(fault: AimedFault): Novelty {
-		const faultPoint = describeFaultPoint(fault.at);
 		const key = this.#keyOf(fault);
-		const [faultPoints = '', keys = ''] = this.#filters;
-		if (!this.#faultPoints.has(faultPoint) && !hasItem(faultPoints, faultPoint, this.#seed)) return 'faultPoint';
+		const [prefixes = '', keys = ''] = this.#filters;
+		const isNew = (prefix: string): boolean => !this.#prefixes.has(prefix) && !hasItem(prefixes, prefix, this.#seed);
+		const [faultPoint, withKind] = prefixesOf(key);
+		if (isNew(faultPoint)) return 'faultPoint';
+		if (isNew(withKind)) return 'kind';
 		return this.keys.has(key) || hasItem(keys, key, this.#seed) ? 'nothing' : 'combination';
 	}
 
@@ -63,16 +67,27 @@ export function triedFaultsIn({ faults }: { readonly faults: readonly FaultEvent
 	return [...triedFaults.keys];
 }
 
+/** The fault point of a key of `triedFaultsIn`, alone and with the kind of fault. */
+export function prefixesOf(key: string): readonly [faultPoint: string, withKind: string] {
+	const end = key.lastIndexOf('\n');
+	return [key.slice(0, end), key.slice(0, key.indexOf(' ', end))];
+}
+
+/** The number of distinct fault points that these runs have hit. */
+export function countHitFaultPoints(runs: Iterable<{ readonly triedFaults?: readonly string[] }>): number {
+	return new Set([...runs].flatMap(({ triedFaults = [] }) => triedFaults.map((key) => prefixesOf(key)[0]))).size;
+}
+
 /**
- * The value of the option `triedFaults` for the run with this seed: two Bloom filters with one hash function, of the fault points and of the
+ * The value of the option `triedFaults` for the run with this seed: two Bloom filters with one hash function, of the prefixes and of the
  * whole keys. It has at most 385 characters. A filter takes some untried injections for tried ones, but other ones for each seed.
  *
  * @param keys results of `triedFaultsIn`
  */
 export function encodeTriedFaults(keys: Iterable<string>, seed: string): string {
 	const all = new Set(keys);
-	const faultPoints = new Set([...all].map((key) => key.slice(0, key.lastIndexOf('\n'))));
-	return `${filterOf(faultPoints, seed)}:${filterOf(all, seed)}`;
+	const prefixes = new Set([...all].flatMap(prefixesOf));
+	return `${filterOf(prefixes, seed)}:${filterOf(all, seed)}`;
 }
 
 const digits = '_ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+';

@@ -18,6 +18,8 @@ export interface Tested {
 	/** The time of the last event, in nanoseconds. */
 	readonly nanos: number;
 	readonly isVirtual: boolean;
+	/** Set if the run has used up its size before its time. */
+	readonly isShortened?: true;
 	/** For a service: the operations of its API that were tested, and how many its description has, or 0. */
 	readonly api?: {
 		readonly system: string;
@@ -49,6 +51,7 @@ export function testedIn({ options, verdict, history, faults }: RunRecord): Test
 		faults: counts,
 		nanos: history.length === 0 ? 0 : history.event(history.length - 1).time,
 		isVirtual: traitsOf(options.runtime).deterministic,
+		...(verdict.shortenedAt !== undefined && { isShortened: true }),
 		...(api && { api }),
 	};
 }

@@ -144,6 +144,8 @@ export interface Role {
 	readonly after: readonly NodeId[];
 	/** It stands for a third party, so no fault hits its processes, disk or clock. */
 	readonly isExternal: boolean;
+	/** Set if it runs a built-in server, and not a program of the user. */
+	readonly isBuiltIn?: true;
 	/** Whether the `home` of a client may be one of its nodes. */
 	readonly isContact: boolean;
 	/** Set if its two nodes are a primary and a standby. Its name then resolves only to the primary. */

@@ -29,7 +29,7 @@ export function readRoles(nodes: RoleDefinitions): RolesProgram {
 			name,
 			nodes: nodesOf(name),
 			server: 'server' in role ? knownServer(name, role.server, nodesOf(name).length) : commandServer(name, role),
-			...('server' in role && withStandby(name, role)),
+			...('server' in role && { isBuiltIn: true, ...withStandby(name, role) }),
 			after: (role.dependsOn ?? []).flatMap(nodesOf),
 			isExternal: role.external === true,
 			isContact: contacts.includes(name),

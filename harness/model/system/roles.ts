@@ -61,6 +61,13 @@ export function externalNodesOf(program: Program): readonly NodeId[] {
 		: [];
 }
 
+/** The nodes of the built-in servers that the user's programs use. Empty if the user has no program of their own. */
+export function infrastructureOf(program: Program): readonly NodeId[] {
+	const roles = program.kind === 'roles' ? program.roles.filter(({ isExternal }) => !isExternal) : [];
+	const builtIn = roles.filter(({ isBuiltIn }) => isBuiltIn);
+	return builtIn.length === roles.length ? [] : builtIn.flatMap(({ nodes }) => nodes);
+}
+
 /** The nodes that nemeses choose from: all that are not external. */
 export function targetsOf(program: Program, nodes: readonly NodeId[]): readonly NodeId[] {
 	const external = externalNodesOf(program);

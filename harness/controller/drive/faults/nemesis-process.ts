@@ -28,6 +28,8 @@ interface Aim {
 	readonly noveltyOf: (fault: AimedFault) => Novelty;
 	/** Whether they may inject a fault at this call. */
 	readonly permits: (call: ReachedCall) => boolean;
+	/** Whether a fault that they have chosen is worth its recovery. If not, they keep waiting. */
+	readonly accepts: (fault: AimedFault) => boolean;
 }
 
 export interface NemesisParts {
@@ -124,7 +126,10 @@ export class NemesisProcess {
 		const view = this.#viewFor(nemesis);
 		if (mayInject && nemesis.waitForCall !== undefined) {
 			const choose = nemesis.waitForCall(view, this.#aim.noveltyOf);
-			const chooseIfPermitted = (call: ReachedCall) => (this.#aim.permits(call) ? choose(call) : undefined);
+			const chooseIfPermitted = (call: ReachedCall): AimedFault | undefined => {
+				const fault = this.#aim.permits(call) ? choose(call) : undefined;
+				return fault !== undefined && this.#aim.accepts(fault) ? fault : undefined;
+			};
 			this.#triggeredFaults.waitForCall(name, chooseIfPermitted, () => this.#recovery.onInjected(name));
 			done('done');
 			return;

@@ -20,6 +20,10 @@ import type { PaceScale } from './scale.ts';
 const hastyShare = 1 / 4;
 /** The same after a crash at a fault point. Many fault points are reached only during a recovery. */
 const hastyShareAtFaultPoints = 3 / 4;
+/** The share of waits for a call that take any fault at once. Many bugs need a certain history, and not only a fault point. */
+const eagerShare = 1 / 4;
+/** The share of faults at fault points after which the system is left alone, so that slow operations finish and can be lost. */
+const calmShare = 1 / 8;
 /** A restart costs about as much CPU time as this many other faults, so the next fault comes that much later. */
 const restartBeats = 4;
 /** A nemesis that has found no call for its fault in this many beats gives up its turn. */
@@ -28,6 +32,9 @@ const armedBeats = 8;
 const healRetryNanos = 20e6;
 
 const never = Number.POSITIVE_INFINITY;
+
+/** A fault at a fault point that has or has not had its kind, or one in a built-in server beside the user's programs. */
+export type FaultWorth = 'untried' | 'tried' | 'infrastructure';
 
 /** The time with faults. */
 interface Period {
@@ -71,6 +78,8 @@ export class FaultTurns implements Generator {
 	#patience: number;
 	/** The nemesis whose healing the next fault follows at once, while its nodes recover. */
 	#interrupted: string | undefined;
+	/** The current wait for a call, and the number of successes before it. */
+	#wait = { isEager: true, successes: 0 };
 
 	constructor(
 		nemeses: readonly Nemesis[],
@@ -106,6 +115,12 @@ export class FaultTurns implements Generator {
 			now < this.#period.until &&
 			(this.#turns.every(isDone) || now >= Math.max(changedAt, this.#period.from) + this.#scale.patience)
 		);
+	}
+
+	/** Whether the nemesis that waits for a call may take a fault now. It takes a tried one when a burst has reached nothing new. */
+	accepts(worth: FaultWorth): boolean {
+		if (worth === 'untried' || this.#wait.isEager) return true;
+		return worth === 'tried' && this.#progress.successes - this.#wait.successes >= this.#scale.burst;
 	}
 
 	/** Call it at each success. Returns whether the next fault has waited for it, and now comes within the next operations. */
@@ -235,6 +250,8 @@ export class FaultTurns implements Generator {
 		else this.#dueAt = this.#passedOn;
 		turn.state = isArmed ? 'armed' : retryMs === undefined ? 'free' : 'aiming';
 		turn.at = time + (isArmed ? armedBeats * beat : retryMs === undefined ? beat : Math.max(1, retryMs) * 1e6);
+		if (isArmed && turn.nemesis.waitForCall)
+			this.#wait = { isEager: this.#random.chance(eagerShare), successes: this.#progress.successes };
 		if (isArmed && this.#progress.isMade) this.#startAction(time);
 	}
 
@@ -247,14 +264,18 @@ export class FaultTurns implements Generator {
 	}
 
 	#injected(turn: Turn, fault: Fault, time: number): void {
-		const { beat } = this.#scale;
+		const { beat, patience } = this.#scale;
 		const restarts = takesNodesDown(fault.kind);
 		if (restarts && 'nodes' in fault) this.#size()?.countRestarts(fault.nodes.length);
 		this.#requeue(turn);
 		turn.state = 'active';
 		turn.since = time;
 		turn.at = fault.kind === 'syscall-error' ? time : time + this.#drawDuration(fault);
-		this.#pause(time, restarts ? restartBeats * beat : beat);
+		if (isAimed(fault) && this.#random.chance(calmShare)) {
+			this.#pause(turn.at + patience / 2, patience / 2);
+			return;
+		}
+		this.#pause(time, restarts && !isAimed(fault) ? restartBeats * beat : beat);
 		if (!this.#random.chance(restarts && isAimed(fault) ? hastyShareAtFaultPoints : hastyShare)) return;
 		if (restarts) this.#interrupted = turn.nemesis.name;
 		else this.#dueAt = time + (beat / 4) * this.#random.next();

@@ -93,6 +93,51 @@ describe('--pace progress', () => {
 	});
 });
 
+describe('a run with a size', () => {
+	const given = { system: 'raft', nemeses, timeMs: 600_000, rate: 100, size: 60_000 };
+	const endOf = (run: RunRecord): number => timesOf(run, 'invoke').at(-1)!;
+
+	it('ends its faults early, has each of them, and keeps its recovery time', async () => {
+		const run = await runOf(given);
+		const { valid, shortenedAt = Number.NaN } = run.verdict;
+		expect(valid).toBe(true);
+		expect(shortenedAt).toBeLessThan(100e9);
+		expect(new Set(injectionsOf(run).map(({ nemesis }) => nemesis))).toEqual(new Set(nemeses));
+		expect(run.faults.at(-1)!.time).toBeLessThanOrEqual(shortenedAt);
+		expect((endOf(run) - shortenedAt) / 10e9).toBeCloseTo(1, 1);
+	});
+
+	it('does less with more nodes, and more with a larger size', async () => {
+		const lengthOf = async (other: Partial<PartialTestOptions>) =>
+			(await runOf({ ...given, nemeses: [], ...other })).verdict.shortenedAt!;
+		const usual = await lengthOf({});
+		expect(await lengthOf({ nodeCount: 7 })).toBeLessThan(0.6 * usual);
+		expect(await lengthOf({ size: 4 * given.size })).toBeGreaterThan(3 * usual);
+	});
+
+	it('injects each requested fault, however small it is', async () => {
+		const run = await runOf({ ...given, size: 1 });
+		expect(new Set(injectionsOf(run).map(({ nemesis }) => nemesis))).toEqual(new Set(nemeses));
+	});
+
+	it('is the same as a scenario', async () => {
+		const run = await runOf(given);
+		const again = await runOf({ ...given, nemeses: [], pace: undefined, scenario: recordScenario(run) });
+		expect(again.verdict.operations).toEqual(run.verdict.operations);
+	});
+
+	it('has no operation after its faults if it is quiet', async () => {
+		const run = await runOf({ ...given, system: 'echo', size: 3_000, recoveryLoad: 'off' });
+		expect(endOf(run)).toBeLessThanOrEqual(run.verdict.shortenedAt!);
+	});
+
+	it('still sees an outage that begins in its recovery time', async () => {
+		const test = { ...given, nemeses: [], size: 1, operationTimeoutMs: 500 };
+		expect((await runOf({ ...test, system: 'echo' })).verdict.valid).toBe(true);
+		expect((await runOf({ ...test, system: 'tiring' })).verdict.valid).toBe(false);
+	});
+});
+
 describe('a request that a fault has lost', () => {
 	const given = { system: 'echo', nemeses: ['crash-one'], nodeCount: 1, concurrency: 1, operationTimeoutMs: 30_000 };
 

@@ -19,7 +19,7 @@ import {
 } from '../../../model/index.ts';
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import { RecoveryEvidence } from './evidence.ts';
-import { FaultTurns } from './fault-turns.ts';
+import { FaultTurns, type FaultWorth } from './fault-turns.ts';
 import { type ClientEvent, ClientProgress } from './progress.ts';
 import { RunSize, type WorkSource } from './run-size.ts';
 import { giveUpMsOf, type PaceScale, scaleOf } from './scale.ts';
@@ -93,6 +93,11 @@ export class Pace {
 		return (
 			at.phase !== 'serving' || isMade || now >= changedAt + (this.#hasClients ? this.scale.patience : this.scale.beat)
 		);
+	}
+
+	/** See `FaultTurns`. Without clients, nothing tells how long to wait for a better fault. */
+	accepts(worth: FaultWorth): boolean {
+		return !this.#hasClients || (this.#turns?.accepts(worth) ?? true);
 	}
 
 	/** Call it when the faults have been healed. */

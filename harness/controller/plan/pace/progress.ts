@@ -8,6 +8,8 @@ export class ClientProgress {
 	unansweredSince: number | undefined;
 	/** The number of operations that have ended since the last success. */
 	failures = 0;
+	/** The number of successes in the whole run. */
+	successes = 0;
 	/** When a fault was last injected or healed. */
 	changedAt = 0;
 	/** The time from the last healing to the first success after it. */
@@ -55,6 +57,7 @@ export class ClientProgress {
 		const node = this.#homeOf(process);
 		this.unansweredSince = undefined;
 		this.failures = 0;
+		this.successes++;
 		this.#nodesThatServed.add(node);
 		if (this.#healedAt !== undefined) this.lastRecovery = time - this.#healedAt;
 		this.#healedAt = undefined;
