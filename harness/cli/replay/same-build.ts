@@ -24,6 +24,8 @@ export async function compareBuild(
 	const all = await changesSince(build, options, registry);
 	const changes = describeChanges(all);
 	if (changes !== undefined) note(`Since ${file} was written, ${changes}.`);
-	const hasOtherFiles = all.program.length > 0 || all.computer !== undefined;
+	// Only a Linux program uses files of the host. Its scripts count as a part of the definition that names them.
+	const hasOtherScripts = build?.computer !== undefined && all.definition.length > 0;
+	const hasOtherFiles = all.program.length > 0 || all.computer !== undefined || hasOtherScripts;
 	return { changes, isOtherBuild: hasOtherFiles && traitsOf(options.runtime).deterministic };
 }
