@@ -22,6 +22,7 @@ import { cached, type RunEnvironment, unobserved } from './execute/environment.t
 import { execute, type RecordedRun, withoutCluster } from './execute/execute.ts';
 import { withSeparateLearning } from './execute/learning-run.ts';
 import { RunCache } from './execute/run-cache.ts';
+import { enterWithoutModel } from './execute/run-phases.ts';
 import type { Results } from './judge/check.ts';
 import type { JudgeEnvironment } from './judge/control-runs.ts';
 import { judge } from './judge/judge.ts';
@@ -108,6 +109,7 @@ async function executeTest(
 	folder?: RunFolder,
 ): Promise<RecordedRun> {
 	const run = await execute(spec, test, environment, folder);
+	using _ = enterWithoutModel(test, run.history);
 	const other = await withSeparateLearning(spec, test, environment, runTest, run.history);
 	if (other === test) return run;
 	folder?.restart();

@@ -2,7 +2,7 @@ import type { ServerOptions, SystemChoice } from './run/system-choice.ts';
 import { commandWithoutSecrets, hideKnownSecrets, valueWithoutSecrets } from './secrets/in-commands.ts';
 import { replaceSecretsInHints } from './secrets/in-hints.ts';
 import { moveToEnvironment } from './secrets/known-secrets.ts';
-import { splitCommandLine } from './support/command-line.ts';
+import { quoted, splitCommandLine } from './support/command-line.ts';
 import { didYouMean, UsageError } from './support/errors.ts';
 
 /** A server that a command starts, with the options of `faultline run "COMMAND" --port …`. */
@@ -93,10 +93,16 @@ export function portIn(command: string): string | undefined {
 }
 
 const assignment = /^([A-Za-z_]\w*)=(.*)$/s;
+const shellOperators = ['&&', '||', '|', '&', '>', '>>', '<', '2>&1'];
 
-/** Splits the command line of a server into variables and words. Throws a `UsageError` if it has no command. */
+/** Splits the command line of a server into variables and words. Throws a `UsageError` unless it is one command. */
 export function serverCommandOf(name: string, options: ServerOptions): ServerCommand {
 	const words = splitCommandLine(name);
+	const operator = words.find((word) => shellOperators.includes(word));
+	if (operator !== undefined)
+		throw new UsageError(
+			`Expected one command, got \`${operator}\`, which needs a shell. Write \`sh -c ${quoted(name)}\``,
+		);
 	const count = words.findIndex((word) => !assignment.test(word));
 	const [file, ...parameters] = count === -1 ? [] : words.slice(count);
 	if (file === undefined) throw new UsageError(`Expected a command that starts the server, got \`${name}\``);

@@ -2,12 +2,13 @@ import {
 	type ComposePart,
 	type CreateClient,
 	noWasmServers,
+	quoted,
 	type ServerCommand,
 	type System,
 	UsageError,
 } from '../../harness/model/index.ts';
 import { serviceWorkloads } from '../servers/shared/service-workloads.ts';
-import { withDependencies } from './dependencies.ts';
+import { loadClientsOf, withDependencies } from './dependencies.ts';
 import { moduleText } from './module-text.ts';
 import { describedService } from './openapi/index.ts';
 
@@ -25,20 +26,23 @@ export function commandServer(
 	if (command[0]?.endsWith('.wasm'))
 		throw new UsageError(`\`${command[0]}\` cannot listen on a port. ${noWasmServers}`);
 	const server = { command: () => command, env, port: requests.port, dataFolder: folder };
-	if ('openapi' in requests)
-		return describedService({
+	if ('openapi' in requests) {
+		const service = describedService({
 			name,
 			...withDependencies({ ...server, forwardsPort: true }, requests.with),
 			description: requests.openapi,
 			learned: requests.learnFrom,
 			hints: requests.hints,
 		});
+		return { ...service, loadClient: () => loadClientsOf(requests.with).then(() => service.loadClient?.()) };
+	}
 	if (createClient === undefined) throw new UsageError(`Expected a client for \`${name}\``);
 	return {
 		name,
 		description: 'A server that was given as a command line',
 		...withDependencies(server, requests.with),
 		createClient,
+		loadClient: () => loadClientsOf(requests.with),
 		workloads: serviceWorkloads,
 		nemeses: ['crash'],
 		mutants: [],
@@ -53,7 +57,7 @@ export function partOfCommand(server: ServerCommand, folder: string): ComposePar
 	const { port } = requests;
 	if (!('openapi' in requests)) return undefined;
 	const system = commandServer(server, undefined, folder);
-	const part = { service: 'service', what: `${command.join(' ')}, port ${port}`, notes: [], system };
+	const part = { service: 'service', what: `${command.map(quoted).join(' ')}, port ${port}`, notes: [], system };
 	// A module with roles is written by hand: docs/deployments.md.
 	if (requests.with !== undefined) return part;
 	const program = {

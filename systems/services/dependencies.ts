@@ -30,3 +30,8 @@ export function withDependencies(
 	const roles = Object.fromEntries(dependsOn.map((name) => [name, dependencies[name].role]));
 	return { program: readRoles({ ...roles, service: { ...service, env, dependsOn } }), nodeCount: dependsOn.length + 1 };
 }
+
+/** Loads the clients that ask these servers whether they are ready. Rejects with a `UsageError` if a package is missing. */
+export async function loadClientsOf(names: string | undefined): Promise<void> {
+	for (const name of names?.split(',') ?? []) await dependencies[name as keyof typeof dependencies].role.loadClient?.();
+}

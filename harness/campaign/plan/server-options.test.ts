@@ -57,3 +57,8 @@ it('does not take a Maelstrom program for a server because of its arguments', ()
 	expect(options.server).toBeNull();
 	expect(programOf(systemOf(registry, options))).toMatchObject({ kind: 'executable', command: system.split(' ') });
 });
+
+it('refuses a command that needs a shell, and shows its other form', () => {
+	expect(() => runsOf([{ command: './migrate && ./shop', port: 80 }])).toThrow("sh -c './migrate && ./shop'");
+	expect(runsOf([{ command: "sh -c './migrate && ./shop'", port: 80 }])).toHaveLength(1);
+});

@@ -1,5 +1,5 @@
 /** The names of the phases of a run. */
-import { type History, learn } from '../../model/index.ts';
+import { type History, learn, lessonsIn, truncate } from '../../model/index.ts';
 import { enterPhase, learningStep, setLearningStep } from '../../model/support/phases.ts';
 import { countOf, formatDuration } from '../../model/support/words.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
@@ -11,6 +11,16 @@ export function enterStart({ nodes }: PreparedTest): Disposable {
 	const number = ++starts;
 	const subject = nodes.length === 1 ? nodes[0] : countOf(nodes.length, 'node');
 	return enterPhase({ kind: 'start', describe: () => `start ${number}, waiting for ${subject} to come up` });
+}
+
+/** The further runs of an API without a model can take minutes, and test little. So their progress has the first reason, with its remedy. */
+export function enterWithoutModel({ workload }: PreparedTest, history: History): Disposable | undefined {
+	if (!workload.preparation?.separate?.isNeededAfter(history)) return undefined;
+	const first = lessonsIn(history.events()).find((lesson) => 'skipped' in lesson);
+	const why = first === undefined ? '' : ` (${truncate(`${first.skipped}: ${first.reason}`, 300)})`;
+	return enterPhase({
+		describe: () => `no resource could be learned${why.replace(/\p{Cc}/gu, ' ')}, so operations are only called`,
+	});
 }
 
 /** Learning is a phase of its own, so that its time is known when the other operations begin. */
