@@ -9,6 +9,7 @@ import { eventsOf, proofOf } from '../explain/proof.ts';
 import { chooseFaults } from '../explain/steps/choose-faults.ts';
 import { firstFailureOf } from '../explain/subject.ts';
 import { type Registry, type RunRecord, type Signature, type Story, stepLinesOf, traitsOf } from '../model/index.ts';
+import { enterPhase } from '../model/support/phases.ts';
 import { createRuntime } from '../runtimes/index.ts';
 import { measureSimulation } from '../runtimes/shared/host/cpu-time.ts';
 import { Deadline } from '../runtimes/shared/host/deadline.ts';
@@ -129,6 +130,7 @@ export async function explainRun(
 		return run.story;
 	}
 	using deadline = new Deadline(Math.max(budgetMsMin, budgetFactor * run.verdict.millis), measureSimulation(), signal);
+	using _ = enterPhase({ describe: () => 'repeating the run for its story' });
 	const environment = { registry, versions, runtime: createRuntime(run.options), signal: deadline.signal };
 	const setup = setupOf(prepareTest(run.options, registry, environment.runtime));
 	const repeat = repetitionsOf(run.options, failure.signature, environment);

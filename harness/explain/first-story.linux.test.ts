@@ -48,6 +48,18 @@ describe.skipIf(lacksLogStore())('the story of a run that is not repeated', { ti
 		expect(sizes[0]).toMatchObject({ operations: 0, faults: 1, candidates: 1 });
 	});
 
+	it.each([
+		['identity', { kind: 'crash', nodes, unsynced: 'lost' }],
+		['lock', { kind: 'crash', nodes }],
+	])('keeps a power failure only if a kill is not enough: %s', async (mode, fault) => {
+		const run = await runTest(
+			runOf(mode, 'get', [during(700, { kind: 'crash', nodes, unsynced: 'lost' })]),
+			environment,
+		);
+		const shrunk = await shrink(run, environment, { budgetMs: 60_000 });
+		expect(shrunk.run.options.scenario?.faults.map((one) => one.fault)).toEqual([fault]);
+	});
+
 	it('has the stack of a store that has crashed', async () => {
 		const { story } = await runTest(runOf('segfault', 'put', [during(50, { kind: 'pause', nodes })]), environment);
 		expect(story?.headline).toMatch(/^Its stack: look_up/m);

@@ -17,7 +17,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['invented-value', 'A read returned a value that no operation can have written.'],
 	['duplicate', 'Two operations received the same element.'],
 	['revision-went-back', 'A reply has a lower revision than an earlier reply.'],
-	['lost-element', 'An element was in the set or queue, or was acknowledged, and is lost: all later reads miss it.'],
+	['lost-element', 'An element was in the set or queue, or was acknowledged, and is lost on at least one node.'],
 	['stale-element', 'A later read missed an element that was already known to be there.'],
 	['duplicated-element', 'An element is present, or was removed, more often than it was added.'],
 	['unexpected-element', 'An element is present, or was removed, that was never added.'],

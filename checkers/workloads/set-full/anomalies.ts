@@ -8,10 +8,13 @@ export function lostElement({ element, firstMiss }: LostElement): Anomaly {
 	const { add, lastPresent, lastAbsent } = element;
 	const seen = lastPresent === undefined ? '' : ` and last read at ${seconds(lastPresent.invokedAt)}`;
 	const later = lastAbsent === firstMiss ? '' : ', and so does every later read';
+	// A final read waits for missing elements, so its end counts. Other nodes may have the element.
+	const miss =
+		firstMiss.f === 'final-read'
+			? `, but client ${firstMiss.process}'s final read still misses it at ${seconds(firstMiss.completedAt)}`
+			: `${seen}, but client ${firstMiss.process}'s read at ${seconds(firstMiss.invokedAt)} misses it${later}`;
 	return anomaly('lost-element', element, [add, lastPresent, firstMiss], {
-		message:
-			`Lost element: ${name(element)} ${becameKnown(element)}${seen}, ` +
-			`but client ${firstMiss.process}'s read at ${seconds(firstMiss.invokedAt)} misses it${later}.`,
+		message: `Lost element: ${name(element)} ${becameKnown(element)}${miss}.`,
 		by: firstMiss,
 	});
 }

@@ -54,6 +54,18 @@ describe('set-full', () => {
 		);
 	});
 
+	it('gives the end of a final read, which has waited while another node had the element', async () => {
+		const history = historyOf(...add(0, 1), [1, 'invoke', 'final-read', null], ...read(2, [1]), [
+			1,
+			'ok',
+			'final-read',
+			[],
+		]);
+		expect((await check(history)).anomalies[0]?.message).toBe(
+			"Lost element: 1 was acknowledged at 0.001 s, but client 1's final read still misses it at 0.005 s.",
+		);
+	});
+
 	it('finds an element that a read listed twice, and how often', async () => {
 		const { valid, anomalies } = await check(historyOf(...add(0, 1), ...read(1, [1, 1]), ...read(1, [1, 1, 1])));
 		expect(valid).toBe(false);

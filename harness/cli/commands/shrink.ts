@@ -55,7 +55,11 @@ export const shrink: Command = defineCommand({
 				shrinkAndExplain(
 					run,
 					{ registry, versions, signal },
-					{ ...options, onProgress: (progress) => show(formatProgress(progress)) },
+					{
+						...options,
+						onProgress: (progress) => show(formatProgress(progress)),
+						onStory: () => show('trying it on Linux'),
+					},
 				),
 			),
 		);

@@ -13,7 +13,7 @@ interface CutFileRow {
 
 const filesMax = 3;
 
-/** Prefers the files that the log of the failure names, then the emptied ones, then the latest. */
+/** Prefers the files that the log of the failure names, then the emptied ones, then the first after a lost change, or else the latest. */
 export function cutFileSteps({ anomaly, run }: StorySubject, trace: Iterable<string>): readonly StoryStep[] {
 	const { wrong, change } = proofOf(anomaly, run.history);
 	const node = anomaly.at?.node;
@@ -27,13 +27,14 @@ export function cutFileSteps({ anomaly, run }: StorySubject, trace: Iterable<str
 	const rank = (row: CutFileRow): number => 2 * Number(isNamed(row)) + Number(row.detail.sizeAfter === 0);
 	return rows
 		.filter((row) => row.node === (node ?? row.node) && since <= row.time && row.time <= until)
-		.sort((a, b) => rank(b) - rank(a) || b.time - a.time)
+		.sort((a, b) => rank(b) - rank(a) || (change === undefined ? b.time - a.time : a.time - b.time))
 		.slice(0, filesMax)
 		.map(stepOf);
 }
 
 function stepOf({ time, node, detail: { path, sizeBefore, sizeAfter } }: CutFileRow): StoryStep {
-	const how = sizeAfter === 0 ? 'emptied' : `cut to ${countOf(sizeAfter, 'byte')}`;
+	// An undone rename brings an older file back, which is shorter but whole.
+	const how = sizeAfter === 0 ? 'emptied' : `left with ${countOf(sizeAfter, 'byte')}`;
 	const text = `${node} opens ${path}, which the power failure has ${how}. It had ${countOf(sizeBefore, 'byte')}`;
 	return { time, kind: 'state', subject: node, text };
 }

@@ -19,7 +19,12 @@ export async function simplerFaults(trials: Trials): Promise<void> {
 /** Tries only the changes that say something about the bug: a kill instead of a power failure, fewer nodes, fewer links. */
 export async function milderFaults(trials: Trials): Promise<void> {
 	for (let index = trials.best.scenario.faults.length - 1; index >= 0; index--)
-		await simplify(trials, index, (fault, nodes) => [...ofAnotherKind(fault), ...smaller(fault, nodes)], 0);
+		await simplify(
+			trials,
+			index,
+			(fault, nodes) => [...asKill(fault), ...ofAnotherKind(fault), ...smaller(fault, nodes)],
+			0,
+		);
 }
 
 async function simplify(
@@ -63,15 +68,14 @@ function simplerThan(fault: Fault, nodes: readonly NodeId[]): Fault[] {
 	return [...ofAnotherKind(fault), ...smaller(fault, nodes), ...rounder(fault)];
 }
 
+/** If a kill is enough, the files that a power failure has cut are not the cause. */
+function asKill(fault: Fault): Fault[] {
+	if (fault.kind !== 'crash' || fault.unsynced === undefined) return [];
+	return [{ kind: 'crash', nodes: fault.nodes, ...(isAimed(fault) && { at: fault.at }) }];
+}
+
 function ofAnotherKind(fault: Fault): Fault[] {
-	if (isAimed(fault)) {
-		const { nodes, at } = fault;
-		const isPowerFailure = fault.kind === 'crash' && fault.unsynced !== undefined;
-		return [
-			...(isPowerFailure ? [{ kind: 'crash', nodes, at } as const] : []),
-			...(at.occurrence > 1 ? [{ ...fault, at: { ...at, occurrence: 1 } }] : []),
-		];
-	}
+	if (isAimed(fault)) return fault.at.occurrence > 1 ? [{ ...fault, at: { ...fault.at, occurrence: 1 } }] : [];
 	switch (fault.kind) {
 		case 'delay':
 			return fault.delay.kind === 'constant'
