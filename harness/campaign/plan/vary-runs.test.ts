@@ -45,12 +45,16 @@ const etcd = runsOf('etcd');
 
 test("the lengths follow Luby's sequence, in units of the recovery time", () => {
 	const terms = [1, 1, 2, 1, 1, 2, 4, 1, 1, 2, 1, 1, 2, 4, 8];
-	expect(runsOf('etcd', { seeds: '1..15', workload: 'register' }).map(({ timeMs }) => timeMs / 10_000)).toEqual(terms);
+	expect(
+		runsOf('etcd', { seeds: '1..15', workload: 'register', 'fault-points': 'off' }).map(
+			({ timeMs }) => timeMs / 10_000,
+		),
+	).toEqual(terms);
 	expect(luby(2 ** 20 - 2)).toBe(2 ** 19);
 });
 
 test('the sizes of Linux programs grow with the lengths, unless the user has set the time', () => {
-	const runs = runsOf('etcd', { workload: 'register' });
+	const runs = runsOf('etcd', { workload: 'register', 'fault-points': 'off' });
 	expect(valuesOf(runs, ({ size, timeMs }) => size! / timeMs)).toEqual(new Set([runs[0]!.size! / 10_000]));
 	expect(runs[0]!.size).toBeGreaterThan(0);
 	expect(valuesOf(runsOf('etcd', { time: '20s' }), ({ size }) => size)).toEqual(new Set([undefined]));
@@ -74,7 +78,11 @@ test('the rate stays within twice the usual one, which a correct system can serv
 test('a run is shortened if it might not end in time, but not below the shortest', () => {
 	const lengthsWithin = (leftMs: number) =>
 		valuesOf(
-			runsOf('etcd', { workload: 'register' }, { experienceOf: () => ({ ...noExperience, leftMs }) }),
+			runsOf(
+				'etcd',
+				{ workload: 'register', 'fault-points': 'off' },
+				{ experienceOf: () => ({ ...noExperience, leftMs }) },
+			),
 			({ timeMs }) => timeMs,
 		);
 	expect(lengthsWithin(4_500)).toEqual(new Set([10_000, 20_000, 40_000]));

@@ -62,6 +62,9 @@ const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 /** The `size` of the smallest run of a Linux program: a few seconds of CPU time. */
 const smallestSize = 180_000;
 
+/** Each fault at a fault point waits for a recovery, which takes virtual time but little work. */
+const sweepTimeFactor = 3;
+
 /** More faults in one run would keep the system down, and hide each other. */
 const newKindsPerRun = 2;
 
@@ -115,41 +118,42 @@ export class RunVariation {
 	/** Returns the next run. Call it for every seed in order, also for those of other shards. */
 	next(seed: string, experience: Experience): TestOptions {
 		this.#firstSeed ??= seed;
-		const given = { ...this.#given, seed };
-		const [usual, ...others] = this.#workloadsOf(given);
-		this.#newWorkloads ??= createRandom(seed, 'new workloads').shuffle(others);
-		const newWorkload = this.#hasHadFaults ? this.#newWorkloads.shift() : undefined;
-		// After these, half of the runs have the default workload.
-		const deck = [usual, ...others, ...others.slice(1).map(() => usual)];
-		const workload = newWorkload ?? (this.#hasHadFaults ? this.#deal('workload', deck) : usual);
-		const test = this.#withSetup(this.#withCluster(given, workload));
-		const sized = this.#withSize(test, newWorkload ? 1 : luby(this.#position++), experience);
-		const faults = newWorkload ? this.#deal('first faults', faultDeck.slice(1)) : this.#deal('faults', faultDeck);
+		const { workload, isNew } = this.#nextWorkload(seed);
+		const named = { ...this.#given, seed, workload: workload.name };
+		const faults = isNew ? this.#deal('first faults', faultDeck.slice(1)) : this.#deal('faults', faultDeck);
+		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(named).includes('kill');
+		const test = this.#withSetup(this.#withCluster(named, isNew || isSweep));
+		const sized = this.#withSize(test, isNew ? 1 : luby(this.#position++), experience);
 		this.#count++;
 		this.#hasHadFaults ||= faults !== 'none';
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
-		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(sized).includes('kill');
-		if (isSweep) return this.#atFaultPoints(this.#withActions(sized), sized, experience);
-		const drawn = this.#withFaults(sized);
+		const drawn = isSweep ? this.#asSweep(sized) : this.#withFaults(sized);
 		return faults === 'times' || !this.#usesFaultPoints ? drawn : this.#atFaultPoints(drawn, sized, experience);
 	}
 
-	/** The default workload comes first. */
-	#workloadsOf(test: PartialTestOptions): readonly [Workload, ...Workload[]] {
+	/** The default workload until it has had faults, and then each other one. After that, half of the runs have the default workload. */
+	#nextWorkload(seed: string): { readonly workload: Workload; readonly isNew: boolean } {
+		const test = { ...this.#given, seed };
 		const { system, workload: usual } = this.#partsOf(test);
+		if (!this.#hasHadFaults) return { workload: usual, isNew: false };
 		const isOpen = test.workload === undefined && test.mutant == null && test.workloadOptions === undefined;
-		return [usual, ...(isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [])];
+		const others = isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [];
+		this.#newWorkloads ??= createRandom(this.#firstSeed!, 'new workloads').shuffle(others);
+		const workload = this.#newWorkloads.shift();
+		if (workload !== undefined) return { workload, isNew: true };
+		return { workload: this.#deal('workload', [usual, ...others, ...others.slice(1).map(() => usual)]), isNew: false };
 	}
 
-	#withCluster(test: PartialTestOptions, workload: Workload): PartialTestOptions {
-		const { system } = this.#partsOf(test);
-		const named = { ...test, workload: workload.name };
-		const { nodeCount, nodeNames } = this.#resolve(named);
-		if ((test.nodeCount ?? workload.nodeCount ?? nodeNames) !== undefined) return named;
+	/** @param isSmall whether it is at most as large as usual. Further nodes cost time even when they are idle, and add no fault points */
+	#withCluster(test: PartialTestOptions, isSmall: boolean): PartialTestOptions {
+		const { system, workload } = this.#partsOf(test);
+		const { nodeCount, nodeNames } = this.#resolve(test);
+		if ((test.nodeCount ?? workload.nodeCount ?? nodeNames) !== undefined) return test;
 		const isDrawn = mixOf(test, system, workload).includes(swarmName);
 		const sizes = system.swarmNodeCounts ?? (isDrawn ? [Math.min(3, nodeCount), nodeCount] : [nodeCount]);
 		const usualFirst = sizes.toSorted((a, b) => Number(b === nodeCount) - Number(a === nodeCount));
-		return { ...named, nodeCount: this.#deal('nodes', usualFirst) };
+		const small = isSmall ? sizes.filter((size) => size <= nodeCount) : [];
+		return { ...test, nodeCount: small.length > 0 ? this.#deal('few nodes', small) : this.#deal('nodes', usualFirst) };
 	}
 
 	#withSetup(test: PartialTestOptions): PartialTestOptions {
@@ -214,14 +218,14 @@ export class RunVariation {
 		return isDrawn ? this.#withDamage(this.#withNewKinds(options, system), system) : options;
 	}
 
-	/** Actions reach fault points that no operation does. */
-	#withActions(test: PartialTestOptions): TestOptions {
+	/** A run that is to get only faults at fault points. It keeps the actions, which reach some that no operation does. */
+	#asSweep(test: PartialTestOptions): TestOptions {
 		const { system, workload } = this.#partsOf(test);
 		const mix = mixOf(test, system, workload);
 		const options = this.#resolve(test);
 		const isAction = (name: string): boolean => name === anyActionName || Object.hasOwn(system.actions ?? {}, name);
 		const nemeses = mix.includes(swarmName) ? possibleActions(system, options.nodeCount) : mix.filter(isAction);
-		return { ...options, nemeses };
+		return { ...options, nemeses, timeMs: options.timeMs * (options.size === undefined ? 1 : sweepTimeFactor) };
 	}
 
 	#withNewKinds(options: TestOptions, system: System): TestOptions {

@@ -108,11 +108,12 @@ export class Pace {
 
 	/**
 	 * The operations of the nemeses between these times. The generator ends only in a shortened run. In half of the runs that are longer
-	 * than a span, the faults begin late, because a history grows faster without them.
+	 * than a span, the faults begin late, because a history grows faster without them. Faults at fault points have calm stretches instead.
 	 */
 	faults(nemeses: readonly Nemesis[], fromMs: number, untilMs: number): Generator {
 		const start = createRandom(this.#options.seed, 'first fault');
-		const delay = start.chance(1 / 2) ? start.next() * Math.max(0, (untilMs - fromMs) * 1e6 - this.scale.span) : 0;
+		const isLate = start.chance(1 / 2) && !nemeses.some(({ waitForCall }) => waitForCall);
+		const delay = isLate ? start.next() * Math.max(0, (untilMs - fromMs) * 1e6 - this.scale.span) : 0;
 		const period = {
 			from: Math.round(fromMs * 1e6 + delay),
 			until: Math.round(untilMs * 1e6),

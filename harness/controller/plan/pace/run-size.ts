@@ -8,8 +8,6 @@ export interface WorkSource {
 
 /** The share of the size for the time with faults. The rest is for the recovery time. */
 const faultShare = 2 / 3;
-/** A run is at least as large as this many starts of its cluster. Otherwise a campaign would mostly start nodes. */
-const startsMin = 2;
 
 /** How much of its size a run has used. The start and the preparation do not count, because no run can do with less. */
 export class RunSize {
@@ -23,7 +21,8 @@ export class RunSize {
 	/** Create it when the nodes have started. */
 	constructor(size: number, nodeCount: number, source: WorkSource) {
 		this.#source = source;
-		this.#size = Math.max(size, startsMin * source.work());
+		// Otherwise a campaign would mostly start nodes.
+		this.#size = Math.max(size, source.work());
 		this.#start = source.work() / nodeCount;
 	}
 

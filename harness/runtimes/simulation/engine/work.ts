@@ -6,6 +6,8 @@ export const workWeights = {
 	syscall: 1,
 	/** A thread gets the CPU. */
 	slice: 3,
+	/** A ptrace stop for the stall of a thread. It also changes debug registers. */
+	stallStop: 2,
 	packet: 5,
 	/** A program forks. */
 	process: 500,

@@ -1,6 +1,7 @@
 import type { Storage, UnsimulatedCall } from '../../../model/index.ts';
 import { loadLibC, pinToOneCpu, unpinCpu } from '../../shared/linux-abi/libc.ts';
 import { syscallListener } from '../../shared/syscall-log.ts';
+import { workWeights } from '../engine/work.ts';
 import type { NodeFiles } from '../node-view.ts';
 import { FileStore } from '../os/files/file-store.ts';
 import { FileSystem } from '../os/files/file-system.ts';
@@ -111,7 +112,8 @@ export function linuxPrograms(
 		},
 		usedFiles: () => [...new Set([...machines.values()].flatMap(({ usedFiles }) => [...usedFiles.paths]))],
 		usesBreakpoints: () => stalls?.usesBreakpoints ?? false,
-		work: () => [...machines.values()].reduce((sum, { work }) => sum + work, stalls?.stops ?? 0),
+		work: () =>
+			[...machines.values()].reduce((sum, { work }) => sum + work, workWeights.stallStop * (stalls?.stops ?? 0)),
 		unsimulated: () => unsimulated.list(),
 		openFiles(node, disk) {
 			const machine = machineOf(node);
