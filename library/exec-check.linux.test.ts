@@ -70,7 +70,7 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 	it('does not accuse a command whose result may be in another file', async () => {
 		const only = 'create value #1: fail EIO';
 		const report = await check('echo new >value || echo pending new >log', { data: 'value', check: 'true', only });
-		expect(report).toMatchObject({ findings: [], undecided: [only] });
+		expect(report).toMatchObject({ valid: 'unknown', findings: [], undecided: [only] });
 	});
 
 	it('undoes and keeps removals, renames, links and overwrites of files that the host has', async () => {

@@ -7,18 +7,14 @@ const listedMax = 6;
 
 /** The lines of the report of `exec --check`. @param repeat returns the command that repeats a fault */
 export function describeReport(
-	{ valid, reason, coverage, findings, undecided }: CrashReport,
+	report: CrashReport,
 	test: Pick<CrashTest, 'durable' | 'occurrences' | 'only'>,
 	repeat: (fault: string) => string,
 	chalk: ChalkInstance,
 ): readonly string[] {
-	if (valid === 'unknown') return [`${chalk.yellow('unknown')}: ${reason}`];
-	const passed = test.durable
-		? 'each state passes the check, and the result is durable'
-		: 'each state passes the check';
-	const verdict = valid
-		? `${chalk.green('valid')}: ${passed}.`
-		: `${chalk.red('invalid')}: ${count(findings.length, 'finding')}.`;
+	const { valid, coverage, findings, undecided } = report;
+	const verdict = describeVerdict(report, test.durable, chalk);
+	if (valid === 'unknown' && undecided.length === 0) return [verdict];
 	const doubt = `After ${count(undecided.length, 'error')} the command succeeded with other data than usual. Add --result to tell whether its result is there:`;
 	return [
 		...findings.flatMap((finding, i) => [
@@ -32,6 +28,12 @@ export function describeReport(
 			: ['Only the fault of --only was tried.']),
 		verdict,
 	];
+}
+
+function describeVerdict({ valid, reason, findings }: CrashReport, isDurable: boolean, chalk: ChalkInstance): string {
+	if (valid === 'unknown') return `${chalk.yellow('unknown')}: ${reason}`;
+	if (!valid) return `${chalk.red('invalid')}: ${count(findings.length, 'finding')}.`;
+	return `${chalk.green('valid')}: each state passes the check${isDurable ? ', and the result is durable' : ''}.`;
 }
 
 function describeFinding(finding: CrashFinding, repeat: (fault: string) => string): readonly string[] {

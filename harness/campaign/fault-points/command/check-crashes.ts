@@ -24,7 +24,7 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	const { planned, isSampled } = planOf(test, survey);
 	const trials = new CommandTrials(test, runs, baseline);
 	const states = await trials.recordStates(planned);
-	const reason =
+	const whyUntested =
 		test.only === undefined
 			? whyNothingToTest(test, [baseline.final, ...states.map(({ changes }) => changes)])
 			: undefined;
@@ -32,7 +32,7 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	let done = 0;
 	const hangingMs = { crashes: 0, errors: 0 };
 	try {
-		for (const trial of reason === undefined ? planned : []) {
+		for (const trial of whyUntested === undefined ? planned : []) {
 			const kind = trial.error === undefined ? 'crashes' : 'errors';
 			if (hangingMs[kind] > hangingMsMax) continue;
 			const before = runs.hangingMs;
@@ -50,6 +50,8 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 		test.signal?.aborted ? found : Promise.reject(error),
 	);
 	const faultPoints = survey.sites.map(({ faultPoint, calls, isTried }) => ({ faultPoint, calls, tried: isTried }));
+	const isUndecided = findings.length === 0 && trials.undecided.length > 0;
+	const reason = isUndecided ? 'The files do not show whether the result is there after each error.' : whyUntested;
 	return {
 		valid: reason === undefined ? findings.length === 0 : 'unknown',
 		...(reason !== undefined && { reason }),
@@ -59,7 +61,7 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 			states: trials.judge.stateCount,
 			errors: trials.errorCount,
 			isSampled,
-			hasStoppedEarly: reason === undefined && done < planned.length,
+			hasStoppedEarly: whyUntested === undefined && done < planned.length,
 		},
 		faultPoints,
 		findings,

@@ -2,7 +2,7 @@ import type { FileSystemName, SourceFrame, UnsimulatedCall } from '../../../../m
 
 /** Whether the files of a command pass a check after each crash and each failed syscall. */
 export interface CrashReport {
-	/** `unknown` if the command changes no data, so that nothing was tested. */
+	/** `unknown` if the command changes no data, so that nothing was tested, or if there are only `undecided` errors. */
 	readonly valid: boolean | 'unknown';
 	/** Why it is `unknown`. */
 	readonly reason?: string;
