@@ -21,8 +21,14 @@ interface Errors {
 	readonly hasWorkingKeys?: boolean;
 }
 
+/** How many of some attempts have failed. */
+export interface ErrorCount {
+	readonly errors: number;
+	readonly attempts: number;
+}
+
 /** A series of failures that is less likely than this is no chance. */
-const chanceMin = 0.001;
+export const chanceMin = 0.001;
 
 /**
  * Whether a working node may end a history with these failures by chance, such as a few withdrawals from an empty account.
@@ -59,7 +65,7 @@ export class ErrorBaseline {
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
 		return this.#seriesOf(errors).some(
-			(flags) => chanceOf(errors, flags.filter(Boolean).length, flags.length) >= level,
+			(flags) => chanceOf(countIn(errors), { errors: flags.filter(Boolean).length, attempts: flags.length }) >= level,
 		);
 	}
 
@@ -67,7 +73,7 @@ export class ErrorBaseline {
 	hasBurstOf(errors: Errors, level: number): boolean {
 		return this.#seriesOf(errors).some((flags) => {
 			const length = Math.min(errors.among, flags.length);
-			return chanceOf(errors, mostIn(flags, length), length) >= level;
+			return chanceOf(countIn(errors), { errors: mostIn(flags, length), attempts: length }) >= level;
 		});
 	}
 
@@ -86,6 +92,10 @@ export class ErrorBaseline {
 	}
 }
 
+function countIn({ failed, among }: Errors): ErrorCount {
+	return { errors: failed.length, attempts: among };
+}
+
 /** The greatest number of `true` among this many consecutive flags. */
 function mostIn(flags: readonly boolean[], length: number): number {
 	let count = 0;
@@ -101,14 +111,16 @@ function mostIn(flags: readonly boolean[], length: number): number {
  * The probability of at least so many errors if both samples have the same rate: Fisher's exact test, one-sided (Fisher, "The Design
  * of Experiments", 1935).
  */
-function chanceOf({ failed, among }: Errors, usualErrors: number, usualAttempts: number): number {
-	const errors = failed.length + usualErrors;
-	const attempts = among + usualAttempts;
+export function chanceOf(sample: ErrorCount, usual: ErrorCount): number {
+	const errors = sample.errors + usual.errors;
+	const attempts = sample.attempts + usual.attempts;
 	const logFactorials = [0];
 	for (let n = 1; n <= attempts; n++) logFactorials.push(logFactorials[n - 1]! + Math.log(n));
 	const logChoose = (n: number, k: number): number => logFactorials[n]! - logFactorials[k]! - logFactorials[n - k]!;
 	let chance = 0;
-	for (let k = failed.length; k <= Math.min(errors, among); k++)
-		chance += Math.exp(logChoose(among, k) + logChoose(usualAttempts, errors - k) - logChoose(attempts, errors));
+	for (let k = sample.errors; k <= Math.min(errors, sample.attempts); k++)
+		chance += Math.exp(
+			logChoose(sample.attempts, k) + logChoose(usual.attempts, errors - k) - logChoose(attempts, errors),
+		);
 	return chance;
 }

@@ -15,6 +15,7 @@ import {
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
+import type { ErrorCount } from './baseline.ts';
 import type { Outage } from './outages.ts';
 import type { Prober } from './prober.ts';
 import type { SuspectErrors } from './suspect-errors.ts';
@@ -37,7 +38,9 @@ export interface ProbedOutage extends Outage, ProbeResult {
 	readonly last: AttemptEnd;
 }
 
-export type ProbedErrors = SuspectErrors & ProbeResult;
+export interface ProbedErrors extends SuspectErrors, ProbeResult {
+	readonly probes: ErrorCount;
+}
 
 /**
  * One answer ends an outage. A broken node may still answer a request that it has served before, so that one is repeated only if the
@@ -105,6 +108,7 @@ export class ErrorProbes {
 	/** The symptoms that this node has had since the healing. Each has its own probes, or is ordinary. */
 	readonly #knownSymptoms: ReadonlySet<string>;
 	#sent = 0;
+	#errorCount = 0;
 	#seenAt: number;
 	#endedAt: number | undefined;
 	/** Whether a duplicate has failed, and was served later. */
@@ -127,7 +131,13 @@ export class ErrorProbes {
 		const last = this.#errors.failed.at(-1)!;
 		const isConfirmed =
 			isTurnedAway(last) || this.#isIntermittent || [...this.#failed].some((probe) => !this.#served.has(probe));
-		return { ...this.#errors, seenAt: isConfirmed ? this.#seenAt : last.from, endedAt: this.#endedAt, isConfirmed };
+		return {
+			...this.#errors,
+			seenAt: isConfirmed ? this.#seenAt : last.from,
+			endedAt: this.#endedAt,
+			isConfirmed,
+			probes: { errors: this.#errorCount, attempts: this.#sent },
+		};
 	}
 
 	/** Sends probes until one fails, or the errors are shown to be over. */
@@ -139,8 +149,10 @@ export class ErrorProbes {
 		prober.send(probe, probe.node, (end) => {
 			const isError = this.#hear(probe, end);
 			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
-			if (isError) this.#seenAt = sentAt;
-			else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
+			if (isError) {
+				this.#seenAt = sentAt;
+				this.#errorCount++;
+			} else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
 			if (isError || this.#endedAt !== undefined) done();
 			else
 				clock.setTimer(Math.ceil(proof.nanos / proof.successes), () => this.round(prober, clock, done, successes + 1));

@@ -118,6 +118,26 @@ it('lists the server errors of a valid run without faults', async () => {
 	});
 });
 
+describe('random errors without any fault', () => {
+	const verdictsOf = async (errorOf: Parameters<typeof failing>[0]) => {
+		const verdicts = [];
+		for (let seed = 1; seed <= 10; seed++)
+			verdicts.push((await run({ system: failing(errorOf), seed, rate: 30 })).verdict.valid);
+		return verdicts;
+	};
+
+	it('are valid at a constant rate, although they form bursts', async () => {
+		expect(await verdictsOf(({ chance }) => chance(0.05) && 'status 503')).toEqual(Array(10).fill(true));
+	});
+
+	it('are invalid if they begin late and never end, or to review if chance may explain that', async () => {
+		const verdicts = await verdictsOf(
+			({ node, type, now, chance }) => now > 7 && node === 'n2' && type === 'add' && chance(0.3) && 'status 503',
+		);
+		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
+	});
+});
+
 describe('errors that end', () => {
 	it('are to review if they come back, until the user decides', async () => {
 		const behavior = 'errors of add: status 500';

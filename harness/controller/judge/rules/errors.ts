@@ -6,8 +6,8 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
-import { mayBeRefusal } from '../../recover/attempts.ts';
-import { ErrorBaseline } from '../../recover/baseline.ts';
+import { isAnswered, kindAtNode, mayBeRefusal } from '../../recover/attempts.ts';
+import { chanceMin, chanceOf, ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
 import { findSuspectErrors, type SuspectErrors } from '../../recover/suspect-errors.ts';
@@ -26,7 +26,7 @@ export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
 	const { spec, faults } = run;
 	const suspects = suspectsOf(run);
 	const report = (some: readonly SuspectErrors[]) => findingsOf(some, run);
-	if (faults.length === 0) return report(suspects);
+	if (faults.length === 0) return beyondStart(suspects, run);
 	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
 	return beyond(withoutFaults(run), suspects, (further) => [
 		...report(further.filter((errors) => !isAroundChange(errors))),
@@ -53,6 +53,24 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
 		...found.filter(({ type }) => type !== 'unfinished'),
 	];
+}
+
+/** Without faults, the start of the run is the standard. Endless errors are only to review if chance may explain that it had none. */
+function beyondStart(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	const certain: SuspectErrors[] = [];
+	const items: RunFinding[] = [];
+	for (const errors of suspects) {
+		const chance = isProbed(errors) && isEndless(errors) ? chanceOfConstantRate(errors, run) : 0;
+		if (chance < chanceMin) certain.push(errors);
+		else if (chance < significance) items.push(itemOf(errors, run));
+	}
+	return [...findingsOf(certain, run), ...items];
+}
+
+/** Random errors form bursts, so the history overstates the rate of those that stand out. The probes are a new sample. */
+function chanceOfConstantRate({ failed: [first], probes }: ProbedErrors, { attempts }: RecordedRun): number {
+	const earlier = attempts.filter((one) => one.from < first.from && kindAtNode(one) === kindAtNode(first));
+	return chanceOf(probes, { errors: 0, attempts: earlier.filter(isAnswered).length });
 }
 
 function beyond(
@@ -106,7 +124,9 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	const withoutEnd = type === 'refused' || type === 'unfinished' ? ' without end' : '';
 	const reasons: Partial<Record<typeof type, string>> = {
 		refused: 'A system may refuse requests on purpose, for example after a lockout',
-		unfinished: 'Only repeated operations failed after that, and a system may reject those',
+		unfinished: isEndless(errors)
+			? 'The system may have failed so often from its start'
+			: 'Only repeated operations failed after that, and a system may reject those',
 	};
 	return toReview(checker, {
 		behavior: `errors of ${kind}${around}${withoutEnd}: ${symptom}`,
