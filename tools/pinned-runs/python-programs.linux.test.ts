@@ -121,7 +121,11 @@ const library = (bug: string) => {
 pin(
 	'control runs',
 	{
-		'a race that the control run does not have': test(library('unique'), undefined, { time: '2s', recovery: '100ms' }),
+		'a race that the control run does not have': test(library('unique'), undefined, {
+			time: '2s',
+			recovery: '100ms',
+			seed: 3,
+		}),
 	},
 	host,
 );

@@ -9,6 +9,7 @@ import { whyNoLinuxSimulation } from '../../../../harness/runtimes/simulation/li
 import { run } from '../../../../library/run.ts';
 import { terminal } from '../../../../reports/index.ts';
 import { describedService } from '../index.ts';
+import { learnedRulesIn } from '../read-lessons.ts';
 
 const fixture = (name: string): string => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
 const lacksPython = spawnSync('python3', ['--version']).status !== 0;
@@ -46,6 +47,14 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('a correct service (needs 
 		const { valid, remark } = await test(['business-rules.mjs', rule]);
 		expect(valid).toBe(true);
 		expect(remark).toContain(`Skipped ${field}: it changes without a request`);
+	});
+
+	it('whose objects displace each other from a rank shows that while it is learned', async () => {
+		const { valid, history } = await test(['business-rules.mjs', 'ranks'], { time: '1s' });
+		expect(valid).toBe(true);
+		expect(learnedRulesIn(history.events())).toMatchObject([
+			{ resource: { tracked: ['name', 'size'], volatile: ['rank'] } },
+		]);
 	});
 
 	it('that returns an existing object for a second POST is left to review', async () => {

@@ -12,7 +12,7 @@ import { Skipped } from './skipped.ts';
 
 export interface ResourceLessons {
 	readonly learned: LearnedResource;
-	/** The fields that changed together with another field. */
+	/** The fields that changed together with another field, or with another object. */
 	readonly disturbed: readonly string[];
 }
 
@@ -33,6 +33,7 @@ export async function learnResource(
 	if (sample === undefined || samples.length < sampleCount)
 		return new Skipped('GET did not return the object that was just created');
 	const { collection, item, idField, hasNumericIds, envelope, newId } = objects.location;
+	const displaced = await displacedFields(objects, sample, tracked);
 	const list = resource.list && (await learnList(resource, objects, send));
 	const unique = await learnUnique(resource, objects, sample);
 	const putPath = endsWithParameter(resource.put?.path ?? '') ? item : collection;
@@ -66,7 +67,7 @@ export async function learnResource(
 			...objects.responseForms(),
 			...(list !== undefined && { list }),
 		},
-		disturbed: [...(put?.disturbed ?? []), ...(patch?.disturbed ?? [])],
+		disturbed: [...displaced, ...(put?.disturbed ?? []), ...(patch?.disturbed ?? [])],
 	};
 }
 
@@ -82,6 +83,21 @@ async function createSamples(objects: Objects) {
 		objects.successes.push(answer.body);
 	}
 	return { samples, tracked };
+}
+
+/** The numbers of an object that change when a new object takes them, as a rank or a priority does. */
+async function displacedFields(
+	objects: Objects,
+	first: CreatedObject,
+	tracked: readonly string[],
+): Promise<readonly string[]> {
+	const numbers = tracked.filter(
+		(name) => objects.fields[name]?.kind === 'number' && name !== objects.location.idField,
+	);
+	if (numbers.length === 0) return [];
+	const second = await objects.createVisible(pick(first.sent, numbers));
+	const seen = second && (await objects.read(first));
+	return seen ? numbers.filter((name) => seen[name] !== first.sent[name]) : [];
 }
 
 /** Returns an object that is gone after its DELETE; undefined if it stays. */
