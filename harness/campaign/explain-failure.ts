@@ -130,14 +130,14 @@ export async function explainRun(
 		return run.story;
 	}
 	using deadline = new Deadline(Math.max(budgetMsMin, budgetFactor * run.verdict.millis), measureSimulation(), signal);
-	using _ = enterPhase({ describe: () => 'repeating the run for its story' });
 	const environment = { registry, versions, runtime: createRuntime(run.options), signal: deadline.signal };
 	const setup = setupOf(prepareTest(run.options, registry, environment.runtime));
 	const repeat = repetitionsOf(run.options, failure.signature, environment);
 	const investigation = { run, ...failure, setup, needsAllFaults, repeat, signal: deadline.signal };
 	// The confirmation is a bug report, and a behavior to review accuses nobody.
 	const recorder = setup.isLinuxProgram && run.verdict.valid === false ? recorderFor(run) : undefined;
-	const draft = await investigate(investigation, recorder);
+	const phase = enterPhase({ describe: () => 'repeating the run for its story' });
+	const draft = await investigate(investigation, recorder).finally(() => phase[Symbol.dispose]());
 	onStory?.(draft.story);
 	if (recorder === undefined || draft.story.calls === undefined) return draft.story;
 	const { anomaly } = failure;

@@ -1,6 +1,8 @@
 import { constants, existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import type { FolderHashes, Hashes, ProgramIdentity } from '../../../model/index.ts';
+import { enterPhase } from '../../../model/support/phases.ts';
+import { countOf } from '../../../model/support/words.ts';
 import { hashOf } from '../../../runtimes/shared/host/hashes.ts';
 import { mayAccess } from '../../../runtimes/shared/host/search-path.ts';
 import { isWithin, repositoryOf } from '../../../runtimes/shared/host/user-code.ts';
@@ -15,6 +17,7 @@ const compiled = '+pyc';
 export async function withHostFiles(build: ProgramIdentity, paths: Iterable<string>): Promise<ProgramIdentity> {
 	const known = new Set([build.program, build.definition].flatMap((hashes) => Object.keys(hashes)).map(placeOf));
 	const files = new Set([...paths].map(sourceOf).filter(isReadable).map(placeOf));
+	using _ = enterPhase({ describe: () => `hashing the ${countOf(files.size, 'file')} that the program has read` });
 	const computer: Record<string, Record<string, string>> = {};
 	for (const path of [...files].filter((file) => !known.has(file)).sort()) {
 		const name = nameOfHostFile(path);
@@ -31,6 +34,7 @@ export function nameOfHostFile(path: string): string {
 
 /** The current hashes of these files. Files that are missing, or that the user may not read, are omitted. */
 export async function presentFiles(before: FolderHashes): Promise<FolderHashes> {
+	using _ = enterPhase({ describe: () => 'comparing the files that the program has read' });
 	const now: Record<string, Hashes> = {};
 	for (const [folder, hashes] of Object.entries(before)) {
 		const files = Object.keys(hashes).filter((name) => isReadable(join(folder, name)));
