@@ -2,6 +2,7 @@ import {
 	codeOf,
 	groupBy,
 	hasFailed,
+	isAnswered,
 	isServed,
 	isTurnedAway,
 	kindAtNode,
@@ -39,6 +40,16 @@ export function isOrdinarySeries(failed: readonly RecoveryAttempt[], working: re
 	if (failed.length === 0 || failed.some(isTurnedAway)) return false;
 	const shares = new Map(groupBy(working, codeOf).map((alike) => [codeOf(alike[0]), alike.length / working.length]));
 	return failed.reduce((chance, one) => chance * (shares.get(codeOf(one)) ?? 0), 1) >= chanceMin;
+}
+
+/** The probability that a node which always fails as often as in `later` has answered all attempts of this kind before the `first` error. */
+export function chanceOfCleanStart(
+	attempts: readonly RecoveryAttempt[],
+	first: RecoveryAttempt,
+	later: ErrorCount,
+): number {
+	const earlier = attempts.filter((one) => one.from < first.from && kindAtNode(one) === kindAtNode(first));
+	return chanceOf(later, { errors: 0, attempts: earlier.filter(isAnswered).length });
 }
 
 /** The errors that a system has in ordinary operation. */
@@ -92,7 +103,7 @@ export class ErrorBaseline {
 	}
 }
 
-function countIn({ failed, among }: Errors): ErrorCount {
+export function countIn({ failed, among }: Errors): ErrorCount {
 	return { errors: failed.length, attempts: among };
 }
 
@@ -111,7 +122,7 @@ function mostIn(flags: readonly boolean[], length: number): number {
  * The probability of at least so many errors if both samples have the same rate: Fisher's exact test, one-sided (Fisher, "The Design
  * of Experiments", 1935).
  */
-export function chanceOf(sample: ErrorCount, usual: ErrorCount): number {
+function chanceOf(sample: ErrorCount, usual: ErrorCount): number {
 	const errors = sample.errors + usual.errors;
 	const attempts = sample.attempts + usual.attempts;
 	const logFactorials = [0];

@@ -39,6 +39,7 @@ export interface ProbedOutage extends Outage, ProbeResult {
 }
 
 export interface ProbedErrors extends SuspectErrors, ProbeResult {
+	/** The probes up to the last one that has failed. */
 	readonly probes: ErrorCount;
 }
 
@@ -108,7 +109,7 @@ export class ErrorProbes {
 	/** The symptoms that this node has had since the healing. Each has its own probes, or is ordinary. */
 	readonly #knownSymptoms: ReadonlySet<string>;
 	#sent = 0;
-	#errorCount = 0;
+	#count: ErrorCount = { errors: 0, attempts: 0 };
 	#seenAt: number;
 	#endedAt: number | undefined;
 	/** Whether a duplicate has failed, and was served later. */
@@ -136,7 +137,7 @@ export class ErrorProbes {
 			seenAt: isConfirmed ? this.#seenAt : last.from,
 			endedAt: this.#endedAt,
 			isConfirmed,
-			probes: { errors: this.#errorCount, attempts: this.#sent },
+			probes: this.#count,
 		};
 	}
 
@@ -151,7 +152,7 @@ export class ErrorProbes {
 			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
 			if (isError) {
 				this.#seenAt = sentAt;
-				this.#errorCount++;
+				this.#count = { errors: this.#count.errors + 1, attempts: this.#sent };
 			} else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
 			if (isError || this.#endedAt !== undefined) done();
 			else

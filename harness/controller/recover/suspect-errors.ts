@@ -17,7 +17,7 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { ErrorBaseline, isOrdinarySeries } from './baseline.ts';
+import { chanceOfCleanStart, countIn, ErrorBaseline, isOrdinarySeries } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
@@ -89,6 +89,10 @@ export function findSuspectErrors(
 			suspects.push(...(faults.length > 0 ? view.refused() : []), ...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
+	if (faults.length === 0)
+		return suspects.filter(
+			(errors) => chanceOfCleanStart(attempts, errors.failed[0], countIn(errors)) < suspicionLevel,
+		);
 	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt(faults));
 	return suspects.filter((errors) => !beforeFaults.hasShareOf(errors, suspicionLevel));
 }

@@ -121,13 +121,13 @@ it('lists the server errors of a valid run without faults', async () => {
 describe('random errors without any fault', () => {
 	const verdictsOf = async (errorOf: Parameters<typeof failing>[0]) => {
 		const verdicts = [];
-		for (let seed = 1; seed <= 10; seed++)
+		for (let seed = 1; seed <= 20; seed++)
 			verdicts.push((await run({ system: failing(errorOf), seed, rate: 30 })).verdict.valid);
 		return verdicts;
 	};
 
 	it('are valid at a constant rate, although they form bursts', async () => {
-		expect(await verdictsOf(({ chance }) => chance(0.05) && 'status 503')).toEqual(Array(10).fill(true));
+		expect(await verdictsOf(({ chance }) => chance(0.05) && 'status 503')).toEqual(Array(20).fill(true));
 	});
 
 	it('are invalid if they begin late and never end, or to review if chance may explain that', async () => {
@@ -135,6 +135,11 @@ describe('random errors without any fault', () => {
 			({ node, type, now, chance }) => now > 7 && node === 'n2' && type === 'add' && chance(0.3) && 'status 503',
 		);
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
+	});
+
+	it('are to review if they begin late and last for a minute', async () => {
+		const verdicts = await verdictsOf(({ now, chance }) => between(7, 70, now) && chance(0.4) && 'status 503');
+		expect(verdicts).toEqual(Array(20).fill('unknown'));
 	});
 });
 

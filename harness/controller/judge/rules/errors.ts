@@ -6,8 +6,8 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
-import { isAnswered, kindAtNode, mayBeRefusal } from '../../recover/attempts.ts';
-import { chanceMin, chanceOf, ErrorBaseline } from '../../recover/baseline.ts';
+import { mayBeRefusal } from '../../recover/attempts.ts';
+import { chanceMin, chanceOfCleanStart, ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
 import { findSuspectErrors, type SuspectErrors } from '../../recover/suspect-errors.ts';
@@ -57,20 +57,16 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 
 /** Without faults, the start of the run is the standard. Endless errors are only to review if chance may explain that it had none. */
 function beyondStart(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
-	const certain: SuspectErrors[] = [];
+	const further: SuspectErrors[] = [];
 	const items: RunFinding[] = [];
 	for (const errors of suspects) {
-		const chance = isProbed(errors) && isEndless(errors) ? chanceOfConstantRate(errors, run) : 0;
-		if (chance < chanceMin) certain.push(errors);
-		else if (chance < significance) items.push(itemOf(errors, run));
+		// Random errors form bursts, so the history overstates the rate of those that stand out. The probes are a new sample.
+		const chance = isProbed(errors) ? chanceOfCleanStart(run.attempts, errors.failed[0], errors.probes) : 0;
+		if (chance >= significance) continue;
+		if (chance >= chanceMin && isEndless(errors)) items.push(itemOf(errors, run));
+		else further.push(errors);
 	}
-	return [...findingsOf(certain, run), ...items];
-}
-
-/** Random errors form bursts, so the history overstates the rate of those that stand out. The probes are a new sample. */
-function chanceOfConstantRate({ failed: [first], probes }: ProbedErrors, { attempts }: RecordedRun): number {
-	const earlier = attempts.filter((one) => one.from < first.from && kindAtNode(one) === kindAtNode(first));
-	return chanceOf(probes, { errors: 0, attempts: earlier.filter(isAnswered).length });
+	return [...findingsOf(further, run), ...items];
 }
 
 function beyond(
