@@ -90,16 +90,13 @@ function watch(
 		}
 	};
 	let measureAtMs = 0;
-	let measureStoppingAtMs = 0;
 	// Memory grows only while a thread runs, so it is enough to measure the machine of that thread.
 	const measure = (thread: number): void => {
 		const beganMs = performance.now();
 		if (beganMs < measureAtMs) return;
 		if (!memory.exceeds(thread, Atomics.load(slots, 5))) {
 			// Many processes take long to measure.
-			const tookMs = performance.now() - beganMs;
-			measureAtMs = beganMs + Math.max(limits.memoryMs, 5 * tookMs);
-			measureStoppingAtMs = beganMs + Math.min(5 * limits.memoryMs, 100 * tookMs);
+			measureAtMs = beganMs + Math.max(limits.memoryMs, 5 * (performance.now() - beganMs));
 			return;
 		}
 		const running = Atomics.load(slots, 0);
@@ -115,7 +112,7 @@ function watch(
 		const needsLook = !hasStopped || Atomics.load(slots, 4) < limits.computingMs;
 		try {
 			if (needsLook) look(thread, hasStopped || !hasLooked);
-			if (!hasStopped || performance.now() >= measureStoppingAtMs) measure(thread);
+			measure(thread);
 		} catch {
 			// The thread has ended.
 		}
