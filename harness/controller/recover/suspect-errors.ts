@@ -89,12 +89,16 @@ export function findSuspectErrors(
 			suspects.push(...(faults.length > 0 ? view.refused() : []), ...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
-	if (faults.length === 0)
-		return suspects.filter(
-			(errors) => chanceOfCleanStart(attempts, errors.failed[0], countIn(errors)) < suspicionLevel,
-		);
+	if (faults.length === 0) return suspects.filter((errors) => hasBegunLate(errors, attempts));
 	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt(faults));
 	return suspects.filter((errors) => !beforeFaults.hasShareOf(errors, suspicionLevel));
+}
+
+/** Errors may be periodic, so the start without them must be as long as the time that would show their end. */
+function hasBegunLate(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]): boolean {
+	const [first] = errors.failed;
+	if (first.from - attempts[0]!.from < (errors.proof?.nanos ?? 0)) return false;
+	return chanceOfCleanStart(attempts, first, countIn(errors)) < suspicionLevel;
 }
 
 /** A cluster may change its leader at any time. */

@@ -118,7 +118,7 @@ it('lists the server errors of a valid run without faults', async () => {
 	});
 });
 
-describe('random errors without any fault', () => {
+describe('errors without any fault', () => {
 	const verdictsOf = async (errorOf: Parameters<typeof failing>[0]) => {
 		const verdicts = [];
 		for (let seed = 1; seed <= 20; seed++)
@@ -128,6 +128,11 @@ describe('random errors without any fault', () => {
 
 	it('are valid at a constant rate, although they form bursts', async () => {
 		expect(await verdictsOf(({ chance }) => chance(0.05) && 'status 503')).toEqual(Array(20).fill(true));
+	});
+
+	it.each([2, 3, 4])('are valid in a maintenance window every %i s', async (period) => {
+		const system = failing(({ now }) => now % period > period - 0.5 && 'status 503');
+		expect((await run({ system, seed: 1, rate: 600 })).verdict.valid).toBe(true);
 	});
 
 	it('are invalid if they begin late and never end, or to review if chance may explain that', async () => {
