@@ -142,6 +142,15 @@ describe('errors without any fault', () => {
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
 	});
 
+	it('are to review if they never end, but are too rare for the start to tell', async () => {
+		let count = 0;
+		const system = failing(
+			({ node, type, now }) => now > 9 && node === 'n2' && type === 'add' && count++ % 15 === 1 && 'status 503',
+		);
+		const { verdict } = await run({ system, seed: 1, rate: 30 });
+		expect(reviewItemsOf(verdict).map(({ behavior }) => behavior)).toEqual(['errors of add without end: status 503']);
+	});
+
 	it('are to review if they begin late and last for a minute', async () => {
 		const verdicts = await verdictsOf(({ now, chance }) => between(7, 70, now) && chance(0.4) && 'status 503');
 		expect(verdicts).toEqual(Array(20).fill('unknown'));

@@ -6,7 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
-import { mayBeRefusal } from '../../recover/attempts.ts';
+import { hasFailed, mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { chanceMin, chanceOfCleanStart, ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
@@ -62,11 +62,16 @@ function beyondStart(suspects: readonly SuspectErrors[], run: RecordedRun): read
 	for (const errors of suspects) {
 		// Random errors form bursts, so the history overstates the rate of those that stand out. The probes are a new sample.
 		const chance = isProbed(errors) ? chanceOfCleanStart(run.attempts, errors.failed[0], errors.probes) : 0;
-		if (chance >= significance) continue;
+		if (chance >= significance && hasEarlierSymptom(errors, run)) continue;
 		if (chance >= chanceMin && isEndless(errors)) items.push(itemOf(errors, run));
 		else further.push(errors);
 	}
 	return [...findingsOf(further, run), ...items];
+}
+
+/** A start that is too short to tell clears nothing. The run must have shown the same error before, in another kind or at another node. */
+function hasEarlierSymptom({ symptom, failed: [first] }: SuspectErrors, { attempts }: RecordedRun): boolean {
+	return attempts.some((one) => one.from < first.from && hasFailed(one) && symptomOf(one) === symptom);
 }
 
 function beyond(
