@@ -2,7 +2,7 @@ import type { Connection, RowDataPacket } from 'mysql2/promise';
 import type { Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
 import { connect, disconnect } from './connection.ts';
 import { MariadbItems } from './items.ts';
-import { port, setupScript, startScript, syncedFile } from './start-script.ts';
+import { type Member, port, setupScript, startScript, syncedFile } from './start-script.ts';
 
 export interface MariadbSettings {
 	/** The isolation level of every transaction. */
@@ -43,7 +43,7 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 		debianRelease: 'bookworm',
 		port,
 		dataFolder,
-		command: (context) => ['bash', '-c', startScript(optionsOf(context, settings), founderOf(context))],
+		command: (context) => ['bash', '-c', startScript(optionsOf(context, settings), memberOf(context))],
 		// The other members of a cluster get their files from the first one.
 		setup: ({ node, nodes }) => (node === nodes[0] ? ['bash', '-c', setupScript] : undefined),
 		// A server that finds no primary component within `pc.wait_prim_timeout` gives up its start:
@@ -86,10 +86,9 @@ function optionsOf({ node, nodes, address }: ServerContext, settings: MariadbSet
 	};
 }
 
-/** The first node bootstraps the cluster. */
-function founderOf({ node, nodes, address }: ServerContext) {
-	const [first] = nodes as readonly [string, ...string[]];
-	return nodes.length === 1 ? undefined : { host: address(first).host, isThisNode: node === first };
+function memberOf({ node, nodes, address }: ServerContext): Member | undefined {
+	const previous = nodes[nodes.indexOf(node) - 1];
+	return nodes.length === 1 ? undefined : { joinsAfter: previous && address(previous).host };
 }
 
 /** A cluster node is ready when it sees all others and is in sync with them. */

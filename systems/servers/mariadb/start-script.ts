@@ -2,27 +2,29 @@
 const dataFolder = '/var/lib/mysql/server';
 /** The owner of the data in the official image. As root, rsync could not read what it transfers to another node. */
 const userId = 999;
-const clusterPort = 4_567;
 export const port = 3_306;
 /** This file exists once the server's initial data has been synced to disk. */
 export const syncedFile = '/tmp/synced';
 
+/** A node of a Galera cluster. */
+export interface Member {
+	/** The host of the node before it. Undefined for the node that bootstraps the cluster. */
+	readonly joinsAfter: string | undefined;
+}
+
 /**
  * Starts a server with these options.
  *
- * @param founder the address of the node that bootstraps the Galera cluster; undefined for a single server
+ * @param member undefined for a single server
  */
-export function startScript(
-	options: Readonly<Record<string, string | number>>,
-	founder: { readonly host: string; readonly isThisNode: boolean } | undefined,
-): string {
+export function startScript(options: Readonly<Record<string, string | number>>, member: Member | undefined): string {
 	const settings = { datadir: dataFolder, ...common, ...options };
 	const lines = Object.entries(settings).map(([name, value]) => `'${name} = ${value}'`);
 	return `
 ${prepare}
 printf '%s\\n' '[mysqld]' ${lines.join(' ')} >/tmp/my.cnf
 cd ${dataFolder}
-${founder === undefined ? startSingle : startMember(founder)}`;
+${member === undefined ? startSingle : startMember(member)}`;
 }
 
 const common = {
@@ -75,11 +77,15 @@ const startSingle = `
 [ -d mysql ] || install
 start`;
 
-/** The first start bootstraps or joins the cluster. Later starts resume from the node's last transaction. */
-function startMember({ host, isThisNode }: { readonly host: string; readonly isThisNode: boolean }): string {
-	const first = isThisNode
-		? '[ -d mysql ] || install; start --wsrep-new-cluster'
-		: `until (exec 3<>/dev/tcp/${host}/${clusterPort}) 2>/dev/null; do sleep 0.2; done; start`;
+/**
+ * The first start bootstraps or joins the cluster. Later starts resume from the node's last transaction.
+ * The nodes join one at a time, because a cluster can lose its primary component when two join at once.
+ */
+function startMember({ joinsAfter }: Member): string {
+	const first =
+		joinsAfter === undefined
+			? '[ -d mysql ] || install; start --wsrep-new-cluster'
+			: `until (exec 3<>/dev/tcp/${joinsAfter}/${port}) 2>/dev/null; do sleep 0.2; done; start`;
 	return `
 if ! [ -e grastate.dat ]; then ${first}; fi
 recovery=$(mariadbd --defaults-file=/tmp/my.cnf --wsrep-recover 2>&1)
