@@ -9,7 +9,7 @@ export default class ClosingLine implements Reporter {
 			// A file that fails to load, and a suite whose hook fails, may have no failed test.
 			for (const suite of [module, ...module.children.allSuites()]) {
 				counts.failed += suite.errors().length;
-				if (suite.errors().length > 0) lines.push(`Failed: ${module.relativeModuleId}: ${firstLineOf(suite.errors())}`);
+				if (suite.errors().length > 0) lines.push(`Failed: ${module.relativeModuleId}: ${reasonOf(suite.errors())}`);
 			}
 			for (const test of module.children.allTests()) {
 				const { state, errors: ofTest } = test.result();
@@ -17,7 +17,7 @@ export default class ClosingLine implements Reporter {
 				if (state === 'skipped' && !module.project.globalConfig.testNamePattern)
 					lines.push(`Skipped: ${module.relativeModuleId} > ${test.fullName}`);
 				if (state === 'failed')
-					lines.push(`Failed: ${module.relativeModuleId} > ${test.fullName}: ${firstLineOf(ofTest)}`);
+					lines.push(`Failed: ${module.relativeModuleId} > ${test.fullName}: ${reasonOf(ofTest)}`);
 			}
 		}
 		const { passed, failed, skipped } = counts;
@@ -27,6 +27,12 @@ export default class ClosingLine implements Reporter {
 	}
 }
 
-function firstLineOf(errors: readonly { readonly message: string }[] = []): string {
-	return errors.at(-1)?.message.split('\n')[0] ?? '';
+/** One line. It has more than the first line of the message, which often only announces a log. */
+function reasonOf(errors: readonly { readonly message: string }[] = []): string {
+	return (
+		errors
+			.at(-1)
+			?.message.replace(/\s*\n\s*/g, ' | ')
+			.slice(0, 2_000) ?? ''
+	);
 }
