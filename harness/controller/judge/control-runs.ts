@@ -1,8 +1,9 @@
 /** The further runs with which the judge settles what one run cannot. */
-import { ControlRunError, type TestOptions, traitsOf } from '../../model/index.ts';
+import { ControlRunError, type HistoryEvent, type TestOptions, traitsOf } from '../../model/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
+import { operationOf } from '../plan/scenario/record-scenario.ts';
 import type { Results } from './check.ts';
 import type { RuleContext } from './finding.ts';
 
@@ -32,9 +33,10 @@ export function withoutFaults({ spec, end }: RecordedRun): RunSpec {
 	return { options: optionsWithoutFaults(spec.options), ...(shortensAt !== undefined && { shortensAt }) };
 }
 
-/** A run that only starts the nodes. */
-export function onlyStart({ spec }: RecordedRun): RunSpec {
-	const scenario = { operations: [], finalOperations: [], faults: [], endMs: 0 };
+/** A run that only starts the nodes, and sends these invocations at their times. */
+export function onlyStart({ spec }: RecordedRun, invocations: readonly HistoryEvent[] = []): RunSpec {
+	const operations = invocations.map((event) => operationOf(event, 0, spec.options.concurrency));
+	const scenario = { operations, finalOperations: [], faults: [], endMs: 0 };
 	return { options: optionsWithoutFaults({ ...spec.options, scenario }) };
 }
 

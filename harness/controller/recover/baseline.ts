@@ -2,7 +2,6 @@ import {
 	codeOf,
 	groupBy,
 	hasFailed,
-	isAnswered,
 	isServed,
 	isTurnedAway,
 	kindAtNode,
@@ -29,7 +28,7 @@ export interface ErrorCount {
 }
 
 /** A series of failures that is less likely than this is no chance. */
-export const chanceMin = 0.001;
+const chanceMin = 0.001;
 
 /**
  * Whether a working node may end a history with these failures by chance, such as a few withdrawals from an empty account.
@@ -42,14 +41,9 @@ export function isOrdinarySeries(failed: readonly RecoveryAttempt[], working: re
 	return failed.reduce((chance, one) => chance * (shares.get(codeOf(one)) ?? 0), 1) >= chanceMin;
 }
 
-/** The probability that a node which always fails as often as in `later` has answered all attempts of this kind before the `first` error. */
-export function chanceOfCleanStart(
-	attempts: readonly RecoveryAttempt[],
-	first: RecoveryAttempt,
-	later: ErrorCount,
-): number {
-	const earlier = attempts.filter((one) => one.from < first.from && kindAtNode(one) === kindAtNode(first));
-	return chanceOf(later, { errors: 0, attempts: earlier.filter(isAnswered).length });
+/** The number of consecutive successes that rule out errors at this rate. */
+export function successesAgainst({ errors, attempts }: ErrorCount): number {
+	return Math.ceil(Math.log(chanceMin) / Math.log(1 - errors / attempts));
 }
 
 /** The errors that a system has in ordinary operation. */
@@ -103,7 +97,7 @@ export class ErrorBaseline {
 	}
 }
 
-export function countIn({ failed, among }: Errors): ErrorCount {
+function countIn({ failed, among }: Errors): ErrorCount {
 	return { errors: failed.length, attempts: among };
 }
 

@@ -17,12 +17,12 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { chanceOfCleanStart, countIn, ErrorBaseline, isOrdinarySeries } from './baseline.ts';
+import { ErrorBaseline, isOrdinarySeries, successesAgainst } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
 const recoveredNanos = 1e9;
-/** The errors before the first fault clear the later ones, unless they differ from them with this significance. */
+/** The errors of the start clear the later ones, unless they differ from them with this significance. */
 const suspicionLevel = 0.05;
 /**
  * A working system refuses an operation now and then, for example in a deadlock. Fewer refusals may all fall into this run and none
@@ -33,8 +33,6 @@ const refusalsMin = 7;
 const refusalsInRowMin = 3;
 /** These refusals depend on the stored data, which a fault may have changed (RFC 9110, section 15.5). */
 const statusesOfData: readonly number[] = [400, 404, 409, 410, 412, 422];
-/** Errors have ended after so many successes that errors at the earlier rate would have come with this probability. */
-const certainty = 0.999;
 /** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
 
@@ -85,20 +83,26 @@ export function findSuspectErrors(
 		// Without faults, the run is its own control run.
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
-		if (period.to === Number.POSITIVE_INFINITY)
-			suspects.push(...(faults.length > 0 ? view.refused() : []), ...view.unfinished());
+		if (period.to !== Number.POSITIVE_INFINITY) continue;
+		if (faults.length > 0) suspects.push(...view.refused(), ...view.unfinished());
+		else suspects.push(...view.unfinished().map((errors) => withReachableProof(errors, attempts)));
 	}
 	if (suspects.length === 0) return [];
-	if (faults.length === 0) return suspects.filter((errors) => hasBegunLate(errors, attempts));
-	const beforeFaults = new ErrorBaseline(attempts, firstFaultAt(faults));
-	return suspects.filter((errors) => !beforeFaults.hasShareOf(errors, suspicionLevel));
+	const start = new ErrorBaseline(attempts, endOfStart(attempts, faults));
+	return suspects.filter((errors) => !start.hasShareOf(errors, suspicionLevel));
 }
 
-/** Errors may be periodic, so the start without them must be as long as the time that would show their end. */
-function hasBegunLate(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]): boolean {
-	const [first] = errors.failed;
-	if (first.from - attempts[0]!.from < (errors.proof?.nanos ?? 0)) return false;
-	return chanceOfCleanStart(attempts, first, countIn(errors)) < suspicionLevel;
+/** The start of a run is the time before its first fault. Without faults, it is the first tenth of the attempts. */
+function endOfStart(attempts: readonly RecoveryAttempt[], faults: readonly FaultEvent[]): number {
+	return faults.length > 0 ? firstFaultAt(faults) : attempts[Math.floor(attempts.length / 10)]!.from;
+}
+
+/** The errors of a run without faults may be periodic. It need not serve without them for longer than it did at first. */
+function withReachableProof(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]): SuspectErrors {
+	const proof = errors.proof!;
+	const first = attempts.find((one) => hasFailed(one) && symptomOf(one) === errors.symptom)!;
+	const cleanNanos = first.from - attempts[0]!.from;
+	return cleanNanos < proof.nanos ? { ...errors, proof: { ...proof, nanos: 0 } } : errors;
 }
 
 /** A cluster may change its leader at any time. */
@@ -273,7 +277,7 @@ function missingProof(
 	failed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
 ): SuspectErrors['proof'] {
-	const successes = Math.ceil(Math.log(1 - certainty) / Math.log(1 - failed.length / attempts.length));
+	const successes = successesAgainst({ errors: failed.length, attempts: attempts.length });
 	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 	const last = failed.at(-1)!;
 	const later = attempts.slice(attempts.indexOf(last) + 1);

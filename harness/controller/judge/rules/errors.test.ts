@@ -142,6 +142,28 @@ describe('errors without any fault', () => {
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
 	});
 
+	it('are not valid if they begin early, and a fresh start does not have them', async () => {
+		const from = (start: number) =>
+			verdictsOf(
+				({ node, type, now, chance }) => now > start && node === 'n2' && type === 'add' && chance(0.3) && 'status 503',
+			);
+		expect(await from(2)).not.toContain(true);
+		expect(await from(0)).toEqual(Array(20).fill(true));
+	});
+
+	it('are valid if a rare input causes them also after a fresh start', async () => {
+		expect(await verdictsOf(({ value }) => value === 250 && 'status 500')).toEqual(Array(20).fill(true));
+	});
+
+	it('are invalid if one request causes them for good', async () => {
+		let isPoisoned = false;
+		const system = failing(({ value, chance }) => {
+			isPoisoned = value > 0 && (isPoisoned || value === 400);
+			return isPoisoned && (value === 400 || chance(0.4)) && 'status 500';
+		});
+		expect((await run({ system, seed: 1 })).verdict.valid).toBe(false);
+	});
+
 	it('are to review if they never end, but are too rare for the start to tell', async () => {
 		let count = 0;
 		const system = failing(

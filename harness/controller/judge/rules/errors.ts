@@ -6,14 +6,15 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
-import { hasFailed, mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
-import { chanceMin, chanceOfCleanStart, ErrorBaseline } from '../../recover/baseline.ts';
+import { mayBeRefusal } from '../../recover/attempts.ts';
+import { ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
 import { findSuspectErrors, type SuspectErrors } from '../../recover/suspect-errors.ts';
 import { withoutFaults } from '../control-runs.ts';
 import { type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
+import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
 import { unlessCallsCauseIt } from './outages.ts';
 
@@ -26,7 +27,7 @@ export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
 	const { spec, faults } = run;
 	const suspects = suspectsOf(run);
 	const report = (some: readonly SuspectErrors[]) => findingsOf(some, run);
-	if (faults.length === 0) return beyondStart(suspects, run);
+	if (faults.length === 0) return suspects.filter(isProbed).map((errors) => beyondStart(errors, run));
 	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
 	return beyond(withoutFaults(run), suspects, (further) => [
 		...report(further.filter((errors) => !isAroundChange(errors))),
@@ -55,23 +56,14 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	];
 }
 
-/** Without faults, the start of the run is the standard. Endless errors are only to review if chance may explain that it had none. */
-function beyondStart(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
-	const further: SuspectErrors[] = [];
-	const items: RunFinding[] = [];
-	for (const errors of suspects) {
-		// Random errors form bursts, so the history overstates the rate of those that stand out. The probes are a new sample.
-		const chance = isProbed(errors) ? chanceOfCleanStart(run.attempts, errors.failed[0], errors.probes) : 0;
-		if (chance >= significance && hasEarlierSymptom(errors, run)) continue;
-		if (chance >= chanceMin && isEndless(errors)) items.push(itemOf(errors, run));
-		else further.push(errors);
-	}
-	return [...findingsOf(further, run), ...items];
-}
-
-/** A start that is too short to tell clears nothing. The run must have shown the same error before, in another kind or at another node. */
-function hasEarlierSymptom({ symptom, failed: [first] }: SuspectErrors, { attempts }: RecordedRun): boolean {
-	return attempts.some((one) => one.from < first.from && hasFailed(one) && symptomOf(one) === symptom);
+/** Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone. */
+function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
+	const start = new FreshStart(errors, run);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
+		return isEndless(errors) && !start.hasWorkedAtFirst ? [itemOf(errors, run)] : findingsOf([errors], run);
+	};
+	return { checker, level: 'open', control: start.spec, conclude };
 }
 
 function beyond(
@@ -109,9 +101,10 @@ function lastedMs(errors: SuspectErrors): number {
 	return ((isProbed(errors) ? errors.seenAt : errors.failed.at(-1)!.from) - errors.period.from) / 1e6;
 }
 
-function isSlow(errors: SuspectErrors, { test, faults }: RecordedRun): boolean {
+/** Without faults, the errors of the history are the standard, so only the time after it counts. */
+function isSlow(errors: SuspectErrors, { test, faults, attempts }: RecordedRun): boolean {
 	if ((errors.type !== 'late' && errors.type !== 'unfinished') || isEndless(errors)) return false;
-	return lastedMs(errors) - (faults.length === 0 ? errors.failed[0].from / 1e6 : 0) > test.expectedRecoveryMs;
+	return lastedMs(errors) - (faults.length === 0 ? attempts.at(-1)!.from / 1e6 : 0) > test.expectedRecoveryMs;
 }
 
 function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {
@@ -126,7 +119,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	const reasons: Partial<Record<typeof type, string>> = {
 		refused: 'A system may refuse requests on purpose, for example after a lockout',
 		unfinished: isEndless(errors)
-			? 'The system may have failed so often from its start'
+			? 'A fresh start does not have them, but they began early, and may depend on the data or the load'
 			: 'Only repeated operations failed after that, and a system may reject those',
 	};
 	return toReview(checker, {

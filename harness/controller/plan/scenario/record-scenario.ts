@@ -66,7 +66,8 @@ function lastEndBefore(firstFinal: HistoryEvent | undefined, { history, faults }
 	return end;
 }
 
-function operationOf(
+/** @param start the time that becomes 0, in nanoseconds */
+export function operationOf(
 	{ time, process, f, key, value }: HistoryEvent,
 	start: number,
 	concurrency: number,
