@@ -342,3 +342,13 @@ describe('the story of a scenario', () => {
 		]);
 	});
 });
+
+it('shows both changes that replicas disagree about, although no message has them', () => {
+	const writes = [7, 8, 9].flatMap((value) =>
+		(['invoke', 'ok'] as const).map((type) => ({ time: value * ms, process: 0, type, f: 'add', value })),
+	);
+	const details = { nodes: ['n1', 'n2'], key: '0', values: [7, 9] };
+	const diverged = { type: 'diverged-replicas', message: '', operations: [], details };
+	const { steps } = storyOf([], { history: History.of(writes), anomaly: diverged });
+	expect(steps.filter((step) => step.includes('adds'))).toEqual(['7 client 0 adds 7', '9 client 0 adds 9']);
+});

@@ -1,6 +1,6 @@
 import { type Anomaly, type History, isSameJson, learn, type Operation } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
-import { endOf, type FaultPeriod, heldUpBy, isChange, type Proof } from '../proof.ts';
+import { endOf, type FaultPeriod, heldUpBy, isChange, missingValuesOf, type Proof } from '../proof.ts';
 import type { StorySubject } from '../subject.ts';
 
 /** The operations of a story. */
@@ -28,6 +28,7 @@ export function chooseOperations(
 	const raced = racedAdditions(proof, faults, history);
 	const decisive = [
 		...proof.operations.slice(-operationsMax),
+		...(proof.operations.length === 0 ? missingValuesOf(anomaly, history).map(({ change }) => change) : []),
 		...held.slice(0, heldMax),
 		...pendingAtCrash(anomaly, history).slice(-heldMax),
 		...(raced.length > 0 ? raced.slice(-racedMax) : rivalOf(proof, faults, history)),
