@@ -100,6 +100,17 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(findings[0]!.others).toContain('create b #1: kill');
 	});
 
+	it('leaves a check that waits for a stale lock to the limit of the user', async () => {
+		const options = { check: 'if test -e lock; then sleep 120; fi', only: 'create lock #1: kill' };
+		const script = ': >lock; exec unlink lock';
+		expect(await check(script, options)).toMatchObject({
+			valid: 'unknown',
+			reason: expect.stringContaining('the check took 120'),
+		});
+		expect((await check(script, { ...options, timeLimit: '3m' })).valid).toBe(true);
+		expect((await check(script, { ...options, timeLimit: '1m' })).valid).toBe(false);
+	});
+
 	it('rejects scripts that cannot judge, and a fault that is not reached', async () => {
 		await expect(check('rm value', isOldOrNew)).rejects.toThrow('the check to pass after the command');
 		await expect(check('rm value', { check: 'true', result: 'true' })).rejects.toThrow('to fail before the command');

@@ -32,6 +32,7 @@ function recordingOf(number: number): Recording {
 		startNanos: 0,
 		visits: calls.length,
 		calls,
+		infrastructure: [],
 	};
 }
 
@@ -115,4 +116,14 @@ test('5,000 fault points are planned once, and only a few of their states are co
 	const [first, second] = await Promise.all([1, 2].map((index) => planBatch(index, everyKind, async () => recording)));
 	expect(first!.crashGroup).toBe(second!.crashGroup);
 	expect(first!.crashGroup).toHaveLength(256);
+});
+
+test("the trials of the user's programs come before those of their database", async () => {
+	const plain = recordingOf(0);
+	const calls = plain.calls.map((call) => ({ ...call, node: call.at.target === 'l' ? 'api' : 'db' }));
+	const recording = { ...plain, calls, infrastructure: ['db'] };
+	const nodes = [];
+	for (const index of [1, 2, 3])
+		nodes.push((await planBatch(index, ['kill'], async () => recording))?.trial?.call.node);
+	expect(nodes).toEqual(['api', 'api', 'db']);
 });

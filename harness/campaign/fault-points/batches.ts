@@ -5,21 +5,12 @@
  * 2. Many bugs need a certain history as well as a fault point, so faults are repeated at other calls and in other recordings.
  * 3. Each kill gets a whole run, because it leaves more than a disk state has: files in /tmp, FIFOs, timestamps.
  *
- * `inSearchOrder` orders the trials of a round.
+ * `TrialRounds` chooses and orders the trials of a round.
  */
-import { type EffectKind, isConnectionEffect, kindOfEffect } from '../../model/index.ts';
+import type { EffectKind } from '../../model/index.ts';
 import type { Recording } from './recording.ts';
-import {
-	type DetailedCall,
-	inSearchOrder,
-	isBasic,
-	isCrash,
-	isReadOnly,
-	type Opportunity,
-	opportunitiesOf,
-	spread,
-	type Trial,
-} from './trials.ts';
+import { type Round, TrialRounds } from './rounds.ts';
+import { isCrash, type Trial } from './trials.ts';
 
 /** What a batch does. */
 export interface BatchPlan {
@@ -30,18 +21,11 @@ export interface BatchPlan {
 	readonly crashGroup?: readonly Trial[];
 }
 
-interface Round {
-	/** From 0. */
-	readonly recording: number;
-	readonly faults: 'untried' | 'basic' | 'not-at-reads' | 'whole-kills';
-	readonly calls: 'best' | 'first' | 'spread';
-}
-
 const recordings = [0, 1, 2, 3];
 const rounds: readonly Round[] = [
 	...recordings.map((recording): Round => ({ recording, faults: 'untried', calls: 'best' })),
 	{ recording: 1, faults: 'basic', calls: 'best' },
-	{ recording: 0, faults: 'basic', calls: 'spread' },
+	{ recording: 0, faults: 'basic', calls: 5 },
 	{ recording: 2, faults: 'not-at-reads', calls: 'first' },
 	...recordings.map((recording): Round => ({ recording, faults: 'whole-kills', calls: 'best' })),
 ];
@@ -79,21 +63,22 @@ export async function planBatch(
 type Batches = readonly Omit<BatchPlan, 'recording'>[];
 
 class Plan {
-	readonly #kinds: readonly EffectKind[];
+	readonly #rounds: TrialRounds;
 	readonly #batches = new Map<Round, Batches>();
-	/** The opportunities and the trials of the rounds so far. */
-	readonly #planned = new Set<string>();
 
 	constructor(kinds: readonly EffectKind[]) {
-		this.#kinds = kinds;
+		this.#rounds = new TrialRounds(kinds);
 	}
 
 	/** Ask for the rounds in their order. */
 	batchesOf(round: Round, recording: Recording): Batches {
 		if (!this.#batches.has(round)) {
-			const trials = recording.result.kind === 'undecided' ? [] : this.#trialsOf(round, recording);
+			const { result, options, calls, infrastructure } = recording;
+			// In a cluster, each trial has had a whole run.
+			const isDone = round.faults === 'whole-kills' && options.nodeCount > 1;
+			const trials = result.kind === 'undecided' || isDone ? [] : this.#rounds.trialsOf(round, calls, infrastructure);
 			// A disk state does not show what a program does after an error, or what its peers do.
-			const hasStates = round.faults !== 'whole-kills' && recording.options.nodeCount === 1;
+			const hasStates = round.faults !== 'whole-kills' && options.nodeCount === 1;
 			const crashGroups = crashGroupsOf(hasStates ? trials.filter(({ effect }) => isCrash(effect)) : []);
 			const batches = trials.map((trial) => ({
 				trial,
@@ -103,50 +88,6 @@ class Plan {
 		}
 		return this.#batches.get(round)!;
 	}
-
-	#trialsOf(round: Round, { calls, options }: Recording): readonly Trial[] {
-		const all = opportunitiesOf(calls, this.#kinds);
-		const keys = new Set(all.map(({ key }) => key));
-		// A recovery ends with the first successful operation, which runs the same code as later ones.
-		const repeatsServing = ({ key }: Opportunity): boolean =>
-			key.startsWith('recovery ') && keys.has(key.replace('recovery ', 'serving '));
-		const basic = new Set(all.filter((one) => isBasic(one) && !repeatsServing(one)));
-		const isChosen = {
-			untried: ({ key }: Opportunity) => this.#isNew(key),
-			basic: (one: Opportunity) => basic.has(one),
-			'not-at-reads': (one: Opportunity) =>
-				!isReadOnly(one.calls[0]!) && !isConnectionEffect(one.effect) && !repeatsServing(one),
-			// In a cluster, each trial has had a whole run.
-			'whole-kills': ({ key, effect }: Opportunity) =>
-				effect === 'kill' && options.nodeCount === 1 && this.#isNew(`whole ${key}`),
-		}[round.faults];
-		const trials = all
-			.filter(isChosen)
-			.flatMap((one) => callsOf(one, round).map((call) => ({ call, effect: one.effect, isBasic: basic.has(one) })))
-			.filter(
-				({ call, effect }) =>
-					round.faults === 'whole-kills' || this.#isNew(`${round.recording} ${call.index} ${effect}`),
-			);
-		return inSearchOrder(trials);
-	}
-
-	#isNew(key: string): boolean {
-		return this.#planned.size < this.#planned.add(key).size;
-	}
-}
-
-/** By the last call at a fault point, the program has promised the most. After the first request, the most can go wrong. */
-function callsOf(opportunity: Opportunity, round: Round): readonly DetailedCall[] {
-	const calls = promisingCalls(opportunity);
-	if (round.calls === 'spread') return spread(calls, 5);
-	return round.calls === 'first' || isConnectionEffect(opportunity.effect) ? calls.slice(0, 1) : calls.slice(-1);
-}
-
-/** The next append dirties the last page of a log again. So a failed sync leaves a hole only if it has several pages. */
-function promisingCalls({ calls, effect }: Opportunity): readonly DetailedCall[] {
-	if (calls[0]?.at.call !== 'sync' || kindOfEffect(effect) !== 'error') return calls;
-	const large = calls.filter(({ details }) => details.outcomes.includes('last-page'));
-	return large.length > 0 ? large : calls;
 }
 
 function crashGroupsOf(trials: readonly Trial[]): ReadonlyMap<Trial, readonly Trial[]> {

@@ -24,7 +24,14 @@ async function groupsWith(firstError: string, lastError: string): Promise<readon
 	});
 	const results: readonly TrialResult[] = [failed(firstError), { kind: 'valid' }, failed(lastError)];
 	const run = async ([fault]: readonly FaultAtPoint[]): Promise<TrialResult> => results[fault!.at.occurrence]!;
-	const recording = { options, result: { kind: 'valid' }, startNanos: 0, visits: calls.length, calls } as const;
+	const recording = {
+		options,
+		result: { kind: 'valid' },
+		startNanos: 0,
+		infrastructure: [],
+		visits: calls.length,
+		calls,
+	} as const;
 	const failures = new Failures({ recording, optionsOf: () => options, quick: run, verdict: run }, { kinds: ['kill'] });
 	await failures.judge({ call: calls[0]!, effect: 'kill' }, failed(firstError));
 	await failures.judge({ call: calls[2]!, effect: 'kill' }, failed(lastError));

@@ -18,8 +18,9 @@ import {
 import type { FaultPointVisit } from '../../runtimes/fault-point-observer.ts';
 import { groupBy } from '../../runtimes/simulation/nodes/unsynced/change.ts';
 import { patienceFor, type Recording, sampleCall } from './recording.ts';
+import { isBasic } from './rounds.ts';
 import { resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
-import { faultOf, isBasic, isCrash, opportunitiesOf, type RecordedCall, type Trial } from './trials.ts';
+import { faultOf, isCrash, opportunitiesOf, type RecordedCall, type Trial } from './trials.ts';
 
 /** A distinct disk state. */
 export interface DiskState {

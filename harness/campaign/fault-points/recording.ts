@@ -5,7 +5,7 @@ import type { Patience } from '../../controller/plan/steps/step.ts';
 import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import { recordVisits } from '../../controller/replay/record-visits.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
-import { externalNodesOf, type TestOptions } from '../../model/index.ts';
+import { externalNodesOf, infrastructureOf, type NodeId, type TestOptions } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import type { FaultPointVisit } from '../../runtimes/fault-point-observer.ts';
 import { type Invalid, resultOfError, resultOfRun, type TrialResult } from './trial-result.ts';
@@ -21,6 +21,8 @@ export interface Recording {
 	readonly visits: number;
 	/** Those that a fault may hit, in order of time. */
 	readonly calls: readonly RecordedCall[];
+	/** See `infrastructureOf`. */
+	readonly infrastructure: readonly NodeId[];
 }
 
 /** After this number of calls at a fault point, ever fewer calls get details. */
@@ -54,7 +56,14 @@ async function recordOnce({ options }: RunSpec, environment: RunEnvironment): Pr
 		resultOfError(error, environment),
 	);
 	// An observer copies stores to mapped files to the disk earlier, so an ordinary run may have another trace hash.
-	return { options, result: result.kind === 'invalid' ? withoutHash(result) : result, startNanos, visits, calls };
+	return {
+		options,
+		result: result.kind === 'invalid' ? withoutHash(result) : result,
+		startNanos,
+		visits,
+		calls,
+		infrastructure: infrastructureOf(test.program),
+	};
 }
 
 function withoutHash({ traceHash: _, ...result }: Invalid): Invalid {
@@ -66,8 +75,12 @@ export function patienceFor({ startNanos }: Recording): Patience {
 	return { startWaitMs: Math.max(5_000, (10 * startNanos) / 1e6), failedStarts: 3, busyMsMax: 100 };
 }
 
-/** Each doubling of the calls adds at most `detailedCallsMax` with details. Odd strides also meet calls that alternate between two stacks. */
-export function sampleCall(visit: FaultPointVisit, index: number): RecordedCall {
-	const stride = 2 ** (32 - Math.clz32(Math.floor(visit.occurrence / detailedCallsMax)) + 1) - 1;
+/** Each doubling of the calls adds at most `detailedMax` with details. Odd strides also meet calls that alternate between two stacks. */
+export function sampleCall(
+	visit: FaultPointVisit,
+	index: number,
+	detailedMax: number = detailedCallsMax,
+): RecordedCall {
+	const stride = 2 ** (32 - Math.clz32(Math.floor(visit.occurrence / detailedMax)) + 1) - 1;
 	return visit.occurrence % stride === 0 ? recordDetails(visit, index) : recordCall(visit, index);
 }

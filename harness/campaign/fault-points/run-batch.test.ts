@@ -18,7 +18,14 @@ const calls = [...'abcd'].map(
 		details: { stack: [], outcomes: [], errors: [] },
 	}),
 );
-const recording: Recording = { options, result: { kind: 'valid' }, startNanos: 0, visits: calls.length, calls };
+const recording: Recording = {
+	options,
+	result: { kind: 'valid' },
+	startNanos: 0,
+	infrastructure: [],
+	visits: calls.length,
+	calls,
+};
 
 /** Tries a kill at the writes of four files. `verdictOf` stands for a run with that kill. */
 async function search(verdictOf: (file: string, isQuick: boolean) => Validity) {

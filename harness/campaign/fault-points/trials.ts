@@ -1,10 +1,10 @@
-/** From the calls of a program to the faults that can hit them, and their order. Campaigns and `exec --check` share this. */
+/** From the calls of a program to the faults that can hit them. */
 import {
 	type EffectKind,
 	type FaultAtPoint,
+	type FaultPoint,
 	type FaultPointCall,
 	type FaultPointEffect,
-	type FaultPointPhase,
 	type FaultPointTrigger,
 	faultPointKeyOf,
 	type InjectedError,
@@ -14,7 +14,6 @@ import {
 	type PowerOutcome,
 } from '../../model/index.ts';
 import type { FaultPointVisit } from '../../runtimes/fault-point-observer.ts';
-import { groupBy } from '../../runtimes/simulation/nodes/unsynced/change.ts';
 
 /** One call at a fault point. */
 export interface RecordedCall {
@@ -81,42 +80,12 @@ export function opportunitiesOf(calls: readonly RecordedCall[], kinds: readonly 
 }
 
 /** A crash after such a call leaves the same states as one before it. */
-export function isReadOnly({ at: { call } }: RecordedCall): boolean {
+export function isReadOnly({ at: { call } }: { readonly at: FaultPoint }): boolean {
 	return call === 'open' || call === 'read';
 }
 
 export function isCrash(effect: FaultPointEffect): effect is 'kill' | PowerOutcome {
 	return effect === 'kill' || kindOfEffect(effect) === 'power-failure';
-}
-
-/** A crash with a common outcome after a call that changes something, or a failed sync. */
-export function isBasic({ effect, calls: [call] }: Opportunity): boolean {
-	if (!isCrash(effect)) return call!.at.call === 'sync';
-	return !isReadOnly(call!) && effect !== 'middle-page' && effect !== 'zeros' && effect !== 'one-file';
-}
-
-/** Most promises are made while a program serves. */
-const phaseOrder: readonly FaultPointPhase[] = ['serving', 'first-start', 'shutdown', 'recovery'];
-
-/** The kinds of faults take turns. Each begins with its basic faults, and with the phase in which the program serves. */
-export function inSearchOrder(trials: readonly (Trial & { readonly isBasic: boolean })[]): readonly Trial[] {
-	const basicFirst = [true, false].flatMap((wanted) =>
-		inOrderOfTime(trials.filter(({ isBasic }) => isBasic === wanted)),
-	);
-	const plain = basicFirst.map(({ call, effect }) => ({ call, effect }));
-	return inTurns([...groupBy(plain, ({ effect }) => kindOfEffect(effect)).values()]);
-}
-
-/** Neighbors often leave equal states. The few power failures after answers come first: they show the most common mistake. */
-function inOrderOfTime(trials: readonly Trial[]): readonly Trial[] {
-	const phaseOf = ({ call }: Trial): number => phaseOrder.indexOf(call.at.phase);
-	const isLater = ({ call, effect }: Trial): number => (call.at.call === 'answer' && effect === 'lost' ? 0 : 1);
-	return trials.toSorted((a, b) => phaseOf(a) - phaseOf(b) || isLater(a) - isLater(b) || a.call.index - b.call.index);
-}
-
-function inTurns(queues: readonly (readonly Trial[])[]): readonly Trial[] {
-	const turns = queues.flatMap((queue) => queue.map((trial, turn) => ({ trial, turn })));
-	return turns.sort((a, b) => a.turn - b.turn).map(({ trial }) => trial);
 }
 
 /** The first item, the last one, and others at equal distances. */
@@ -125,7 +94,7 @@ export function spread<Item>(items: readonly Item[], count: number): readonly It
 	return Array.from({ length: count }, (_, i) => items[Math.floor(((items.length - 1) * i) / Math.max(1, count - 1))]!);
 }
 
-function isDetailed(call: RecordedCall): call is DetailedCall {
+export function isDetailed(call: RecordedCall): call is DetailedCall {
 	return call.details !== undefined;
 }
 

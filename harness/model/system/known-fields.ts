@@ -97,7 +97,15 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		inspect: true,
 	},
 	roles: { kind: true, roles: true },
-	compose: { kind: true, compose: true, isOwnCopy: true, services: true, isReady: true, inspect: true },
+	compose: {
+		kind: true,
+		compose: true,
+		isOwnCopy: true,
+		services: true,
+		infrastructure: true,
+		isReady: true,
+		inspect: true,
+	},
 };
 
 const upgrade: Fields<Upgrade> = { command: true, executable: true, env: true };

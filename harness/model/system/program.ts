@@ -176,6 +176,8 @@ export interface ComposeProgram {
 	 * `api-1`, `api-2`, …
 	 */
 	readonly services: Readonly<Record<NodeId, number | null>>;
+	/** The databases and brokers among them. A campaign tries the fault points of the other services first. */
+	readonly infrastructure?: readonly NodeId[];
 	/** See `ServerProgram`. Without it, a service is ready when it accepts a connection. */
 	isReady?(context: ServerContext, signal: AbortSignal): Promise<boolean>;
 	/** See `ServerProgram`. */

@@ -63,6 +63,7 @@ export function externalNodesOf(program: Program): readonly NodeId[] {
 
 /** The nodes of the built-in servers that the user's programs use. Empty if the user has no program of their own. */
 export function infrastructureOf(program: Program): readonly NodeId[] {
+	if (program.kind === 'compose') return program.infrastructure ?? [];
 	const roles = program.kind === 'roles' ? program.roles.filter(({ isExternal }) => !isExternal) : [];
 	const builtIn = roles.filter(({ isBuiltIn }) => isBuiltIn);
 	return builtIn.length === roles.length ? [] : builtIn.flatMap(({ nodes }) => nodes);

@@ -104,7 +104,7 @@ it('tests a service with HTTP by its description, with the services that it need
 	const [web, cart] = partsOfProject({ file: '/compose.yaml', services });
 	expect(web?.system).toMatchObject({
 		defaultWorkload: 'objects',
-		program: { services: { web: 8_000, cart: null, mail: null, postgres: null } },
+		program: { services: { web: 8_000, cart: null, mail: null, postgres: null }, infrastructure: ['postgres'] },
 	});
 	expect(cart?.system).toBeUndefined();
 });

@@ -24,7 +24,12 @@ export function descriptionOfWeb(
 	const awaited = servers.flatMap((server) => nodesOfService(server).map((node) => [node, portOfServer(server)]));
 	return {
 		name,
-		program: { compose: file, isOwnCopy: true, services: Object.fromEntries(nodes) },
+		program: {
+			compose: file,
+			isOwnCopy: true,
+			services: Object.fromEntries(nodes),
+			...(servers.length > 0 && { infrastructure: servers.flatMap(nodesOfService) }),
+		},
 		nodeCount: nodes.length,
 		...(awaited.length > 0 && { waitsFor: Object.fromEntries(awaited) }),
 		description: faultline.openapi ?? served,

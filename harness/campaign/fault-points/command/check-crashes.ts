@@ -1,13 +1,15 @@
 import { relative } from 'node:path';
+import { resultsOf, unknown, valid } from '../../../controller/judge/finding.ts';
+import { commandChecker } from '../../../controller/judge/rules/command.ts';
 import { powerOutcomes } from '../../../model/index.ts';
 import { runBaseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
 import { changesIn, contentsOf, type FileChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashReport } from '../../../runtimes/simulation/exec/check/report.ts';
 import { CommandRuns } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { CommandRecording, type PlannedFault } from './command-recording.ts';
 import { CommandTrials } from './command-trials.ts';
 import { findingsOf, withStacks } from './findings.ts';
-import { FaultPointSurvey, type PlannedFault } from './survey.ts';
 
 /** Each further hang would cost as much, and has most likely the same cause. */
 const hangingMsMax = 30_000;
@@ -19,9 +21,9 @@ const hangingMsMax = 30_000;
  */
 export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	const runs = new CommandRuns(test);
-	const survey = new FaultPointSurvey(test.occurrences);
-	const baseline = await runBaseline(test, runs, (visit) => survey.visit(visit));
-	const { planned, isSampled } = planOf(test, survey);
+	const recording = new CommandRecording(test.occurrences);
+	const baseline = await runBaseline(test, runs, (visit) => recording.visit(visit));
+	const { planned, isSampled } = planOf(test, recording);
 	const trials = new CommandTrials(test, runs, baseline);
 	const states = await trials.recordStates(planned);
 	const whyUntested =
@@ -49,16 +51,16 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 	const findings = await withStacks(found, runs, baseline).catch((error) =>
 		test.signal?.aborted ? found : Promise.reject(error),
 	);
-	const faultPoints = survey.sites.map(({ faultPoint, calls, isTried }) => ({ faultPoint, calls, tried: isTried }));
-	const isUndecided = findings.length === 0 && trials.undecided.length > 0;
-	const reason = isUndecided ? 'The files do not show whether the result is there after each error.' : whyUntested;
+	const faultPoints = recording.sites.map(({ faultPoint, calls, isTried }) => ({ faultPoint, calls, tried: isTried }));
+	const tested = whyUntested === undefined ? valid(commandChecker) : unknown(commandChecker, whyUntested);
+	const { valid: validity, reason } = resultsOf([tested, ...trials.findings])[commandChecker]!;
 	return {
-		valid: reason === undefined ? findings.length === 0 : 'unknown',
+		valid: validity,
 		...(reason !== undefined && { reason }),
 		coverage: {
 			faultPoints: faultPoints.length,
 			tried: test.only === undefined ? faultPoints.filter(({ tried }) => tried).length : 1,
-			states: trials.judge.stateCount,
+			states: trials.stateCount,
 			errors: trials.errorCount,
 			isSampled,
 			hasStoppedEarly: whyUntested === undefined && done < planned.length,
@@ -73,10 +75,10 @@ export async function checkCrashes(test: CrashTest): Promise<CrashReport> {
 /** The power failures after the exit come first: they show the most common mistake. */
 function planOf(
 	{ only }: CrashTest,
-	survey: FaultPointSurvey,
+	recording: CommandRecording,
 ): { planned: readonly PlannedFault[]; isSampled: boolean } {
 	if (only !== undefined) return { planned: [{ ...only, order: 0 }], isSampled: false };
-	const { trials, isSampled } = survey.plan();
+	const { trials, isSampled } = recording.plan();
 	const afterExit = powerOutcomes.map((crash) => ({ at: undefined, crash, order: Number.MAX_SAFE_INTEGER }));
 	return { planned: [...afterExit, ...trials], isSampled };
 }

@@ -1,10 +1,15 @@
 import { expect, it } from 'vitest';
 import type { PowerOutcome } from '../../../model/index.ts';
 import { describeCommandFault, parseCommandFault } from '../../../runtimes/simulation/exec/check/command-fault.ts';
-import { FaultPointSurvey } from './survey.ts';
+import { CommandRecording } from './command-recording.ts';
 
-function write(survey: FaultPointSurvey, target: string, occurrence: number, outcomes: readonly PowerOutcome[]): void {
-	survey.visit({
+function write(
+	recording: CommandRecording,
+	target: string,
+	occurrence: number,
+	outcomes: readonly PowerOutcome[],
+): void {
+	recording.visit({
 		node: 'n1',
 		faultPoint: { phase: 'serving', call: 'write', target },
 		occurrence,
@@ -21,11 +26,11 @@ function write(survey: FaultPointSurvey, target: string, occurrence: number, out
 }
 
 it('tries few of 100,000 calls, among them the last one and one with a rare outcome', () => {
-	const survey = new FaultPointSurvey(32);
-	for (let i = 1; i <= 100_000; i++) write(survey, 'a: b #1', i, i === 333 ? ['lost', 'last-page'] : ['lost']);
-	const { trials, isSampled } = survey.plan();
+	const recording = new CommandRecording(32);
+	for (let i = 1; i <= 100_000; i++) write(recording, 'a: b #1', i, i === 333 ? ['lost', 'last-page'] : ['lost']);
+	const { trials, isSampled } = recording.plan();
 	const faults = trials.map(describeCommandFault);
-	expect([isSampled, survey.sites.length, faults.length]).toEqual([true, 1, 79]);
+	expect([isSampled, recording.sites.length, faults.length]).toEqual([true, 1, 69]);
 	expect(faults).toEqual(
 		expect.arrayContaining(['write a: b #1 #333: power-failure last-page', 'write a: b #1 #100000: kill']),
 	);
@@ -33,7 +38,7 @@ it('tries few of 100,000 calls, among them the last one and one with a rare outc
 });
 
 it('limits the trials of many fault points', () => {
-	const survey = new FaultPointSurvey(1);
-	for (let i = 0; i < 500; i++) write(survey, `file${i}`, 1, []);
-	expect(survey.plan()).toMatchObject({ isSampled: true, trials: { length: 80 } });
+	const recording = new CommandRecording(1);
+	for (let i = 0; i < 500; i++) write(recording, `file${i}`, 1, []);
+	expect(recording.plan()).toMatchObject({ isSampled: true, trials: { length: 80 } });
 });

@@ -1,19 +1,29 @@
+import {
+	type CheckedState,
+	type CommandFinding,
+	commandFindings,
+	type RecordedTrial,
+	unclearResult,
+} from '../../../controller/judge/rules/command.ts';
 import { type InjectedError, powerOutcomes } from '../../../model/index.ts';
 import { RuntimeError } from '../../../runtimes/runtime-error.ts';
-import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
+import type { CommandBaseline } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import {
 	type CommandCrash,
 	describeCall,
 	describeCommandFault,
 } from '../../../runtimes/simulation/exec/check/command-fault.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
-import type { CommandHooks, CommandRuns, State } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { type FileChanges, noChanges } from '../../../runtimes/simulation/exec/check/file-changes.ts';
+import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
+import type { CommandHooks, CommandRun, CommandRuns, State } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { groupBy } from '../../../runtimes/simulation/nodes/unsynced/change.ts';
-import { StateJudge, type StateProblem } from './judge.ts';
-import type { PlannedFault } from './survey.ts';
+import type { PlannedFault } from './command-recording.ts';
 
 /** A trial that has gone wrong. */
-export interface FailedTrial extends StateProblem {
+export interface FailedTrial extends Pick<CrashFinding, 'type' | 'message'> {
+	/** The run that shows it, if any. */
+	readonly run: CommandRun | undefined;
 	readonly trial: PlannedFault;
 	/** Undefined if the command hangs. */
 	readonly state: State | undefined;
@@ -25,13 +35,16 @@ export interface FailedTrial extends StateProblem {
 export class CommandTrials {
 	/** See `CrashReport`. */
 	readonly undecided: string[] = [];
-	readonly judge: StateJudge;
+	readonly findings: CommandFinding[] = [];
 	errorCount = 0;
 	readonly #failures: FailedTrial[] = [];
 	readonly #test: CrashTest;
 	readonly #runs: CommandRuns;
 	readonly #baseline: CommandBaseline;
 	readonly #states = new Map<PlannedFault, State>();
+	/** The runs of the user's scripts, by the hash of their state. */
+	readonly #checks = new Map<string, CommandRun>();
+	readonly #results = new Map<string, CommandRun>();
 	/** Whether a kill fails, by the `order` of its call. */
 	readonly #kills = new Map<number, boolean>();
 
@@ -39,7 +52,12 @@ export class CommandTrials {
 		this.#test = test;
 		this.#runs = runs;
 		this.#baseline = baseline;
-		this.judge = new StateJudge(test, runs, baseline);
+		for (const { hash } of [noChanges, baseline.final]) this.#checks.set(hash, baseline.check);
+		if (baseline.result !== undefined) this.#results.set(baseline.final.hash, baseline.result);
+	}
+
+	get stateCount(): number {
+		return this.#checks.size;
 	}
 
 	get failureCount(): number {
@@ -88,16 +106,9 @@ export class CommandTrials {
 	async #crash(trial: PlannedFault): Promise<void> {
 		const state = this.#states.get(trial);
 		if (state === undefined) throw notReached(trial);
-		await this.#judgeCrash(trial, state, trial.at === undefined ? this.#baseline.final : undefined);
-	}
-
-	/** @param succeeded the state in which the command has exited with its result, if it has */
-	async #judgeCrash(trial: PlannedFault, state: State, succeeded: State['changes'] | undefined): Promise<void> {
-		let problem = await this.judge.check(state.changes);
-		if (this.#test.durable && succeeded !== undefined)
-			problem ??= await this.judge.durability(state.changes, succeeded);
-		if (trial.crash === 'kill') this.#kills.set(trial.order, problem !== undefined);
-		if (problem !== undefined) this.#failures.push({ ...problem, trial, state });
+		const atExit = trial.at === undefined ? this.#baseline.final : undefined;
+		const hasFailed = await this.#judge(trial, state, { atExit });
+		if (trial.crash === 'kill') this.#kills.set(trial.order, hasFailed);
 	}
 
 	async #error(trial: PlannedFault, error: InjectedError): Promise<void> {
@@ -115,30 +126,40 @@ export class CommandTrials {
 		const run = await this.#runs.command({ error: { at, error, onInjected }, exited }, this.#baseline.command);
 		if (!hasInjected) throw notReached(trial);
 		this.errorCount++;
-		const alone = { ...trial, crash: undefined };
 		const state = states.get('kill');
-		if (state === undefined) {
-			this.#failures.push({
-				type: 'command-hangs',
-				message: `The command ${describeEnd(run)}.`,
-				run,
-				trial: alone,
-				state,
-			});
-			return;
-		}
-		const hasSucceeded = run.exitCode === 0;
-		const problem =
-			(await this.judge.check(state.changes)) ??
-			(hasSucceeded ? await this.judge.result(state.changes, run) : undefined);
-		if (problem === 'undecided') this.undecided.push(describeCommandFault(alone));
-		else if (problem !== undefined) {
-			this.#failures.push({ ...problem, trial: alone, state });
-			return;
-		}
+		if (await this.#judge({ ...trial, crash: undefined }, state, { command: run })) return;
 		states.delete('kill');
-		for (const [crash, after] of states)
-			await this.#judgeCrash({ ...trial, crash }, after, hasSucceeded ? state.changes : undefined);
+		const atExit = run.exitCode === 0 ? state?.changes : undefined;
+		for (const [crash, after] of states) await this.#judge({ ...trial, crash }, after, { atExit });
+	}
+
+	/** Returns whether the trial has failed. */
+	async #judge(
+		trial: PlannedFault,
+		state: State | undefined,
+		end: Pick<RecordedTrial, 'command' | 'atExit'>,
+	): Promise<boolean> {
+		const test = this.#test;
+		const isResultDue = end.command?.exitCode === 0 || (test.durable && end.atExit !== undefined);
+		const checked = state && { state: await this.#check(state.changes, isResultDue) };
+		const [finding] = commandFindings({ test, baseline: this.#baseline, ...end, ...checked });
+		if (finding !== undefined) this.findings.push(finding);
+		if (finding === unclearResult) this.undecided.push(describeCommandFault(trial));
+		if (finding?.level !== 'invalid') return false;
+		this.#failures.push({ ...finding.anomaly, run: finding.run, trial, state });
+		return true;
+	}
+
+	/** Each script runs once for each distinct state. */
+	async #check(files: FileChanges, isResultDue: boolean): Promise<CheckedState> {
+		const { hash } = files;
+		const { check, result } = this.#test;
+		if (!this.#checks.has(hash)) this.#checks.set(hash, await this.#runs.script(check, files, this.#baseline.check));
+		const checked = { files, check: this.#checks.get(hash)!, result: undefined };
+		if (result === undefined || !isResultDue || checked.check.exitCode !== 0) return checked;
+		if (!this.#results.has(hash))
+			this.#results.set(hash, await this.#runs.script(result, files, this.#baseline.result));
+		return { ...checked, result: this.#results.get(hash) };
 	}
 }
 

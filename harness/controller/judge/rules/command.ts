@@ -1,3 +1,6 @@
+/** The rules of `exec --check`: what a command may leave after a crash or a failed syscall. */
+import { usualRecoveryMs } from '../../../model/index.ts';
+import { formatSeconds } from '../../../model/support/words.ts';
 import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
 import {
@@ -5,113 +8,114 @@ import {
 	contentsOf,
 	differingPaths,
 	type FileChanges,
-	noChanges,
 } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
-import type { CommandHooks, CommandRun, CommandRuns } from '../../../runtimes/simulation/exec/check/runs.ts';
+import { type CommandRun, slowdownMax } from '../../../runtimes/simulation/exec/check/runs.ts';
 import { fileOf } from '../../../runtimes/simulation/os/files/file-system.ts';
+import { type InvalidFinding, type UnknownFinding, unknown } from '../finding.ts';
 
-/** What is wrong with a state. */
-export interface StateProblem extends Pick<CrashFinding, 'type' | 'message'> {
+/** What a trial has observed. */
+export interface RecordedTrial {
+	readonly test: CrashTest;
+	readonly baseline: CommandBaseline;
+	/** The run with the failed syscall. Absent if the trial ends with a crash. */
+	readonly command?: CommandRun | undefined;
+	/** Absent if the command hangs. */
+	readonly state?: CheckedState;
+	/** For a power failure after a successful exit: the files without it. */
+	readonly atExit?: FileChanges | undefined;
+}
+
+/** The files that a trial has left, and the runs of the user's scripts on them. */
+export interface CheckedState {
+	readonly files: FileChanges;
+	readonly check: CommandRun;
+	/** Undefined if the test has no such script, or no result is due. */
+	readonly result: CommandRun | undefined;
+}
+
+export interface CommandFailure extends InvalidFinding {
+	readonly anomaly: InvalidFinding['anomaly'] & Pick<CrashFinding, 'type'>;
 	/** The run that shows it, if any. */
 	readonly run: CommandRun | undefined;
 }
 
-/** Judges states. It runs each script once for each distinct state. */
-export class StateJudge {
-	readonly #test: CrashTest;
-	readonly #runs: CommandRuns;
-	readonly #baseline: CommandBaseline;
-	readonly #checks = new Map<string, CommandRun>();
-	readonly #results = new Map<string, CommandRun>();
-	#isRepeatable: boolean | undefined;
+export type CommandFinding = CommandFailure | UnknownFinding;
 
-	constructor(test: CrashTest, runs: CommandRuns, baseline: CommandBaseline) {
-		this.#test = test;
-		this.#runs = runs;
-		this.#baseline = baseline;
-		for (const { hash } of [noChanges, baseline.final]) this.#checks.set(hash, baseline.check);
-		if (baseline.result !== undefined) this.#results.set(baseline.final.hash, baseline.result);
-	}
+export const commandChecker = 'exec';
+export const unclearResult: UnknownFinding = unknown(
+	commandChecker,
+	'The files do not show whether the result is there after each error.',
+);
 
-	get stateCount(): number {
-		return this.#checks.size;
-	}
+/** The most basic finding comes first. */
+export function commandFindings(trial: RecordedTrial): readonly CommandFinding[] {
+	return [hangingCommand, failedCheck, missingResult, lostResult, lateEnd].flatMap((rule) => rule(trial) ?? []);
+}
 
-	async check(state: FileChanges): Promise<StateProblem | undefined> {
-		const run = await this.#once(this.#checks, this.#test.check, state, this.#baseline.check);
-		if (run.exitCode === 0) return undefined;
-		return {
-			type: run.hang === undefined ? 'check-fails' : 'check-hangs',
-			message: `The check ${describeEnd(run)}.`,
-			run,
-		};
-	}
+function hangingCommand({ command, state }: RecordedTrial): CommandFinding | undefined {
+	if (command === undefined || state !== undefined) return undefined;
+	return failure('command-hangs', `The command ${describeEnd(command)}.`, command);
+}
 
-	/** Judges what a power failure leaves after a successful exit. @param atExit the state without the power failure */
-	async durability(state: FileChanges, atExit: FileChanges): Promise<StateProblem | undefined> {
-		const problem = {
-			type: 'not-durable',
-			message: 'The command has succeeded, but a power failure loses its result.',
-		} as const;
-		if (this.#test.result !== undefined) return this.#failing(problem, this.#test.result, state);
-		const { final } = this.#baseline;
-		const paths = differingPaths(this.#data(state), this.#data(atExit));
-		// An error may leave files behind that are no part of the result.
-		const result = contentsOf(final);
-		const isLost = atExit.hash === final.hash ? paths.length > 0 : paths.some((path) => result.has(path));
-		return isLost ? { ...problem, run: undefined } : undefined;
-	}
+function failedCheck({ state }: RecordedTrial): CommandFinding | undefined {
+	if (state === undefined || state.check.exitCode === 0) return undefined;
+	const { check } = state;
+	return failure(check.hang === undefined ? 'check-fails' : 'check-hangs', `The check ${describeEnd(check)}.`, check);
+}
 
-	/** Judges the state in which the command has succeeded after an error. */
-	async result(state: FileChanges, command: CommandRun): Promise<StateProblem | 'undecided' | undefined> {
-		const problem = {
-			type: 'result-missing',
-			message: 'The command exits with code 0, but its result is missing.',
-		} as const;
-		if (this.#test.result !== undefined) return this.#failing(problem, this.#test.result, state);
-		const comparisons = this.#test.data.map((root) => compareResult(state, this.#baseline.final, root));
-		if (comparisons.every((one) => one === 'there')) return undefined;
-		const isMissing = comparisons.includes('untouched') || (comparisons.includes('wrong') && (await this.#repeats()));
-		return isMissing ? { ...problem, run: command } : 'undecided';
-	}
+function missingResult({ test, baseline, command, state }: RecordedTrial): CommandFinding | undefined {
+	if (state === undefined || command?.exitCode !== 0) return undefined;
+	const missing = failure('result-missing', 'The command exits with code 0, but its result is missing.', command);
+	if (state.result !== undefined) return unlessItPasses(state.result, missing);
+	const comparisons = test.data.map((root) => compareResult(state.files, baseline.final, root));
+	if (comparisons.every((one) => one === 'there')) return undefined;
+	const isMissing = comparisons.includes('untouched') || (comparisons.includes('wrong') && baseline.isRepeatable);
+	return isMissing ? missing : unclearResult;
+}
 
-	/** Whether the command leaves the same data with another seed, and so with other times and random numbers. */
-	async #repeats(): Promise<boolean> {
-		if (this.#isRepeatable !== undefined) return this.#isRepeatable;
-		this.#isRepeatable = false;
-		const exited: CommandHooks['exited'] = (moment, disk) => {
-			const { changes } = this.#runs.stateAfter('kill', moment, disk);
-			this.#isRepeatable = differingPaths(this.#data(changes), this.#data(this.#baseline.final)).length === 0;
-		};
-		await this.#runs.command({ seed: String(BigInt(this.#test.seed) ^ 1n), exited }, this.#baseline.command);
-		return this.#isRepeatable;
-	}
+function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial): CommandFinding | undefined {
+	if (!test.durable || state === undefined || atExit === undefined) return undefined;
+	const lost = failure('not-durable', 'The command has succeeded, but a power failure loses its result.', undefined);
+	if (state.result !== undefined) return unlessItPasses(state.result, lost);
+	const paths = differingPaths(changesIn(state.files, test.data), changesIn(atExit, test.data));
+	// An error may leave files behind that are no part of the result.
+	const result = contentsOf(final);
+	const isLost = atExit.hash === final.hash ? paths.length > 0 : paths.some((path) => result.has(path));
+	return isLost ? lost : undefined;
+}
 
-	async #failing(
-		problem: Omit<StateProblem, 'run'>,
-		script: string,
-		state: FileChanges,
-	): Promise<StateProblem | undefined> {
-		const run = await this.#once(this.#results, script, state, this.#baseline.result);
-		return run.exitCode === 0
-			? undefined
-			: { ...problem, message: `${problem.message} The result command ${describeEnd(run)}.`, run };
+/** As in a recovery, a long wait may be intended. The user's limit decides that. */
+function lateEnd({ test, baseline, command, state }: RecordedTrial): CommandFinding | undefined {
+	if (test.timeLimitMs !== undefined) return undefined;
+	const runs = [
+		{ name: 'command', run: command, usual: baseline.command },
+		{ name: 'check', run: state?.check, usual: baseline.check },
+		{ name: 'result command', run: state?.result, usual: baseline.result },
+	];
+	for (const { name, run, usual } of runs) {
+		if (run === undefined || usual === undefined || run.virtualMs <= usualRecoveryMs + usual.virtualMs * slowdownMax)
+			continue;
+		const took = formatSeconds(run.virtualMs * 1e6);
+		return unknown(
+			commandChecker,
+			`After a fault, the ${name} took ${took}. Set --time-limit to say how long it may take.`,
+		);
 	}
+	return undefined;
+}
 
-	async #once(
-		known: Map<string, CommandRun>,
-		script: string,
-		state: FileChanges,
-		usual: CommandRun | undefined,
-	): Promise<CommandRun> {
-		if (!known.has(state.hash)) known.set(state.hash, await this.#runs.script(script, state, usual));
-		return known.get(state.hash)!;
-	}
+function unlessItPasses(
+	result: CommandRun,
+	{ anomaly: { type, message } }: CommandFailure,
+): CommandFailure | undefined {
+	return result.exitCode === 0
+		? undefined
+		: failure(type, `${message} The result command ${describeEnd(result)}.`, result);
+}
 
-	#data(state: FileChanges): FileChanges {
-		return changesIn(state, this.#test.data);
-	}
+function failure(type: CrashFinding['type'], message: string, run: CommandRun | undefined): CommandFailure {
+	return { checker: commandChecker, level: 'invalid', anomaly: { type, message, operations: [] }, run };
 }
 
 /**

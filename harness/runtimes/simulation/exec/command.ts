@@ -19,8 +19,8 @@ export interface SimulatedCommand {
 	readonly stdout: Writable;
 	readonly stderr: Writable;
 	readonly signal?: AbortSignal | undefined;
-	/** The real time after which the command is killed as at its time limit, in milliseconds. */
-	readonly realLimitMs?: number | undefined;
+	/** The CPU time after which the command is killed as at its time limit, in milliseconds. */
+	readonly cpuLimitMs?: number | undefined;
 	/** Changes the machine's files before the command starts. @param root the machine's `/`, as this process sees it */
 	readonly prepare?: ((root: string) => void) | undefined;
 	/** @internal */

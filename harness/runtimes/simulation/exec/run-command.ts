@@ -2,6 +2,8 @@ import { type Storage, UsageError } from '../../../model/index.ts';
 import type { SimulationSettings } from '../../deployment.ts';
 import type { FaultPointVisit } from '../../fault-point-observer.ts';
 import { RuntimeError } from '../../runtime-error.ts';
+import { measureSimulation } from '../../shared/host/cpu-time.ts';
+import { Deadline } from '../../shared/host/deadline.ts';
 import { canStart } from '../../shared/host/executable.ts';
 import { defaultSimulationOptions } from '../engine/options.ts';
 import { loadLinuxNodes } from '../launchers/linux-nodes.ts';
@@ -40,8 +42,8 @@ class CommandRun {
 	#node!: CommandNode;
 	#programs!: LinuxPrograms;
 	#storage!: Storage;
-	readonly #startedAt = performance.now();
-	#isOutOfRealTime = false;
+	#cpuLimit: Deadline | undefined;
+	#isOutOfCpuTime = false;
 	#exitCode: number | undefined;
 	#outputError: NodeJS.ErrnoException | undefined;
 	/** Resolves when the simulation must stop. */
@@ -61,7 +63,9 @@ class CommandRun {
 	}
 
 	async run(): Promise<CommandResult> {
-		const { signal } = this.#command;
+		const { signal, cpuLimitMs } = this.#command;
+		using cpuLimit = cpuLimitMs === undefined ? undefined : new Deadline(cpuLimitMs, measureSimulation(), undefined);
+		this.#cpuLimit = cpuLimit;
 		this.#cluster = await this.#deploy();
 		signal?.addEventListener('abort', this.#stop);
 		try {
@@ -136,9 +140,8 @@ class CommandRun {
 
 	#ran(end: ProgramEnd | undefined): void {
 		if (end === undefined) {
-			const { realLimitMs } = this.#command;
-			this.#isOutOfRealTime = realLimitMs !== undefined && performance.now() - this.#startedAt > realLimitMs;
-			if (this.#isOutOfRealTime) this.#finish();
+			this.#isOutOfCpuTime = this.#cpuLimit?.signal.aborted === true;
+			if (this.#isOutOfCpuTime) this.#finish();
 			else if (this.#streams.needsTransfer) this.#cluster.haltAfter(-1, () => this.#transfer());
 		} else if ('trap' in end) throw endedBySimulation(nodeId, end) ?? end.trap;
 		else {
@@ -180,7 +183,7 @@ class CommandRun {
 			threads: end === 'deadlock' || end === 'time-limit' ? this.#node.describeThreads() : [],
 			unsimulated: this.#cluster.unsimulated(),
 			virtualMs:
-				end === 'time-limit' && !this.#isOutOfRealTime ? this.#command.timeLimitMs : this.#cluster.clock.now() / 1e6,
+				end === 'time-limit' && !this.#isOutOfCpuTime ? this.#command.timeLimitMs : this.#cluster.clock.now() / 1e6,
 			traceHash: hash.digest(),
 		};
 	}
@@ -191,6 +194,6 @@ class CommandRun {
 			throw new RuntimeError('log-not-written', `The output of the command cannot be written: ${error.message}`);
 		if (error !== undefined) return 'broken-pipe';
 		if (this.#exitCode !== undefined) return 'exit';
-		return this.#isOutOfRealTime || this.#node.hasLateTimers ? 'time-limit' : 'deadlock';
+		return this.#isOutOfCpuTime || this.#node.hasLateTimers ? 'time-limit' : 'deadlock';
 	}
 }

@@ -1,6 +1,6 @@
 import { UsageError } from '../../../../model/index.ts';
 import type { CrashTest } from './crash-test.ts';
-import { type FileChanges, noChanges } from './file-changes.ts';
+import { changesIn, differingPaths, type FileChanges, noChanges } from './file-changes.ts';
 import type { CommandHooks, CommandRun, CommandRuns } from './runs.ts';
 
 /** The runs without a fault. */
@@ -11,6 +11,8 @@ export interface CommandBaseline {
 	/** The slower of its runs before and after the command. */
 	readonly check: CommandRun;
 	readonly result: CommandRun | undefined;
+	/** Without `result`: whether the command leaves the same data with another seed, and so with other times and random numbers. */
+	readonly isRepeatable?: boolean;
 }
 
 /** Runs the command and the scripts without a fault. Throws a `UsageError` if they cannot judge a state. */
@@ -29,15 +31,31 @@ export async function runBaseline(
 	const check = {
 		...after,
 		virtualMs: Math.max(before.virtualMs, after.virtualMs),
-		realMs: Math.max(before.realMs, after.realMs),
+		cpuMs: Math.max(before.cpuMs, after.cpuMs),
 	};
-	if (test.result === undefined) return { final, command, check, result: undefined };
+	if (test.result === undefined)
+		return { final, command, check, result: undefined, isRepeatable: await repeats(test, runs, command, final) };
 	const result = expectSuccess('the result command to pass after the command', await runs.script(test.result, final));
 	if ((await runs.script(test.result, noChanges, result)).exitCode === 0)
 		throw new UsageError(
 			'Expected the result command to fail before the command, but it passes, so it cannot recognise the result',
 		);
 	return { final, command, check, result };
+}
+
+async function repeats(
+	{ seed, data }: CrashTest,
+	runs: CommandRuns,
+	usual: CommandRun,
+	final: FileChanges,
+): Promise<boolean> {
+	let isSame = false;
+	const exited: CommandHooks['exited'] = (moment, disk) => {
+		const { changes } = runs.stateAfter('kill', moment, disk);
+		isSame = differingPaths(changesIn(changes, data), changesIn(final, data)).length === 0;
+	};
+	await runs.command({ seed: String(BigInt(seed) ^ 1n), exited }, usual);
+	return isSame;
 }
 
 function expectSuccess(what: string, run: CommandRun): CommandRun {

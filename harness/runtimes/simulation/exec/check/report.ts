@@ -2,7 +2,7 @@ import type { FileSystemName, SourceFrame, UnsimulatedCall } from '../../../../m
 
 /** Whether the files of a command pass a check after each crash and each failed syscall. */
 export interface CrashReport {
-	/** `unknown` if the command changes no data, so that nothing was tested, or if there are only `undecided` errors. */
+	/** `unknown` if the command changes no data, if there are only `undecided` errors, or if a fault only causes a long wait. */
 	readonly valid: boolean | 'unknown';
 	/** Why it is `unknown`. */
 	readonly reason?: string;

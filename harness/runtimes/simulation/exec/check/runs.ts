@@ -1,6 +1,12 @@
-import { type FileSystemName, mergeUnsimulated, type UnsimulatedCall } from '../../../../model/index.ts';
+import {
+	type FileSystemName,
+	mergeUnsimulated,
+	type UnsimulatedCall,
+	usualDeadlineMs,
+} from '../../../../model/index.ts';
 import type { FaultPointVisit } from '../../../fault-point-observer.ts';
 import { RuntimeError } from '../../../runtime-error.ts';
+import { measureSimulation } from '../../../shared/host/cpu-time.ts';
 import { CapturedOutput } from '../captured-output.ts';
 import type { CommandDisk, CommandResult, DiskAccess, SimulatedCommand } from '../command.ts';
 import { runCommand } from '../run-command.ts';
@@ -15,7 +21,7 @@ export interface CommandRun extends Pick<CommandResult, 'exitCode' | 'threads' |
 	readonly hang: string | undefined;
 	/** The last lines of stdout and stderr. */
 	readonly output: readonly string[];
-	readonly realMs: number;
+	readonly cpuMs: number;
 }
 
 export interface State {
@@ -25,6 +31,8 @@ export interface State {
 
 export type CommandHooks = Partial<Pick<DiskAccess, 'visit' | 'error' | 'exited'>> & { readonly seed?: string };
 
+/** A run after a fault may do this many times the usual work, apart from its waits. */
+export const slowdownMax = 10;
 const outputLines = 12;
 const outputBytes = 8192;
 /** Reads below these folders load code, not data. */
@@ -33,7 +41,7 @@ const codeFolders = /\/(node_modules|site-packages|\.venv)\//;
 /** Runs the command and the user's scripts, each time on a new machine. */
 export class CommandRuns {
 	unsimulated: readonly UnsimulatedCall[] = [];
-	/** The real time that runs have spent hanging. */
+	/** The CPU time that runs have spent hanging. */
 	hangingMs = 0;
 	readonly #test: CrashTest;
 	/** States share their equal entries. */
@@ -77,7 +85,7 @@ export class CommandRuns {
 		const { env, signal } = this.#test;
 		const both = new CapturedOutput(outputBytes);
 		const limits = limitsOf(this.#test.timeLimitMs, usual);
-		const startedAt = performance.now();
+		const usedMs = measureSimulation();
 		const end = await runCommand({ ...command, ...limits, env, signal, stdout: both, stderr: both }).then(
 			(result) => {
 				this.unsimulated = mergeUnsimulated([...this.unsimulated, ...result.unsimulated]);
@@ -85,36 +93,39 @@ export class CommandRuns {
 			},
 			(error) => endlessComputation(error),
 		);
-		const realMs = performance.now() - startedAt;
-		if (end.hang !== undefined) this.hangingMs += realMs;
+		const cpuMs = usedMs();
+		if (end.hang !== undefined) this.hangingMs += cpuMs;
 		const { exitCode, threads, virtualMs, hang } = end;
 		return {
 			exitCode,
 			threads,
 			virtualMs,
 			hang,
-			realMs,
+			cpuMs,
 			output: both.lastLines(outputLines),
 		};
 	}
 }
 
-type Limits = Pick<SimulatedCommand, 'timeLimitMs' | 'realLimitMs'>;
+type Limits = Pick<SimulatedCommand, 'timeLimitMs' | 'cpuLimitMs'>;
 
-/** A loop that polls without sleeping would need many minutes to reach the virtual limit, so real time has one too. */
+/** A loop that polls without sleeping would need many minutes to reach the virtual limit, so CPU time has one too. */
 function limitsOf(givenMs: number | undefined, usual: CommandRun | undefined): Limits {
 	if (givenMs !== undefined || usual === undefined) return { timeLimitMs: givenMs ?? 3_600_000 };
-	return { timeLimitMs: Math.round(60_000 + 10 * usual.virtualMs), realLimitMs: 20_000 + 20 * usual.realMs };
+	return {
+		timeLimitMs: Math.round(usualDeadlineMs + slowdownMax * usual.virtualMs),
+		cpuLimitMs: 20_000 + 20 * usual.cpuMs,
+	};
 }
 
 function hangOf({ end, virtualMs }: CommandResult, { timeLimitMs }: Limits): string | undefined {
 	if (end === 'exit') return undefined;
 	if (end === 'deadlock') return 'is deadlocked';
-	if (virtualMs < timeLimitMs) return 'still runs after more than 20 times its usual real time';
+	if (virtualMs < timeLimitMs) return 'still runs after more than 20 times its usual CPU time';
 	return `still runs after ${Math.round(virtualMs / 1000)} s of virtual time`;
 }
 
-function endlessComputation(error: unknown): Omit<CommandRun, 'output' | 'realMs'> {
+function endlessComputation(error: unknown): Omit<CommandRun, 'output' | 'cpuMs'> {
 	if (!(error instanceof RuntimeError && error.details.isEndless)) throw error;
 	return { exitCode: 124, threads: [error.message], virtualMs: 0, hang: 'computes without end' };
 }
