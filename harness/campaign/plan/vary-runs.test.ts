@@ -216,3 +216,9 @@ test('fault points are tried in the smallest cluster, and in workloads that have
 	expect(testsOf({ workload: 'lock' })).toEqual(['lock 1', 'lock 3']);
 	expect(testsOf({ nemesis: 'crash' })).toEqual([]);
 });
+
+test('a run with stalls has no more nodes than usual', () => {
+	const withStalls = etcd.filter(({ seed }) => Number(seed) % 4 === 0);
+	expect(valuesOf(withStalls, ({ nodeCount }) => nodeCount)).toEqual(new Set([1, 3]));
+	expect(valuesOf(etcd, ({ nodeCount }) => nodeCount)).toContain(5);
+});

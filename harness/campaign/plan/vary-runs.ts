@@ -37,6 +37,7 @@ import {
 } from '../../model/index.ts';
 import { createRandom } from '../../model/support/seeded-random.ts';
 import { anyActionName } from '../../model/system/actions.ts';
+import { runHasStalls } from '../../runtimes/simulation/linux/stalls/seeds.ts';
 
 /** What the earlier runs of a test have shown. */
 export interface Experience {
@@ -153,7 +154,10 @@ export class RunVariation {
 		const sizes = system.swarmNodeCounts ?? (isDrawn ? [Math.min(3, nodeCount), nodeCount] : [nodeCount]);
 		const usualFirst = sizes.toSorted((a, b) => Number(b === nodeCount) - Number(a === nodeCount));
 		const small = isSmall ? sizes.filter((size) => size <= nodeCount) : [];
-		return { ...test, nodeCount: small.length > 0 ? this.#deal('few nodes', small) : this.#deal('nodes', usualFirst) };
+		if (small.length > 0) return { ...test, nodeCount: this.#deal('few nodes', small) };
+		// Stalls multiply the cost of each node, and a race needs no further one.
+		const sizeMax = this.#hasStalls(test) ? usualFirst[0]! : Number.POSITIVE_INFINITY;
+		return { ...test, nodeCount: Math.min(sizeMax, this.#deal('nodes', usualFirst)) };
 	}
 
 	#withSetup(test: PartialTestOptions): PartialTestOptions {
@@ -175,8 +179,7 @@ export class RunVariation {
 	 */
 	#withSize(test: PartialTestOptions, factor: number, experience: Experience): PartialTestOptions {
 		const usual = this.#resolve(test);
-		const { system, workload } = this.#partsOf(test);
-		const { hasNoClients } = workload;
+		const { hasNoClients } = this.#partsOf(test).workload;
 		const shortestMs = hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
 		const load = this.#deal('load', ['usual', 'quiet', 'usual', 'busy'] as const);
 		let length = test.timeMs === undefined ? factor : 1;
@@ -185,7 +188,7 @@ export class RunVariation {
 		this.#sizes.set(test.seed!, length);
 		const { concurrency, rate } = { usual, ...loadsOf(usual) }[load];
 		const pace = test.pace ?? (hasNoClients ? undefined : 'progress');
-		const isExpensive = usual.runtime === 'sim' && programTraitsOf(programOf(system)).isLinuxProgram;
+		const isExpensive = this.#isSimulatedLinux(test);
 		return {
 			...test,
 			...(isExpensive && pace === 'progress' && test.timeMs === undefined && { size: length * smallestSize }),
@@ -284,6 +287,16 @@ export class RunVariation {
 		const random = createRandom(this.#firstSeed!, `${deck} ${pass}`);
 		const order = pass === 0 ? [cards[0]!, ...random.shuffle(cards.slice(1))] : random.shuffle(cards);
 		return order[count % cards.length]!;
+	}
+
+	#hasStalls(test: PartialTestOptions): boolean {
+		return this.#isSimulatedLinux(test) && runHasStalls({ seed: test.seed! });
+	}
+
+	#isSimulatedLinux(test: PartialTestOptions): boolean {
+		return (
+			this.#resolve(test).runtime === 'sim' && programTraitsOf(programOf(this.#partsOf(test).system)).isLinuxProgram
+		);
 	}
 
 	#effectsOf(test: PartialTestOptions): readonly EffectKind[] {
