@@ -49,7 +49,7 @@ export function chooseFaults(subject: StorySubject, proof: Proof): ChosenFaults 
 function suspectsOf(
 	all: readonly FaultPeriod[],
 	{ anomaly, setup, run }: StorySubject,
-	{ from, wrong }: Proof,
+	{ from, wrong, operations, isMissed }: Proof,
 ): readonly FaultPeriod[] {
 	if (wrong === undefined) {
 		const writes = missingValuesOf(anomaly, run.history).map(({ change }) => change.invokedAt);
@@ -61,9 +61,14 @@ function suspectsOf(
 	].flat();
 	const involved = new Set(answering.length === 0 ? setup.nodes : [...answering, ...setup.backends]);
 	// A fault at a fault point can damage files long before the change.
-	return all
-		.filter(({ inject: { fault }, to }) => (to > from || isAimed(fault)) && concerns(fault, involved))
-		.sort((a, b) => rankOf(a.inject.fault) - rankOf(b.inject.fault));
+	const possible = all.filter(
+		({ inject: { fault }, to }) => (to > from || isAimed(fault)) && concerns(fault, involved),
+	);
+	const lastSeen = isMissed ? operations.findLast(({ completedAt }) => completedAt < wrong.invokedAt) : undefined;
+	const byRank = (a: FaultPeriod, b: FaultPeriod): number => rankOf(a.inject.fault) - rankOf(b.inject.fault);
+	// Of equally harmful faults, the first since the value was last seen is the most likely cause, and then the latest ones.
+	const since = possible.filter(({ to }) => to > (lastSeen?.invokedAt ?? from)).sort(byRank);
+	return [...new Set([...since.slice(0, 1), ...possible.toReversed()])].sort(byRank);
 }
 
 /** The last fault that made the failing node lose state, and then the others from the latest on. */
