@@ -2,6 +2,7 @@ import { prepareTest } from '../../controller/prepare/prepare-test.ts';
 import type { RunEnvironment } from '../../controller/run-test.ts';
 import { contactsOf, type RunRecord, type Signature } from '../../model/index.ts';
 import { hasStalls } from './guesses/guesses.ts';
+import { confirmAlone } from './passes/alone.ts';
 import { simplerDelays } from './passes/delays.ts';
 import { fewerFaults, fewerOperations, tryFaultSubsets } from './passes/events.ts';
 import { guessFromProof } from './passes/guess.ts';
@@ -121,13 +122,17 @@ export function forLinuxPrograms({ signature, objects, environment, expectFailur
 		mutant,
 		async open(trials) {
 			trials.keepsFinalOperations = needsOperations && whole.scenario.finalOperations.length > 0;
+			await trials.apply([lastFaultAlone(objects)]);
+			if (trials.best === whole) await trials.apply([guess(isSmall(whole) ? fewEvents : guessesMax.likely)]);
+			if (trials.best !== whole) return;
+			await trials.apply([['faults', (one) => confirmAlone(one, objects)]]);
+			const confirmed = trials.best;
 			const window: Pass = ['operations', (one) => keepProofWindow(one, objects)];
-			const opening = isSmall(whole) ? [guess(fewEvents)] : [guess(guessesMax.likely), window, guess(guessesMax.first)];
-			for (const pass of [lastFaultAlone(objects), ...opening]) {
+			for (const pass of isSmall(whole) ? [] : [window, guess(guessesMax.first)]) {
 				await trials.apply([pass]);
-				if (trials.best !== whole) return;
+				if (trials.best !== confirmed) return;
 			}
-			trials.failure = shortest(await expectFailures(await run(whole)));
+			if (confirmed === whole) trials.failure = shortest(await expectFailures(await run(whole)));
 			await trials.apply(cutsOfWholeRun(objects));
 		},
 		passesOf(round, { best }) {

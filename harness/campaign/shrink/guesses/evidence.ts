@@ -15,7 +15,7 @@ export class Clues {
 	readonly outcomes: readonly PlannedOperation[];
 	/** The operations that prove the anomaly, in order of invocation. */
 	readonly proof: readonly PlannedOperation[];
-	readonly #faults: readonly Suspect[];
+	readonly faults: readonly Suspect[];
 	readonly #failure: RunFailure;
 	readonly #objects: RunObjects;
 
@@ -28,7 +28,7 @@ export class Clues {
 		const proof = new Set(failure.anomaly.operations);
 		this.outcomes = outcomes;
 		this.proof = outcomes.filter(({ invoked }) => proof.has(invoked));
-		this.#faults = candidate.scenario.faults.map((planned) => suspectOf(planned, failure));
+		this.faults = candidate.scenario.faults.map((planned) => suspectOf(planned, failure));
 		this.#failure = failure;
 		this.#objects = objects;
 	}
@@ -40,7 +40,7 @@ export class Clues {
 			return [...new Set([...this.#beforeFailedStart(), ...this.#sinceLastSuccess()])];
 		// A single wrong answer may have any earlier cause.
 		const from = this.proof.length > 1 && anomaly.at === undefined ? this.#failure.from : Number.NEGATIVE_INFINITY;
-		const during = this.#faults.filter((fault) => fault.from <= to && fault.to >= from).toReversed();
+		const during = this.faults.filter((fault) => fault.from <= to && fault.to >= from).toReversed();
 		const first = during.findLast((fault) => fault.from >= from && Number.isFinite(from));
 		return [...new Set([...during.slice(0, 1), ...(first === undefined ? [] : [first]), ...during])];
 	}
@@ -108,13 +108,13 @@ export class Clues {
 		const { anomaly, to } = this.#failure;
 		const isOfNode = ({ planned: { fault }, from }: Suspect): boolean =>
 			from <= to && restartedBy({ fault }).some((node) => node === anomaly.at?.node);
-		return this.#faults.filter(isOfNode).slice(-1);
+		return this.faults.filter(isOfNode).slice(-1);
 	}
 
 	/** A node that never starts again has usually been broken by the first fault after the last success. */
 	#sinceLastSuccess(): readonly Suspect[] {
 		const success = this.outcomes.findLast(({ type }) => type === 'ok')?.invokedAt ?? Number.NEGATIVE_INFINITY;
-		return [...new Set([...this.#faults.filter(({ to }) => to >= success), ...this.#faults.toReversed()])];
+		return [...new Set([...this.faults.filter(({ to }) => to >= success), ...this.faults.toReversed()])];
 	}
 }
 
