@@ -118,7 +118,7 @@ test('a run with faults at fault points has all actions or none', () => {
 });
 
 test('the choices are independent', () => {
-	const runs = runsOf('etcd', { seeds: '1..400', workload: 'register' });
+	const runs = runsOf('etcd', { seeds: '1..600', workload: 'register' });
 	const combinations = valuesOf(runs, (run) =>
 		[run.nodeCount, run.setting, run.nemeses.length > 0, run.timeMs > 10_000].join(),
 	);

@@ -123,7 +123,9 @@ export class RunVariation {
 		const named = { ...this.#given, seed, workload: workload.name };
 		const faults = isNew ? this.#deal('first faults', faultDeck.slice(1)) : this.#deal('faults', faultDeck);
 		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(named).includes('kill');
-		const test = this.#withSetup(this.#withCluster(named, isNew || isSweep));
+		// Stalls multiply the cost of each node, and a race needs no further one.
+		const isSmall = isNew || isSweep || (this.#count > 0 && this.#hasStalls(named));
+		const test = this.#withSetup(this.#withCluster(named, isSmall));
 		const sized = this.#withSize(test, isNew ? 1 : luby(this.#position++), experience);
 		this.#count++;
 		this.#hasHadFaults ||= faults !== 'none';
@@ -154,10 +156,7 @@ export class RunVariation {
 		const sizes = system.swarmNodeCounts ?? (isDrawn ? [Math.min(3, nodeCount), nodeCount] : [nodeCount]);
 		const usualFirst = sizes.toSorted((a, b) => Number(b === nodeCount) - Number(a === nodeCount));
 		const small = isSmall ? sizes.filter((size) => size <= nodeCount) : [];
-		if (small.length > 0) return { ...test, nodeCount: this.#deal('few nodes', small) };
-		// Stalls multiply the cost of each node, and a race needs no further one.
-		const sizeMax = this.#hasStalls(test) ? usualFirst[0]! : Number.POSITIVE_INFINITY;
-		return { ...test, nodeCount: Math.min(sizeMax, this.#deal('nodes', usualFirst)) };
+		return { ...test, nodeCount: small.length > 0 ? this.#deal('few nodes', small) : this.#deal('nodes', usualFirst) };
 	}
 
 	#withSetup(test: PartialTestOptions): PartialTestOptions {
