@@ -15,13 +15,14 @@ import { errorCodes, hasCode, type ZookeeperSession } from './session.ts';
 
 const lockPath = '/lock';
 const listPath = '/list';
+const sessionTimeoutMs = 2_000;
 
 /**
  * Adds to a list under a lock: an ephemeral znode. A paused client sends no pings, so its session expires, and with it
  * the lock. The list is written in the same session. ZooKeeper refuses that after the session has expired.
  */
 export const zookeeperLockClient: CreateClient = connectedClient<ZookeeperConnection>({
-	connect: (_, context) => connect(context, { timeoutMs: 2_000, pings: false }),
+	connect: (_, context) => connect(context, { timeoutMs: sessionTimeoutMs, pings: false }),
 	disconnect: ({ close }) => close(),
 	completionOf,
 	perform: ({ session }, invocation, context) => perform(session, invocation, context),
@@ -36,8 +37,15 @@ async function perform(
 	if (f !== 'add') throw unknownOperation(f, ['add', 'read']);
 	await acquire(session, sleep);
 	const list = await readList(session);
-	await sleep(holderPauseMs(value as number));
-	await write(session, listPath, JSON.stringify([...list, value]));
+	const pauseMs = holderPauseMs(value as number);
+	await sleep(pauseMs);
+	try {
+		await write(session, listPath, JSON.stringify([...list, value]));
+	} catch (error) {
+		if (pauseMs < sessionTimeoutMs) throw error;
+		// A server refuses an expired session by closing its connection.
+		return { ...completionOf(error as Error), outcome: 'refused' };
+	}
 	// The list is written. Without a session, the lock disappears by itself.
 	await session.delete(lockPath).catch(() => {});
 	return { type: 'ok', value };
