@@ -17,7 +17,7 @@ const additions: ReadonlyMap<string, string> = new Map([
 export function describeOperation(operation: Operation, node: NodeId | undefined): string {
 	const { process, type, error } = operation;
 	const what = `client ${process} ${actionWords(operation)}`;
-	if (type === 'fail') return `${what}: refused${node === undefined ? '' : ` by ${node}`}`;
+	if (type === 'fail') return `${what}: failed${node === undefined ? '' : ` at ${node}`}`;
 	if (type === 'info') return `${what}: unknown outcome${error === undefined ? '' : ` (${error})`}`;
 	if (isRead(operation) || isGet(operation) || operation.f === 'GET')
 		return node === undefined ? what : `${what} from ${node}`;

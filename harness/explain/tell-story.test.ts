@@ -306,7 +306,7 @@ describe('the story of a scenario', () => {
 	});
 
 	it('has a refused operation if its value was read', () => {
-		expect(stepsOf(...write(1, 5, 'fail'), ...read(3, 5)).steps[0]).toBe('1.5 client 0 writes x = 5: refused');
+		expect(stepsOf(...write(1, 5, 'fail'), ...read(3, 5)).steps[0]).toBe('1.5 client 0 writes x = 5: failed');
 	});
 
 	it('counts the other operations if they are many', () => {

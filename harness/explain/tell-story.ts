@@ -86,12 +86,12 @@ function withStopsFirst(periods: readonly FaultPeriod[]): readonly FaultPeriod[]
 }
 
 /** The last step of an anomaly that is not in an answer. */
-function failureOfNode({ at, type, message }: Anomaly): readonly StoryStep[] {
+function failureOfNode({ at, type, message, exit }: Anomaly): readonly StoryStep[] {
 	if (at === undefined) return [];
 	const { timeNanos: time, toNanos = time, node = null } = at;
 	const texts: Readonly<Record<string, string>> = {
 		'failed-start': `${node} does not come up`,
-		'node-crashed': `${node} exits`,
+		'node-crashed': exit?.process === 'child' ? `a child process of ${node} exits` : `${node} exits`,
 		'no-recovery': 'no fault is active from now on, but operations fail',
 	};
 	const text = texts[type];
