@@ -14,7 +14,7 @@ import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
 import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
-import { findSuspectErrors } from './suspect-errors.ts';
+import { findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
 export const failedStartsMin = 3;
@@ -138,7 +138,7 @@ class RecoveryWait {
 			since,
 			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(test, (startFactor * cluster.startNanos) / 1e6),
 			look: () => this.#look(),
-			isHopeless: () => this.#isBeyondBound || this.#hasUsedUpStarts,
+			isHopeless: () => this.#isBeyondBound || this.#hasUsedUpStarts || this.#isOnlyToReview,
 		});
 	}
 
@@ -272,6 +272,19 @@ class RecoveryWait {
 		return this.#awaited.some(
 			({ scope, from }) => scope === 'cluster' && from >= servedAt && this.#lookedAt >= from + recoveryLimitMs * 1e6,
 		);
+	}
+
+	/** Errors that a run without faults has had early never make it invalid, so it is enough to see that they last. */
+	get #isOnlyToReview(): boolean {
+		const { test, faults } = this.#run;
+		const { attempts } = this.#task;
+		if (
+			faults.length > 0 ||
+			!this.#hasRecovered ||
+			this.#lookedAt < attempts.at(-1)!.from + test.expectedRecoveryMs * 1e6
+		)
+			return false;
+		return !this.#errors.filter(isOpen).some(({ result }) => hasWorkedAtFirst(result, result.latest!, attempts));
 	}
 
 	/** The long wait protects a program from a false accusation. After a fault outside the promise, it is not accused anyway. */

@@ -19,6 +19,8 @@ interface Errors {
 	readonly among: number;
 	/** See `onWorkingKeys`. */
 	readonly hasWorkingKeys?: boolean;
+	/** See `SuspectErrors`. */
+	readonly latest?: ErrorCount;
 }
 
 /** How many of some attempts have failed. */
@@ -46,6 +48,11 @@ export function successesAgainst({ errors, attempts }: ErrorCount): number {
 	return Math.ceil(Math.log(chanceMin) / Math.log(1 - errors / attempts));
 }
 
+/** Whether chance cannot explain that the sample has the higher rate. */
+export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount): boolean {
+	return chanceOf(sample, usual) < chanceMin;
+}
+
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
@@ -69,12 +76,23 @@ export class ErrorBaseline {
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
-		return this.#seriesOf(errors).some(
-			(flags) => chanceOf(countIn(errors), { errors: flags.filter(Boolean).length, attempts: flags.length }) >= level,
-		);
+		const samples = [countIn(errors), errors.latest ?? []].flat();
+		return this.#seriesOf(errors).some((flags) => {
+			const usual = { errors: flags.filter(Boolean).length, attempts: flags.length };
+			return samples.every((sample) => chanceOf(sample, usual) >= level);
+		});
 	}
 
-	/** The same for its worst series of as many attempts, because errors come in bursts. */
+	/** Whether a symptom is significantly more frequent among these attempts. All kinds together can show what one is too rare for. */
+	isExceededBy(later: readonly RecoveryAttempt[], symptom: string, level: number): boolean {
+		const countOf = (attempts: readonly RecoveryAttempt[]): ErrorCount => ({
+			errors: attempts.filter((one) => !isServed(one) && symptomOf(one) === symptom).length,
+			attempts: attempts.length,
+		});
+		return chanceOf(countOf(later), countOf(this.#attempts)) < level;
+	}
+
+	/** `hasShareOf` for its worst series of as many attempts, because errors come in bursts. */
 	hasBurstOf(errors: Errors, level: number): boolean {
 		return this.#seriesOf(errors).some((flags) => {
 			const length = Math.min(errors.among, flags.length);

@@ -10,7 +10,6 @@ import {
 	isAnswered,
 	isServed,
 	kindAtNode,
-	kindOnKey,
 	mayBeRefusal,
 	type RecoveryAttempt,
 	type SomeAttempts,
@@ -18,6 +17,7 @@ import {
 } from './attempts.ts';
 import { isOrdinarySeries } from './baseline.ts';
 import { calmPeriodsOf, delayedUntilOf, firstFaultAt, healedAtOf } from './calm-periods.ts';
+import { findKeyOutages } from './key-outages.ts';
 import type { Events } from './suspect-errors.ts';
 
 /** A kind of operation that has failed since its last answer. */
@@ -35,7 +35,7 @@ export interface Outage {
 	readonly answeredAt: number;
 	/** When it began to fail without an active fault. */
 	readonly from: number;
-	/** False if the node may be a standby, as far as this run shows. It is then probed, but nobody waits for it. */
+	/** False if the node may be a standby, or the key has never had this kind served. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
 	readonly ordinary: readonly string[];
@@ -44,9 +44,10 @@ export interface Outage {
 /** @param standby what a run without faults has shown */
 export function findOutages(test: PreparedTest, events: Events, standby: StandbyCodes = {}): readonly Outage[] {
 	if (events.attempts.every(isAnswered)) return [];
-	return groupBy(events.attempts, ({ kind }) => kind).flatMap((attempts) =>
+	const ofKinds = groupBy(events.attempts, ({ kind }) => kind).flatMap((attempts) =>
 		outagesOfKind(test, { ...events, attempts }, standby),
 	);
+	return [...ofKinds, ...findKeyOutages(test, events)];
 }
 
 function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes): readonly Outage[] {
@@ -90,26 +91,7 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 		const ordinary = [...outage.ordinary, ...(codes ?? (isAwaited ? [] : redirectsIn(before)))];
 		if (isAwaited || faults.length > 0) outages.push({ ...outage, scope: 'node', nodes: [node], isAwaited, ordinary });
 	}
-	return [...outages, ...redirectedKeys(healed, attempts, contacts)];
-}
-
-/** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
-function redirectedKeys(
-	healed: readonly RecoveryAttempt[],
-	attempts: readonly RecoveryAttempt[],
-	nodes: readonly NodeId[],
-): readonly Outage[] {
-	const redirected = new Set(healed.filter(({ key, outcome }) => key !== undefined && outcome === 'redirected'));
-	if (redirected.size === 0) return [];
-	const outages = groupBy(attempts, kindOnKey).flatMap((ofKey): readonly Outage[] => {
-		const last = ofKey.at(-1)!;
-		const lastServed = ofKey.findLast(isServed);
-		if (lastServed === undefined || !redirected.has(last)) return [];
-		const { kind, from } = last;
-		const answeredAt = ofKey.findLast(isAnswered)!.to;
-		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
-	});
-	return outages.toSorted((a, b) => a.from - b.from);
+	return outages;
 }
 
 function sinceLastAnswer(

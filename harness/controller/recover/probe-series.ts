@@ -56,7 +56,9 @@ export class OutageProbes {
 		const { failed, lastServed, from } = outage;
 		const last = failed.at(-1)!;
 		this.#symptoms = new Set(failed.map(symptomOf));
-		this.#probes = [...(lastServed ? [lastServed] : []), ...failed].slice(-repeatedMax);
+		// The few failed attempts of a key may all have had an input that the system never accepts.
+		const repeated = outage.scope === 'key' ? failed.slice(1 - repeatedMax) : failed;
+		this.#probes = [...(lastServed ? [lastServed] : []), ...repeated].slice(-repeatedMax);
 		this.result = { ...outage, last, seenAt: Math.max(from, last.from), endedAt: undefined, isConfirmed: false };
 	}
 

@@ -17,7 +17,7 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { ErrorBaseline, isOrdinarySeries, successesAgainst } from './baseline.ts';
+import { ErrorBaseline, type ErrorCount, isOrdinarySeries, successesAgainst } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
@@ -53,6 +53,8 @@ export interface SuspectErrors {
 	readonly among: number;
 	/** For `unfinished`: see `onWorkingKeys`. */
 	readonly hasWorkingKeys?: boolean;
+	/** For `unfinished`: the later half of them, whose rate a few early errors do not dilute. */
+	readonly latest?: ErrorCount;
 	readonly period: CalmPeriod;
 	/** The injections since the system last worked. */
 	readonly causes: readonly FaultEvent[];
@@ -89,7 +91,12 @@ export function findSuspectErrors(
 	}
 	if (suspects.length === 0) return [];
 	const start = new ErrorBaseline(attempts, endOfStart(attempts, faults));
-	return suspects.filter((errors) => !start.hasShareOf(errors, suspicionLevel));
+	const hasGrown = ({ type, symptom, period }: SuspectErrors): boolean => {
+		if (type !== 'unfinished') return false;
+		const calm = attempts.filter(({ from }) => from >= period.from);
+		return start.isExceededBy(calm.slice(calm.length >> 1), symptom, suspicionLevel);
+	};
+	return suspects.filter((errors) => !start.hasShareOf(errors, suspicionLevel) || hasGrown(errors));
 }
 
 /** The start of a run is the time before its first fault. Without faults, it is the first tenth of the attempts. */
@@ -103,6 +110,16 @@ function withReachableProof(errors: SuspectErrors, attempts: readonly RecoveryAt
 	const first = attempts.find((one) => hasFailed(one) && symptomOf(one) === errors.symptom)!;
 	const cleanNanos = first.from - attempts[0]!.from;
 	return cleanNanos < proof.nanos ? { ...errors, proof: { ...proof, nanos: 0 } } : errors;
+}
+
+/** Whether their node had served for too long before them to have had errors at this rate all the time. */
+export function hasWorkedAtFirst(
+	{ failed: [first] }: SuspectErrors,
+	rate: ErrorCount,
+	attempts: readonly RecoveryAttempt[],
+): boolean {
+	const earlier = attempts.filter((one) => one.invoked < first.invoked && kindAtNode(one) === kindAtNode(first));
+	return earlier.filter(isAnswered).length >= successesAgainst(rate);
 }
 
 /** A cluster may change its leader at any time. */
@@ -224,7 +241,12 @@ class PeriodView {
 				const proof = missingProof(alike.at(-1) === failed.at(-1) ? failed : alike, sinceServed);
 				if (proof === undefined) return [];
 				const hasWorkingKeys = working.has(alike[0]);
-				return this.#grouped('unfinished', alike, stream).map((errors) => ({ ...errors, proof, hasWorkingKeys }));
+				return this.#grouped('unfinished', alike, stream).map((errors) => ({
+					...errors,
+					proof,
+					hasWorkingKeys,
+					latest: laterHalf(alike, stream),
+				}));
 			});
 		});
 	}
@@ -267,6 +289,12 @@ function attemptsInside(
 		}
 	}
 	return inside;
+}
+
+/** It counts one further success, so that the rate is below 1. */
+function laterHalf(failed: readonly RecoveryAttempt[], stream: readonly RecoveryAttempt[]): ErrorCount {
+	const half = failed.slice((failed.length - 1) >> 1);
+	return { errors: half.length, attempts: stream.length - stream.indexOf(half[0]!) + 1 };
 }
 
 /**

@@ -95,7 +95,7 @@ export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun
 /** For outages that probes have seen end. */
 export function describeEnd(outages: readonly ProbedOutage[], { from }: RecoveryFacts): string {
 	const took = formatSeconds(Math.max(...outages.map(({ endedAt = 0 }) => endedAt)) - from);
-	return `${kindsOf(outages)} still failed${whereOf(outages)} at the end of the history, and worked again within ${took} of the healing`;
+	return `${kindsOf(outages)} still failed${whereOf(outages)} at the end of the history, and worked again within ${took} of the ${from > 0 ? 'healing' : 'start'}`;
 }
 
 /** The fields of an anomaly that say which operations have failed, and how. */

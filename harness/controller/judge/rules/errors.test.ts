@@ -155,6 +155,21 @@ describe('errors without any fault', () => {
 		expect(await verdictsOf(({ value }) => value === 250 && 'status 500')).toEqual(Array(20).fill(true));
 	});
 
+	it.each<[string, Parameters<typeof failing>[0]]>([
+		['single errors', ({ now }) => between(0.2, 0.3, now) && 'status 500'],
+		['a lower rate', ({ chance }) => chance(0.05) && 'status 500'],
+	])('are not hidden by %s at the start', async (_, atStart) => {
+		const verdicts = await verdictsOf((one) => (one.now > 6 ? one.chance(0.5) && 'status 500' : atStart(one)));
+		expect(verdicts).not.toContain(true);
+	});
+
+	it('are to review if the inputs outgrow a limit, and invalid if the system wears out', async () => {
+		const verdictWith = async (isOver: (request: Request) => boolean) =>
+			(await run({ system: failing((one) => one.type === 'add' && isOver(one) && 'status 501'), seed: 1 })).verdict;
+		expect((await verdictWith(({ value }) => value > 300)).valid).toBe('unknown');
+		expect((await verdictWith(({ now }) => now > 5)).valid).toBe(false);
+	});
+
 	it('are invalid if one request causes them for good', async () => {
 		let isPoisoned = false;
 		const system = failing(({ value, chance }) => {
@@ -337,6 +352,34 @@ describe('the run without faults is the standard', () => {
 	it.each([1, 2, 3, 4, 5])('for refusals without an outcome, which a probe would get again (seed %d)', async (seed) => {
 		const errorOf = ({ isRepeated, value }: Request) => (isRepeated || (value * value) % 7 === 2) && 'too little money';
 		expect(await outcomeOf(errorOf, { seed })).toEqual([true]);
+	});
+});
+
+describe('a key that the clients have left behind', () => {
+	/** Each key gets 30 operations. The nodes restart during those of key 2. */
+	const outcomeWith = (errorOf: (key: number, request: Request) => string | false) => {
+		const keyOf = (value: number): number => Math.floor(value / 30);
+		const system = failing((request) => errorOf(keyOf(request.value), request));
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: keyOf(value), value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1200ms crash all for 10ms' });
+	};
+
+	it('is invalid if it fails for good, and valid if it recovers', async () => {
+		const until = (end: number) => outcomeWith((key, { since }) => key === 2 && between(0, end, since) && 'status 500');
+		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+		expect(await until(3)).toEqual([true]);
+	});
+
+	it('is not hidden by ordinary errors', async () => {
+		const among = (dead: number) =>
+			outcomeWith((key, { since, chance }) => ((key === dead && since !== undefined) || chance(0.05)) && 'status 500');
+		expect(await among(2)).toEqual(['unknown', 'errors of put without end: status 500']);
+		expect(await among(-1)).toEqual([true]);
+	});
+
+	it('is valid if only its last inputs fail', async () => {
+		expect(await outcomeWith((_, { value }) => value % 30 > 25 && 'status 500')).toEqual([true]);
 	});
 });
 

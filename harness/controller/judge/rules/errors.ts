@@ -10,7 +10,7 @@ import { mayBeRefusal } from '../../recover/attempts.ts';
 import { ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
-import { findSuspectErrors, type SuspectErrors } from '../../recover/suspect-errors.ts';
+import { findSuspectErrors, hasWorkedAtFirst, type SuspectErrors } from '../../recover/suspect-errors.ts';
 import { withoutFaults } from '../control-runs.ts';
 import { type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
@@ -61,7 +61,8 @@ function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	const start = new FreshStart(errors, run);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
-		return isEndless(errors) && !start.hasWorkedAtFirst ? [itemOf(errors, run)] : findingsOf([errors], run);
+		const isDoubtful = errors.endedAt === undefined && !hasWorkedAtFirst(errors, start.rate, run.attempts);
+		return isDoubtful ? [itemOf(errors, run)] : findingsOf([errors], run);
 	};
 	return { checker, level: 'open', control: start.spec, conclude };
 }
@@ -119,7 +120,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	const reasons: Partial<Record<typeof type, string>> = {
 		refused: 'A system may refuse requests on purpose, for example after a lockout',
 		unfinished: isEndless(errors)
-			? 'A fresh start does not have them, but they began early, and may depend on the data or the load'
+			? 'A fresh start has fewer or none, but they began early, and may depend on the data or the load'
 			: 'Only repeated operations failed after that, and a system may reject those',
 	};
 	return toReview(checker, {
@@ -160,7 +161,7 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 
 function circumstancesOf(errors: SuspectErrors): string {
 	if (errors.type === 'change') return 'A plain restart of the same nodes does not cause these errors.';
-	const control = errors.causes.length === 0 ? '' : ' A run without faults does not have them.';
+	const control = errors.causes.length === 0 ? '' : ' A run without faults has fewer or none.';
 	if (errors.type === 'returned') return `No fault was active, and the system had already recovered.${control}`;
 	if (errors.type === 'refused') return `It had worked before, and no fault was active.${control}`;
 	const lasted = formatSeconds(lastedMs(errors) * 1e6);

@@ -30,6 +30,7 @@ import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '.
 import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
 import { ifItStartsWithoutFaults } from './exits.ts';
+import { freshStartWith, sinceFirstServed } from './fresh-start.ts';
 import { late } from './late.ts';
 
 const checker = 'recovery';
@@ -55,7 +56,12 @@ export function starts(run: RecordedRun): readonly RunFinding[] {
 export function outages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const ofCluster = run.recovery.outages.filter(({ scope }) => scope === 'cluster');
-	return [...findingsOf(ofCluster, run), ...ofKeys(run), ...ofSingleNodes(run, context)];
+	return [
+		...findingsOf(ofCluster, run),
+		...ofRedirectedKeys(run),
+		...ofFailingKeys(run),
+		...ofSingleNodes(run, context),
+	];
 }
 
 function hasWaited(run: RecordedRun): run is RecoveredRun {
@@ -93,12 +99,37 @@ function ifTooLong(
 }
 
 /** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
-function ofKeys(run: RecoveredRun): readonly RunFinding[] {
-	const all = partialOutagesOf('key', run);
+function ofRedirectedKeys(run: RecoveredRun): readonly RunFinding[] {
+	const all = partialOutagesOf('key', run).filter(isRedirect);
 	if (all.length === 0 || groupBy(run.attempts, kindOnKey).some(isAnsweredAfterRedirect)) return findingsOf(all, run);
 	const reason = 'All nodes redirect a key that they had served, but it may have been renamed';
 	const ended = all.filter((outage) => !isEndless(outage));
 	return [...findingsOf(ended, run), ...all.filter(isEndless).map((outage) => lasting(outage, reason, run))];
+}
+
+function isRedirect({ failed }: ProbedOutage): boolean {
+	return failed[0].outcome === 'redirected';
+}
+
+/** A key that fails for good is lost, unless the clients alone can put keys into such a state. */
+function ofFailingKeys(run: RecoveredRun): readonly RunFinding[] {
+	const all = partialOutagesOf('key', run).filter((outage) => !isRedirect(outage));
+	const endless = all.filter(isEndless);
+	const ofEnded = findingsOf(
+		all.filter((outage) => !isEndless(outage)),
+		run,
+	);
+	if (endless.length === 0) return ofEnded;
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const isUsual = ({ kind, failed: [first] }: ProbedOutage): boolean =>
+			!(control instanceof Error) && control.attempts.some((one) => one.kind === kind && codeOf(one) === codeOf(first));
+		const proven = endless.filter((one) => one.isAwaited && one.isConfirmed && !isUsual(one));
+		if (proven.length > 0 && !(control instanceof Error)) return accuse(proven, run);
+		const reason = 'Other keys work, and the system may fail these requests on purpose';
+		return endless.filter((one) => one.isAwaited || !isUsual(one)).map((outage) => lasting(outage, reason, run));
+	};
+	if (run.faults.length === 0) return [...conclude(run), ...ofEnded];
+	return [{ checker, level: 'open', control: withoutFaults(run), conclude }, ...ofEnded];
 }
 
 function isAnsweredAfterRedirect(ofKey: readonly RecoveryAttempt[]): boolean {
@@ -227,7 +258,25 @@ function byControlRun(all: readonly ProbedOutage[], control: RecordedRun, run: R
 	}
 	if (proven.length === 0) return others;
 	const needsFault = !proven.every((outage) => endsAlike(outage, control));
-	return [...accuse(proven, run, needsFault), ...others];
+	return [...(needsFault ? accuse(proven, run) : unlessInputsCauseIt(proven, run)), ...others];
+}
+
+/** The inputs of a workload may outgrow a limit. A fresh start then fails the latest ones too, and still answers an earlier one. */
+function unlessInputsCauseIt(proven: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	return proven.flatMap((outage): readonly RunFinding[] => {
+		const { failed, lastServed, last } = outage;
+		const accused = accuse(proven, run, false);
+		if (lastServed === undefined) return accused;
+		const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+			const [latest, earlier] = control instanceof Error ? [] : sinceFirstServed(lastServed, control).slice(-2);
+			if (latest === undefined || earlier === undefined || codeOf(latest) !== codeOf(last) || hasFailed(earlier))
+				return accused;
+			return [lasting(outage, 'A fresh start fails the same operations, so their inputs may exceed a limit', run)];
+		};
+		return [
+			{ checker, level: 'open', control: freshStartWith([failed.at(-1)!, lastServed], lastServed, run), conclude },
+		];
+	});
 }
 
 function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boolean {

@@ -1,0 +1,107 @@
+/** Finds the keys whose last attempt has failed. Clients move on to other keys, so only probes can show whether these work again. */
+import { contactsOf, type NodeId } from '../../model/index.ts';
+import type { PreparedTest } from '../prepare/prepare-test.ts';
+import {
+	betweenAnswers,
+	groupBy,
+	hasFailed,
+	isAnswered,
+	isServed,
+	kindOnKey,
+	mayBeRefusal,
+	type RecoveryAttempt,
+} from './attempts.ts';
+import { healedAtOf } from './calm-periods.ts';
+import type { Outage } from './outages.ts';
+import type { Events } from './suspect-errors.ts';
+
+export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
+	if (test.options.heal === 'quorum') return [];
+	const nodes = contactsOf(test.program, test.nodes);
+	const healedAt = healedAtOf(faults, test.options);
+	const healed = attempts.filter(({ from }) => from >= healedAt);
+	const redirected = faults.length > 0 && nodes.length > 1 ? redirectedKeys(healed, attempts, nodes) : [];
+	return [...redirected, ...failingKeys(healed, attempts, nodes)];
+}
+
+/** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
+function redirectedKeys(
+	healed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+	nodes: readonly NodeId[],
+): readonly Outage[] {
+	const redirected = new Set(healed.filter(({ key, outcome }) => key !== undefined && outcome === 'redirected'));
+	if (redirected.size === 0) return [];
+	const outages = groupBy(attempts, kindOnKey).flatMap((ofKey): readonly Outage[] => {
+		const last = ofKey.at(-1)!;
+		const lastServed = ofKey.findLast(isServed);
+		if (lastServed === undefined || !redirected.has(last)) return [];
+		const { kind, from } = last;
+		const answeredAt = ofKey.findLast(isAnswered)!.to;
+		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
+	});
+	return outages.toSorted((a, b) => a.from - b.from);
+}
+
+/** The time of these outages counts from the end of the history. */
+function failingKeys(
+	healed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+	nodes: readonly NodeId[],
+): readonly Outage[] {
+	const atWorkingNodes = new Set(betweenAnswers(healed));
+	// Any other failure is that of the whole node.
+	const isOfKey = (one: RecoveryAttempt): boolean =>
+		one.outcome === 'error' || one.status !== undefined || atWorkingNodes.has(one);
+	const isError = (one: RecoveryAttempt): boolean =>
+		hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one);
+	const keys = groupBy(
+		attempts.filter(({ key }) => key !== undefined),
+		({ key }) => JSON.stringify(key),
+	).filter((ofKey) => ofKey.some(isServed));
+	const orders = workingOrders(keys);
+	const from = attempts.at(-1)!.from;
+	return keys.flatMap((ofKey) =>
+		groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind): readonly Outage[] => {
+			const answered = ofKind.findLastIndex(isAnswered);
+			const [first, ...others] = ofKind.slice(answered + 1).filter((one) => isError(one) && isOfKey(one));
+			if (first === undefined) return [];
+			const { kind } = first;
+			const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
+			if (!changes.every((one) => orders.has(orderOf(one.kind, kind)))) return [];
+			const lastServed = ofKind.findLast(isServed);
+			const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
+			const isAwaited = lastServed !== undefined;
+			return [
+				{
+					scope: 'key',
+					kind,
+					nodes,
+					failed: [first, ...others],
+					lastServed,
+					answeredAt,
+					from,
+					isAwaited,
+					ordinary: ['fail'],
+				},
+			];
+		}),
+	);
+}
+
+/** The kinds that have been answered after another kind was served on their key. A system may always fail a read after a deletion. */
+function workingOrders(keys: readonly (readonly RecoveryAttempt[])[]): ReadonlySet<string> {
+	const orders = new Set<string>();
+	for (const ofKey of keys) {
+		const servedAt = new Map<string, number>();
+		for (const one of ofKey.filter(isAnswered)) {
+			for (const [kind, time] of servedAt) if (time <= one.from) orders.add(orderOf(kind, one.kind));
+			if (isServed(one) && !servedAt.has(one.kind)) servedAt.set(one.kind, one.to);
+		}
+	}
+	return orders;
+}
+
+function orderOf(earlier: string, later: string): string {
+	return `${earlier}\n${later}`;
+}
