@@ -47,8 +47,10 @@ export function starts(run: RecordedRun): readonly RunFinding[] {
 	}
 	// An outage tells more about the same wait.
 	const [node, seenAt = from] = [...startingUntil].sort((a, b) => b[1] - a[1])[0] ?? [];
-	if (node === undefined || run.recovery.outages.some((one) => one.scope === 'cluster' && one.seenAt >= seenAt))
-		return [];
+	if (node === undefined) return [];
+	const outlastsStart = (one: ProbedOutage): boolean =>
+		one.seenAt >= seenAt && (one.scope === 'cluster' || (one.isAwaited && restarted.includes(node)));
+	if (run.recovery.outages.some(outlastsStart)) return [];
 	return ifTooLong({ from, seenAt, endedAt: seenAt }, restarted.includes(node), lateStart(node, seenAt, run), run);
 }
 
