@@ -18,6 +18,7 @@ import {
 	kindAtNode,
 	kindOnKey,
 	mayBeRefusal,
+	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
 } from '../../recover/attempts.ts';
@@ -123,8 +124,10 @@ function ofFailingKeys(run: RecoveredRun): readonly RunFinding[] {
 	);
 	if (endless.length === 0) return ofEnded;
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const isUsual = ({ kind, failed: [first] }: ProbedOutage): boolean =>
-			!(control instanceof Error) && control.attempts.some((one) => one.kind === kind && codeOf(one) === codeOf(first));
+		const attempts = control instanceof Error ? [] : control.attempts;
+		const ofWorkingKeys = [...onWorkingKeys(attempts)];
+		const isUsual = ({ kind, failed: [first], lastServed }: ProbedOutage): boolean =>
+			(lastServed ? ofWorkingKeys : attempts).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
 		const proven = endless.filter((one) => one.isAwaited && one.isConfirmed && !isUsual(one));
 		if (proven.length > 0 && !(control instanceof Error)) return accuse(proven, run);
 		const reason = 'Other keys work, and the system may fail these requests on purpose';
