@@ -5,7 +5,9 @@ import {
 	type GeneratorContext,
 	type GeneratorEvent,
 	type Invocation,
+	isAnswer,
 	isFields,
+	outcomeOf,
 	type ProcessId,
 	type Random,
 } from '../../../harness/model/index.ts';
@@ -28,6 +30,8 @@ const firstNumber = 1_000_000;
 interface Target {
 	readonly object: CreatedObject;
 	readonly age: number;
+	/** Whether its last change has ended in an error. It is then not deleted, so that probes can show whether it works again. */
+	readonly hasFailed?: boolean;
 }
 
 interface State {
@@ -103,8 +107,11 @@ function afterEvent(state: State, event: GeneratorEvent): State {
 }
 
 /** A new object becomes the target of its resource. */
-function targetsAfter({ targets, creating, sent }: State, event: GeneratorEvent): State['targets'] {
-	if (creating === undefined) return targets;
+function targetsAfter({ targets, creating, sent, readNext: route }: State, event: GeneratorEvent): State['targets'] {
+	if (creating === undefined) {
+		if (route === undefined || event.f === 'GET') return targets;
+		return new Map(targets).set(route, { ...targets.get(route)!, hasFailed: !isAnswer(outcomeOf(event, {})) });
+	}
 	const fields = fieldsIn(sent.get(event.process) ?? {}, creating.envelope);
 	const id = idCreatedBy(event, fields, creating);
 	// After a restart, a service without durability may assign the id that other resources refer to.
@@ -167,6 +174,6 @@ function requestsFor(
 		if (changes.length === 0 || random.chance(0.3)) return read(resource, object);
 		return changeOf(random.pick(changes), resource, object, n, random);
 	};
-	if (!resource.removes || target.age < ageMax - 1) return each(change);
+	if (!resource.removes || target.age < ageMax - 1 || target.hasFailed) return each(change);
 	return random.shuffle([{ f: 'DELETE', key: pathOf(resource.item, object), value: null }, ...each(change).slice(1)]);
 }

@@ -65,8 +65,6 @@ export const objectsWorkload: Workload = {
 /** The number of objects that show what survives a crash of the idle service. With more values of an enum, each value gets one. */
 const samplesMin = 3;
 const samplesMax = 8;
-/** The final reads ask for the samples, and for this many of the newest objects. */
-const finalReadsMax = 60;
 /**
  * Values are made from numbers. Learning uses lower ones, and the rounds higher ones. No two resources get the same number, because
  * they may share a namespace, as users and organizations do.
@@ -102,8 +100,7 @@ function* createSamples(resource: LearnedResource, numbers: Numbers): Requests {
  */
 function* finalRequests(resource: LearnedResource, ids: readonly string[], numbers: Numbers): Requests {
 	const lists = resource.list === undefined ? [] : [get(resource.list)];
-	const chosen = [...new Set([...ids.slice(0, samplesMin), ...ids.slice(-finalReadsMax)])];
-	if (!(yield* sendAll(lists)) || !(yield* readAll(resource, chosen))) return false;
+	if (!(yield* sendAll(lists)) || !(yield* readAll(resource, [...new Set(ids)]))) return false;
 	let n = 0;
 	const created = yield* retried(() => {
 		n = numbers.next();
