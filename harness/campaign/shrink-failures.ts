@@ -99,7 +99,9 @@ export class Shrinker {
 		this.#tried.set(key, failure);
 		const elapsedMs = measureTime();
 		const result = await execute({ ...failure, directory, budgetMs, limitMs }).catch((error) => {
-			if (!['AbortError', 'AbortedError'].includes(error.name)) this.#options.onError?.(failure, error);
+			// An error loses its name on the way from a worker. After the limit, the search continues later anyway.
+			const isPaused = elapsedMs() >= limitMs || ['AbortError', 'AbortedError'].includes(error.name);
+			if (!isPaused) this.#options.onError?.(failure, error);
 		});
 		if (result) this.#keep({ ...failure, shrunk: result.shrunk, file: result.file });
 		const usedMs = result ? result.usedMs : elapsedMs();
