@@ -10,7 +10,7 @@ subscribe('faultline:job', ({ phase, planned }) => note({ type: 'job', phase, op
 
 subscribe('faultline:phases', (phases) => {
 	const group = phases.find(({ kind }) => kind === undefined);
-	note({ type: 'phase', name: group?.describe() ?? phases.at(-1)?.kind ?? 'other' });
+	note({ type: 'phase', name: group?.describe().replace(/[\d,]+ /, '') ?? phases.at(-1)?.kind ?? 'other' });
 });
 
 subscribe('faultline:run', ({ history, faults, verdict }) =>
