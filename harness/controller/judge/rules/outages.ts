@@ -130,8 +130,13 @@ function ofFailingKeys(run: RecoveredRun): readonly RunFinding[] {
 			(lastServed ? ofWorkingKeys : attempts).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
 		const proven = endless.filter((one) => one.isAwaited && one.isConfirmed && !isUsual(one));
 		if (proven.length > 0 && !(control instanceof Error)) return accuse(proven, run);
-		const reason = 'Other keys work, and the system may fail these requests on purpose';
-		return endless.filter((one) => one.isAwaited || !isUsual(one)).map((outage) => lasting(outage, reason, run));
+		const reasonOf = ({ isAwaited }: ProbedOutage): string =>
+			isAwaited
+				? 'Other keys work, and the system may fail these requests on purpose'
+				: 'The run has not waited for this key, because this operation had never worked on it';
+		return endless
+			.filter((one) => one.isAwaited || !isUsual(one))
+			.map((outage) => lasting(outage, reasonOf(outage), run));
 	};
 	if (run.faults.length === 0) return [...conclude(run), ...ofEnded];
 	return [{ checker, level: 'open', control: withoutFaults(run), conclude }, ...ofEnded];
