@@ -54,7 +54,7 @@ function requestsOf(generator: Generator, failsChanges = false): readonly Genera
 describe('objects that may show a failure', () => {
 	const { options } = plannedRun(1);
 	const { resource } = lessons[0]!.value as { resource: object };
-	const put = { body: '', path: '/users/{}', fields: ['name'], whenAbsent: 'refuses' } as const;
+	const put = { body: {}, sendsId: false, path: '/users/{}', fields: ['name'], whenAbsent: 'refuses' } as const;
 	const learned = [{ ...lessons[0]!, value: asJson({ resource: { ...resource, put, removes: true } }) }];
 	const withMethod = (method: string, events: readonly GeneratorEvent[]) => events.filter(({ f }) => f === method);
 
