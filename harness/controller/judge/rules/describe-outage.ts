@@ -54,7 +54,10 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 	const { faults, recovery } = run;
 	const { restarted, limitMs, logs } = recovery;
 	const failed = failedIn(outages);
-	const from = Math.min(...outages.map((outage) => outage.from));
+	// The wait for a key begins at the end of the history.
+	const from = Math.min(
+		...outages.map((one) => (one.scope === 'key' ? Math.max(recovery.from, one.failed[0].from) : one.from)),
+	);
 	const lasted = formatSeconds(Math.max(...outages.map(({ seenAt }) => seenAt)) - from);
 	const before = outages.some(({ lastServed }) => lastServed)
 		? 'had worked, and then'
@@ -142,7 +145,7 @@ function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
 
 function whereOf(outages: readonly ProbedOutage[]): string {
 	if (outages.every(({ scope }) => scope === 'key')) {
-		const [first, ...others] = outages.map(({ failed }) => JSON.stringify(failed[0].key));
+		const [first, ...others] = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
 		return ` for the key ${first}${others.length > 0 ? ` and ${countOf(others.length, 'other')}` : ''} on all nodes`;
 	}
 	const nodes = nodesOf(outages);
