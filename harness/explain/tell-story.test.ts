@@ -353,10 +353,10 @@ it('shows both changes that replicas disagree about, although no message has the
 	expect(steps.filter((step) => step.includes('adds'))).toEqual(['7 client 0 adds 7', '9 client 0 adds 9']);
 });
 
-it('shows the first fault after the change and the latest ones, and not the first of the run', () => {
+it('shows the first faults after the change and the latest ones, and not the first of the run', () => {
 	const at = { phase: 'serving', call: 'write', target: 'log', occurrence: 1 } as const;
 	const times = [1, 3, 5, 7, 30, 40, 50, 60, 70, 80];
 	const faults = times.flatMap((time) => lasting(time, { kind: 'crash', nodes: ['n1'], at }, time, time + 1));
 	const kills = storyOf([], { faults }).faults.filter((step) => step.includes('killed'));
-	expect(kills.map((step) => Number.parseInt(step, 10))).toEqual([30, 60, 70, 80]);
+	expect(kills.map((step) => Number.parseInt(step, 10))).toEqual([30, 40, 70, 80]);
 });

@@ -66,9 +66,9 @@ function suspectsOf(
 	);
 	const lastSeen = isMissed ? operations.findLast(({ completedAt }) => completedAt < wrong.invokedAt) : undefined;
 	const byRank = (a: FaultPeriod, b: FaultPeriod): number => rankOf(a.inject.fault) - rankOf(b.inject.fault);
-	// Of equally harmful faults, the first since the value was last seen is the most likely cause, and then the latest ones.
+	// Of equally harmful faults, the first ones since the value was last seen are the most likely cause, and then the latest ones.
 	const since = possible.filter(({ to }) => to > (lastSeen?.invokedAt ?? from)).sort(byRank);
-	return [...new Set([...since.slice(0, 1), ...possible.toReversed()])].sort(byRank);
+	return [...new Set([...since.slice(0, suspectsMax / 2), ...possible.toReversed()])].sort(byRank);
 }
 
 /** The last fault that made the failing node lose state, and then the others from the latest on. */
