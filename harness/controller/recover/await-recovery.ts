@@ -10,6 +10,7 @@ import type { StandbyCodes } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
+import { findKeyOutages } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
@@ -107,7 +108,8 @@ class RecoveryWait {
 		this.#run = run;
 		this.#task = task;
 		this.#prober = new Prober(test, cluster, history);
-		this.#outages = findOutages(test, events, standby).map((outage) => new OutageProbes(outage));
+		const outages = [...findOutages(test, events, standby), ...findKeyOutages(test, events)];
+		this.#outages = outages.map((outage) => new OutageProbes(outage));
 		this.#errors = unfinished.map((errors) => new ErrorProbes(errors, attempts));
 		this.#from = Math.min(healedAtOf(faults, test.options), cluster.clock.now());
 		// Nothing is known about the time without requests.

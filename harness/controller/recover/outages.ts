@@ -17,7 +17,6 @@ import {
 } from './attempts.ts';
 import { isOrdinarySeries } from './baseline.ts';
 import { calmPeriodsOf, delayedUntilOf, firstFaultAt, healedAtOf } from './calm-periods.ts';
-import { findKeyOutages } from './key-outages.ts';
 import type { Events } from './suspect-errors.ts';
 
 /** A kind of operation that has failed since its last answer. */
@@ -44,10 +43,9 @@ export interface Outage {
 /** @param standby what a run without faults has shown */
 export function findOutages(test: PreparedTest, events: Events, standby: StandbyCodes = {}): readonly Outage[] {
 	if (events.attempts.every(isAnswered)) return [];
-	const ofKinds = groupBy(events.attempts, ({ kind }) => kind).flatMap((attempts) =>
+	return groupBy(events.attempts, ({ kind }) => kind).flatMap((attempts) =>
 		outagesOfKind(test, { ...events, attempts }, standby),
 	);
-	return [...ofKinds, ...findKeyOutages(test, events)];
 }
 
 function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes): readonly Outage[] {
