@@ -9,7 +9,7 @@ import {
 import { connectedClient } from '../shared/connected-client.ts';
 import { holderPauseMs, lockBackoffMs } from '../shared/workloads.ts';
 import { catchUp, write } from './client.ts';
-import { connect, type ZookeeperConnection } from './connection.ts';
+import { connect, inSession, type ZookeeperConnection } from './connection.ts';
 import { completionOf } from './errors.ts';
 import { errorCodes, hasCode, type ZookeeperSession } from './session.ts';
 
@@ -31,8 +31,9 @@ export const zookeeperLockClient: CreateClient = connectedClient<ZookeeperConnec
 async function perform(
 	session: ZookeeperSession,
 	{ f, value }: Invocation,
-	{ sleep }: Pick<ClientContext, 'sleep'>,
+	context: Pick<ClientContext, 'sleep' | 'connect' | 'home'>,
 ): Promise<Completion> {
+	const { sleep } = context;
 	if (f === 'read') return { type: 'ok', value: await readList(session) };
 	if (f !== 'add') throw unknownOperation(f, ['add', 'read']);
 	await acquire(session, sleep);
@@ -43,7 +44,8 @@ async function perform(
 		await write(session, listPath, JSON.stringify([...list, value]));
 	} catch (error) {
 		if (pauseMs < sessionTimeoutMs) throw error;
-		// A server refuses an expired session by closing its connection.
+		// A server refuses an expired session by closing its connection. Unlike a dead server, it then accepts a new one.
+		await inSession(context, async () => {});
 		return { ...completionOf(error as Error), outcome: 'refused' };
 	}
 	// The list is written. Without a session, the lock disappears by itself.
