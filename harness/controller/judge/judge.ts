@@ -8,7 +8,8 @@ import { furtherErrors, ordinaryErrors } from './rules/errors.ts';
 import { exits, programFailures } from './rules/exits.ts';
 import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
-import { actions, backups, integrity, replicas } from './rules/maintenance.ts';
+import { keyOutages } from './rules/key-outages.ts';
+import { actions, backups, integrity, replicas, skippedMaintenance } from './rules/maintenance.ts';
 import { outages, starts } from './rules/outages.ts';
 import { overload } from './rules/overload.ts';
 
@@ -26,8 +27,10 @@ const rules: readonly JudgeRule[] = [
 	overload,
 	starts,
 	outages,
+	keyOutages,
 	furtherErrors,
 	untestedRecovery,
+	skippedMaintenance,
 	ordinaryErrors,
 	actions,
 	invariants,

@@ -42,6 +42,8 @@ export interface RecoveryAttempt extends AttemptEnd {
 
 export type SomeAttempts = readonly [RecoveryAttempt, ...RecoveryAttempt[]];
 
+/** These refusals depend on the stored data, which a fault may have changed (RFC 9110, section 15.5). */
+const statusesOfData: readonly number[] = [400, 404, 409, 410, 412, 422];
 const pending: AttemptEnd = { type: 'info', outcome: 'unavailable' };
 
 /**
@@ -107,6 +109,11 @@ export function hasFailed({ outcome }: AttemptEnd): boolean {
 /** Whether it had no effect, and its client has not said why. */
 export function mayBeRefusal({ type, outcome }: AttemptEnd): boolean {
 	return type === 'fail' && outcome === undefined;
+}
+
+/** Whether it was refused with a status such as 403, 423 or 429. */
+export function isRefusedRegardlessOfData({ outcome, status }: AttemptEnd): boolean {
+	return outcome === 'refused' && status !== undefined && !statusesOfData.includes(status);
 }
 
 /** Whether the node has not executed the request, so that its failure says nothing about the data. */

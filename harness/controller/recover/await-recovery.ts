@@ -29,7 +29,7 @@ const load = { rate: 20, forMs: 30_000 } as const;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
-	/** Whether all nodes have come up, and all awaited outages have ended. */
+	/** Whether all nodes have come up, and all awaited outages have ended, except for those of keys. */
 	readonly hasRecovered: boolean;
 	readonly outages: readonly ProbedOutage[];
 	/** The errors that hit only some attempts, and were unfinished at the end of the history. */
@@ -92,7 +92,7 @@ class RecoveryWait {
 	readonly #run: RecoveringRun;
 	readonly #task: RecoveryTask;
 	readonly #outages: readonly OutageProbes[];
-	readonly #errors: readonly ErrorProbes[];
+	readonly #unfinished: readonly ErrorProbes[];
 	readonly #startingUntil = new Map<NodeId, number>();
 	readonly #prober: Prober;
 	#from: number;
@@ -110,7 +110,7 @@ class RecoveryWait {
 		this.#prober = new Prober(test, cluster, history);
 		const outages = [...findOutages(test, events, standby), ...findKeyOutages(test, events)];
 		this.#outages = outages.map((outage) => new OutageProbes(outage));
-		this.#errors = unfinished.map((errors) => new ErrorProbes(errors, attempts));
+		this.#unfinished = unfinished.map((errors) => new ErrorProbes(errors, attempts));
 		this.#from = Math.min(healedAtOf(faults, test.options), cluster.clock.now());
 		// Nothing is known about the time without requests.
 		if (isQuiet(test.options)) this.#countFromNow();
@@ -169,7 +169,7 @@ class RecoveryWait {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {
-			hasRecovered: this.#hasRecovered,
+			hasRecovered: this.#starting.size === 0 && this.#awaited.every(({ scope }) => scope === 'key'),
 			outages: this.#outages.map(({ result }) => result),
 			errors: this.#errors.map(({ result }) => result),
 			startingUntil: new Map([...this.#startingUntil, ...stillStarting]),
@@ -189,7 +189,8 @@ class RecoveryWait {
 		await this.#probe(ofCluster);
 		// While no node serves a kind, probes of single nodes show nothing new.
 		const down = ofCluster.filter(isOpen).map(({ result }) => result.kind);
-		await this.#probe([...this.#outages, ...this.#errors].filter(({ result }) => !down.includes(result.kind)));
+		await this.#probe(this.#outages.filter(({ result }) => !down.includes(result.kind)));
+		await this.#probe(this.#errors);
 		return this.#hasRecovered && !this.#errors.some(isOpen) ? 0 : 1;
 	}
 
@@ -236,6 +237,20 @@ class RecoveryWait {
 	get #dueAt(): number {
 		const errors = this.#errors.map(({ result }) => result.failed[0].from);
 		return Math.max(this.#from, ...this.#awaited.map(({ from }) => from), ...errors);
+	}
+
+	/** The errors that hit only some attempts. The others are part of an outage, until its node answers again. */
+	get #errors(): readonly ErrorProbes[] {
+		const awaited = this.#awaited;
+		return this.#unfinished.filter(({ result: { kind, failed, mayBeOutage } }) => {
+			const shares = (outage: Outage): boolean => outage.failed.some((one) => failed.includes(one));
+			if (awaited.some((outage) => outage.kind === kind && (outage.scope === 'cluster' || shares(outage))))
+				return false;
+			return (
+				!mayBeOutage ||
+				this.#outages.some(({ hasAnswer, result }) => hasAnswer && result.nodes.length === 1 && shares(result))
+			);
+		});
 	}
 
 	get #awaited(): readonly ProbedOutage[] {

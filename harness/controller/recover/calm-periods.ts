@@ -1,5 +1,6 @@
 import type { FaultEvent, TestOptions } from '../../model/index.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
+import type { RecoveryAttempt } from './attempts.ts';
 
 /** A time without an active fault, in nanoseconds. */
 export interface CalmPeriod {
@@ -60,4 +61,9 @@ export function healedAtOf(faults: readonly FaultEvent[], options: TestOptions):
 /** When the first fault began, in nanoseconds. `Infinity` if there was none. */
 export function firstFaultAt([first]: readonly FaultEvent[]): number {
 	return first?.orderedAt ?? first?.time ?? Number.POSITIVE_INFINITY;
+}
+
+/** The start of a run is the time before its first fault. Without faults, it is the first tenth of the attempts. */
+export function endOfStart(attempts: readonly RecoveryAttempt[], faults: readonly FaultEvent[]): number {
+	return faults.length > 0 ? firstFaultAt(faults) : attempts[Math.floor(attempts.length / 10)]!.from;
 }

@@ -3,25 +3,28 @@ import { contactsOf, type NodeId } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
 	betweenAnswers,
+	codeOf,
 	groupBy,
 	hasFailed,
 	isAnswered,
+	isRefusedRegardlessOfData,
 	isServed,
 	kindOnKey,
 	mayBeRefusal,
 	type RecoveryAttempt,
+	symptomOf,
 } from './attempts.ts';
-import { healedAtOf } from './calm-periods.ts';
+import { firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Outage } from './outages.ts';
 import type { Events } from './suspect-errors.ts';
 
 export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
-	if (test.options.heal === 'quorum' || attempts.every(isAnswered)) return [];
+	if (test.options.heal === 'quorum' || attempts.every(isServed)) return [];
 	const nodes = contactsOf(test.program, test.nodes);
 	const healedAt = healedAtOf(faults, test.options);
 	const healed = attempts.filter(({ from }) => from >= healedAt);
 	const redirected = faults.length > 0 && nodes.length > 1 ? redirectedKeys(healed, attempts, nodes) : [];
-	return [...redirected, ...failingKeys(healed, attempts, nodes)];
+	return [...redirected, ...failingKeys(healed, { attempts, faults }, nodes)];
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -43,18 +46,23 @@ function redirectedKeys(
 	return outages.toSorted((a, b) => a.from - b.from);
 }
 
-/** The time of these outages counts from the end of the history. */
+/** The wait for these outages begins at the end of the history. A key that is refused in a new way after a fault may have stayed locked. */
 function failingKeys(
 	healed: readonly RecoveryAttempt[],
-	attempts: readonly RecoveryAttempt[],
+	{ attempts, faults }: Pick<Events, 'attempts' | 'faults'>,
 	nodes: readonly NodeId[],
 ): readonly Outage[] {
 	const atWorkingNodes = new Set(betweenAnswers(healed));
 	// Any other failure is that of the whole node.
 	const isOfKey = (one: RecoveryAttempt): boolean =>
 		one.outcome === 'error' || one.status !== undefined || atWorkingNodes.has(one);
+	const endOf = (one: RecoveryAttempt): string => `${one.kind} ${codeOf(one)}`;
+	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFaultAt(faults)).map(endOf));
+	const isNewRefusal = (one: RecoveryAttempt): boolean =>
+		isRefusedRegardlessOfData(one) && !beforeFaults.has(endOf(one));
 	const isError = (one: RecoveryAttempt): boolean =>
-		hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one);
+		isNewRefusal(one) || (hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
+	const ordinary = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
 	const keys = groupBy(
 		attempts.filter(({ key }) => key !== undefined),
 		({ key }) => JSON.stringify(key),
@@ -63,7 +71,7 @@ function failingKeys(
 	const from = attempts.at(-1)!.from;
 	return keys.flatMap((ofKey) =>
 		groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind): readonly Outage[] => {
-			const answered = ofKind.findLastIndex(isAnswered);
+			const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
 			const [first, ...others] = ofKind.slice(answered + 1).filter((one) => isError(one) && isOfKey(one));
 			if (first === undefined) return [];
 			const { kind } = first;
@@ -82,7 +90,7 @@ function failingKeys(
 					answeredAt,
 					from,
 					isAwaited,
-					ordinary: ['fail'],
+					ordinary,
 				},
 			];
 		}),

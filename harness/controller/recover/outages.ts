@@ -34,7 +34,7 @@ export interface Outage {
 	readonly answeredAt: number;
 	/** When it began to fail without an active fault. */
 	readonly from: number;
-	/** False if the node may be a standby, or the key has never had this kind served. It is then probed, but nobody waits for it. */
+	/** False if the node may be a standby, or the failures of a key may depend on the request. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
 	readonly ordinary: readonly string[];

@@ -45,12 +45,15 @@ export interface ProbedErrors extends SuspectErrors, ProbeResult {
 
 /**
  * One answer ends an outage. A broken node may still answer a request that it has served before, so that one is repeated only if the
- * failed requests prove too little: they are few, or their failures may be refusals.
+ * failed requests prove too little: they are few, or their failures may be refusals. For a key, its answer ends only the wait.
  */
 export class OutageProbes {
 	result: ProbedOutage;
+	/** Whether an answer has ended it, and not an ordinary failure. */
+	hasAnswer = false;
 	readonly #symptoms: ReadonlySet<string>;
 	#probes: readonly RecoveryAttempt[];
+	#answersOldRequest = false;
 
 	constructor(outage: Outage) {
 		const { failed, lastServed, from } = outage;
@@ -65,30 +68,45 @@ export class OutageProbes {
 	/** Asks all its nodes at once. Each round begins with another probe. */
 	round(prober: Prober, clock: Clock, done: () => void): void {
 		const beganAt = clock.now();
-		const { nodes, ordinary, lastServed } = this.result;
+		const { scope, nodes, lastServed } = this.result;
 		const probes = new Set([...this.#probes, ...(lastServed ? [lastServed] : [])]);
 		const stillFailing = new Set<NodeId>();
-		let last = this.result.last;
+		let { last, isAwaited } = this.result;
 		let works = false;
+		// The key may have recovered between two probes, so the failed requests get one more round.
+		if (this.#answersOldRequest) isAwaited = false;
 		let left = nodes.length;
 		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[], errors: number): void => {
 			if (probe !== undefined && !works && errors < repeatedMax) {
 				prober.send(probe, node, (end) => {
-					last = end;
-					works ||= isAnswered(end) || ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
+					if (!this.#isOrdinary(end)) last = end;
+					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
+					else {
+						works = true;
+						this.hasAnswer ||= isAnswered(end);
+					}
 					if (this.#showsFailure(probe, end)) stillFailing.add(node);
 					// A node that redirects one key may serve another.
 					ask(node, end.outcome === 'unavailable' ? [] : rest, errors + Number(end.outcome === 'error'));
 				});
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;
-				const news = works ? { endedAt: clock.now() } : { last, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
+				const news = works
+					? { endedAt: clock.now() }
+					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
 				this.result = { ...this.result, ...news };
 				done();
 			}
 		};
 		for (const node of nodes) ask(node, [...probes], 0);
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
+	}
+
+	/** A refusal is ordinary, unless the outage consists of it. */
+	#isOrdinary(end: AttemptEnd): boolean {
+		const { ordinary } = this.result;
+		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
+		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 	}
 
 	/** An operation that ended in `fail` had no effect, so its repetition is no duplicate. */
@@ -156,9 +174,9 @@ export class ErrorProbes {
 				this.#seenAt = sentAt;
 				this.#count = { errors: this.#count.errors + 1, attempts: this.#sent };
 			} else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
+			const pause = Math.max(0, Math.ceil(sentAt + proof.nanos / proof.successes - clock.now()));
 			if (isError || this.#endedAt !== undefined) done();
-			else
-				clock.setTimer(Math.ceil(proof.nanos / proof.successes), () => this.round(prober, clock, done, successes + 1));
+			else clock.setTimer(pause, () => this.round(prober, clock, done, successes + 1));
 		});
 	}
 

@@ -9,6 +9,7 @@ import {
 	groupBy,
 	hasFailed,
 	isAnswered,
+	isRefusedRegardlessOfData,
 	isServed,
 	kindAtNode,
 	mayBeRefusal,
@@ -18,7 +19,7 @@ import {
 	symptomOf,
 } from './attempts.ts';
 import { ErrorBaseline, type ErrorCount, isOrdinarySeries, successesAgainst } from './baseline.ts';
-import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, firstFaultAt } from './calm-periods.ts';
+import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
 const recoveredNanos = 1e9;
@@ -31,8 +32,6 @@ const suspicionLevel = 0.05;
 const refusalsMin = 7;
 /** The same if a node has done nothing else. */
 const refusalsInRowMin = 3;
-/** These refusals depend on the stored data, which a fault may have changed (RFC 9110, section 15.5). */
-const statusesOfData: readonly number[] = [400, 404, 409, 410, 412, 422];
 /** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
 
@@ -55,6 +54,8 @@ export interface SuspectErrors {
 	readonly hasWorkingKeys?: boolean;
 	/** For `unfinished`: the later half of them, whose rate a few early errors do not dilute. */
 	readonly latest?: ErrorCount;
+	/** For `unfinished`: whether no answer has followed any of them. */
+	readonly mayBeOutage?: boolean;
 	readonly period: CalmPeriod;
 	/** The injections since the system last worked. */
 	readonly causes: readonly FaultEvent[];
@@ -86,8 +87,8 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused(), ...view.unfinished());
-		else suspects.push(...view.unfinished().map((errors) => withReachableProof(errors, attempts)));
+		if (faults.length > 0) suspects.push(...view.refused());
+		suspects.push(...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
 	const start = new ErrorBaseline(attempts, endOfStart(attempts, faults));
@@ -99,27 +100,20 @@ export function findSuspectErrors(
 	return suspects.filter((errors) => !start.hasShareOf(errors, suspicionLevel) || hasGrown(errors));
 }
 
-/** The start of a run is the time before its first fault. Without faults, it is the first tenth of the attempts. */
-function endOfStart(attempts: readonly RecoveryAttempt[], faults: readonly FaultEvent[]): number {
-	return faults.length > 0 ? firstFaultAt(faults) : attempts[Math.floor(attempts.length / 10)]!.from;
-}
-
-/** The errors of a run without faults may be periodic. It need not serve without them for longer than it did at first. */
-function withReachableProof(errors: SuspectErrors, attempts: readonly RecoveryAttempt[]): SuspectErrors {
-	const proof = errors.proof!;
-	const first = attempts.find((one) => hasFailed(one) && symptomOf(one) === errors.symptom)!;
-	const cleanNanos = first.from - attempts[0]!.from;
-	return cleanNanos < proof.nanos ? { ...errors, proof: { ...proof, nanos: 0 } } : errors;
-}
-
-/** Whether their node had served for too long before them to have had errors at this rate all the time. */
+/** Whether their node had served for too long before them to have had errors at this rate, or in such bursts, all the time. */
 export function hasWorkedAtFirst(
-	{ failed: [first] }: SuspectErrors,
+	{ failed }: SuspectErrors,
 	rate: ErrorCount,
 	attempts: readonly RecoveryAttempt[],
 ): boolean {
+	const [first] = failed;
+	if (first.from - attempts[0]!.from < 2 * longestPause(failed)) return false;
 	const earlier = attempts.filter((one) => one.invoked < first.invoked && kindAtNode(one) === kindAtNode(first));
 	return earlier.filter(isAnswered).length >= successesAgainst(rate);
+}
+
+function longestPause(failed: readonly RecoveryAttempt[]): number {
+	return failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 }
 
 /** A cluster may change its leader at any time. */
@@ -212,8 +206,7 @@ class PeriodView {
 		const since = this.#period.from + recoveredNanos;
 		const settled = this.#inside.filter(({ kind, from }) => from >= since && worked.has(kind));
 		const all = groupBy(ofWorkingKinds, kindAtNode).map((stream) => finalRefusals(stream, since));
-		const isOdd = (one: RecoveryAttempt): boolean =>
-			mayBeRefusal(one) || (isRefused(one) && one.status !== undefined && !statusesOfData.includes(one.status));
+		const isOdd = (one: RecoveryAttempt): boolean => mayBeRefusal(one) || isRefusedRegardlessOfData(one);
 		const middle = settled[settled.length >> 1]?.from ?? 0;
 		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
 			(part) => part.length >= refusalsMin && part.at(-1)!.from >= middle,
@@ -232,23 +225,36 @@ class PeriodView {
 		const isProbed = (one: RecoveryAttempt): boolean => isError(one) && !mayBeRefusal(one);
 		const working = onWorkingKeys(this.#all);
 		return streams.flatMap((stream) => {
-			// The errors before the first answer are part of the recovery. If no answer follows an error, it is an outage.
-			if (!betweenAnswers(stream).some(isProbed)) return [];
+			// The errors before the first answer are part of the recovery.
+			if (!stream.some(isAnswered)) return [];
+			const mayBeOutage = !betweenAnswers(stream).some(isProbed);
 			const sinceServed = stream.slice(stream.findIndex(isAnswered));
 			const failed = sinceServed.filter(isProbed);
 			return groupBy(failed, (one) => `${symptomOf(one)} ${working.has(one)}`).flatMap((alike) => {
 				// The latest errors may be the others with a new symptom.
-				const proof = missingProof(alike.at(-1) === failed.at(-1) ? failed : alike, sinceServed);
+				const related = alike.at(-1) === failed.at(-1) ? failed : alike;
+				const proof = missingProof(related, sinceServed, this.#spanAgainst(related));
 				if (proof === undefined) return [];
 				const hasWorkingKeys = working.has(alike[0]);
 				return this.#grouped('unfinished', alike, stream).map((errors) => ({
 					...errors,
 					proof,
+					mayBeOutage,
 					hasWorkingKeys,
 					latest: laterHalf(alike, stream),
 				}));
 			});
 		});
+	}
+
+	/**
+	 * The time without errors that shows their end, in nanoseconds: twice their longest pause. Errors that need no fault may be
+	 * periodic, so half of the longest time that the system has ever served without them is enough.
+	 */
+	#spanAgainst(failed: readonly RecoveryAttempt[]): number {
+		const pause = longestPause(failed);
+		if (this.#causes.length > 0) return 2 * pause;
+		return Math.min(2 * pause, Math.max(pause, failed[0]!.from - this.#all[0]!.from) / 2);
 	}
 
 	#grouped(
@@ -298,17 +304,18 @@ function laterHalf(failed: readonly RecoveryAttempt[], stream: readonly Recovery
 }
 
 /**
- * What shows that errors are over: as many successes as rule out errors at the earlier rate, over twice the longest time between two
- * errors. Undefined if the attempts have shown it, or it is too long.
+ * What shows that errors are over: as many successes as rule out errors at the earlier rate, over a span of time.
+ * Undefined if the attempts have shown it, or it is too long.
  */
 function missingProof(
 	failed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
+	nanos: number,
 ): SuspectErrors['proof'] {
 	const successes = successesAgainst({ errors: failed.length, attempts: attempts.length });
-	const gap = failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 	const last = failed.at(-1)!;
 	const later = attempts.slice(attempts.indexOf(last) + 1);
-	const isOver = later.length >= successes && later.at(-1)!.from - last.from >= 2 * gap;
-	return isOver || successes > successesMax ? undefined : { successes, nanos: 2 * gap };
+	const isOver = later.length >= successes && later.at(-1)!.from - last.from >= nanos;
+	// Each round of probes is another chance to pass by luck, so they need twice as many.
+	return isOver || successes > successesMax ? undefined : { successes: 2 * successes, nanos };
 }

@@ -188,6 +188,24 @@ describe('errors without any fault', () => {
 		expect(reviewItemsOf(verdict).map(({ behavior }) => behavior)).toEqual(['errors of add without end: status 503']);
 	});
 
+	it('are not valid if endless bursts follow an early error', async () => {
+		const verdicts = await verdictsOf(({ now }) => (now > 6 ? now % 1 < 0.4 : between(1.2, 1.4, now)) && 'status 500');
+		expect(verdicts).not.toContain(true);
+	});
+
+	it('are not valid if they begin with the last attempts', async () => {
+		let count = 0;
+		const system = failing(
+			({ node, type, now }) => now > 9.8 && node === 'n2' && type === 'add' && count++ % 3 === 0 && 'status 503',
+		);
+		expect((await run({ system, seed: 1, rate: 30 })).verdict.valid).not.toBe(true);
+	});
+
+	it('are to review if they last long, and end soon after the history', async () => {
+		const verdicts = await verdictsOf(({ now, chance }) => between(5, 19, now) && chance(0.5) && 'status 503');
+		expect(verdicts).toEqual(Array(20).fill('unknown'));
+	});
+
 	it('are to review if they begin late and last for a minute', async () => {
 		const verdicts = await verdictsOf(({ now, chance }) => between(7, 70, now) && chance(0.4) && 'status 503');
 		expect(verdicts).toEqual(Array(20).fill('unknown'));
@@ -324,6 +342,15 @@ describe('errors that never end are invalid', () => {
 	});
 });
 
+it('is not valid if an allowed outage has kept the run from comparing the replicas', async () => {
+	const system = failing(({ type, now }) => type === 'add' && now > 9.5 && 'full');
+	const settings = { seed: 1, allow: ['errors of add without end: full'] };
+	expect((await run({ system, ...settings })).verdict.valid).toBe(true);
+	const replicaData = { read: async () => ({ data: {} }) };
+	const { verdict } = await run({ system: { ...system, replicaData }, ...settings });
+	expect(verdict.checkers['recovery']).toMatchObject({ valid: 'unknown', reason: expect.stringContaining('replicas') });
+});
+
 describe('the run without faults is the standard', () => {
 	it('for a node that a fault hits before it has served', async () => {
 		expect(
@@ -357,12 +384,16 @@ describe('the run without faults is the standard', () => {
 
 describe('a key that the clients have left behind', () => {
 	/** Each key gets 30 operations. The nodes restart during those of key 2. */
-	const outcomeWith = (errorOf: (key: number, request: Request) => string | false) => {
+	const outcomeWith = (errorOf: (key: number, request: Request) => string | false, settings: object = {}) => {
 		const keyOf = (value: number): number => Math.floor(value / 30);
 		const system = failing((request) => errorOf(keyOf(request.value), request));
 		const operations = () => fromFunction((_, value) => ({ f: 'put', key: keyOf(value), value }));
 		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1200ms crash all for 10ms' });
+		return outcomeOf(() => false, {
+			system: { ...system, workloads },
+			schedule: 'at 1200ms crash all for 10ms',
+			...settings,
+		});
 	};
 
 	it('is invalid if it fails for good, and valid if it recovers', async () => {
@@ -376,6 +407,42 @@ describe('a key that the clients have left behind', () => {
 			outcomeWith((key, { since, chance }) => ((key === dead && since !== undefined) || chance(0.05)) && 'status 500');
 		expect(await among(2)).toEqual(['unknown', 'errors of put without end: status 500']);
 		expect(await among(-1)).toEqual([true]);
+	});
+
+	it('is to review if it stays locked, and valid if the lock expires', async () => {
+		const until = (end: number) => outcomeWith((key, { since }) => key === 2 && between(0, end, since) && 'status 403');
+		expect(await until(Infinity)).toEqual(['unknown', 'errors of put without end: status 403']);
+		expect(await until(9.5)).toEqual([true]);
+	});
+
+	it('is to review if it recovers slowly, but soon after the history', async () => {
+		const outcome = await outcomeWith((key, { since }) => key === 2 && between(0, 15, since) && 'status 500');
+		expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);
+	});
+
+	it.each<[string, (request: Request) => string | false]>([
+		['answers only old requests', ({ value }) => value > 80 && 'status 500'],
+		['later fails without an outcome', ({ now }) => (now < 5 ? 'status 500' : 'gone')],
+	])('is reported if it %s', async (_, errorOf) => {
+		const outcome = await outcomeWith((key, request) => key === 2 && request.since !== undefined && errorOf(request));
+		expect(outcome).toContainEqual(expect.stringMatching(/^errors of put without end/));
+	});
+
+	it('does not hide other errors if it is allowed', async () => {
+		const outcome = await outcomeWith(
+			(key, { since, chance }) => since !== undefined && (key === 2 ? 'status 403' : chance(0.3) && 'status 500'),
+			{ allow: ['errors of put without end: status 403'] },
+		);
+		expect(outcome.slice(0, 2)).toEqual([false, 'no-recovery']);
+	});
+
+	it('is compared with a fresh start if there was no fault', async () => {
+		const from = (start: number) =>
+			outcomeWith((key, { value, now }) => key === 8 && value % 30 > 25 && now > start && 'status 500', {
+				schedule: undefined,
+			});
+		expect(await from(0)).toEqual([true]);
+		expect(await from(3)).toEqual(['unknown', 'errors of put without end: status 500']);
 	});
 
 	it('is valid if only its last inputs fail', async () => {

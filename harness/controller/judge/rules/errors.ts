@@ -49,7 +49,7 @@ export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
 function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	const { test, attempts, faults, exits, recovery } = run;
 	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
-	const probed = recovery?.hasRecovered ? recovery.errors : [];
+	const probed = recovery?.notStarted.size === 0 ? recovery.errors : [];
 	return [
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
 		...found.filter(({ type }) => type !== 'unfinished'),
@@ -97,15 +97,20 @@ function isEndless(errors: SuspectErrors): boolean {
 	return isProbed(errors) && errors.endedAt === undefined && errors.isConfirmed;
 }
 
-/** The time from the healing to the last of the errors, in milliseconds. */
-function lastedMs(errors: SuspectErrors): number {
-	return ((isProbed(errors) ? errors.seenAt : errors.failed.at(-1)!.from) - errors.period.from) / 1e6;
+/** They count from the healing. Errors that need no fault count from the last pause that is as long as their proof. */
+function beganAt({ period, causes, failed, proof }: SuspectErrors): number {
+	if (causes.length > 0 || proof === undefined) return period.from;
+	return failed.findLast(({ from }, i) => i === 0 || from - failed[i - 1]!.from >= proof.nanos)!.from;
 }
 
-/** Without faults, the errors of the history are the standard, so only the time after it counts. */
-function isSlow(errors: SuspectErrors, { test, faults, attempts }: RecordedRun): boolean {
+/** The time until the last of the errors, in milliseconds. */
+function lastedMs(errors: SuspectErrors): number {
+	return ((isProbed(errors) ? errors.seenAt : errors.failed.at(-1)!.from) - beganAt(errors)) / 1e6;
+}
+
+function isSlow(errors: SuspectErrors, { test }: RecordedRun): boolean {
 	if ((errors.type !== 'late' && errors.type !== 'unfinished') || isEndless(errors)) return false;
-	return lastedMs(errors) - (faults.length === 0 ? attempts.at(-1)!.from / 1e6 : 0) > test.expectedRecoveryMs;
+	return lastedMs(errors) > test.expectedRecoveryMs;
 }
 
 function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {

@@ -192,3 +192,14 @@ function judgeBackup(
 		operations: [lost.operation.invoked],
 	});
 }
+
+/** The run leaves these checks out during an outage. Allowing the outage must not make it valid. */
+export function skippedMaintenance({ test, faults, recovery }: RecordedRun): readonly RunFinding[] {
+	if (recovery?.hasRecovered !== false || test.options.heal === 'quorum') return [];
+	const skipped: string[] = [];
+	if (test.system.replicaData !== undefined && test.nodes.length > 1) skipped.push('replicas');
+	if (test.system.checkIntegrity !== undefined) skipped.push('integrity');
+	if (faults.some(({ fault }) => fault.kind === 'action')) skipped.push('actions');
+	if (skipped.length === 0) return [];
+	return [unknown('recovery', `the system has not recovered, so the run could not check its ${listOf(skipped)}`)];
+}

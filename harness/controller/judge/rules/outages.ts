@@ -16,10 +16,7 @@ import {
 	isServed,
 	isTurnedAway,
 	kindAtNode,
-	kindOnKey,
 	mayBeRefusal,
-	onWorkingKeys,
-	type RecoveryAttempt,
 	symptomOf,
 } from '../../recover/attempts.ts';
 import type { RecoveryFacts } from '../../recover/await-recovery.ts';
@@ -59,23 +56,18 @@ export function starts(run: RecordedRun): readonly RunFinding[] {
 export function outages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const ofCluster = run.recovery.outages.filter(({ scope }) => scope === 'cluster');
-	return [
-		...findingsOf(ofCluster, run),
-		...ofRedirectedKeys(run),
-		...ofFailingKeys(run),
-		...ofSingleNodes(run, context),
-	];
+	return [...findingsOf(ofCluster, run), ...ofSingleNodes(run, context)];
 }
 
-function hasWaited(run: RecordedRun): run is RecoveredRun {
+export function hasWaited(run: RecordedRun): run is RecoveredRun {
 	return run.recovery !== undefined;
 }
 
-function isEndless({ endedAt }: ProbedOutage): boolean {
+export function isEndless({ endedAt }: ProbedOutage): boolean {
 	return endedAt === undefined;
 }
 
-function findingsOf(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+export function findingsOf(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
 	const ended = all.filter((outage) => !isEndless(outage));
 	const [longest] = ended.toSorted((a, b) => b.seenAt - b.from - (a.seenAt - a.from));
 	const neededRestart = ended.some(({ endedAt }) => endedAt! > (run.recovery.restartedAt ?? Number.POSITIVE_INFINITY));
@@ -101,52 +93,6 @@ function ifTooLong(
 	return waited.unmetMs > test.expectedRecoveryMs ? [late(checker, 'recovery', waited, anomaly)] : [];
 }
 
-/** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
-function ofRedirectedKeys(run: RecoveredRun): readonly RunFinding[] {
-	const all = partialOutagesOf('key', run).filter(isRedirect);
-	if (all.length === 0 || groupBy(run.attempts, kindOnKey).some(isAnsweredAfterRedirect)) return findingsOf(all, run);
-	const reason = 'All nodes redirect a key that they had served, but it may have been renamed';
-	const ended = all.filter((outage) => !isEndless(outage));
-	return [...findingsOf(ended, run), ...all.filter(isEndless).map((outage) => lasting(outage, reason, run))];
-}
-
-function isRedirect({ failed }: ProbedOutage): boolean {
-	return failed[0].outcome === 'redirected';
-}
-
-/** A key that fails for good is lost, unless the clients alone can put keys into such a state. */
-function ofFailingKeys(run: RecoveredRun): readonly RunFinding[] {
-	const all = partialOutagesOf('key', run).filter((outage) => !isRedirect(outage));
-	const endless = all.filter(isEndless);
-	const ofEnded = findingsOf(
-		all.filter((outage) => !isEndless(outage)),
-		run,
-	);
-	if (endless.length === 0) return ofEnded;
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const attempts = control instanceof Error ? [] : control.attempts;
-		const ofWorkingKeys = [...onWorkingKeys(attempts)];
-		const isUsual = ({ kind, failed: [first], lastServed }: ProbedOutage): boolean =>
-			(lastServed ? ofWorkingKeys : attempts).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
-		const proven = endless.filter((one) => one.isAwaited && one.isConfirmed && !isUsual(one));
-		if (proven.length > 0 && !(control instanceof Error)) return accuse(proven, run);
-		const reasonOf = ({ isAwaited }: ProbedOutage): string =>
-			isAwaited
-				? 'Other keys work, and the system may fail these requests on purpose'
-				: 'The run has not waited for this key, because this operation had never worked on it';
-		return endless
-			.filter((one) => one.isAwaited || !isUsual(one))
-			.map((outage) => lasting(outage, reasonOf(outage), run));
-	};
-	if (run.faults.length === 0) return [...conclude(run), ...ofEnded];
-	return [{ checker, level: 'open', control: withoutFaults(run), conclude }, ...ofEnded];
-}
-
-function isAnsweredAfterRedirect(ofKey: readonly RecoveryAttempt[]): boolean {
-	const answeredUntil = ofKey.findLastIndex(isAnswered) + 1;
-	return ofKey.slice(0, answeredUntil).some(({ outcome }) => outcome === 'redirected');
-}
-
 /** A node may be a standby. One run without faults, which all seeds share, shows whether the system has such nodes. */
 function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly RunFinding[] {
 	const { test, faults } = run;
@@ -164,7 +110,7 @@ function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly R
 }
 
 /** An outage of the whole cluster that never ends includes those of its nodes and keys. */
-function partialOutagesOf(part: 'node' | 'key', { recovery }: RecoveredRun): readonly ProbedOutage[] {
+export function partialOutagesOf(part: 'node' | 'key', { recovery }: RecoveredRun): readonly ProbedOutage[] {
 	const down = recovery.outages.filter((one) => one.scope === 'cluster' && isEndless(one)).map(({ kind }) => kind);
 	return recovery.outages.filter(({ scope, kind }) => scope === part && !down.includes(kind));
 }
@@ -294,7 +240,7 @@ function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boo
 	return latest.length === refusalsMin && latest.every((one) => codeOf(one) === codeOf(last));
 }
 
-function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
+export function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
 	return [unlessCallsCauseIt(noRecovery(proven, run, needsFault), run)];
 }
 
@@ -322,7 +268,7 @@ function hasEndlessFailure(recovery: RecoveryFacts | undefined): boolean {
 	return failures.some(({ endedAt, isConfirmed }) => endedAt === undefined && isConfirmed);
 }
 
-function lasting(outage: ProbedOutage, reason: string, run: RecoveredRun): RunFinding {
+export function lasting(outage: ProbedOutage, reason: string, run: RecoveredRun): RunFinding {
 	const behavior = `errors of ${outage.kind} without end: ${symptomOf(outage.last)}`;
 	return toReview(checker, { behavior, anomaly: noRecovery([outage], run), reason });
 }

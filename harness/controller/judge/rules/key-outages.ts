@@ -1,0 +1,107 @@
+/** After the healing, each key works again, also one that the clients have left behind. */
+import type { RecordedRun } from '../../execute/execute.ts';
+import type { RunSpec } from '../../plan/run-spec.ts';
+import {
+	codeOf,
+	groupBy,
+	hasFailed,
+	isAnswered,
+	isServed,
+	kindOnKey,
+	onWorkingKeys,
+	type RecoveryAttempt,
+} from '../../recover/attempts.ts';
+import { endOfStart } from '../../recover/calm-periods.ts';
+import type { ProbedOutage } from '../../recover/probe-series.ts';
+import { withoutFaults } from '../control-runs.ts';
+import type { RunFinding } from '../finding.ts';
+import type { RecoveredRun } from './describe-outage.ts';
+import { freshStartWith } from './fresh-start.ts';
+import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
+
+export function keyOutages(run: RecordedRun): readonly RunFinding[] {
+	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
+	const all = partialOutagesOf('key', run);
+	const isRedirect = ({ failed }: ProbedOutage): boolean => failed[0].outcome === 'redirected';
+	const failing = all.filter((outage) => !isRedirect(outage));
+	return [...ofRedirectedKeys(all.filter(isRedirect), run), ...ofFailingKeys(failing, run)];
+}
+
+/** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
+function ofRedirectedKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	if (all.length === 0) return [];
+	const namesNodes = groupBy(run.attempts, kindOnKey).some(isAnsweredAfterRedirect);
+	const doubtful = all.filter((outage) => isEndless(outage) && !(namesNodes && outage.isAwaited));
+	const certain = all.filter((outage) => !doubtful.includes(outage));
+	const reason = 'All nodes redirect a key that they had served, but it may have been renamed';
+	return [...findingsOf(certain, run), ...doubtful.map((outage) => lasting(outage, reason, run))];
+}
+
+function isAnsweredAfterRedirect(ofKey: readonly RecoveryAttempt[]): boolean {
+	const answeredUntil = ofKey.findLastIndex(isAnswered) + 1;
+	return ofKey.slice(0, answeredUntil).some(({ outcome }) => outcome === 'redirected');
+}
+
+/** The start of the run and a control run show which failures the clients alone cause. */
+function ofFailingKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	const suspects = all.filter((one) => isEndless(one) || findingsOf([sinceFirstFailure(one, run)], run).length > 0);
+	if (suspects.length === 0) return [];
+	const hasFaults = run.faults.length > 0;
+	const startedAt = endOfStart(run.attempts, run.faults);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const usual = [
+			...run.attempts.filter(({ to }) => to < startedAt),
+			...(control instanceof Error ? [] : control.attempts),
+		];
+		// A fresh start has little data and one client, so it cannot accuse.
+		return beyondUsual(suspects, usual, hasFaults && !(control instanceof Error), run);
+	};
+	return [
+		{
+			checker: 'recovery',
+			level: 'open',
+			control: hasFaults ? withoutFaults(run) : freshStartOf(suspects, run),
+			conclude,
+		},
+	];
+}
+
+/** It gets all operations on these keys. */
+function freshStartOf(outages: readonly ProbedOutage[], run: RecordedRun): RunSpec {
+	const keys = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
+	const first = run.attempts.find(isServed)!;
+	const ofKeys = run.attempts.filter(({ key, invoked }) => invoked > first.invoked && keys.has(JSON.stringify(key)));
+	return freshStartWith(ofKeys, first, run);
+}
+
+function beyondUsual(
+	suspects: readonly ProbedOutage[],
+	usual: readonly RecoveryAttempt[],
+	mayAccuse: boolean,
+	run: RecoveredRun,
+): readonly RunFinding[] {
+	const ofWorkingKeys = [...onWorkingKeys(usual)];
+	const isUsual = ({ kind, failed: [first], isAwaited }: ProbedOutage): boolean =>
+		(isAwaited ? ofWorkingKeys : usual).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
+	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
+	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isUsual(one)));
+	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
+	if (proven.length > 0 && mayAccuse) return accuse(proven, run);
+	// Two usual failures do not show that the key has failed between them.
+	const ended = suspects
+		.filter((one) => !isEndless(one))
+		.map((one) => (isUsual(one) ? one : sinceFirstFailure(one, run)));
+	return [...endless.map((outage) => lasting(outage, doubtAbout(outage), run)), ...findingsOf(ended, run)];
+}
+
+/** The outage from its first failure on, if a probe has seen it too. */
+function sinceFirstFailure(outage: ProbedOutage, { recovery }: RecoveredRun): ProbedOutage {
+	return outage.isConfirmed ? { ...outage, from: Math.max(recovery.from, outage.failed[0].from) } : outage;
+}
+
+function doubtAbout({ isAwaited, lastServed }: ProbedOutage): string {
+	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
+	return lastServed
+		? 'The key still answers an earlier request, so the failures may depend on the input'
+		: 'The run has not waited for this key, because this operation had never worked on it';
+}
