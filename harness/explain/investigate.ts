@@ -11,7 +11,7 @@ import { eventsOf, proofOf } from './proof.ts';
 import { explainStalls } from './stalls.ts';
 import { chooseFaults } from './steps/choose-faults.ts';
 import { hasRoles, type Investigation } from './subject.ts';
-import { addTrail, headlineOf, tellStory } from './tell-story.ts';
+import { addSteps, headlineOf } from './tell-story.ts';
 import { type TracedRun, type TraceOptions, traceCalls } from './trace-calls.ts';
 
 /** The CPU time of the search for a stall: this much, or that of this many repetitions of the run. */
@@ -34,7 +34,7 @@ export async function investigate(investigation: Investigation, recorder?: Trace
 	const budgetMs = Math.max(searchMsMin, searchFactor * usedMs());
 	const recorded = (): Iterable<string> => (seen?.record ?? run).trace?.() ?? [];
 	const trace = await draft.attempt('ask the nodes for their roles', () => withExactRoles(investigation, recorded));
-	draft.add(draft.attemptNow('tell the story', () => tellStory(investigation, trace ?? recorded(), seen)));
+	addSteps(investigation, () => trace ?? recorded(), seen, draft);
 	if (seen !== undefined && setup.isLinuxProgram) await explainPrograms(investigation, seen, budgetMs, draft);
 	return draft;
 }
@@ -72,7 +72,6 @@ async function explainPrograms(
 ): Promise<void> {
 	const { run, anomaly } = investigation;
 	const faults = eventsOf(chooseFaults(investigation, proofOf(anomaly, run.history)).all);
-	addTrail(investigation, seen, draft);
 	await explainFiles(investigation, seen.disks, faults, draft);
 	if (!draft.story.files.some(({ isDecisive }) => isDecisive))
 		draft.add({ steps: cutFileSteps(investigation, seen.record.trace?.() ?? []) });

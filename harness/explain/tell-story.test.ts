@@ -61,6 +61,7 @@ interface Given {
 	readonly history?: History;
 	readonly setup?: Partial<StorySetup>;
 	readonly needsAllFaults?: boolean;
+	readonly trail?: Parameters<typeof tellStory>[3];
 }
 
 function storyOf(rows: readonly Row[], given: Given = {}) {
@@ -68,7 +69,7 @@ function storyOf(rows: readonly Row[], given: Given = {}) {
 	const run = { history: given.history ?? history, faults: (given.faults ?? []).toSorted((a, b) => a.time - b.time) };
 	const trace = rows.toSorted((a, b) => a.time - b.time).map((row) => JSON.stringify(row));
 	const subject = { run, setup, anomaly: given.anomaly ?? anomaly, needsAllFaults: given.needsAllFaults ?? false };
-	const { steps, likelyCause, gaps } = tellStory(subject, trace);
+	const { steps, likelyCause, gaps } = tellStory(subject, trace, {}, given.trail);
 	const linesOf = (some: typeof steps) => some.map(({ time, text }) => `${time / ms} ${text}`);
 	return {
 		steps: linesOf(steps),
@@ -77,6 +78,17 @@ function storyOf(rows: readonly Row[], given: Given = {}) {
 		gaps,
 	};
 }
+
+it('leaves out the faults after a trail that shows its cause, and delays that have missed the trail', () => {
+	const crash = { kind: 'crash', nodes } as const;
+	const delay = { kind: 'delay', links: [{ from: 'n1', to: 'n3' }], delay: { kind: 'constant', ms: 5 } } as const;
+	const faults = [...lasting(0, delay, 22, 24), ...lasting(1, crash, 30, 35), ...lasting(2, crash, 60, 65)];
+	const stepsAt = (...times: number[]) =>
+		times.map((time) => ({ time: time * ms, kind: 'state', subject: 'n1', text: '' }) as const);
+	const timesWith = (trail: Given['trail']) => storyOf([], { faults, trail }).faults.map(Number.parseFloat);
+	expect(timesWith({ steps: stepsAt(23, 40) })).toEqual([22, 24, 30, 35, 60, 65]);
+	expect(timesWith({ steps: stepsAt(40), likelyCause: { text: 'a cause' } })).toEqual([30, 35]);
+});
 
 describe('the story of a missed change', () => {
 	const acknowledged = [request, onDisk(12, 'n1'), reply('send', 18), reply('deliver', 20)];

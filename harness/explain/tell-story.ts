@@ -17,26 +17,34 @@ import { type FollowedRun, trailOf } from './trail/trail.ts';
 /** The maximum number of changes of states that are not decisive. */
 const statesMax = 16;
 
+type Recordings = Partial<Pick<TracedRun, 'calls' | 'hits' | 'clockReads'>>;
+
 /** The story that a run's own recordings tell. Secrets are masked. */
 export function storyOf(subject: StorySubject & { readonly run: RunRecord }, trace: () => Iterable<string>): Story {
 	const { run, anomaly, setup } = subject;
 	const draft = new Draft({ headline: headlineOf(anomaly), traceHash: run.verdict.traceHash });
-	draft.add(draft.attemptNow('tell the story', () => tellStory(subject, trace())));
-	if (!setup.isLinuxProgram) return draft.story;
-	addTrail(subject, { record: { ...run, trace }, calls: [], gapsOf: () => [] }, draft);
-	draft.add({ steps: draft.attemptNow('read the trace', () => cutFileSteps(subject, trace())) ?? [] });
+	addSteps(subject, trace, { record: { ...run, trace }, calls: [], gapsOf: () => [] }, draft);
+	if (setup.isLinuxProgram)
+		draft.add({ steps: draft.attemptNow('read the trace', () => cutFileSteps(subject, trace())) ?? [] });
 	return draft.story;
 }
 
-/** Adds the messages that carried the job or the value of an anomaly. */
-export function addTrail(subject: StorySubject, followed: FollowedRun, draft: Draft): void {
-	const { run, anomaly } = subject;
-	const faults = eventsOf(chooseFaults(subject, proofOf(anomaly, run.history)).all);
-	const { steps: hops = [], ...trail } =
-		draft.attemptNow('follow the value', () => trailOf(anomaly, followed, faults)) ?? {};
+/** Adds the steps to an anomaly. For Linux programs, they include the messages that carried its job or value. */
+export function addSteps(
+	subject: StorySubject,
+	trace: () => Iterable<string>,
+	seen: (FollowedRun & Recordings) | undefined,
+	draft: Draft,
+): void {
+	const { run, anomaly, setup } = subject;
+	const follow = (followed: FollowedRun) =>
+		trailOf(anomaly, followed, eventsOf(chooseFaults(subject, proofOf(anomaly, run.history)).all));
+	const trail = seen && setup.isLinuxProgram ? draft.attemptNow('follow the value', () => follow(seen)) : undefined;
+	const { steps: hops = [], ...conclusion } = trail ?? {};
 	// A request comes before the fault that it triggers.
-	draft.arrange((steps) => [...hops, ...steps]);
-	draft.add(trail);
+	draft.add({ steps: hops });
+	draft.add(draft.attemptNow('tell the story', () => tellStory(subject, trace(), seen, trail)));
+	draft.add(conclusion);
 }
 
 /** The anomaly's message, without the guesses that the steps replace. */
@@ -50,15 +58,17 @@ export function headlineOf(anomaly: Anomaly): string {
  *
  * @param trace the lines of the run's trace; none if it was not kept
  * @param seen what a repetition has recorded of Linux programs
+ * @param trail see `trailOf`
  */
 export function tellStory(
 	subject: StorySubject,
 	trace: Iterable<string>,
-	{ calls = [], hits = [], clockReads = [] }: Partial<TracedRun> = {},
+	{ calls = [], hits = [], clockReads = [] }: Recordings = {},
+	trail: Partial<Story> = {},
 ): Pick<Story, 'steps' | 'gaps' | 'likelyCause'> {
 	const { run, anomaly, setup } = subject;
 	const proof = proofOf(anomaly, run.history);
-	const faults = chooseFaults(subject, proof);
+	const faults = chooseFaults(subject, proof, trail);
 	const operations = chooseOperations(subject, proof, faults.shown);
 	const nodes = readNodeEvents(subject, proof, [...operations.decisive, ...operations.others], trace);
 	const describe = new OperationSteps(subject, proof, nodes, calls);

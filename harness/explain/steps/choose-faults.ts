@@ -1,4 +1,4 @@
-import { type Anomaly, type Fault, familyOf, isAimed, type NodeId } from '../../model/index.ts';
+import { type Anomaly, type Fault, familyOf, isAimed, type NodeId, type Story } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { type FaultPeriod, missingValuesOf, type Proof, periodsOf } from '../proof.ts';
 import type { StorySubject } from '../subject.ts';
@@ -18,31 +18,42 @@ const suspectsMax = 4;
 
 /** Faults that make a node lose state. */
 const losesState = /^(?:crash|stop|disk-(?!slow)|syscall|member)/;
+const slowsMessages: ReadonlySet<string> = new Set(['delay', 'reorder', 'bandwidth', 'connection-split']);
 /** Faults that only slow a node down, or affect single messages. */
-const mild: ReadonlySet<string> = new Set([
-	'loss',
-	'duplicate',
-	'delay',
-	'reorder',
-	'bandwidth',
-	'connection-split',
-	'disk-slow',
-]);
+const mild: ReadonlySet<string> = new Set([...slowsMessages, 'loss', 'duplicate', 'disk-slow']);
 
 /** Only shrinking can tell which faults a failure needs. Without it, a story has the most suspicious ones, and says so. */
-export function chooseFaults(subject: StorySubject, proof: Proof): ChosenFaults {
+export function chooseFaults(subject: StorySubject, proof: Proof, trail: Partial<Story> = {}): ChosenFaults {
 	const { run, setup, needsAllFaults } = subject;
 	const all = periodsOf(run.faults).filter(({ from }) => from <= proof.to);
 	if (needsAllFaults || all.length === 0) return { all, shown: all, gaps: [] };
 	const suspects =
 		setup.isScenario && all.length <= scenarioMax
 			? all
-			: orLast(suspectsOf(all, subject, proof).slice(0, suspectsMax), all);
+			: orLast(
+					suspectsOf(all, subject, proof)
+						.filter(({ from }) => from <= decidedAt(trail))
+						.slice(0, suspectsMax)
+						.filter((one) => !missesTrail(one, trail)),
+					all,
+				);
 	const gap =
 		suspects.length === all.length
 			? 'It is not known whether the failure needs each fault.'
 			: `The steps have ${suspects.length} of the ${countOf(all.length, 'fault')} before the anomaly. \`faultline shrink\` finds those that it needs.`;
 	return { all, shown: all.filter((one) => suspects.includes(one)), gaps: [gap] };
+}
+
+/** A trail that shows its cause is complete, so later faults have changed nothing. */
+function decidedAt({ steps = [], likelyCause }: Partial<Story>): number {
+	return likelyCause === undefined ? Number.POSITIVE_INFINITY : Math.max(...steps.map(({ time }) => time));
+}
+
+/** Whether a fault has only slowed down messages at a time when none of the trail was sent. */
+function missesTrail({ inject, from, to }: FaultPeriod, { steps = [] }: Partial<Story>): boolean {
+	return (
+		slowsMessages.has(inject.fault.kind) && steps.length > 0 && !steps.some(({ time }) => from <= time && time <= to)
+	);
 }
 
 /** The faults that hit the nodes of the proof while it lasted, the most harmful first. */
