@@ -11,10 +11,10 @@ export interface ProgressDisplay {
 }
 
 const redrawMs = 200;
-const appendMs = 10_000;
+const appendMs = 5_000;
 
 /**
- * On a terminal, redraws in place. Elsewhere, prints a line every ten seconds. Each line ends with the current phase. Prints nothing
+ * On a terminal, redraws in place. Elsewhere, prints a line every five seconds. Each line ends with the current phase. Prints nothing
  * with `--json`, and nothing for a coding agent.
  */
 export function startProgress(output: Output, describe: () => string): ProgressDisplay {
