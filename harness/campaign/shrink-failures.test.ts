@@ -1,14 +1,24 @@
-import { expect, it } from 'vitest';
-import { Shrinker } from './shrink-failures.ts';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { run } from '../../index.ts';
+import { registry } from '../../registry.ts';
+import { Shrinker, shrinkOne } from './shrink-failures.ts';
 import { endedRun } from './testing/runs.ts';
 
-it('reports an error of shrinking, unless its limit has only paused it', async () => {
-	const errorsWith = async (limitMs: number): Promise<readonly string[]> => {
-		const errors: string[] = [];
-		const shrinker = new Shrinker({ budgetMs: 1000, onError: (_, { message }) => errors.push(message) });
-		await shrinker.shrink({ run: endedRun(1) }, 0, () => Promise.reject(new Error('Interrupted')), limitMs);
-		return errors;
-	};
-	expect(await errorsWith(0)).toEqual([]);
-	expect(await errorsWith(Number.POSITIVE_INFINITY)).toEqual(['Interrupted']);
+it('reports an error of shrinking, also after its limit', async () => {
+	const errors: string[] = [];
+	const shrinker = new Shrinker({ budgetMs: 1000, onError: (_, { message }) => errors.push(message) });
+	await shrinker.shrink({ run: endedRun(1) }, 0, () => Promise.reject(new Error('no space')), 0);
+	expect(errors).toEqual(['no space']);
+});
+
+it('pauses at its limit without an error', async () => {
+	const out = mkdtempSync(join(tmpdir(), 'faultline-paused-'));
+	onTestFinished(() => rmSync(out, { recursive: true }));
+	await run({ system: 'raft', mutant: 'stale-reads', seed: 1, out });
+	const directory = join(out, 'latest');
+	const task = { run: { ...endedRun(1), directory }, directory, budgetMs: 1000, limitMs: 0 };
+	expect(await shrinkOne(task, { registry })).toMatchObject({ isPaused: true });
 });

@@ -12,6 +12,7 @@ import {
 	type SmallestRun,
 	traitsOf,
 } from '../model/index.ts';
+import { AbortedError } from '../runtimes/runtime-error.ts';
 import { measureSimulation, measureTime } from '../runtimes/shared/host/cpu-time.ts';
 import { Deadline } from '../runtimes/shared/host/deadline.ts';
 import { shrinkAndExplain } from './explain-failure.ts';
@@ -44,7 +45,11 @@ export interface ShrinkTask extends FailureOfRun {
 	readonly limitMs: number;
 }
 
-export interface ShrinkResult extends Pick<ShrunkFailure, 'shrunk' | 'file'> {
+export interface ShrinkResult {
+	/** Absent if it was interrupted or paused before its first run had ended. */
+	readonly shrunk?: Shrunk;
+	/** Whether `limitMs` has ended it. */
+	readonly isPaused: boolean;
 	/** The time of shrinking and story, as `budgetMs` counts it. */
 	readonly usedMs: number;
 }
@@ -98,15 +103,15 @@ export class Shrinker {
 		const budgetMs = run.fault === undefined ? this.#leftMs : this.#leftMs / (1 + waiting);
 		this.#tried.set(key, failure);
 		const elapsedMs = measureTime();
-		const result = await execute({ ...failure, directory, budgetMs, limitMs }).catch((error) => {
-			// An error loses its name on the way from a worker. After the limit, the search continues later anyway.
-			const isPaused = elapsedMs() >= limitMs || ['AbortError', 'AbortedError'].includes(error.name);
-			if (!isPaused) this.#options.onError?.(failure, error);
+		const result = await execute({ ...failure, directory, budgetMs, limitMs }).catch((error): ShrinkResult => {
+			// The pool of workers rejects its tasks when the campaign is interrupted.
+			if (!['AbortError', 'AbortedError'].includes(error.name)) this.#options.onError?.(failure, error);
+			return { isPaused: false, usedMs: elapsedMs() };
 		});
-		if (result) this.#keep({ ...failure, shrunk: result.shrunk, file: result.file });
-		const usedMs = result ? result.usedMs : elapsedMs();
+		const { shrunk, isPaused, usedMs } = result;
+		if (shrunk) this.#keep({ ...failure, shrunk, file: join(directory, 'repro.json') });
 		this.#leftMs -= usedMs;
-		if (usedMs >= limitMs) this.#paused.add(key);
+		if (isPaused) this.#paused.add(key);
 		return usedMs;
 	}
 
@@ -182,10 +187,10 @@ export async function shrinkOne(
 	using deadline = new Deadline(limitMs, usedMs, signal);
 	const main = mainAnomaly(run);
 	const options = { budgetMs, directory, anomaly: toReview ?? main?.behavior ?? main?.type };
-	const shrunk = await shrinkAndExplain(
-		loadRun(run.directory!),
-		{ registry, versions, signal: deadline.signal },
-		options,
-	);
-	return { shrunk, file: join(directory, 'repro.json'), usedMs: usedMs() };
+	const environment = { registry, versions, signal: deadline.signal };
+	const shrunk = await shrinkAndExplain(loadRun(run.directory!), environment, options).catch((error) => {
+		if (!(error instanceof AbortedError)) throw error;
+		return undefined;
+	});
+	return { ...(shrunk && { shrunk }), isPaused: deadline.signal.aborted && !signal?.aborted, usedMs: usedMs() };
 }

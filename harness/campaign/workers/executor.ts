@@ -11,6 +11,7 @@ import {
 } from '../../model/index.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import type { Runtime } from '../../runtimes/runtime.ts';
+import type { Shrunk } from '../shrink/shrink.ts';
 import { type ShrinkResult, type ShrinkTask, shrinkOne } from '../shrink-failures.ts';
 import { type ExecutedRun, runPlanned } from './run-planned.ts';
 import { createWorkerPool } from './worker-pool.ts';
@@ -94,16 +95,20 @@ export function createLocalExecutor(environment: Omit<RunEnvironment, 'runtime' 
 
 /** A `ShrinkResult` as plain data, which a thread can send. Its run has no trace. */
 export interface ShrinkMessage extends Omit<ShrinkResult, 'shrunk'> {
-	readonly shrunk: Omit<ShrinkResult['shrunk'], 'run'>;
-	readonly run: Omit<RunRecord, 'history' | 'trace'>;
-	readonly events: readonly HistoryEvent[];
+	readonly shrunk?: Omit<Shrunk, 'run'> & {
+		readonly run: Omit<RunRecord, 'history' | 'trace'>;
+		readonly events: readonly HistoryEvent[];
+	};
 }
 
-export function toMessage({ shrunk: { run: record, ...shrunk }, ...rest }: ShrinkResult): ShrinkMessage {
-	const { history, trace: _, ...run } = record;
-	return { ...rest, shrunk, run, events: [...history.events()] };
+export function toMessage({ shrunk, ...rest }: ShrinkResult): ShrinkMessage {
+	if (shrunk === undefined) return rest;
+	const { history, trace: _, ...run } = shrunk.run;
+	return { ...rest, shrunk: { ...shrunk, run, events: [...history.events()] } };
 }
 
-function fromMessage({ shrunk, run, events, ...rest }: ShrinkMessage): ShrinkResult {
-	return { ...rest, shrunk: { ...shrunk, run: { ...run, history: History.of(events) } } };
+function fromMessage({ shrunk, ...rest }: ShrinkMessage): ShrinkResult {
+	if (shrunk === undefined) return rest;
+	const { run, events, ...others } = shrunk;
+	return { ...rest, shrunk: { ...others, run: { ...run, history: History.of(events) } } };
 }
