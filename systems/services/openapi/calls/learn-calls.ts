@@ -105,6 +105,8 @@ class Learner {
 	readonly #tried = new Map<string, TriedCall>();
 	/** The calls whose outputs others can use. */
 	readonly #known: TriedCall[] = [];
+	/** The path with which the last search of each operation has begun. Only that one gets all bodies. */
+	readonly #firstPaths = new Map<ApiOperation, string>();
 	/** Failed attempts and reads share their objects. */
 	#objects = new CallObjects();
 
@@ -127,7 +129,8 @@ class Learner {
 		if (before !== undefined && (before.failure === undefined || before.ends !== undefined)) return undefined;
 		const paths = pathValuesOf(operation, this.#known, this.#learning.hints);
 		const sources = this.#countSources(operation, paths);
-		if (sources <= (before?.sources ?? -1)) return undefined;
+		if (sources <= (before?.sources ?? -1) && !this.#hasBetterPath(operation, paths[0]!)) return undefined;
+		this.#firstPaths.set(operation, JSON.stringify(paths[0]));
 		// Reads have created further objects that refer to these, which may prevent a deletion.
 		if (operation.method === 'DELETE') this.#objects = new CallObjects();
 		const attempt = await this.#search(operation, paths);
@@ -139,6 +142,11 @@ class Learner {
 			: { ...call, sources, failure: describeFailure(operation, attempt, this.#failedCreationFor(call)) };
 		const wasRefused = outputs === undefined && typeof answer.status === 'number' && answer.status < 500;
 		return wasRefused ? { call: tried, canContinue: true } : this.#withEnding(tried);
+	}
+
+	#hasBetterPath(operation: ApiOperation, path: Recipes): boolean {
+		const earlier = this.#firstPaths.get(operation);
+		return earlier !== undefined && earlier !== JSON.stringify(path);
 	}
 
 	/** The creation of an object that the path of an operation names, if it has never succeeded. */

@@ -36,7 +36,7 @@ function valuesOf(name: string, operation: ApiOperation, known: readonly TriedCa
 	const { path, method, pathParameters } = operation;
 	const schema = pathParameters.find((one) => one.name === name)?.schema ?? {};
 	const wanted = { name, schema, collection: withoutSlash(path.slice(0, path.indexOf(`{${name}}`))) };
-	const sources = [...confirmed(upTo(path, name), known), ...sourcesOf(wanted, known)];
+	const sources = [...confirmed(upTo(path, name), path, known), ...sourcesOf(wanted, known)];
 	const isCreated = (recipe: Recipe): boolean => recipe.kind === 'reference' && isWrite(recipe);
 	const given = [
 		...examplesOf(schema),
@@ -56,12 +56,17 @@ function valuesOf(name: string, operation: ApiOperation, known: readonly TriedCa
 	];
 }
 
-/** The values that have worked for other operations on the same object. A read is the best evidence. */
-function confirmed(itemPath: string, known: readonly TriedCall[]): readonly Recipe[] {
+/**
+ * The values that have worked for other operations on the same object. A read is the best evidence. The object may be read by its name
+ * although its parts need its id, so an operation on a part follows other parts.
+ */
+function confirmed(itemPath: string, path: string, known: readonly TriedCall[]): readonly Recipe[] {
 	const index = parametersIn(itemPath).length - 1;
 	const users = known.filter((call) => `${unnamed(templateOf(call))}/`.startsWith(`${unnamed(itemPath)}/`));
+	const isPart = (one: string): boolean => withoutSlash(unnamed(one)) !== unnamed(itemPath);
+	const differs = (call: TriedCall): number => Number(isPart(templateOf(call)) !== isPart(path));
 	return users
-		.toSorted((a, b) => Number(isWrite(a)) - Number(isWrite(b)))
+		.toSorted((a, b) => differs(a) - differs(b) || Number(isWrite(a)) - Number(isWrite(b)))
 		.map((call) => call.path[parametersIn(templateOf(call))[index]!]!)
 		.filter((recipe) => recipe.kind === 'reference' || recipe.kind === 'choice')
 		.slice(0, 1);
