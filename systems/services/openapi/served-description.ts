@@ -28,12 +28,26 @@ export async function fetchDescription(
 			if (typeof answer.status !== 'number') break;
 			if (otherwise !== undefined && index === places.length - 1) return otherwise;
 		}
+		const mounted = places.length > 1 ? await findBelowRedirect(places, send) : undefined;
+		if (mounted !== undefined) return mounted;
 		await sleep(1000);
 	}
 	const others = places.length === 1 ? '' : ` or ${places.length - 1} other common paths`;
 	throw new UsageError(
 		`Expected the service to serve its OpenAPI description at \`${places[0]}\`${others}, got ${reason}. \`--openapi\` names another path or a file, as does the label \`faultline.openapi\` in a Compose file. Without a description, \`--learn-from\` learns the requests from your tests, or \`--client\` sends them: docs/test-your-service.md`,
 	);
+}
+
+/** A service whose root redirects to `/v1/` has its description there too. */
+async function findBelowRedirect(places: readonly string[], send: SendApiRequest): Promise<ServedApi | undefined> {
+	const { location = '' } = await send({ method: 'GET', path: '/' });
+	const base = URL.parse(location, 'http://service')?.pathname.replace(/\/$/, '');
+	if (!base) return undefined;
+	for (const place of places.map((one) => base + one)) {
+		const answer = await send({ method: 'GET', path: place });
+		if (isOk(answer) && isDescription(textOf(answer.body))) return read(place, textOf(answer.body));
+	}
+	return undefined;
 }
 
 /** A script is not JSON, and the parser picks the format by file name. */
