@@ -1,4 +1,4 @@
-/** Where frameworks serve the description: FastAPI, Spring, ASP.NET, NestJS, Flask, swag for Go, Quarkus, Django, Cornice and others. */
+/** Where frameworks serve the description: FastAPI, Spring, ASP.NET, NestJS, Flask, swag for Go, Quarkus, Django and others. */
 export const servedPaths: readonly string[] = [
 	'/openapi.json',
 	'/v3/api-docs',
@@ -23,5 +23,7 @@ export const servedPaths: readonly string[] = [
 	'/apispec_1.json',
 	// swagger-ui-express serves it only as a part of this script.
 	...['/api-docs', '/docs', '/api/docs', '/swagger', '/v1/docs'].map((page) => `${page}/swagger-ui-init.js`),
-	'/__api__',
 ];
+
+/** Where they serve it below a prefix such as `/v1`. Cornice has a path of its own there. */
+export const prefixedPaths: readonly string[] = [...servedPaths, '/__api__'];
