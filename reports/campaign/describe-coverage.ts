@@ -26,11 +26,12 @@ export function coverageLine({ runs, faultPointReports = [] }: CampaignSummary):
 	const tried = faultPoints.filter((faultPoint) => faultPoint.tried.length > 0).length;
 	const assertions = countAssertions(runs);
 	const hit = countHitFaultPoints(runs);
+	const { size: found } = new Set(runs.flatMap(({ foundFaultPoints = [] }) => foundFaultPoints));
 	const parts = [
 		many(runs.length, 'run'),
 		`${many(all, 'operation')} (${ok === all && all > 0 ? 'all' : formatCount(ok)} succeeded)`,
 		kinds.length === 0 ? 'no random faults' : `${many(sum(faults.map(([, count]) => count)), 'fault')} ${named}`,
-		hit > 0 && `${many(hit, 'fault point')} hit in these runs`,
+		hit > 0 && `${formatCount(hit)} of ${many(Math.max(hit, found), 'fault point')} hit in these runs`,
 		faultPoints.length > 0 &&
 			`single faults at ${tried} of ${many(faultPoints.length, 'fault point')} (syscalls of the program)`,
 		assertions.length > 0 &&

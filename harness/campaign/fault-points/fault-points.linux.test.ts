@@ -133,6 +133,13 @@ describe.skipIf(whyNoPython !== undefined)(
 			expect(fixed.faults.filter(({ type }) => type === 'inject').length).toBeGreaterThan(1);
 		});
 
+		it('are found by a run without faults too, and listed once', async () => {
+			const short = { nemeses: ['none'], time: '300ms', recovery: '100ms', seeds: '1..2', out: join(folder, 'found') };
+			const report = await campaign({ systems: [serviceOf('truncate_and_write', '1')], ...short });
+			const found = report.runs.flatMap(({ foundFaultPoints = [] }) => foundFaultPoints);
+			expect(found.filter((one) => one.startsWith('serving rename'))).toHaveLength(1);
+		});
+
 		it('say so if the program has no file', async () => {
 			const { coverage } = await search(serviceOf('no_file'));
 			expect(coverage.obstacle).toContain('The program wrote no file');

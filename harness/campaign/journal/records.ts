@@ -79,6 +79,7 @@ const run = planned.extend({
 	millis: z.number(),
 	cpuMs: z.number().optional(),
 	triedFaults: strings.optional(),
+	foundFaultPoints: strings.optional(),
 	traceHash: z.string().nullable(),
 	anomalies: z.array(
 		z.object({ checker: z.string(), type: z.string(), kind: z.string().optional(), message: z.string() }),

@@ -14,6 +14,7 @@ const timeoutMargin = 4;
 /** What the runs of one test have shown so far. */
 interface TestRecord {
 	readonly triedFaults: Set<string>;
+	readonly faultPoints: Set<string>;
 	/** For each of the last two runs with faults at fault points, how many pairs of fault point and kind of fault it has added. */
 	newPairs: readonly number[];
 	/** Whether a run has used up its size. */
@@ -109,18 +110,27 @@ export class SeedSearch implements Search {
 		const storedFindings = [...this.#state.storedFindings];
 		const executed = await this.#state.execute('running', { ...planned, storedFindings }, this.#state.leftMs);
 		if (executed !== undefined) {
-			await this.#state.keep(executed);
-			this.#learn(executed);
-			this.#onVerdict(reportedPart(executed));
+			const run = this.#withoutKnownFaultPoints(executed);
+			await this.#state.keep(run);
+			this.#learn(run);
+			this.#onVerdict(reportedPart(run));
 		}
 		this.#running.delete(planned);
 		return executed?.cpuMs ?? 0;
+	}
+
+	/** The journal would otherwise have the same long list for each run. */
+	#withoutKnownFaultPoints({ foundFaultPoints = [], ...run }: ExecutedRun): ExecutedRun {
+		const { faultPoints } = this.#recordOf(testKey(run));
+		const found = foundFaultPoints.filter((one) => !faultPoints.has(one));
+		return found.length === 0 ? run : { ...run, foundFaultPoints: found };
 	}
 
 	#learn(run: ExecutedRun): void {
 		const record = this.#recordOf(testKey(run));
 		const pairsBefore = countPairs(record);
 		for (const key of run.triedFaults ?? []) record.triedFaults.add(key);
+		for (const one of run.foundFaultPoints ?? []) record.faultPoints.add(one);
 		if (hasFaultsAtFaultPoints(run.options))
 			record.newPairs = [...record.newPairs.slice(-1), countPairs(record) - pairsBefore];
 		record.isExpensive ||= run.tested?.isShortened === true;
@@ -138,6 +148,7 @@ export class SeedSearch implements Search {
 	#recordOf(test: string): TestRecord {
 		const record = this.#tests.get(test) ?? {
 			triedFaults: new Set(),
+			faultPoints: new Set(),
 			newPairs: [],
 			isExpensive: false,
 			durationsMs: new Map(),

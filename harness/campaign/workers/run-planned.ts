@@ -105,7 +105,9 @@ export async function runPlanned(
 		judgedRuns.publish(run);
 		const replay = run.call ?? replayCommand(run.options);
 		const used = run.usedFiles && { usedFiles: run.usedFiles };
-		return { ...describe(planned), replay, ...judge(run, environment), ...costs(), ...used };
+		const foundFaultPoints = cluster && isDeterministic(cluster) ? cluster.reachedFaultPoints() : [];
+		const found = foundFaultPoints.length > 0 && { foundFaultPoints };
+		return { ...describe(planned), replay, ...judge(run, environment), ...costs(), ...used, ...found };
 	} catch (error) {
 		if (environment.signal?.aborted) {
 			if (keepsUnfinished && cluster && recorded) storeUnfinished(planned.options, cluster, recorded, environment);

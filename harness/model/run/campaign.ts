@@ -122,6 +122,8 @@ export interface CampaignRun extends Omit<PlannedRun, 'batch' | 'repeats' | 'sto
 	readonly cpuMs?: number;
 	/** The faults that nemeses have injected at fault points: see `triedFaultsIn`. Absent if there are none. */
 	readonly triedFaults?: readonly string[];
+	/** The fault points that it has reached. Those of earlier runs of its test may be left out. */
+	readonly foundFaultPoints?: readonly string[];
 	/** `null` if the runtime is not deterministic, or if there is no verdict. */
 	readonly traceHash: string | null;
 	readonly anomalies: readonly CampaignAnomaly[];

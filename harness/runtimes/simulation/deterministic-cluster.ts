@@ -44,6 +44,8 @@ export interface DeterministicCluster extends Cluster {
 	openFiles(node: NodeId): NodeFiles;
 	/** The kinds of damage that were injected, but never found a file with data. */
 	faultsWithoutEffect(): readonly ClusterFaultKind[];
+	/** The fault points that the programs have reached so far, as `describeFaultPoint` has them. See `ProgramFaultPoints.isWatched`. */
+	reachedFaultPoints(): readonly string[];
 	/** The files of the host that the programs have used so far. */
 	usedFiles(): readonly string[];
 	/** Whether threads stall at hardware breakpoints. The run then depends on the host's CPU. */

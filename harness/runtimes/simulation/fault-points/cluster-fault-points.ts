@@ -29,6 +29,10 @@ export class ClusterFaultPoints implements ClientOperations {
 		return faultPoints;
 	}
 
+	get reached(): readonly string[] {
+		return [...new Set([...this.#nodes.values()].flatMap(({ reached }) => reached))];
+	}
+
 	/** See `Cluster.hearCalls`. */
 	hearCalls(hear: (call: ReachedCall) => void): () => void {
 		for (const { listeners } of this.#nodes.values()) listeners.add(hear);

@@ -79,7 +79,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 	readonly #files = new FileTargets();
 	readonly #requests = new Set<string>();
 	readonly #counts = new Map<string, number>();
-	/** The same without the calls that only a passive observer has seen. */
+	/** The same without the calls that no fault and no active observer has waited for. */
 	readonly #activeCounts = new Map<string, number>();
 	readonly #messages: ProgramCall[] = [];
 	/** The crashes that are injected after the next answer. */
@@ -92,6 +92,11 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 		const { recoveryBusyMsMax: busyMsMax, hasCrashed, now } = environment;
 		const isRecovering = (): boolean => this.phases.current === 'recovery';
 		if (busyMsMax !== undefined) this.spinWatch = new SpinWatch({ node: id, busyMsMax, hasCrashed, now, isRecovering });
+	}
+
+	/** See `DeterministicCluster.reachedFaultPoints`. */
+	get reached(): readonly string[] {
+		return [...this.#counts.keys()];
 	}
 
 	get isWatched(): boolean {

@@ -68,7 +68,7 @@ export interface ReachedFaultPoint {
 
 /** The fault points of one node, as its program and its `NodeProgram` see them. They outlive restarts. */
 export interface ProgramFaultPoints {
-	/** Whether there is an observer or an armed fault. Calls are reported only then. */
+	/** Whether there is an observer or an armed fault. Otherwise the calls of the fast path are not reported. */
 	readonly isWatched: boolean;
 	/** Whether a trigger waits for the text of a call. */
 	readonly needsTexts: boolean;

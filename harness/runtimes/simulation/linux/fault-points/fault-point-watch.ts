@@ -53,7 +53,7 @@ export class FaultPointWatch implements SyscallInterceptor {
 		this.#workingFolder = workingFolder.replace(/\/*$/, '/');
 	}
 
-	/** Whether it must see the program's syscalls. */
+	/** Whether it must also see the syscalls of the fast path. */
 	get isActive(): boolean {
 		return this.#faultPoints.isWatched || this.#fullFile !== undefined;
 	}

@@ -71,7 +71,7 @@ export class ProgramState {
 	stalls: ThreadStalls | undefined;
 	/** Set if somebody wants a log of all syscalls. The fast path is then off. */
 	readonly trace: SyscallLogger | undefined;
-	/** Set while the fault points of the node are watched. The fast path then leaves files and sockets to the tracer. */
+	/** Set if the program has fault points. */
 	interceptor: SyscallInterceptor | undefined;
 	/** Set when its first process has ended. */
 	exitCode: number | undefined;

@@ -71,6 +71,7 @@ export class LinuxProgram implements Execution {
 		this.#workingFolder = workingFolder;
 		this.#faultPoints =
 			host.faultPoints && new FaultPointWatch(this.#state, host.faultPoints, machine.places.inMachine(workingFolder));
+		this.#state.interceptor = this.#faultPoints;
 		this.#stalls = stalls;
 		if (host.network !== undefined) host.network.udp.hosts = parseHosts(host.provided?.get('/etc/hosts') ?? '');
 		this.#whenEnded = ended;
@@ -197,8 +198,7 @@ export class LinuxProgram implements Execution {
 	#synchronize(): void {
 		const { clock, host, machine, disk } = this.#state;
 		machine.shared.isDiskFull = disk.space.isFull;
-		this.#state.interceptor = this.#faultPoints?.isActive ? this.#faultPoints : undefined;
-		machine.shared.stopsAtDescriptors = this.#state.interceptor !== undefined;
+		machine.shared.stopsAtDescriptors = this.#faultPoints?.isActive ?? false;
 		const node = host.monotonicNanos() + upNanos;
 		this.#noticeNetwork();
 		if (node > clock.now) clock.now = node;
