@@ -52,7 +52,9 @@ export interface Experience {
 }
 
 /** `faultPoints`: all faults are at fault points. `mixed`: only the crashes are. `times`: all come at random times. */
-const faultDeck = ['none', 'faultPoints', 'times', 'mixed'] as const;
+const faultModes = ['faultPoints', 'times', 'mixed'] as const;
+/** Runs without faults are rare, because the others have concurrent clients and calm stretches too. */
+const faultDeck: readonly boolean[] = [false, ...Array(7).fill(true)];
 
 const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 	kill: 'fault-point-kill',
@@ -61,7 +63,7 @@ const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 };
 
 /** The `size` of the smallest run of a Linux program: a few seconds of CPU time. */
-const smallestSize = 180_000;
+const smallestSize = 120_000;
 
 /** Each fault at a fault point waits for a recovery, which takes virtual time but little work. */
 const sweepTimeFactor = 3;
@@ -83,6 +85,7 @@ export function luby(position: number): number {
 export class RunVariation {
 	readonly #given: PartialTestOptions;
 	readonly #usesFaultPoints: boolean;
+	readonly #hasOneSeed: boolean;
 	readonly #environment: Omit<DrawEnvironment, 'drawSeed'>;
 	/** The number of cards that each deck has dealt. */
 	readonly #dealt = new Map<string, number>();
@@ -113,7 +116,7 @@ export class RunVariation {
 		this.#given = given;
 		this.#usesFaultPoints = usesFaultPoints;
 		this.#environment = environment;
-		if (hasOneSeed) this.#dealt.set('faults', faultDeck.indexOf('times'));
+		this.#hasOneSeed = hasOneSeed;
 	}
 
 	/** Returns the next run. Call it for every seed in order, also for those of other shards. */
@@ -121,7 +124,7 @@ export class RunVariation {
 		this.#firstSeed ??= seed;
 		const { workload, isNew } = this.#nextWorkload(seed);
 		const named = { ...this.#given, seed, workload: workload.name };
-		const faults = isNew ? this.#deal('first faults', faultDeck.slice(1)) : this.#deal('faults', faultDeck);
+		const faults = isNew ? this.#deal('first faults', faultModes) : this.#nextFaults();
 		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(named).includes('kill');
 		// Stalls multiply the cost of each node, and a race needs no further one.
 		const isSmall = isNew || isSweep || (this.#count > 0 && this.#hasStalls(named));
@@ -132,6 +135,11 @@ export class RunVariation {
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
 		const drawn = isSweep ? this.#asSweep(sized) : this.#withFaults(sized);
 		return faults === 'times' || !this.#usesFaultPoints ? drawn : this.#atFaultPoints(drawn, sized, experience);
+	}
+
+	#nextFaults(): (typeof faultModes)[number] | 'none' {
+		if (this.#hasOneSeed) return 'times';
+		return this.#deal('has faults', faultDeck) ? this.#deal('faults', faultModes) : 'none';
 	}
 
 	/** The default workload until it has had faults, and then each other one. After that, half of the runs have the default workload. */
