@@ -12,7 +12,8 @@ export function refusal(error: string): Completion {
 export function outcomeOfStatus(status: number): OperationOutcome | undefined {
 	if (status < 300) return undefined;
 	if ([301, 302, 307, 308, 421].includes(status)) return 'redirected';
-	if (status < 500) return 'refused';
+	// 507 reports a quota (RFC 4331, section 6).
+	if (status < 500 || status === 507) return 'refused';
 	return [502, 503, 504].includes(status) ? 'unavailable' : 'error';
 }
 
