@@ -246,10 +246,10 @@ class RecoveryWait {
 			const shares = (outage: Outage): boolean => outage.failed.some((one) => failed.includes(one));
 			if (awaited.some((outage) => outage.kind === kind && (outage.scope === 'cluster' || shares(outage))))
 				return false;
-			return (
-				!mayBeOutage ||
-				this.#outages.some(({ hasAnswer, result }) => hasAnswer && result.nodes.length === 1 && shares(result))
+			const ofNode = this.#outages.find(
+				({ result }) => result.scope !== 'key' && result.nodes.length === 1 && shares(result),
 			);
+			return ofNode?.hasAnswer ?? !mayBeOutage;
 		});
 	}
 

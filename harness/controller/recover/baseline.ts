@@ -1,4 +1,5 @@
 import {
+	betweenAnswers,
 	codeOf,
 	groupBy,
 	hasFailed,
@@ -21,6 +22,8 @@ interface Errors {
 	readonly hasWorkingKeys?: boolean;
 	/** See `SuspectErrors`. */
 	readonly latest?: ErrorCount;
+	/** See `SuspectErrors`. */
+	readonly isAtServingNode?: boolean;
 }
 
 /** How many of some attempts have failed. */
@@ -56,6 +59,7 @@ export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount): boolean {
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
+	readonly #atServingNodes: readonly RecoveryAttempt[];
 	readonly #onWorkingKeys: ReadonlySet<RecoveryAttempt>;
 
 	/**
@@ -71,6 +75,9 @@ export class ErrorBaseline {
 			}),
 		);
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
+		this.#atServingNodes = betweenAnswers(attempts)
+			.filter((one) => one.to < until)
+			.sort((a, b) => a.invoked - b.invoked);
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
@@ -104,12 +111,11 @@ export class ErrorBaseline {
 	 * For each attempt of the kind, whether it has the symptom: at all nodes, and at each node that has it. After a failover, another
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
-	#seriesOf({ kind, symptom, hasWorkingKeys }: Errors): readonly (readonly boolean[])[] {
+	#seriesOf({ kind, symptom, hasWorkingKeys, isAtServingNode }: Errors): readonly (readonly boolean[])[] {
 		const hasSymptom = (one: RecoveryAttempt): boolean => !isServed(one) && symptomOf(one) === symptom;
-		if (!this.#attempts.some(hasSymptom)) return [];
-		const ofKind = this.#attempts.filter(
-			(one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)),
-		);
+		const comparable = isAtServingNode ? this.#atServingNodes : this.#attempts;
+		if (!comparable.some(hasSymptom)) return [];
+		const ofKind = comparable.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(hasSymptom));
 	}

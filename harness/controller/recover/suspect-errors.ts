@@ -56,6 +56,8 @@ export interface SuspectErrors {
 	readonly latest?: ErrorCount;
 	/** For `unfinished`: whether no answer has followed any of them. */
 	readonly mayBeOutage?: boolean;
+	/** For `unfinished`: whether an answer has followed most of them. The errors of a standby then do not explain them. */
+	readonly isAtServingNode?: boolean;
 	readonly period: CalmPeriod;
 	/** The injections since the system last worked. */
 	readonly causes: readonly FaultEvent[];
@@ -227,7 +229,7 @@ class PeriodView {
 		return streams.flatMap((stream) => {
 			// The errors before the first answer are part of the recovery.
 			if (!stream.some(isAnswered)) return [];
-			const mayBeOutage = !betweenAnswers(stream).some(isProbed);
+			const whileServing = betweenAnswers(stream).filter(isProbed);
 			const sinceServed = stream.slice(stream.findIndex(isAnswered));
 			const failed = sinceServed.filter(isProbed);
 			return groupBy(failed, (one) => `${symptomOf(one)} ${working.has(one)}`).flatMap((alike) => {
@@ -239,7 +241,8 @@ class PeriodView {
 				return this.#grouped('unfinished', alike, stream).map((errors) => ({
 					...errors,
 					proof,
-					mayBeOutage,
+					mayBeOutage: whileServing.length === 0,
+					isAtServingNode: whileServing.length > failed.length / 2,
 					hasWorkingKeys,
 					latest: laterHalf(alike, stream),
 				}));

@@ -68,10 +68,8 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
 	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
 	const rest = limitOf(recovery) + logsOf(shown, recovery);
-	const cause =
-		needsFault || faults.length === 0
-			? causeOf(suspects.length > 0 ? suspects : lastInjection(faults), run)
-			: 'It also happens without faults.';
+	const causes = suspects.length > 0 ? suspects : lastInjection(faults);
+	const cause = causeOf(needsFault ? causes : [], run);
 	const [node, otherNode] = nodesOf(outages);
 	return {
 		type: limitMs === undefined ? 'no-recovery' : 'no-progress',
@@ -123,8 +121,9 @@ export function errorsOf(failed: readonly RecoveryAttempt[], { history }: Record
 }
 
 /** A sentence about the faults before an outage. */
-export function causeOf(faults: readonly FaultEvent[], { test }: RecordedRun): string {
-	return faults.length > 0 ? `It began with ${nameFaults(faults, test.nodes)}.` : 'There was no fault.';
+export function causeOf(faults: readonly FaultEvent[], run: RecordedRun): string {
+	if (faults.length > 0) return `It began with ${nameFaults(faults, run.test.nodes)}.`;
+	return run.faults.length === 0 ? 'There was no fault.' : 'It also happens without faults.';
 }
 
 export function lastInjection(faults: readonly FaultEvent[]): readonly FaultEvent[] {

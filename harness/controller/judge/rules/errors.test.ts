@@ -370,6 +370,28 @@ describe('the run without faults is the standard', () => {
 		expect(await outcomeOf(withSuccessor(undefined), { successMin: 0.2 })).toEqual([false, 'no-recovery']);
 	});
 
+	it('but a standby is none for the node that serves', async () => {
+		const until = (end: number) =>
+			outcomeOf(
+				({ node, since, chance }) => (node !== 'n1' || (between(0, end, since) && chance(0.3))) && 'status 503',
+				{ successMin: 0.1 },
+			);
+		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+		expect(await until(3)).toEqual([true]);
+	});
+
+	it('but not if it breaks down itself', async () => {
+		const verdict = await verdictOf(({ now, chance }) => now > 7 && chance(0.4) && 'status 500');
+		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toContain('It also happens without faults');
+		expect(await outcomeOf(({ now }) => now % 3 > 2.5 && 'status 500')).toEqual([true]);
+	});
+
+	it('for a quota', async () => {
+		expect(await outcomeOf(({ type, now }) => type === 'add' && now > 5 && 'status 507')).toEqual([true]);
+		const stuck = await outcomeOf(({ type, since }) => type === 'add' && since !== undefined && 'status 507');
+		expect(stuck).toEqual(['unknown', 'errors of add without end: status 507']);
+	});
+
 	it('for a standby that fails in a new way', async () => {
 		const errorOf = ({ node, type, since }: Request) =>
 			type === 'add' && node !== 'n2' && (since === undefined ? 'moved' : 'status 500');

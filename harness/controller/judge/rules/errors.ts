@@ -5,8 +5,7 @@
 import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import type { RunSpec } from '../../plan/run-spec.ts';
-import { mayBeRefusal } from '../../recover/attempts.ts';
+import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
@@ -24,15 +23,24 @@ const significance = 0.01;
 
 /** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
 export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
-	const { spec, faults } = run;
 	const suspects = suspectsOf(run);
-	const report = (some: readonly SuspectErrors[]) => findingsOf(some, run);
-	if (faults.length === 0) return suspects.filter(isProbed).map((errors) => beyondStart(errors, run));
+	if (run.faults.length === 0) return suspects.filter(isProbed).map((errors) => beyondStart(errors, run));
 	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
-	return beyond(withoutFaults(run), suspects, (further) => [
-		...report(further.filter((errors) => !isAroundChange(errors))),
-		...beyond({ ...spec, restartsOnly: true }, further.filter(isAroundChange), report),
-	]);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		// A control run that has broken down in the same way is no standard.
+		const needNoFault = suspects.filter(isProbed).filter((errors) => isEndless(errors) && isEndlessIn(control, errors));
+		const further = beyond(control, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
+		return [
+			...findingsOf(
+				further.filter((errors) => !isAroundChange(errors)),
+				run,
+			),
+			...beyondRestarts(further.filter(isAroundChange), run),
+			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
+		];
+	};
+	const steps = suspects.some(isEndless) ? [checker] : [];
+	return suspects.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
 }
 
 /** Server errors without any fault are no finding, but the user should see them. */
@@ -67,16 +75,24 @@ function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	return { checker, level: 'open', control: start.spec, conclude };
 }
 
-function beyond(
-	control: RunSpec,
-	suspects: readonly SuspectErrors[],
-	report: (further: readonly SuspectErrors[]) => readonly RunFinding[],
-): readonly RunFinding[] {
-	const conclude = (other: RecordedRun | Error): readonly RunFinding[] => {
-		const baseline = new ErrorBaseline(other instanceof Error ? [] : other.attempts);
-		return report(suspects.filter((errors) => !baseline.hasBurstOf(errors, significance)));
-	};
-	return suspects.length === 0 ? [] : [{ checker, level: 'open', control, conclude }];
+function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	const conclude = (control: RecordedRun | Error) => findingsOf(beyond(control, suspects), run);
+	return suspects.length === 0
+		? []
+		: [{ checker, level: 'open', control: { ...run.spec, restartsOnly: true }, conclude }];
+}
+
+function beyond(control: RecordedRun | Error, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
+	const baseline = new ErrorBaseline(control instanceof Error ? [] : control.attempts);
+	return suspects.filter((errors) => !baseline.hasBurstOf(errors, significance));
+}
+
+function isEndlessIn(control: RecordedRun | Error, { kind, symptom }: SuspectErrors): boolean {
+	if (control instanceof Error || control.recovery === undefined) return false;
+	const { errors, outages } = control.recovery;
+	return [...errors, ...outages].some(
+		(one) => one.endedAt === undefined && one.kind === kind && symptomOf(one.failed[0]) === symptom,
+	);
 }
 
 function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
