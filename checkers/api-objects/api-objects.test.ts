@@ -237,7 +237,8 @@ describe('a request with an uncertain outcome', () => {
 
 	it('may be a refusal if its 2xx has an unfamiliar body', async () => {
 		const rules = { responseForms: ['object', '{ok: true}'] };
-		const answered = (ok: boolean) => (h: ApiHistory) => h.create(1).change(1, { color: 'blue' }, { ok }).read(1);
+		const answered = (ok: boolean) => (h: ApiHistory) =>
+			h.create(1).change(1, { color: 'blue' }, { ok }).read(1).create(2);
 		expect(await typesOf(answered(true), flawless, rules)).toEqual(['lost-update']);
 		expect(await check(answered(false), flawless, rules)).toMatchObject({
 			valid: true,
@@ -415,5 +416,50 @@ describe('a zero that the service replaces by a default', () => {
 				.change(1, { name: '' }, item(1, { name: 'unnamed' }))
 				.read(1, name);
 		expect(await typesOf(steps)).toEqual(['lost-update']);
+	});
+});
+
+describe('data that a successful response lacks', () => {
+	const error = { error: 'cannot decode' };
+	const restarted = (h: ApiHistory) => h.create(1).wait(2).crash();
+	const withoutColor = (h: ApiHistory) => h.begin('GET /items/1')({ id: 1, name: 'item 1', stock: 1 });
+
+	it.each<[string, Steps, Steps]>([
+		[
+			'answers without the object in items',
+			(h) => restarted(h).begin('GET /items/1')(error),
+			(h) => h.create(1).delete(1).begin('GET /items/1')(error),
+		],
+		['items.color lost in a restart', (h) => restarted(h).read(1, { color: '' }), (h) => restarted(h).read(1)],
+		[
+			'items.color lost in a restart',
+			(h) => withoutColor(restarted(h)),
+			(h) =>
+				withoutColor(
+					h
+						.begin('POST /items', { name: 'item 1', color: '', stock: 1 })(item(1, { color: '' }))
+						.wait(2)
+						.crash(),
+				),
+		],
+		[
+			'answers without items.color',
+			(h) => withoutColor(h.create(1)),
+			(h) => withoutColor(h.create(1).change(1, { color: '' })),
+		],
+		['list without objects in items', (h) => h.create(1).list().read(1), (h) => h.create(1).create(2).list(2).read(1)],
+		[
+			'list without objects in items',
+			(h) => h.create(1).begin('GET /items')(error).read(1),
+			(h) => h.create(1).delete(1).begin('GET /items')(error).read(1, null),
+		],
+	])('is to review: %s', async (behavior, wrong, correct) => {
+		expect((await check(wrong)).toReview).toMatchObject([{ behavior }]);
+		expect((await check(correct)).toReview).toBeUndefined();
+	});
+
+	it('shows that writes have stopped working', async () => {
+		const { reason } = await check((h) => h.create(1).read(1).begin('POST /items', { name: 'last' })(error));
+		expect(reason).toMatch(/writes stopped working.*cannot decode/);
 	});
 });

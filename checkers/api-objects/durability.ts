@@ -7,6 +7,7 @@ import {
 	type ReviewItem,
 } from '../../harness/model/index.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
+import { quote } from './quote.ts';
 
 /** What crashes may do to the objects of a resource. */
 export interface Durability {
@@ -87,6 +88,50 @@ export function lostDataOf(
 		];
 	}
 	return [];
+}
+
+/** The same for the fields that a restart resets. */
+export function lostFieldsOf(
+	{ name }: ApiResource,
+	requests: readonly ObjectRequest[],
+	{ resets }: Durability,
+	volatile: ReadonlySet<string>,
+): readonly ReviewItem[] {
+	return [...resets].flatMap(([field, times]) => {
+		const lost = volatile.has(field) ? undefined : firstReset(field, times, requests);
+		if (lost === undefined) return [];
+		const { creation, read } = lost;
+		const value = field in read.fields! ? `${field} ${JSON.stringify(read.fields![field])}` : `no ${field}`;
+		return {
+			behavior: `${name}.${field} lost in a restart`,
+			anomaly: {
+				type: 'lost-field',
+				message: `${quote(read)} returns ${value} after a restart, although ${quote(creation)} had been acknowledged.`,
+				meaning: 'The service does not keep this field across a restart.',
+				operations: [creation.operation.invoked, read.operation.invoked],
+			},
+			reason: 'A service may reset a field when it starts, such as the status of a running job',
+			count: 1,
+		};
+	});
+}
+
+/** The first object whose field has changed with nothing but a crash since its creation. */
+function firstReset(field: string, times: readonly number[], requests: readonly ObjectRequest[]): Survivor | undefined {
+	const unchanged = new Map<string | undefined, RequestOf<'create'>>();
+	for (const request of requests) {
+		const creation = unchanged.get(request.id);
+		if (request.kind === 'create') unchanged.set(request.id, request);
+		else if (request.kind !== 'read') unchanged.delete(request.id);
+		else if (creation !== undefined && request.fields !== null && hasChanged({ creation, read: request }, field)) {
+			const isBetween = (time: number): boolean =>
+				creation.operation.completedAt <= time && time <= request.operation.invokedAt;
+			// Many services omit an empty value.
+			if (times.some(isBetween) && (creation.fields[field] || field in request.fields))
+				return { creation, read: request };
+		}
+	}
+	return undefined;
 }
 
 function crashesIn(faults: readonly FaultEvent[]): readonly ServiceCrash[] {

@@ -1,10 +1,10 @@
-import type { Anomaly } from '../../harness/model/index.ts';
+import { type Anomaly, isAcceptedResult, truncate } from '../../harness/model/index.ts';
 import type { ObjectRequest } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 
 /**
- * A run ends with a creation, and changes of the new object, one at a time. Returns the first of them that got a 4xx. A rate limit
- * does not count, nor does a 404 for an object that may not be visible yet.
+ * A run ends with a creation, and changes of the new object, one at a time. Returns the first of them that got a 4xx or an
+ * unfamiliar body. A rate limit does not count, nor does a 404 for an object that may not be visible yet.
  */
 export function finalRefusalIn(requests: readonly ObjectRequest[]): ObjectRequest | undefined {
 	const last = requests.findLastIndex(({ kind }) => kind === 'create');
@@ -21,13 +21,15 @@ export function finalRefusalIn(requests: readonly ObjectRequest[]): ObjectReques
 	return changes.find((change) => isRefused(change) && change.operation.status !== 404);
 }
 
-function isRefused({ operation: { type, status } }: ObjectRequest): boolean {
+function isRefused({ outcome, operation: { type, status, output } }: ObjectRequest): boolean {
+	if (type === 'ok') return outcome === 'unknown' && !isAcceptedResult(output);
 	return type === 'fail' && ![undefined, 429].includes(status);
 }
 
 /** The text for a final refusal. */
 export function describeRefusal(request: ObjectRequest): string {
-	return `such a request worked during learning, but ${quoteWithTime(request)} got ${request.operation.error}`;
+	const { error, output } = request.operation;
+	return `such a request worked during learning, but ${quoteWithTime(request)} got ${error ?? truncate(JSON.stringify(output), 100)}`;
 }
 
 /** A final refusal never fails the run, but it needs a control run as an anomaly does. */

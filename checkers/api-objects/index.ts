@@ -15,8 +15,9 @@ import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
 import { type Classification, classificationsOf } from './control-run.ts';
-import { lostDataOf } from './durability.ts';
+import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { describeRefusal, refusalAnomaly } from './final-refusal.ts';
+import { incompleteAnswersOf } from './incomplete-answers.ts';
 import { judgeResources } from './judge-resource.ts';
 import type { ObjectRequest } from './object-requests.ts';
 import {
@@ -26,6 +27,7 @@ import {
 	nameOf,
 	operationCountOf,
 	testedOperationsOf,
+	volatileFieldsIn,
 } from './summary.ts';
 import { anomalyOf, type RuleViolation } from './violation.ts';
 
@@ -55,6 +57,8 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 	const toReview = resources.flatMap((one) => [
 		...reviewItemsOf(one),
 		...lostDataOf(one.resource, one.requests, one.durability),
+		...lostFieldsOf(one.resource, one.requests, one.durability, volatileFieldsIn(one)),
+		...incompleteAnswersOf(one, volatileFieldsIn(one)),
 	]);
 	const coverage = coverageOf(input.history, resources);
 	const undecided = resources.reduce((sum, resource) => sum + resource.undecided, 0);

@@ -11,6 +11,8 @@ export interface ResourceHistory extends ResourceRules {
 	readonly finalRefusal: ObjectRequest | undefined;
 	/** The successful requests for its list. */
 	readonly lists: readonly Operation[];
+	/** The successful `GET` requests that are not among `requests`. */
+	readonly otherReads: readonly Operation[];
 	readonly durability: Durability;
 	/** The periods in which a clock was wrong, in nanoseconds. */
 	readonly wrongClocks: readonly { readonly from: number; readonly to: number }[];
@@ -25,6 +27,8 @@ export function resourceHistoryOf(
 	const all = objectRequestsOf(operations, rules);
 	const requests = all.filter(({ outcome }) => outcome !== 'rejected');
 	const lists = operations.filter(({ f, key, type }) => f === 'GET' && key === resource.list && type === 'ok');
+	const understood = new Set(all.map(({ operation }) => operation));
+	const otherReads = operations.filter((one) => one.f === 'GET' && one.type === 'ok' && !understood.has(one));
 	const wrongClocks = faults
 		.filter(({ type, fault }) => type === 'inject' && familyOf(fault.kind) === 'clock')
 		.map((inject) => ({ from: inject.time, to: healingOf(inject, faults) }));
@@ -33,6 +37,7 @@ export function resourceHistoryOf(
 		requests,
 		finalRefusal: finalRefusalIn(all),
 		lists,
+		otherReads,
 		durability: durabilityOf(resource, requests, faults),
 		wrongClocks,
 	};

@@ -77,15 +77,17 @@ function hasLearnedAll(history: History): boolean {
 	);
 }
 
+/** The fields that have changed without a request, during learning or in the control run. */
+export function volatileFieldsIn({ resource, rulings }: ClassifiedResource): ReadonlySet<string> {
+	return new Set([...resource.volatile, ...rulings.flatMap((one) => (one.kind === 'volatile' ? one.field : []))]);
+}
+
 /** What was not checked in a resource, and why. */
 function limitsOf(ruled: ClassifiedResource): readonly SkippedCheck[] {
 	const { resource, rulings, requests, judged, listExtent } = ruled;
 	const { name, collection } = resource;
 	if (judged === 0) return [skip(collection, 'after learning, no object could be created and read')];
-	const volatile = new Set([
-		...resource.volatile,
-		...rulings.flatMap((one) => (one.kind === 'volatile' ? one.field : [])),
-	]);
+	const volatile = volatileFieldsIn(ruled);
 	const allowed = new Set(
 		rulings.flatMap((one) => (one.kind === 'allowed' ? hintFor('allow', one.behavior, resource) : [])),
 	);
@@ -141,7 +143,12 @@ function durabilityLimitsOf(
 	return [
 		...(loss === undefined
 			? []
-			: [skip(`durability of ${name}`, `the data did not survive a ${loss.kind} of the idle service. ${advice}`)]),
+			: [
+					skip(
+						`durability of ${name}`,
+						`the data was not seen to survive a ${loss.kind} of the idle service. ${advice}`,
+					),
+				]),
 		...fields.map((field) =>
 			skip(`durability of ${name}.${field}`, `the value did not survive a crash of the idle service. ${advice}`),
 		),

@@ -45,6 +45,8 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 		'The service crashed or stopped working while Faultline was learning how to call its operations.',
 	],
 	['lost-data', 'The service lost all objects of a resource in a crash, and it is not declared to keep none.'],
+	['lost-field', 'The service does not keep a field across a restart.'],
+	['incomplete-answer', 'A successful response lacks data that the service should have.'],
 	['nothing-checked', 'Faultline called the operations of the API, but could not check any answer against a model.'],
 	['unwritten-value', 'A read returned a value that no client had written.'],
 	['deleted-object', 'A deleted object reappeared.'],
