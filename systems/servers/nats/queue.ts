@@ -85,7 +85,7 @@ export class WorkQueue {
 			const found = messages.filter((message) => message !== null);
 			for (const message of found) taken.set(message.json(), message);
 			if (found.length === 0 && (await this.#isEmptyExcept(taken.size, manager))) break;
-			if (isLate()) throw new Error('the queue was not empty in time');
+			if (isLate()) throw new Error(`the queue was not empty in time: ${await this.#describe(manager)}`);
 			if (found.length === 0) await new Promise((resolve) => setTimeout(resolve, pauseMs));
 		}
 		// If an acknowledgement is lost, the message is redelivered.
@@ -101,6 +101,12 @@ export class WorkQueue {
 		const { state } = await manager.streams.info(this.#name);
 		const { num_pending, num_ack_pending, delivered } = await manager.consumers.info(this.#name, consumerName);
 		return num_pending === 0 && num_ack_pending <= taken && delivered.stream_seq >= state.last_seq;
+	}
+
+	async #describe(manager: JetStreamManager): Promise<string> {
+		const { state } = await manager.streams.info(this.#name);
+		const { num_pending, num_ack_pending, delivered } = await manager.consumers.info(this.#name, consumerName);
+		return `${state.messages} stored, ${num_pending} pending, ${num_ack_pending} unacknowledged, delivered ${delivered.stream_seq} of ${state.last_seq}`;
 	}
 
 	async #next(): Promise<Msg | null> {
