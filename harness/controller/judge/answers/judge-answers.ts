@@ -10,7 +10,7 @@ import {
 import { countOf, listOf } from '../../../model/support/words.ts';
 import { type AttemptOutcome, type AttemptsOfKind, attemptsOf } from './attempts.ts';
 import { errorOf, frequentErrors } from './frequent-errors.ts';
-import { type Disturbances, isHealthy } from './healthy-time.ts';
+import { type Disturbances, isAfterRecovery, isHealthy } from './healthy-time.ts';
 import { defaultSuccessMin, findShortfall } from './success-share.ts';
 
 /** After this many refusals of one kind of operation without a success, chance is ruled out. */
@@ -91,7 +91,7 @@ function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput
 	const isSilence = invoked.every(
 		(index, position) => outcomes[position] !== 'error' || history.operation(index).status !== undefined,
 	);
-	return isSilence && invoked.length < affectedMax && !invoked.some(isHealthy(input));
+	return isSilence && invoked.length < affectedMax && !invoked.some(isAfterRecovery(input));
 }
 
 /** A client that times out is replaced by a client of another node, so a silent node soon gets no more requests. */
