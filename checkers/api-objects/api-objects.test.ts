@@ -453,6 +453,20 @@ describe('data that a successful response lacks', () => {
 			(h) => h.create(1).begin('GET /items')(error).read(1),
 			(h) => h.create(1).delete(1).begin('GET /items')(error).read(1, null),
 		],
+		[
+			'stale list of items',
+			(h) => h.create(1).change(1, { color: 'blue' }).list(1).read(1, { color: 'blue' }),
+			(h) =>
+				h
+					.create(1)
+					.list(item(1, { color: 'r…' }))
+					.read(1),
+		],
+		[
+			'stale list of items',
+			(h) => h.create(1).delete(1).list(1).read(1, null),
+			(h) => h.create(1).begin('DELETE /items/1')(unavailable).list(1).read(1, null),
+		],
 	])('is to review: %s', async (behavior, wrong, correct) => {
 		expect((await check(wrong)).toReview).toMatchObject([{ behavior }]);
 		expect((await check(correct)).toReview).toBeUndefined();

@@ -1,14 +1,17 @@
 /** Successful responses that lack data which the service had returned. No rule can check them, so they are to review. */
 import {
+	type Fields,
 	idInPath,
 	isFields,
+	isSameJson,
 	itemsIn,
 	type Operation,
 	objectIn,
 	type ReviewItem,
 	truncate,
 } from '../../harness/model/index.ts';
-import type { ObjectRequest } from './object-requests.ts';
+import { listOf } from './lists.ts';
+import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quote } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
 import { isDoneBefore } from './violation.ts';
@@ -21,6 +24,7 @@ export function incompleteAnswersOf(history: ResourceHistory, volatile: Readonly
 	return [
 		withoutObject(history, objects),
 		withoutItems(history, objects),
+		withOldItem(fields, history),
 		...fields.map((field) => withoutField(field, history, objects)),
 	].filter((item) => item !== undefined);
 }
@@ -60,6 +64,40 @@ function withoutItems({ resource, lists }: ResourceHistory, objects: Objects): R
 		.flat()
 		.find((one) => one.kind === 'read' && one.fields !== null && one.operation.invoked > first.completed);
 	return found && itemOf(`list without objects in ${resource.name}`, first, found, 'finds an object');
+}
+
+/** A list may summarize its objects, so only a value that the object once had counts, or an object that was deleted. */
+function withOldItem(fields: readonly string[], history: ResourceHistory): ReviewItem | undefined {
+	const { resource, lists, requests } = history;
+	const list = lists.length === 0 || resource.requirements?.eventual ? undefined : listOf(lists.at(-1)!, history);
+	if (list === undefined) return undefined;
+	const beganAt = lists[0]!.invoked;
+	for (const [id, item] of list.items) {
+		const own = requests.filter((one) => one.id === id);
+		const read = own.at(-1);
+		const writes = own.filter(({ kind }) => kind !== 'read');
+		if (read?.kind !== 'read' || read.operation.invoked < beganAt) continue;
+		if (writes.some(({ operation }) => operation.invoked > beganAt)) continue;
+		const compared = read.fields === null ? resource.identifying : fields.filter((field) => field in read.fields!);
+		const old = compared.find((field) => isOldValue(field, item, read.fields, writes));
+		if (old === undefined) continue;
+		const found = read.fields === null ? 'finds nothing' : `returns ${old} ${JSON.stringify(read.fields[old])}`;
+		const review = itemOf(`stale list of ${resource.name}`, { ...list.operation, output: item }, read, found);
+		return { ...review, reason: 'A list may come from an index or a cache that is updated later' };
+	}
+	return undefined;
+}
+
+/** A write with an unknown outcome may have taken effect between the list and the read. */
+function isOldValue(field: string, listed: Fields, read: Fields | null, writes: readonly ObjectRequest[]): boolean {
+	if (!(field in listed) || isSameJson(listed[field], read?.[field])) return false;
+	const wrote = (write: ObjectRequest, object: Fields): boolean => isSameJson(writtenTo(write, field), object[field]);
+	const explains = (write: ObjectRequest): boolean =>
+		read === null || wrote(write, listed) || wrote(write, read) || (write.kind === 'add' && write.field === field);
+	return (
+		writes.some((write) => wrote(write, listed)) &&
+		!writes.some((write) => write.outcome === 'unknown' && explains(write))
+	);
 }
 
 /** Many services omit some values, such as 0. So an earlier response must have had the field, after all writes. */

@@ -10,7 +10,7 @@ export interface JudgedList {
 	readonly extent: 'whole' | 'page' | undefined;
 }
 
-interface List {
+export interface ObjectList {
 	readonly operation: Operation;
 	readonly items: readonly (readonly [id: string, fields: Fields])[];
 }
@@ -34,13 +34,14 @@ export function judgeLists(history: ResourceHistory): JudgedList {
 	};
 }
 
-function listOf(operation: Operation, { resource: { idField } }: ResourceHistory): List | undefined {
+/** Undefined unless the response is a list of objects with ids. */
+export function listOf(operation: Operation, { resource: { idField } }: ResourceHistory): ObjectList | undefined {
 	const objects = itemsIn(operation.output)?.map(objectIn).filter(isFields);
 	if (objects === undefined || objects.some((object) => object[idField] === undefined)) return undefined;
 	return { operation, items: objects.map((object) => [String(object[idField]), object]) };
 }
 
-function listedTwice({ operation, items }: List, { requests }: ResourceHistory): readonly RuleViolation[] {
+function listedTwice({ operation, items }: ObjectList, { requests }: ResourceHistory): readonly RuleViolation[] {
 	const counts = new Map<string, number>();
 	for (const [id] of items) counts.set(id, (counts.get(id) ?? 0) + 1);
 	return [...counts].flatMap(([id, count]) => {
@@ -55,7 +56,10 @@ function listedTwice({ operation, items }: List, { requests }: ResourceHistory):
  * Finds two objects with a text that only one request has sent, a creation. No other write may have reached either object: it could
  * have made a copy, as a conflicting edit does in Dropbox.
  */
-function createdTwice({ operation, items }: List, { resource, requests }: ResourceHistory): readonly RuleViolation[] {
+function createdTwice(
+	{ operation, items }: ObjectList,
+	{ resource, requests }: ResourceHistory,
+): readonly RuleViolation[] {
 	const violations = new Map<ObjectRequest, RuleViolation>();
 	const changed = new Set(requests.filter(({ kind }) => kind !== 'create' && kind !== 'read').map(({ id }) => id));
 	for (const field of resource.identifying.filter((name) => resource.tracked.includes(name))) {
@@ -91,7 +95,7 @@ function sendersOfTexts(
  * wrong clock: a list may cover only a period of time.
  */
 function missing(
-	{ operation: list, items }: List,
+	{ operation: list, items }: ObjectList,
 	{ requests, resource, wrongClocks }: ResourceHistory,
 ): readonly RuleViolation[] {
 	const hasWrongTime = ({ operation }: ObjectRequest): boolean =>
