@@ -52,8 +52,8 @@ export function successesAgainst({ errors, attempts }: ErrorCount): number {
 }
 
 /** Whether chance cannot explain that the sample has the higher rate. */
-export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount): boolean {
-	return chanceOf(sample, usual) < chanceMin;
+export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount, level: number = chanceMin): boolean {
+	return chanceOf(sample, usual) < level;
 }
 
 /** The errors that a system has in ordinary operation. */

@@ -18,8 +18,8 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { ErrorBaseline, type ErrorCount, isOrdinarySeries, successesAgainst } from './baseline.ts';
-import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart } from './calm-periods.ts';
+import { ErrorBaseline, type ErrorCount, isMoreFrequent, isOrdinarySeries, successesAgainst } from './baseline.ts';
+import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart, firstFaultAt } from './calm-periods.ts';
 
 /** A system has recovered when it has served for this long without an error. */
 const recoveredNanos = 1e9;
@@ -89,7 +89,7 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused());
+		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));
 		suspects.push(...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
@@ -142,6 +142,28 @@ function finalRefusals(stream: readonly RecoveryAttempt[], since: number): reado
 	const refused = stream.slice(servedUntil).filter((one) => isRefused(one) && one.from >= since);
 	const working = stream.slice(0, servedUntil).filter(isAnswered);
 	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
+}
+
+/** A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind had never got before. */
+function newRefusals(
+	after: readonly RecoveryAttempt[],
+	before: readonly RecoveryAttempt[],
+): ReadonlySet<RecoveryAttempt> {
+	const isNew = (alike: SomeAttempts): boolean => {
+		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
+		const earlier = before.filter(isOfKind);
+		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) return false;
+		return isMoreFrequent(
+			{ errors: alike.length, attempts: after.filter(isOfKind).length },
+			{ errors: 0, attempts: earlier.length },
+			suspicionLevel,
+		);
+	};
+	return new Set(
+		groupBy(after.filter(isRefused), (one) => `${one.kind} ${symptomOf(one)}`)
+			.filter(isNew)
+			.flat(),
+	);
 }
 
 /** The attempts of one calm period. */
@@ -202,13 +224,19 @@ class PeriodView {
 		return this.#grouped('change', failed, around);
 	}
 
-	refused(): readonly SuspectErrors[] {
+	/** @param faultAt the time of the first fault */
+	refused(faultAt: number): readonly SuspectErrors[] {
 		const worked = new Set(this.#all.filter(isServed).map(({ kind }) => kind));
 		const ofWorkingKinds = this.#all.filter(({ kind }) => worked.has(kind));
 		const since = this.#period.from + recoveredNanos;
 		const settled = this.#inside.filter(({ kind, from }) => from >= since && worked.has(kind));
 		const all = groupBy(ofWorkingKinds, kindAtNode).map((stream) => finalRefusals(stream, since));
-		const isOdd = (one: RecoveryAttempt): boolean => mayBeRefusal(one) || isRefusedRegardlessOfData(one);
+		const unusual = newRefusals(
+			settled,
+			this.#all.filter(({ to }) => to < faultAt),
+		);
+		const isOdd = (one: RecoveryAttempt): boolean =>
+			mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unusual.has(one);
 		const middle = settled[settled.length >> 1]?.from ?? 0;
 		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
 			(part) => part.length >= refusalsMin && part.at(-1)!.from >= middle,

@@ -333,6 +333,18 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add without end: status 429']);
 	});
 
+	it('or conflicts of a kind that has none without faults', async () => {
+		const conflicts = (hasBegun: (request: Request) => boolean) =>
+			outcomeOf((one) => one.type === 'read' && hasBegun(one) && one.chance(0.2) && 'status 409', {
+				schedule: 'at 1500ms crash all for 200ms',
+			});
+		expect(await conflicts(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			'errors of read without end: status 409',
+		]);
+		expect(await conflicts(({ now }) => now > 2)).toEqual([true]);
+	});
+
 	it('unless there was no fault, and the system only refuses', async () => {
 		const { verdict } = await run({ system: failing(({ type, now }) => type === 'add' && now > 5 && 'full'), seed: 1 });
 		expect([verdict.valid, reviewItemsOf(verdict)[0]?.behavior]).toEqual([
