@@ -28,8 +28,8 @@ const weights = {
 	repeats: 1,
 } as const;
 
-/** The most that all follow-ups together get of `--budget`. */
-export const followUpShare: number = weights.followUps / (weights.followUps + weights.seeds);
+/** The most that all follow-ups together get of `--budget`. With Node's helper threads, which no job counts, it stays below a quarter. */
+export const followUpShare: number = weights.followUps / (weights.followUps + weights.seeds + weights.faultPoints);
 
 /** Does a piece of work, and returns its CPU time in milliseconds. */
 export type SchedulerJob = () => Promise<number>;
