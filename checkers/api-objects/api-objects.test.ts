@@ -477,3 +477,27 @@ describe('data that a successful response lacks', () => {
 		expect(reason).toMatch(/writes stopped working.*cannot decode/);
 	});
 });
+
+describe('a write that is refused after a fault', () => {
+	const conflict = new Error('status 409');
+	const restarted = (h: ApiHistory) => h.create(1).wait(2).crash().read(1).create(2);
+	const locked: Steps = (h) => restarted(h).change(1, { color: 'blue' }, conflict).read(1);
+	const behaviorsOf = async (steps: Steps, control?: Steps) =>
+		(await check(steps, control)).toReview?.map(({ behavior }) => behavior);
+
+	it('is to review, unless the control run has such a refusal, or the object works again', async () => {
+		expect(await behaviorsOf(locked)).toEqual(['refusals of PATCH in items: status 409']);
+		expect((await check(locked, null)).unconfirmed).toMatchObject([{ type: 'lasting-refusal' }]);
+		expect(await behaviorsOf(locked, locked)).toBeUndefined();
+		expect(await behaviorsOf((h) => locked(h).change(1, { color: 'green' }))).toBeUndefined();
+	});
+
+	it('is ordinary if the stock is gone, or a unique value is taken', async () => {
+		const soldOut: Steps = (h) => restarted(h).buy(1).buy(1, conflict).read(1, { stock: 0 });
+		expect(await behaviorsOf(soldOut)).toBeUndefined();
+		expect(await behaviorsOf((h) => restarted(h).change(1, { name: 'item 2' }, conflict).read(1))).toBeUndefined();
+		expect(await behaviorsOf((h) => restarted(h).buy(1, conflict).read(1), soldOut)).toEqual([
+			'refusals of POST in items: status 409',
+		]);
+	});
+});

@@ -19,6 +19,7 @@ import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { describeRefusal, refusalAnomaly } from './final-refusal.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
 import { judgeResources } from './judge-resource.ts';
+import { lastingRefusalsOf } from './lasting-refusals.ts';
 import type { ObjectRequest } from './object-requests.ts';
 import {
 	type ClassifiedResource,
@@ -50,12 +51,14 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 	const refusals = resources.flatMap(({ finalRefusal, isRefusalExplained }) =>
 		isRefusalExplained ? [] : (finalRefusal ?? []),
 	);
+	const lasting = resources.flatMap(({ lastingRefusals }) => lastingRefusals.map(({ anomaly }) => anomaly));
 	const needControlRun = [
 		...unconfirmed.anomalies,
-		...(input.controlRun === undefined ? refusals.map(refusalAnomaly) : []),
+		...(input.controlRun === undefined ? [...refusals.map(refusalAnomaly), ...lasting] : []),
 	];
 	const toReview = resources.flatMap((one) => [
 		...reviewItemsOf(one),
+		...one.lastingRefusals,
 		...lostDataOf(one.resource, one.requests, one.durability),
 		...lostFieldsOf(one.resource, one.requests, one.durability, volatileFieldsIn(one)),
 		...incompleteAnswersOf(one, volatileFieldsIn(one)),
@@ -99,6 +102,7 @@ function classifyViolations(
 		return {
 			...judged,
 			isRefusalExplained,
+			lastingRefusals: lastingRefusalsOf(judged, faults[0]?.time ?? Number.POSITIVE_INFINITY, control),
 			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
 		};
 	});

@@ -55,7 +55,7 @@ function epochsOf({ durability: { losses } }: ResourceHistory): EpochAt {
 	return (time) => bounds.filter((bound) => bound <= time).length;
 }
 
-function groupById(requests: readonly ObjectRequest[]): ReadonlyMap<string, readonly ObjectRequest[]> {
+export function groupById(requests: readonly ObjectRequest[]): ReadonlyMap<string, readonly ObjectRequest[]> {
 	const groups = new Map<string, ObjectRequest[]>();
 	for (const request of requests) {
 		if (request.id === undefined) continue;

@@ -8,6 +8,7 @@ import {
 	isAcceptedResult,
 	learn,
 	lessonsIn,
+	type ReviewItem,
 	type SkippedCheck,
 	type TestedOperation,
 } from '../../harness/model/index.ts';
@@ -20,6 +21,8 @@ import type { RuleViolation } from './violation.ts';
 export interface ClassifiedResource extends JudgedResource {
 	/** Whether `finalRefusal` is normal: the control run has one too, such as a quota, or a crash has removed the objects that it needs. */
 	readonly isRefusalExplained: boolean;
+	/** They are suspicions until there is a control run. */
+	readonly lastingRefusals: readonly ReviewItem[];
 	readonly rulings: readonly (Classification & { readonly violation: RuleViolation })[];
 }
 

@@ -45,6 +45,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 		'The service crashed or stopped working while Faultline was learning how to call its operations.',
 	],
 	['lost-data', 'The service lost all objects of a resource in a crash, and it is not declared to keep none.'],
+	['lasting-refusal', 'After a fault, an object has refused a write that it accepts without faults.'],
 	['lost-field', 'The service does not keep a field across a restart.'],
 	['incomplete-answer', 'A successful response lacks data that the service should have.'],
 	['nothing-checked', 'Faultline called the operations of the API, but could not check any answer against a model.'],
