@@ -116,12 +116,12 @@ test('a failure that has its folder is not recorded', async () => {
 	expect(events).toEqual(['run 1', 'shrink 1', 'run 2', 'run 3', 'repeat 1']);
 });
 
-test('all follow-ups together get a quarter of the budget, and the others wait for the last run', async () => {
+test('all follow-ups together get their share of the budget, and the others wait for the last run', async () => {
 	vi.useFakeTimers({ toFake: ['performance'] });
 	onTestFinished(() => void vi.useRealTimers());
 	const resultOf = (seed: number) =>
 		seed > 3 ? undefined : { ...lost, anomalies: [{ checker: 'set', type: `type ${seed}`, message: 'wrong' }] };
-	const { events, limits } = await campaign({ seeds: 90, budgetMs: 4_000, resultOf });
+	const { events, limits } = await campaign({ seeds: 90, budgetMs: 5_000, resultOf });
 	expect(limits).toEqual([900, 300]);
 	expect(events.slice(-2)).toEqual(['run 90', 'record 3']);
 });
