@@ -53,6 +53,6 @@ export function ifPostponed(
 	return [valid(checker, `${describeStall(event, waited)}, but ${cause}.`)];
 }
 
-function describeStall(event: string, { tookMs }: Waited): string {
-	return `${event} only after ${formatSeconds(tookMs * 1e6)} without progress`;
+function describeStall(event: string, { unmetMs }: Waited): string {
+	return `${event} only after more than ${formatSeconds(unmetMs * 1e6)} without progress`;
 }
