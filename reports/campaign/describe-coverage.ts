@@ -31,7 +31,8 @@ export function coverageLine({ runs, faultPointReports = [] }: CampaignSummary):
 		many(runs.length, 'run'),
 		`${many(all, 'operation')} (${ok === all && all > 0 ? 'all' : formatCount(ok)} succeeded)`,
 		kinds.length === 0 ? 'no random faults' : `${many(sum(faults.map(([, count]) => count)), 'fault')} ${named}`,
-		hit > 0 && `${formatCount(hit)} of ${many(Math.max(hit, found), 'fault point')} hit in these runs`,
+		hit > 0 &&
+			`faults at ${formatCount(hit)} of the ${many(Math.max(hit, found), 'fault point')} that these runs reached`,
 		faultPoints.length > 0 &&
 			`single faults at ${tried} of ${many(faultPoints.length, 'fault point')} (syscalls of the program)`,
 		assertions.length > 0 &&
