@@ -501,3 +501,10 @@ describe('a write that is refused after a fault', () => {
 		]);
 	});
 });
+
+it('tells a list that a crash has frozen from a page', async () => {
+	const frozen: Steps = (h) => h.create(1).wait(2).crash().read(1).create(2).list(1).read(2).create(3).list(1);
+	expect(await typesOf(frozen, (h) => h.create(1).list(1).read(1).create(2).list(1, 2))).toEqual(['missing-object']);
+	expect(await typesOf(frozen, (h) => h.create(1).list(1).read(1).create(2).list(1))).toEqual([]);
+	expect(await typesOf(frozen, flawless)).toEqual([]);
+});

@@ -50,7 +50,8 @@ export function classificationsOf(
 		if (explaining[0] !== undefined) return { kind: 'confirmed', hint: explaining[0] };
 		if (type === 'merged-update' && field !== undefined) return { kind: 'to-review', behavior: { type, field } };
 		if (control === undefined || !hasTested(control, violation)) return { kind: 'unconfirmed' };
-		return type === 'missing-object' && control.listExtent !== 'whole' ? { kind: 'truncated' } : { kind: 'confirmed' };
+		const mayBePage = control.listExtent !== 'whole' || control.listLength <= (violation.pageSize ?? 0);
+		return type === 'missing-object' && mayBePage ? { kind: 'truncated' } : { kind: 'confirmed' };
 	};
 }
 

@@ -102,7 +102,7 @@ function classifyViolations(
 		return {
 			...judged,
 			isRefusalExplained,
-			lastingRefusals: lastingRefusalsOf(judged, faults[0]?.time ?? Number.POSITIVE_INFINITY, control),
+			lastingRefusals: lastingRefusalsOf(judged, control),
 			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
 		};
 	});

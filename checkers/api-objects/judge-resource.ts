@@ -7,6 +7,7 @@ import { judgeUnique } from './unique.ts';
 /** A resource after all its rules have been checked against one run. */
 export interface JudgedResource extends ResourceHistory, JudgedObjects {
 	readonly listExtent: JudgedList['extent'];
+	readonly listLength: JudgedList['length'];
 }
 
 /**
@@ -25,6 +26,6 @@ export function judgeResources(
 		const objects = judgeObjects(found, deadline);
 		const lists = judgeLists(found);
 		const violations = [...objects.violations, ...judgeUnique(found), ...lists.violations];
-		return { ...found, ...objects, violations, listExtent: lists.extent };
+		return { ...found, ...objects, violations, listExtent: lists.extent, listLength: lists.length };
 	});
 }

@@ -9,15 +9,14 @@ import { overlap } from './violation.ts';
 /**
  * One item for each kind of write that an object has refused after a fault, and has not accepted since.
  *
- * @param faultAt the time of the first fault, in nanoseconds
  * @param control the same resource in the control run, whose refusals are ordinary
  */
 export function lastingRefusalsOf(
 	history: ResourceHistory,
-	faultAt: number,
 	control: ResourceHistory | undefined,
 ): readonly ReviewItem[] {
 	const { requests, resource, durability } = history;
+	const [faultAt = Number.POSITIVE_INFINITY] = history.faultTimes;
 	// A write may need another object that a crash has removed.
 	if (resource.requirements?.durable === false && durability.losses.length > 0) return [];
 	const nameOf = ({ operation: { f, status } }: ObjectRequest): string =>

@@ -8,6 +8,8 @@ export interface JudgedList {
 	readonly violations: readonly RuleViolation[];
 	/** `page`: the list may be truncated, so only duplicates were checked. Undefined if no list was returned. */
 	readonly extent: 'whole' | 'page' | undefined;
+	/** The number of objects in the longest list. */
+	readonly length: number;
 }
 
 export interface ObjectList {
@@ -22,15 +24,17 @@ export interface ObjectList {
 export function judgeLists(history: ResourceHistory): JudgedList {
 	const lists = history.lists.flatMap((operation) => listOf(operation, history) ?? []);
 	const [list] = lists;
-	if (list === undefined) return { violations: [], extent: undefined };
-	const isWhole = lists.some(({ items }) => items.length > list.items.length);
+	if (list === undefined) return { violations: [], extent: undefined, length: 0 };
+	const length = Math.max(...lists.map(({ items }) => items.length));
+	const isWhole = length > list.items.length;
 	return {
 		violations: [
 			...listedTwice(list, history),
 			...createdTwice(list, history),
-			...(isWhole ? missing(list, history) : []),
+			...(isWhole ? missing(list, history, 'later') : missingSinceFault(list, history)),
 		],
 		extent: isWhole ? 'whole' : 'page',
+		length,
 	};
 }
 
@@ -97,6 +101,7 @@ function sendersOfTexts(
 function missing(
 	{ operation: list, items }: ObjectList,
 	{ requests, resource, wrongClocks }: ResourceHistory,
+	whenLonger: string,
 ): readonly RuleViolation[] {
 	const hasWrongTime = ({ operation }: ObjectRequest): boolean =>
 		wrongClocks.some(({ from, to }) => from <= operation.completedAt && operation.invokedAt <= to);
@@ -113,9 +118,20 @@ function missing(
 		if (creation === undefined || !isDoneBefore(creation, read) || !isSettled || writes.some(hasWrongTime)) return [];
 		// A deleted object may have returned only after the list. That is a separate anomaly.
 		if (writes.some((write) => write.kind === 'delete' && !isDoneBefore(write, creation))) return [];
-		const message = `Missing object: \`GET ${list.key}\` does not return the object ${id}, although ${quote(creation)} created it before, and ${quote(read)} finds it afterwards. The list is not truncated: the same request later returns more objects.`;
+		const message = `Missing object: \`GET ${list.key}\` does not return the object ${id}, although ${quote(creation)} created it before, and ${quote(read)} finds it afterwards. The list is not truncated: the same request ${whenLonger} returns more objects.`;
 		return { type: 'missing-object', message, proof: [creation, read], list: list.invoked };
 	});
+}
+
+/** A list that does not grow is probably one page. If it ends exactly at a fault, the control run must show that. */
+function missingSinceFault(list: ObjectList, history: ResourceHistory): readonly RuleViolation[] {
+	const listed = new Set<string | undefined>(list.items.map(([id]) => id));
+	const newest = history.requests.findLast(({ kind, id }) => kind === 'create' && listed.has(id));
+	if (newest === undefined) return [];
+	const violations = missing(list, history, 'without faults');
+	const firstMissingAt = Math.min(...violations.map(({ proof: [creation] }) => creation!.operation.completedAt));
+	if (!history.faultTimes.some((time) => newest.operation.invokedAt <= time && time <= firstMissingAt)) return [];
+	return violations.map((violation) => ({ ...violation, pageSize: list.items.length }));
 }
 
 function lastCreationOf(id: string, requests: readonly ObjectRequest[]): ObjectRequest | undefined {

@@ -14,6 +14,8 @@ export interface ResourceHistory extends ResourceRules {
 	/** The successful `GET` requests that are not among `requests`. */
 	readonly otherReads: readonly Operation[];
 	readonly durability: Durability;
+	/** When faults were injected and healed, in nanoseconds. */
+	readonly faultTimes: readonly number[];
 	/** The periods in which a clock was wrong, in nanoseconds. */
 	readonly wrongClocks: readonly { readonly from: number; readonly to: number }[];
 }
@@ -39,6 +41,7 @@ export function resourceHistoryOf(
 		lists,
 		otherReads,
 		durability: durabilityOf(resource, requests, faults),
+		faultTimes: faults.map(({ time }) => time),
 		wrongClocks,
 	};
 }

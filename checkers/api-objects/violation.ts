@@ -12,6 +12,8 @@ export interface RuleViolation extends ApiBehavior {
 	readonly proof: readonly ObjectRequest[];
 	/** The `invoke` of a request for the list that belongs to the proof. */
 	readonly list?: number;
+	/** The length of that list, if pagination may have truncated it. */
+	readonly pageSize?: number;
 	/** The field had been read correctly and then changed, or has a value that no request sent. */
 	readonly isSpontaneous?: boolean;
 }
