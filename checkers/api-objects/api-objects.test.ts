@@ -272,6 +272,12 @@ describe('durability', () => {
 		expect(await typesOf((h) => loses(sampled(h).read(9)))).toEqual(['lost-object']);
 	});
 
+	it('is also learned from a later read, unless that finds another object', async () => {
+		const steps: Steps = (h) => sampled(h).create(1).change(1, { color: 'blue' }).crash().read(1);
+		expect(await typesOf((h) => steps(h).read(9))).toEqual(['lost-update']);
+		expect(await typesOf((h) => steps(h).read(9, { name: 'other' }).create(2).read(2))).toEqual([]);
+	});
+
 	it('is not required of data that does not, unless disabled by a hint', async () => {
 		const steps: Steps = (h) => loses(sampled(h).read(9, null)).create(2).read(2);
 		expect(await check(steps)).toMatchObject({ valid: true, remark: expect.stringContaining('`items durable`') });

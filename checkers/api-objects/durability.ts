@@ -36,7 +36,7 @@ const idleNanos = 1.5e9;
  * run has that evidence in its resource.
  */
 export function durabilityOf(
-	{ tracked, requirements, survived: known }: ApiResource,
+	{ tracked, identifying, requirements, survived: known }: ApiResource,
 	requests: readonly ObjectRequest[],
 	faults: readonly FaultEvent[],
 ): Durability {
@@ -48,7 +48,7 @@ export function durabilityOf(
 	for (const kind of ['kill', 'power failure'] as const) {
 		const ofKind = crashes.filter((crash) => crash.kind === kind);
 		const first = ofKind.find((crash) => !crash.isAimed);
-		const survivors = first && known === undefined ? survivorsOf(first, crashes, requests) : undefined;
+		const survivors = first && known === undefined ? survivorsOf(first, crashes, requests, identifying) : undefined;
 		if (survivors !== undefined)
 			survived[kind] = tracked.filter((name) => survivors.some((one) => hasChanged(one, name)));
 		if (survived[kind] === undefined) losses.push(...ofKind);
@@ -156,11 +156,15 @@ interface Survivor {
 	readonly read: RequestOf<'read'>;
 }
 
-/** Undefined unless the crash hit the idle service, and the reads before the next write or crash found all objects. */
+/**
+ * Undefined unless the crash hit the idle service, and the reads before the next write or crash found all objects. If those reads
+ * have failed, a later one counts that finds the same object.
+ */
 function survivorsOf(
 	{ from }: ServiceCrash,
 	crashes: readonly ServiceCrash[],
 	requests: readonly ObjectRequest[],
+	identifying: readonly string[],
 ): readonly Survivor[] | undefined {
 	const writes = requests.filter(({ kind }) => kind !== 'read');
 	const before = writes.filter(({ operation }) => operation.invokedAt < from);
@@ -173,12 +177,13 @@ function survivorsOf(
 		if (creation.kind !== 'create' || creation.operation.type !== 'ok') return [];
 		const read = requests.find(
 			(one): one is RequestOf<'read'> =>
-				one.kind === 'read' &&
-				one.id === creation.id &&
-				one.operation.invokedAt >= from &&
-				one.operation.completedAt <= until,
+				one.kind === 'read' && one.id === creation.id && one.operation.invokedAt >= from,
 		);
-		return read === undefined ? [] : { creation, read };
+		if (read === undefined) return [];
+		const survivor = { creation, read };
+		const isSame = identifying.length > 0 && !identifying.some((field) => hasChanged(survivor, field));
+		const isUntouched = writes.every((write) => write === creation || write.id !== creation.id);
+		return read.operation.completedAt <= until || (isSame && isUntouched) ? survivor : [];
 	});
 	return survivors.length > 0 && survivors.every(({ read }) => read.fields !== null) ? survivors : undefined;
 }
