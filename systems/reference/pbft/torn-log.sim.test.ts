@@ -30,3 +30,17 @@ it.each([1, 2, 3])(
 		expect(verdict).toMatchObject({ valid: true });
 	},
 );
+
+/** A crash has cost the primary n2 the first message of view 1, and n1 has given up waiting for it. */
+class StartsInViewChange extends PbftNode {
+	protected override recover(): void {
+		const { id } = this.context;
+		this.redo(id === 'n2' ? { kind: 'entered', view: 1, proposals: [] } : { kind: 'left', view: id === 'n1' ? 2 : 1 });
+	}
+}
+
+it('replicas leave a view that never begins, although one of them is already a view ahead', async () => {
+	const system: System = { ...pbft, createNode: (context) => new StartsInViewChange(context) };
+	const { verdict } = await run({ system, nemesis: 'none', time: '3s', recovery: '1s', seed: 1 });
+	expect(verdict).toMatchObject({ valid: true });
+});

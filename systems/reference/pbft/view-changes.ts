@@ -116,9 +116,16 @@ export abstract class ViewChanges extends Checkpoints {
 		const { node, view } = change;
 		const changes = this.changes.get(view) ?? new Map<NodeId, ViewChange>();
 		this.changes.set(view, changes.set(node, change));
-		if (view !== this.view || !this.isChanging || changes.size < this.quorum()) return;
-		if (this.primaryOf(view) === this.context.id) this.begin(view, [...changes.values()]);
-		else if (!this.isPatient) this.loseTrustLater();
+		if (!this.isChanging) return;
+		const isNextPrimary = view === this.view && this.primaryOf(view) === this.context.id;
+		if (isNextPrimary && changes.size >= this.quorum()) this.begin(view, [...changes.values()]);
+		else if (!this.isPatient && this.hasQuorumLeft()) this.loseTrustLater();
+	}
+
+	/** A replica that has gone on to a later view counts too, because it never repeats its message for this one. */
+	private hasQuorumLeft(): boolean {
+		const nodes = [...this.changes].flatMap(([view, changes]) => (view >= this.view ? [...changes.keys()] : []));
+		return new Set(nodes).size >= this.quorum();
 	}
 
 	/** Leaves the view if f + 1 replicas have left it, because at least one of them is correct. */
