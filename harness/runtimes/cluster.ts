@@ -94,6 +94,8 @@ export interface ArmedFault {
 	cancel(): void;
 	/** The number of calls at each fault point (`describeFaultPoint`) that the node has reached since the fault was armed. */
 	reached(): ReadonlyMap<string, number>;
+	/** The file of the call that it has hit, if any. */
+	file(): string | undefined;
 }
 
 /** Receives events of the protocol as they happen. */

@@ -186,9 +186,13 @@ export class TriggeredFaults {
 		this.#injectedNames.add(name);
 		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
 		const armed = checkpoint && { time: checkpoint.time, occurrence: fault.at.occurrence - checkpoint.calls };
+		const file = waiting.armed.file();
 		if (waiting.trigger === 'once') this.#cancel((other) => other.name === name);
 		const next = waiting.trigger === 'always' && { next: { name, fault, forMs, trigger: waiting.trigger } };
-		this.#injected({ name, fault, forMs, ...next }, { ...(fileSystems && { fileSystems }), ...(armed && { armed }) });
+		this.#injected(
+			{ name, fault, forMs, ...next },
+			{ ...(fileSystems && { fileSystems }), ...(armed && { armed }), ...(file && { file }) },
+		);
 		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
 		this.#cluster.clock.setTimer(startAfterErrorMs * 1e6, () => {
 			if (this.#listener === undefined) this.restart(fault.nodes);

@@ -56,17 +56,16 @@ export function faultSteps(period: FaultPeriod, context: FaultContext): readonly
 	];
 }
 
-/** The fault point of a crash stands for many calls: `create keyN.new` also for one that truncates `key3.new`. */
+/** A fault point stands for many calls: `create keyN.new` also for one that truncates `key3.new`. */
 function withActualCall(event: FaultEvent, calls: readonly TracedCall[]): FaultEvent {
-	const { fault, time } = event;
-	if (fault.kind !== 'crash' || !isAimed(fault) || fault.at.matching !== undefined) return event;
+	const { fault, time, file } = event;
+	if (file === undefined || !isAimed(fault) || fault.at.matching !== undefined) return event;
 	const { at, nodes } = fault;
-	const hit = calls.findLast((one) => one.node === nodes[0] && one.call === at.call && one.time <= time);
-	if (hit?.path === undefined) return event;
-	const call = at.call === 'create' && hit.sizeBefore !== undefined ? 'truncate' : at.call;
-	const pattern = new RegExp(`^${at.target.replaceAll(/[^\w/]/g, '\\$&').replaceAll('N', '.+')}$`);
-	if (![hit.from, hit.path].some((path) => path !== undefined && pattern.test(path))) return event;
-	const target = call === 'rename' ? `${hit.from} to ${hit.path}` : hit.path;
+	const hit = calls.findLast(
+		(one) => one.node === nodes[0] && one.call === at.call && one.time <= time && [one.from, one.path].includes(file),
+	);
+	const call = at.call === 'create' && hit?.sizeBefore !== undefined ? 'truncate' : at.call;
+	const target = call === 'rename' && hit !== undefined ? `${hit.from} to ${hit.path}` : file;
 	return { ...event, fault: { ...fault, at: { ...at, call, target } } };
 }
 

@@ -297,6 +297,8 @@ export interface FaultEvent {
 	 * this occurrence. Absent for an injection before the run began.
 	 */
 	readonly armed?: { readonly time: number; readonly occurrence: number };
+	/** For a triggered fault: the file of the call that it has hit. Its fault point has only a pattern. */
+	readonly file?: string;
 	/** For a power failure of simulated Linux programs: the file systems that can leave each node's disk as it is now. */
 	readonly fileSystems?: Readonly<Record<NodeId, readonly FileSystemName[]>>;
 }

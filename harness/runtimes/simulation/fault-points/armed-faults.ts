@@ -1,6 +1,7 @@
-import { type CallText, matchesCall } from '../../../model/fault/fault-point.ts';
+import { matchesCall } from '../../../model/fault/fault-point.ts';
 import { type AimedFault, describeFaultPoint } from '../../../model/index.ts';
 import type { ArmedFault } from '../../cluster.ts';
+import type { ProgramCall } from '../os/program-fault-points.ts';
 
 /** A fault that waits for its fault point. */
 export interface WaitingFault {
@@ -11,6 +12,7 @@ export interface WaitingFault {
 interface CountingFault extends WaitingFault {
 	readonly faultPoint: string;
 	readonly reached: Map<string, number>;
+	file?: string | undefined;
 }
 
 const none: readonly WaitingFault[] = [];
@@ -28,13 +30,17 @@ export class ArmedFaults {
 	}
 
 	add(fault: AimedFault, onInjected: () => void): ArmedFault {
-		const waiting = { fault, onInjected, faultPoint: describeFaultPoint(fault.at), reached: new Map<string, number>() };
+		const waiting: CountingFault = { fault, onInjected, faultPoint: describeFaultPoint(fault.at), reached: new Map() };
 		this.#faults.add(waiting);
-		return { cancel: () => void this.#faults.delete(waiting), reached: () => waiting.reached };
+		return {
+			cancel: () => void this.#faults.delete(waiting),
+			reached: () => waiting.reached,
+			file: () => waiting.file,
+		};
 	}
 
 	/** Counts a call, and returns the faults that are aimed at it. */
-	count(reached: string, text?: CallText): readonly WaitingFault[] {
+	count(reached: string, { text, file }: ProgramCall): readonly WaitingFault[] {
 		let due = none;
 		for (const waiting of this.#faults) {
 			const { matching } = waiting.fault.at;
@@ -42,7 +48,9 @@ export class ArmedFaults {
 			const faultPoint = matching === undefined ? reached : waiting.faultPoint;
 			const count = (waiting.reached.get(faultPoint) ?? 0) + 1;
 			waiting.reached.set(faultPoint, count);
-			if (faultPoint === waiting.faultPoint && count === waiting.fault.at.occurrence) due = [...due, waiting];
+			if (faultPoint !== waiting.faultPoint || count !== waiting.fault.at.occurrence) continue;
+			waiting.file = file;
+			due = [...due, waiting];
 		}
 		return due;
 	}

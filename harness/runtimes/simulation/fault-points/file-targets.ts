@@ -5,8 +5,6 @@ const foldersMax = 64;
 const temporaryNamesMax = 4096;
 const cachedMax = 4096;
 
-/** The digits of these extensions count nothing. */
-const fileTypes = /^(sqlite3|bz2|lz4|mp[34]|hdf5|md5|sha(1|256|512))$/;
 const uuid = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/gi;
 /** `tmpab_x9k2l` and `tmp-ab_x9k2l` of Python, `.tmpAb3Xk9` of Rust, `tmp_obj_Ab3Xk9` of Git. */
 const afterTemporaryPrefix =
@@ -61,13 +59,8 @@ export function patternOf(name: string): string {
 	return name
 		.replace(uuid, 'N')
 		.replace(afterTemporaryPrefix, 'N')
-		.replace(/[A-Za-z0-9]+/g, patternOfWord)
+		.replace(/[A-Za-z0-9]+/g, (word) => (isRandom(word) ? 'N' : word.replace(/[0-9a-f]{12,}|[0-9A-F]{12,}|\d+/g, 'N')))
 		.replace(/N{2,}/g, 'N');
-}
-
-function patternOfWord(word: string): string {
-	if (fileTypes.test(word)) return word;
-	return isRandom(word) ? 'N' : word.replace(/[0-9a-f]{12,}|[0-9A-F]{12,}|\d+/g, 'N');
 }
 
 function isRandom(word: string): boolean {

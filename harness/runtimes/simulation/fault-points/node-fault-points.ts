@@ -191,7 +191,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 		if (active !== undefined) this.#activeCounts.set(name, active);
 		for (const hear of this.listeners)
 			hear({ node: this.#id, at: { ...faultPoint, occurrence: 1 }, errors: call.errors });
-		const due = this.armed.count(name, call.text);
+		const due = this.armed.count(name, call);
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		for (const waiting of due) this.#aimAtRequest(waiting, call);
 		const result: SyscallResult = {};

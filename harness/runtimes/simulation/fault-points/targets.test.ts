@@ -20,7 +20,7 @@ describe('the target of a file', () => {
 		['.Radicale.tmp-zecywopd/item', '.Radicale.tmp-N/item'],
 		['.tmpQrstuv', '.tmpN'],
 		['WiredTigerLog.0000000001', 'WiredTigerLog.N'],
-		['data.sqlite3-journal', 'data.sqlite3-journal'],
+		['data.sqlite3-journal', 'data.sqliteN-journal'],
 	])('%s is %s', (path, target) => {
 		expect(new FileTargets().of(path)).toBe(target);
 	});

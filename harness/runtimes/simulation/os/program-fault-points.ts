@@ -14,6 +14,8 @@ export interface ProgramCall {
 	readonly call: FaultPointCall;
 	/** See `FaultPoint`. */
 	readonly target: string;
+	/** The path of the file that `target` stands for. */
+	readonly file?: string;
 	/** The errors that Linux can return for this very call. */
 	readonly errors: readonly InjectedError[];
 	/** The client that gets an `answer`. */

@@ -77,9 +77,10 @@ export class FaultPointWatch implements SyscallInterceptor {
 
 	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => SyscallOutcome): SyscallOutcome {
 		const { call, path, errors, randomLength } = fileCall;
-		const target = this.#faultPoints.targetOf(this.#relative(path), randomLength);
+		const file = this.#relative(path);
+		const target = this.#faultPoints.targetOf(file, randomLength);
 		const verb = verbs[call];
-		const reached = this.#reach({ call, target, errors, text: verb && { verb, text: path } });
+		const reached = this.#reach({ call, target, file, errors, text: verb && { verb, text: path } });
 		if (call !== 'read') this.#scanBefore(reached);
 		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
 		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);
