@@ -1,6 +1,5 @@
 import { UsageError } from '../../../harness/model/index.ts';
 import { type Api, readDescription, withoutBasePath } from './description/read-description.ts';
-import { prefixedPaths } from './description/served-paths.ts';
 import { isAbsent, isOk, type SendApiRequest } from './requests.ts';
 import { plainReadsOf } from './unreachable-api.ts';
 
@@ -29,7 +28,7 @@ export async function fetchDescription(
 			if (typeof answer.status !== 'number') break;
 			if (otherwise !== undefined && index === places.length - 1) return otherwise;
 		}
-		const mounted = places.length > 1 ? await findBelowRedirect(send) : undefined;
+		const mounted = places.length > 1 ? await findBelowRedirect(places, send) : undefined;
 		if (mounted !== undefined) return mounted;
 		await sleep(1000);
 	}
@@ -40,11 +39,11 @@ export async function fetchDescription(
 }
 
 /** A service whose root redirects to `/v1/` has its description there too. */
-async function findBelowRedirect(send: SendApiRequest): Promise<ServedApi | undefined> {
+async function findBelowRedirect(places: readonly string[], send: SendApiRequest): Promise<ServedApi | undefined> {
 	const { location = '' } = await send({ method: 'GET', path: '/' });
 	const base = URL.parse(location, 'http://service')?.pathname.replace(/\/$/, '');
 	if (!base) return undefined;
-	for (const place of prefixedPaths.map((one) => base + one)) {
+	for (const place of places.map((one) => base + one)) {
 		const answer = await send({ method: 'GET', path: place });
 		if (isOk(answer) && isDescription(textOf(answer.body))) return read(place, textOf(answer.body));
 	}

@@ -23,7 +23,5 @@ export const servedPaths: readonly string[] = [
 	'/apispec_1.json',
 	// swagger-ui-express serves it only as a part of this script.
 	...['/api-docs', '/docs', '/api/docs', '/swagger', '/v1/docs'].map((page) => `${page}/swagger-ui-init.js`),
+	'/__api__',
 ];
-
-/** Where they serve it below a prefix such as `/v1`. Cornice has a path of its own there. */
-export const prefixedPaths: readonly string[] = [...servedPaths, '/__api__'];
