@@ -1,4 +1,5 @@
-import { type Checker, type CheckerInput, defineChecker } from '../../../harness/model/index.ts';
+import { type Checker, type CheckerInput, defineChecker, isFinalRead } from '../../../harness/model/index.ts';
+import { formatSeconds } from '../../../harness/model/support/words.ts';
 import { requireOneObject } from '../../forms/one-object.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
 import { verdictOf } from '../../shared/verdict.ts';
@@ -65,7 +66,19 @@ function judge(input: CheckerInput, options: ExactlyOnceOptions) {
 	};
 	return {
 		...verdictOf(AnomalyCollector.of(brokenRules(evidence, options)), whyUnknown(evidence, options)),
+		...(input.faults.length > 0 && remarkOnLaterRetries(evidence, input)),
 		statistics,
+	};
+}
+
+function remarkOnLaterRetries({ settled, healedAt }: ExactlyOnceEvidence, { history }: CheckerInput) {
+	const last = settled.at(-1);
+	const read = last && history.operation(last.invoked);
+	// Any other read has asked the system itself whether it has settled.
+	if (read === undefined || !isFinalRead(read.f)) return undefined;
+	const watched = formatSeconds(read.completedAt - healedAt);
+	return {
+		remark: `The effects were watched for ${watched} after the last fault. If a retry can come later, use a longer --recovery.`,
 	};
 }
 
