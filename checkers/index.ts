@@ -19,6 +19,7 @@ import { listAppend, rwRegister, transactions } from './transactions/index.ts';
 import { bank } from './workloads/bank/index.ts';
 import { bestEffort } from './workloads/best-effort.ts';
 import { broadcast } from './workloads/broadcast/index.ts';
+import { casRefusals } from './workloads/cas-refusals.ts';
 import { causalReverse } from './workloads/causal-reverse.ts';
 import { counter } from './workloads/counter/index.ts';
 import { echo } from './workloads/echo.ts';
@@ -62,6 +63,7 @@ export {
 	bank,
 	bestEffort,
 	broadcast,
+	casRefusals,
 	causalReverse,
 	clientAnswers,
 	consensus,
@@ -115,6 +117,7 @@ export const checkers: readonly Checker[] = [
 	causalReverse,
 	monotonic,
 	versions,
+	casRefusals,
 	bestEffort,
 	atomicCommitment,
 	consensus,

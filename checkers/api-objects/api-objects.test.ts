@@ -202,18 +202,13 @@ describe('a control run', () => {
 
 	it('tells a quota from a service that has stopped taking writes', async () => {
 		const readOnly: Steps = (h) => h.create(1).read(1).begin('POST /items', { name: 'last' })(new Error('status 403'));
-		const wedged: Steps = (h) => h.create(1).read(1).create(2).change(2, { color: 'blue' }, new Error('status 409'));
+		const wedged: Steps = (h) => h.create(1).change(1, { color: 'blue' }, new Error('status 409')).read(1);
 		for (const steps of [readOnly, wedged]) {
-			expect(await check(steps, null)).toMatchObject({ valid: 'unknown', unconfirmed: [{ type: 'final-refusal' }] });
-			expect(await check(steps)).toMatchObject({
-				valid: 'unknown',
-				reason: expect.stringContaining('writes stopped working'),
-			});
-			expect(await check(steps, steps)).toMatchObject({
-				valid: true,
-				remark: expect.stringContaining('Skipped the last writes'),
-			});
+			expect((await check(steps, null)).unconfirmed).toMatchObject([{ type: 'lasting-refusal' }]);
+			expect((await check(steps)).toReview).toMatchObject([{ behavior: expect.stringMatching(/^refusals of /) }]);
+			expect((await check(steps, steps)).toReview).toBeUndefined();
 		}
+		expect((await check(readOnly, readOnly)).remark).toContain('Skipped the last writes');
 	});
 
 	it('confirms nothing if its requests of that kind have failed', async () => {
@@ -479,8 +474,8 @@ describe('data that a successful response lacks', () => {
 	});
 
 	it('shows that writes have stopped working', async () => {
-		const { reason } = await check((h) => h.create(1).read(1).begin('POST /items', { name: 'last' })(error));
-		expect(reason).toMatch(/writes stopped working.*cannot decode/);
+		const { toReview } = await check((h) => h.create(1).read(1).begin('POST /items', { name: 'last' })(error));
+		expect(toReview?.map(({ behavior }) => behavior)).toContain('refusals of creations in items: unfamiliar response');
 	});
 });
 

@@ -56,11 +56,11 @@ it('is not valid if an operation stops working, unless it also does in the contr
 		return history;
 	};
 	const judge = (history: History, controlRun: History) =>
-		judgeCalls({ history, faults: [], controlRun }, undefined).valid;
+		judgeCalls({ history, faults: [], controlRun }, undefined).toReview?.[0]?.behavior;
 	expect([judge(runWith(4), runWith(0)), judge(runWith(4), runWith(5)), judge(runWith(3), runWith(0))]).toEqual([
-		'unknown',
-		true,
-		true,
+		'refusals of POST /render',
+		undefined,
+		undefined,
 	]);
 });
 

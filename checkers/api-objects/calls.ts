@@ -1,6 +1,5 @@
 /** No model judges the answers in a run with calls. These rules keep such a run from being valid for the wrong reason. */
 import {
-	type Anomaly,
 	type ApiCoverage,
 	type CheckerInput,
 	type History,
@@ -10,21 +9,24 @@ import {
 	type Operation,
 	type ReviewItem,
 } from '../../harness/model/index.ts';
+import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 
 /** The judge's own rules cover the refusals after a fault. */
 export function judgeCalls(
 	{ history, faults, controlRun }: CheckerInput,
 	coverage: ApiCoverage | undefined,
 ): Judgement {
-	const refusals = refusalsBeyond(controlRun, faults.length === 0 ? lastingRefusalsIn(history) : []);
-	const reason =
-		whyCallsTestNothing(coverage) ?? (refusals[0] && `an operation stopped working: ${refusals[0].message}`);
-	const toReview = [...unrepeatedFailuresIn(history, faults[0]?.time), ...missingModelIn(history)];
+	const refusals = refusalItemsOf(
+		faults.length === 0 ? lastingRefusalsIn(history) : [],
+		controlRun && lastingRefusalsIn(controlRun),
+	);
+	const reason = whyCallsTestNothing(coverage);
+	const toReview = [...refusals, ...unrepeatedFailuresIn(history, faults[0]?.time), ...missingModelIn(history)];
 	return {
 		anomalies: [],
 		...(reason === undefined ? { valid: true } : { valid: 'unknown', reason }),
 		...(toReview.length > 0 && { toReview }),
-		...(controlRun === undefined && refusals.length > 0 && { unconfirmed: refusals }),
+		...(controlRun === undefined && refusals.length > 0 && { unconfirmed: refusals.map(({ anomaly }) => anomaly) }),
 	};
 }
 
@@ -91,7 +93,7 @@ export function unrepeatedFailuresIn(
 const refusalsMin = 4;
 
 /** The calls that had worked, and were only refused at the end. Each is its last attempt. */
-function lastingRefusalsIn(history: History): readonly Operation[] {
+function lastingRefusalsIn(history: History): readonly LastingRefusal[] {
 	const calls = [...history.operations()].filter(({ f, input }) => f !== learn && input === null);
 	const byOperation = new Map<string, Operation[]>();
 	for (const call of calls)
@@ -99,20 +101,12 @@ function lastingRefusalsIn(history: History): readonly Operation[] {
 	const isRefused = ({ status = 500 }: Operation): boolean => status < 500 && status !== 429;
 	return [...byOperation.values()].flatMap((all) => {
 		const hasWorked = all.slice(0, -refusalsMin).some(({ type }) => type === 'ok');
-		return hasWorked && all.slice(-refusalsMin).every(isRefused) ? all.slice(-1) : [];
+		if (!hasWorked || !all.slice(-refusalsMin).every(isRefused)) return [];
+		const operation = all.at(-1)!;
+		const subject = nameOf(operation);
+		const message = `\`${subject}\` had worked, but its last ${refusalsMin} calls were refused: ${operation.error}`;
+		return { subject, operation, message };
 	});
-}
-
-/** A quota or another call may be the reason, so such a refusal counts only if the control run does not end with it. */
-function refusalsBeyond(control: History | undefined, refusals: readonly Operation[]): readonly Anomaly[] {
-	const ordinary = new Set(control && lastingRefusalsIn(control).map(nameOf));
-	return refusals
-		.filter((call) => !ordinary.has(nameOf(call)))
-		.map((call) => ({
-			type: 'final-refusal',
-			message: `\`${nameOf(call)}\` had worked, but its last ${refusalsMin} calls were refused: ${call.error}`,
-			operations: [call.invoked],
-		}));
 }
 
 function nameOf({ f, key }: Operation): string {

@@ -2,8 +2,10 @@ import {
 	type ApiResource,
 	type FaultEvent,
 	isAimed,
+	isFields,
 	isSameJson,
 	type Operation,
+	objectIn,
 	type ReviewItem,
 } from '../../harness/model/index.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
@@ -175,6 +177,7 @@ function survivorsOf(
 	);
 	const survivors = before.flatMap((creation) => {
 		if (creation.kind !== 'create' || creation.operation.type !== 'ok') return [];
+		if (before.findLast(({ kind, id }) => kind === 'create' && id === creation.id) !== creation) return [];
 		const read = requests.find(
 			(one): one is RequestOf<'read'> =>
 				one.kind === 'read' && one.id === creation.id && one.operation.invokedAt >= from,
@@ -188,6 +191,10 @@ function survivorsOf(
 	return survivors.length > 0 && survivors.every(({ read }) => read.fields !== null) ? survivors : undefined;
 }
 
+/** A creation may store another value than it was sent, as when it adds to a line of a cart. */
 function hasChanged({ creation, read }: Survivor, field: string): boolean {
-	return !isSameJson(creation.fields[field], read.fields?.[field]);
+	const value = read.fields?.[field];
+	const response = objectIn(creation.operation.output);
+	const isAsAnswered = value !== undefined && isFields(response) && isSameJson(response[field], value);
+	return !isAsAnswered && !isSameJson(creation.fields[field], value);
 }

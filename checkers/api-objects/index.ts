@@ -16,11 +16,9 @@ import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
 import { type Classification, classificationsOf } from './control-run.ts';
 import { lostDataOf, lostFieldsOf } from './durability.ts';
-import { describeRefusal, refusalAnomaly } from './final-refusal.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
 import { judgeResources } from './judge-resource.ts';
 import { lastingRefusalsOf } from './lasting-refusals.ts';
-import type { ObjectRequest } from './object-requests.ts';
 import {
 	type ClassifiedResource,
 	coverageOf,
@@ -48,14 +46,8 @@ export const apiObjects: Checker = defineChecker({
 function judge(input: CheckerInput, deadline: number): Judgement {
 	const resources = classifyViolations(input, deadline);
 	const unconfirmed = collectAnomalies(resources, 'unconfirmed');
-	const refusals = resources.flatMap(({ finalRefusal, isRefusalExplained }) =>
-		isRefusalExplained ? [] : (finalRefusal ?? []),
-	);
 	const lasting = resources.flatMap(({ lastingRefusals }) => lastingRefusals.map(({ anomaly }) => anomaly));
-	const needControlRun = [
-		...unconfirmed.anomalies,
-		...(input.controlRun === undefined ? [...refusals.map(refusalAnomaly), ...lasting] : []),
-	];
+	const needControlRun = [...unconfirmed.anomalies, ...(input.controlRun === undefined ? lasting : [])];
 	const toReview = resources.flatMap((one) => [
 		...reviewItemsOf(one),
 		...one.lastingRefusals,
@@ -71,10 +63,7 @@ function judge(input: CheckerInput, deadline: number): Judgement {
 	return {
 		...(lessonsIn(input.history.events()).some((lesson) => 'calls' in lesson)
 			? judgeCalls(input, coverage)
-			: verdictOf(
-					collectAnomalies(resources, 'confirmed'),
-					whyUnknown(input, resources, unconfirmed, undecided) ?? whyStopped(refusals),
-				)),
+			: verdictOf(collectAnomalies(resources, 'confirmed'), whyUnknown(input, resources, unconfirmed, undecided))),
 		...(toReview.length > 0 && { toReview }),
 		...(needControlRun.length > 0 && { unconfirmed: needControlRun }),
 		...(coverage && { remark: apiCoverageLines(coverage).join('\n'), coverage }),
@@ -94,15 +83,18 @@ function classifyViolations(
 ): readonly ClassifiedResource[] {
 	const resources = judgeResources(history, faults, deadline);
 	const controls = controlRun === undefined ? [] : judgeResources(controlRun, [], deadline);
+	// A write may need another object that a crash has removed.
+	const hasLostObjects = resources.some(({ resource, requests, durability }) =>
+		resource.requirements?.durable === false
+			? durability.losses.length > 0
+			: lostDataOf(resource, requests, durability).length > 0,
+	);
 	return resources.map((judged) => {
 		const control = controls.find(({ resource }) => resource.route === judged.resource.route);
 		const ruleOn = classificationsOf(judged.resource, control);
-		const isRefusalExplained =
-			control?.finalRefusal !== undefined || resources.some(({ durability }) => durability.losses.length > 0);
 		return {
 			...judged,
-			isRefusalExplained,
-			lastingRefusals: lastingRefusalsOf(judged, control),
+			lastingRefusals: hasLostObjects ? [] : lastingRefusalsOf(judged, control),
 			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
 		};
 	});
@@ -132,10 +124,6 @@ function whyUnknown(
 	if (first === undefined) return undefined;
 	const why = controlRun === undefined ? 'there is no control run' : 'the control run did not test that rule';
 	return `a learned rule is broken, but ${why}. ${first.message}`;
-}
-
-function whyStopped([refusal]: readonly ObjectRequest[]): string | undefined {
-	return refusal && `writes stopped working: ${describeRefusal(refusal)}`;
 }
 
 /** One item for each behavior. Its example has the same type if possible. */

@@ -1,5 +1,6 @@
-/** A fault may leave objects locked. Their writes are then refused, although neither their state nor another request explains it. */
-import { isSameJson, type ReviewItem } from '../../harness/model/index.ts';
+/** A fault or a race may leave objects locked. Writes are then refused, although neither the state nor another request explains it. */
+import { isAcceptedResult, isSameJson, type ReviewItem, truncate } from '../../harness/model/index.ts';
+import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 import { groupById } from './lifetimes.ts';
 import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
@@ -7,7 +8,7 @@ import type { ResourceHistory } from './resource-history.ts';
 import { overlap } from './violation.ts';
 
 /**
- * One item for each kind of write that an object has refused after a fault, and has not accepted since.
+ * One item for each kind of write that an object or the collection has refused, and has not accepted since.
  *
  * @param control the same resource in the control run, whose refusals are ordinary
  */
@@ -15,47 +16,56 @@ export function lastingRefusalsOf(
 	history: ResourceHistory,
 	control: ResourceHistory | undefined,
 ): readonly ReviewItem[] {
-	const { requests, resource, durability } = history;
-	const [faultAt = Number.POSITIVE_INFINITY] = history.faultTimes;
-	// A write may need another object that a crash has removed.
-	if (resource.requirements?.durable === false && durability.losses.length > 0) return [];
-	const nameOf = ({ operation: { f, status } }: ObjectRequest): string =>
-		`refusals of ${f} in ${resource.name}: status ${status}`;
-	const ordinary = new Set(control && unexplainedRefusalsIn(control).map(nameOf));
+	const { requests, resource } = history;
 	const hasWorkedSince = ({ id, operation: { f, key, invoked } }: ObjectRequest): boolean =>
 		requests.some(
-			({ id: other, operation }) =>
-				other === id &&
-				operation.type === 'ok' &&
-				operation.f === f &&
-				operation.key === key &&
-				operation.invoked > invoked,
+			({ id: other, outcome, operation }) =>
+				other === id && outcome === 'done' && operation.f === f && operation.key === key && operation.invoked > invoked,
 		);
-	const lasting = unexplainedRefusalsIn(history).filter(
-		(one) => one.operation.invokedAt >= faultAt && !ordinary.has(nameOf(one)) && !hasWorkedSince(one),
-	);
-	return [...new Set(lasting.map(nameOf))].map((behavior) => {
-		const alike = lasting.filter((one) => nameOf(one) === behavior);
-		const last = alike.at(-1)!;
+	const describe = (request: ObjectRequest): LastingRefusal => {
+		const { operation } = request;
+		const answer = operation.type === 'ok' ? 'unfamiliar response' : `status ${operation.status}`;
+		const what = request.kind === 'create' ? 'creations' : operation.f;
 		return {
-			behavior,
-			anomaly: {
-				type: 'lasting-refusal',
-				message: `${quoteWithTime(last)} got ${last.operation.error}. No other request explains that, and the object has accepted no such request since.`,
-				operations: [last.operation.invoked],
-			},
-			reason: 'The service accepts such requests without faults, but a fault may lock an object for a while',
-			count: alike.length,
+			subject: `${what} in ${resource.name}: ${answer}`,
+			operation,
+			message: `${quoteRefusal(request)}. No other request explains that, and no such request has worked since.`,
 		};
-	});
+	};
+	const lasting = unexplainedRefusalsIn(history).filter((one) => !hasWorkedSince(one));
+	return refusalItemsOf(lasting.map(describe), control && unexplainedRefusalsIn(control).map(describe));
+}
+
+/** A run ends with a creation that meets no other request. Returns it if it was refused. */
+export function refusedCreationIn({ requests, lastCreation }: ResourceHistory): ObjectRequest | undefined {
+	if (lastCreation === undefined || !isRefused(lastCreation)) return undefined;
+	const { invoked } = lastCreation.operation;
+	const isPending = ({ operation }: ObjectRequest): boolean =>
+		operation.type !== 'info' && operation.invoked < invoked && operation.completed > invoked;
+	return requests.some(isPending) ? undefined : lastCreation;
+}
+
+/** The request and its response. */
+export function quoteRefusal(request: ObjectRequest): string {
+	const { error, output } = request.operation;
+	return `${quoteWithTime(request)} got ${error ?? truncate(JSON.stringify(output), 100)}`;
+}
+
+/** Whether it got a 4xx or an unfamiliar body. A rate limit does not count. */
+function isRefused({ outcome, operation: { type, status, output } }: ObjectRequest): boolean {
+	if (type === 'ok') return outcome === 'unknown' && !isAcceptedResult(output);
+	return type === 'fail' && ![undefined, 429].includes(status);
 }
 
 function unexplainedRefusalsIn(history: ResourceHistory): readonly ObjectRequest[] {
-	const byObject = groupById(history.requests);
-	return history.requests.filter((one) => {
-		if (one.outcome !== 'refused' || one.kind === 'create' || [404, 410].includes(one.operation.status!)) return false;
+	const { requests } = history;
+	const refusedCreation = refusedCreationIn(history);
+	const byObject = groupById(requests);
+	const ofObjects = requests.filter((one) => {
+		if (!isRefused(one) || one.kind === 'create' || [404, 410].includes(one.operation.status!)) return false;
 		return !isExplainedByObject(one, byObject.get(one.id!)!) && !takesUniqueValue(one, history);
 	});
+	return refusedCreation === undefined ? ofObjects : [...ofObjects, refusedCreation];
 }
 
 /** Whether it has met another write, or the next read finds no object or too little stock. */
@@ -64,7 +74,9 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 		({ kind, operation }) => kind === 'read' && operation.invoked > refused.operation.completed,
 	);
 	if (read?.kind !== 'read' || read.fields === null) return true;
-	const writes = ofObject.filter(({ kind, outcome }) => kind !== 'read' && outcome !== 'refused');
+	// A write that fails in another way may have held the object or its stock for a while.
+	const isAlike = (one: ObjectRequest): boolean => isRefused(one) && one.operation.status === refused.operation.status;
+	const writes = ofObject.filter((one) => one.kind !== 'read' && !isAlike(one));
 	if (writes.some((write) => overlap(write, refused))) return true;
 	if (refused.kind !== 'add' || !refused.bounded) return false;
 	const mayRefill = (write: ObjectRequest): boolean =>

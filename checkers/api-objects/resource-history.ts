@@ -1,14 +1,13 @@
 import { type FaultEvent, familyOf, type Operation, type ResourceRules } from '../../harness/model/index.ts';
 import { type Durability, durabilityOf, healingOf } from './durability.ts';
-import { finalRefusalIn } from './final-refusal.ts';
 import { type ObjectRequest, objectRequestsOf } from './object-requests.ts';
 
 /** The rules of a resource, and the part of a run that concerns its objects. */
 export interface ResourceHistory extends ResourceRules {
 	/** The requests that may have had an effect, and the successful reads. */
 	readonly requests: readonly ObjectRequest[];
-	/** A write that worked during learning, and was refused at the end of the run. */
-	readonly finalRefusal: ObjectRequest | undefined;
+	/** The last creation, even if it was rejected. */
+	readonly lastCreation: ObjectRequest | undefined;
 	/** The successful requests for its list. */
 	readonly lists: readonly Operation[];
 	/** The successful `GET` requests that are not among `requests`. */
@@ -37,7 +36,7 @@ export function resourceHistoryOf(
 	return {
 		...rules,
 		requests,
-		finalRefusal: finalRefusalIn(all),
+		lastCreation: all.findLast(({ kind }) => kind === 'create'),
 		lists,
 		otherReads,
 		durability: durabilityOf(resource, requests, faults),

@@ -13,14 +13,12 @@ import {
 	type TestedOperation,
 } from '../../harness/model/index.ts';
 import type { Classification } from './control-run.ts';
-import { describeRefusal } from './final-refusal.ts';
 import type { JudgedResource } from './judge-resource.ts';
+import { quoteRefusal, refusedCreationIn } from './lasting-refusals.ts';
 import type { RuleViolation } from './violation.ts';
 
 /** A resource with the classification of each of its violations. */
 export interface ClassifiedResource extends JudgedResource {
-	/** Whether `finalRefusal` is normal: the control run has one too, such as a quota, or a crash has removed the objects that it needs. */
-	readonly isRefusalExplained: boolean;
 	/** They are suspicions until there is a control run. */
 	readonly lastingRefusals: readonly ReviewItem[];
 	readonly rulings: readonly (Classification & { readonly violation: RuleViolation })[];
@@ -96,6 +94,7 @@ function limitsOf(ruled: ClassifiedResource): readonly SkippedCheck[] {
 	);
 	const isTruncated = listExtent === 'page' || rulings.some(({ kind }) => kind === 'truncated');
 	const uncertain = requests.filter(({ outcome, operation }) => outcome === 'unknown' && operation.type === 'ok');
+	const refused = refusedCreationIn(ruled);
 	const omitted = resource.tracked.filter((field) =>
 		requests.some((one) => one.kind === 'read' && one.fields !== null && !(field in one.fields)),
 	);
@@ -126,9 +125,7 @@ function limitsOf(ruled: ClassifiedResource): readonly SkippedCheck[] {
 		...[...replaced].map((field) =>
 			skip(`0 and "" in ${name}.${field}`, 'no response has them, so they are assumed to get a default'),
 		),
-		...(ruled.finalRefusal === undefined || !ruled.isRefusalExplained
-			? []
-			: [skip(`the last writes of ${name}`, describeRefusal(ruled.finalRefusal))]),
+		...(refused === undefined ? [] : [skip(`the last writes of ${name}`, quoteRefusal(refused))]),
 		...durabilityLimitsOf(ruled, volatile),
 	];
 }

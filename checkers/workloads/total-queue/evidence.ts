@@ -20,6 +20,8 @@ export interface ObservedQueue {
 	empty: Operation[];
 	/** Whether the test has tried to drain it. */
 	hasDrain: boolean;
+	/** In invocation order. */
+	readonly dequeues: Operation[];
 	/** Crashed dequeues: each may have taken one element. */
 	readonly crashedDequeues: Operation[];
 	/** Crashed drains: each may have taken any number of elements. */
@@ -47,6 +49,7 @@ export function evidenceOf(history: History): QueueEvidence {
 			key,
 			empty: [],
 			hasDrain: false,
+			dequeues: [],
 			crashedDequeues: [],
 			crashedDrains: [],
 		};
@@ -64,6 +67,7 @@ export function evidenceOf(history: History): QueueEvidence {
 				break;
 			}
 			case 'dequeue':
+				queue.dequeues.push(operation);
 				if (operation.type === 'info') queue.crashedDequeues.push(operation);
 				else if (isEmpty(operation)) queue.empty.push(operation);
 				else if (operation.type === 'ok') find(queue, operation.output).taken.push(operation);
@@ -90,7 +94,7 @@ export function evidenceOf(history: History): QueueEvidence {
 }
 
 /** The result nil, or a failure with exactly the error `:empty` or `:exhausted`, which Jepsen's queue clients use. */
-function isEmpty({ type, output, error }: Operation): boolean {
+export function isEmpty({ type, output, error }: Operation): boolean {
 	return type === 'ok' ? output === null : type === 'fail' && (error === 'empty' || error === 'exhausted');
 }
 

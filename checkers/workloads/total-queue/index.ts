@@ -9,7 +9,9 @@ import {
 import { totalQueueForms } from '../../forms/built-in-forms.ts';
 import { judgeInForm } from '../../forms/read-forms.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
+import { healedAtOf } from '../../shared/healed-at.ts';
 import { quantilesOf } from '../../shared/quantiles.ts';
+import { refusalItemsOf } from '../../shared/refusal-items.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { evidenceOf, type QueueElement } from './evidence.ts';
@@ -23,6 +25,7 @@ import {
 	unexpectedElement,
 	unexpectedOf,
 } from './rules.ts';
+import { stuckDequeuesOf } from './stuck-dequeues.ts';
 
 /**
  * The checker `total-queue`, after Jepsen's: every enqueued element is dequeued, in any order. Operations are
@@ -35,13 +38,15 @@ import {
  * - `duplicated-element`: it was dequeued more often than enqueued. `duplicates: 'allowed'` accepts this for queues
  *   with at-least-once delivery, which Jepsen assumes for every queue.
  * - `unexpected-element`: it was dequeued but never enqueued.
+ *
+ * It is to review if dequeues stop finding the elements that a drain then returns.
  */
 export const totalQueue: Checker = defineChecker({
 	name: 'total-queue',
 	description: 'every enqueued element is dequeued once, and nothing else; also measures delivery latency',
 	prepare(options) {
 		const resolved = resolve(options);
-		return ({ history }) => judgeInForm(totalQueueForms, history, (read) => judge(read, resolved));
+		return (input) => judgeInForm(totalQueueForms, input.history, (read) => judge(read, healedAtOf(input), resolved));
 	},
 });
 
@@ -50,7 +55,11 @@ interface Options {
 	readonly drained: boolean;
 }
 
-function judge(history: History, { duplicatesAllowed, drained }: Options): Omit<CheckerResult, 'millis'> {
+function judge(
+	history: History,
+	healedAt: number,
+	{ duplicatesAllowed, drained }: Options,
+): Omit<CheckerResult, 'millis'> {
 	const evidence = evidenceOf(history);
 	const { elements } = evidence;
 	const missing = missingByQueue(evidence, drained);
@@ -65,9 +74,11 @@ function judge(history: History, { duplicatesAllowed, drained }: Options): Omit<
 	}
 	if (!duplicatesAllowed) collector.addEach(duplicated, duplicatedElement);
 	collector.addEach(strange, ({ element, taken }) => unexpectedElement(element, taken));
+	const toReview = refusalItemsOf(evidence.queues.flatMap((queue) => stuckDequeuesOf(queue, elements, healedAt)));
 	const acknowledged = sum(elements, acknowledgedOf);
 	return {
 		...verdictOf(collector, whyUnknown(missing, acknowledged)),
+		...(toReview.length > 0 && { toReview }),
 		statistics: {
 			attempted: sum(elements, ({ attempts }) => attempts.length),
 			acknowledged,

@@ -244,3 +244,14 @@ function matchings(
 		.filter((one) => !used.has(one) && one.input === first.value && one.invoked < first.one.completed)
 		.flatMap((one) => matchings(rest, attempts, new Set([...used, one])));
 }
+
+it('leaves it to review if only the drain finds an element, unless the queue delivers in batches', async () => {
+	const polls: Short[] = Array(10).fill(dequeue(1, null)).flat();
+	const reviewOf = async (...events: Short[]) =>
+		(await check(historyOf(...events, [0, 'invoke', 'drain', null], [0, 'ok', 'drain', [2]]))).toReview;
+	expect(await reviewOf(...enqueue(0, 2), ...polls)).toMatchObject([
+		{ behavior: 'refusals of dequeue while elements wait' },
+	]);
+	expect(await reviewOf(...polls, ...enqueue(0, 2))).toBeUndefined();
+	expect(await reviewOf(...enqueue(0, 1), ...polls, ...dequeue(1, 1), ...enqueue(0, 2), ...polls)).toBeUndefined();
+});

@@ -23,6 +23,7 @@ export const register: Workload = {
 	finalOperations: () => readEachKey(),
 	checkers: [
 		{ checker: 'linearizability', options: { model: 'kv' } },
+		{ checker: 'cas-refusals' },
 		{ checker: 'progress' },
 		{ checker: 'statistics' },
 	],

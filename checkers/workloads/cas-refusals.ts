@@ -1,0 +1,83 @@
+import {
+	type Checker,
+	type CheckerInput,
+	defineChecker,
+	isSameJson,
+	type JsonValue,
+	type Judgement,
+	type Operation,
+} from '../../harness/model/index.ts';
+import { formatSeconds } from '../../harness/model/support/words.ts';
+import { canonical } from '../shared/canonical.ts';
+import { healedAtOf } from '../shared/healed-at.ts';
+import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
+import { refuseOptions } from '../shared/refuse-options.ts';
+
+/**
+ * The checker `cas-refusals`, for registers with `read`, `write value` and `cas [old, new]`. A failed `cas` is always linearizable,
+ * so a key that refuses all of them would go unnoticed. It is to review if the recovered system has refused a `cas` although the key
+ * had the expected value, and the key has accepted none since.
+ */
+export const casRefusals: Checker = defineChecker({
+	name: 'cas-refusals',
+	description: 'no register keeps refusing a compare-and-set that expects its value',
+	prepare(options) {
+		refuseOptions('cas-refusals', options);
+		return judge;
+	},
+});
+
+/** A transaction may conflict with one on another key, but not this often in a row. */
+const conflictsMax = 3;
+
+function judge(input: CheckerInput): Judgement {
+	const healedAt = healedAtOf(input);
+	const operations = [...input.history.operations()].filter(({ invokedAt }) => invokedAt >= healedAt);
+	const byKey = new Map<string, Operation[]>();
+	for (const one of operations)
+		if (byKey.get(canonical(one.key))?.push(one) === undefined) byKey.set(canonical(one.key), [one]);
+	const toReview = refusalItemsOf([...byKey.values()].flatMap((ofKey) => lastingRefusalsOf(ofKey, operations)));
+	return { valid: true, anomalies: [], ...(toReview.length > 0 && { toReview }) };
+}
+
+function lastingRefusalsOf(ofKey: readonly Operation[], all: readonly Operation[]): readonly LastingRefusal[] {
+	const lastAccepted = ofKey.findLastIndex(({ f, type }) => f === 'cas' && type === 'ok');
+	const refused = ofKey.slice(lastAccepted + 1).filter((one) => isRefusedCas(one, all) && expectsValue(one, ofKey));
+	const mayConflict = (cas: Operation): boolean => all.some((other) => other !== cas && overlaps(other, cas, cas));
+	if (refused.length <= conflictsMax && refused.every(mayConflict)) return [];
+	return refused.map((operation) => {
+		const { key, input, invokedAt } = operation;
+		const message = `The \`cas\` ${JSON.stringify(input)} of ${JSON.stringify(key)} at ${formatSeconds(invokedAt)} was refused, although the key had the expected value. The key has accepted no \`cas\` since.`;
+		return { subject: 'a matching cas', operation, message };
+	});
+}
+
+/** A rate limit does not count. A failure without an outcome counts if only `cas` still fail, because it may be an outage. */
+function isRefusedCas({ f, type, outcome, status, invoked }: Operation, all: readonly Operation[]): boolean {
+	if (f !== 'cas' || type !== 'fail' || status === 429) return false;
+	if (outcome !== undefined) return outcome === 'refused';
+	const recovered = all.slice(all.findLastIndex((one) => one.f !== 'cas' && one.type !== 'ok') + 1);
+	return recovered.some((one) => one.f === 'write' && one.completed < invoked);
+}
+
+/** Whether an earlier operation has shown the expected value, and no change can have come between them. */
+function expectsValue(cas: Operation, ofKey: readonly Operation[]): boolean {
+	const witness = ofKey.findLast(({ type, completed }) => type === 'ok' && completed < cas.invoked);
+	if (witness === undefined || !isSameJson(valueAfter(witness), (cas.input as readonly JsonValue[])[0])) return false;
+	const next = ofKey.find(({ type, invoked }) => type === 'ok' && invoked > cas.completed);
+	// A change that a fault has held back may have arrived.
+	if (next?.f === 'read' && !isSameJson(next.output, valueAfter(witness))) return false;
+	return !ofKey.some(
+		(one) => one !== witness && one.f !== 'read' && one.type !== 'fail' && overlaps(one, witness, cas),
+	);
+}
+
+function valueAfter({ f, input, output }: Operation): JsonValue | undefined {
+	if (f === 'cas') return (input as readonly JsonValue[])[1];
+	return f === 'read' ? output : input;
+}
+
+/** Whether it was pending at some time from the start of `first` to the end of `last`. */
+function overlaps({ invoked, completed }: Operation, first: Operation, last: Operation): boolean {
+	return invoked < last.completed && completed > first.invoked;
+}
