@@ -125,7 +125,8 @@ class JsonLines {
 		if (!reader.take(NEWLINE) && reader.peek() !== END) throw reader.malformed('one JSON object in the line');
 		const functionId = columns.functionId(this.#f);
 		columns.add(this.#time, this.#process, this.#type, functionId, this.#key, this.#value, this.#error, this.#version);
-		if (this.#outcome !== undefined) columns.setOutcome(this.#index, { outcome: this.#outcome, status: this.#status });
+		if (this.#outcome !== undefined || this.#status !== undefined)
+			columns.setOutcome(this.#index, { outcome: this.#outcome, status: this.#status });
 		this.#index++;
 	}
 

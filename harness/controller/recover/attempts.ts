@@ -1,3 +1,4 @@
+import { insufficientStorage } from '../../model/client/outcomes.ts';
 import {
 	type Completion,
 	contactsOf,
@@ -106,14 +107,14 @@ export function hasFailed({ outcome }: AttemptEnd): boolean {
 	return !isAnswer(outcome);
 }
 
-/** Whether it had no effect, and its client has not said why. */
-export function mayBeRefusal({ type, outcome }: AttemptEnd): boolean {
-	return type === 'fail' && outcome === undefined;
+/** Whether it was declined, and neither its client nor its status says why. */
+export function mayBeRefusal({ type, outcome, status }: AttemptEnd): boolean {
+	return outcome === undefined && (type === 'fail' || status === insufficientStorage);
 }
 
 /** Whether it was refused with a status such as 403, 423 or 429. */
-export function isRefusedRegardlessOfData({ outcome, status }: AttemptEnd): boolean {
-	return outcome === 'refused' && status !== undefined && !statusesOfData.includes(status);
+export function isRefusedRegardlessOfData({ outcome, status = 0 }: AttemptEnd): boolean {
+	return outcome === 'refused' && status >= 300 && !statusesOfData.includes(status);
 }
 
 /** Whether the node has not executed the request, so that its failure says nothing about the data. */

@@ -189,7 +189,7 @@ class RecoveryWait {
 		await this.#probe(ofCluster);
 		// While no node serves a kind, probes of single nodes show nothing new.
 		const down = ofCluster.filter(isOpen).map(({ result }) => result.kind);
-		await this.#probe(this.#outages.filter(({ result }) => !down.includes(result.kind)));
+		await this.#probeUntilNoneEnds(this.#outages.filter(({ result }) => !down.includes(result.kind)));
 		await this.#probe(this.#errors);
 		return this.#hasRecovered && !this.#errors.some(isOpen) ? 0 : 1;
 	}
@@ -198,6 +198,15 @@ class RecoveryWait {
 	#lastSeenDown(node: NodeId, failedStarts: number): number {
 		const exit = this.#run.cluster.exits().findLast((one) => one.node === node);
 		return failedStarts === 0 || exit === undefined ? this.#lookedAt : Math.max(this.#from, exit.time);
+	}
+
+	/** Probes that are sent together may fail because of each other, as in a service that sheds load. */
+	async #probeUntilNoneEnds(outages: readonly OutageProbes[]): Promise<void> {
+		const open = outages.filter(isOpen);
+		await this.#probe(open);
+		if (open.every(isOpen)) return;
+		// The awaited ones get further looks anyway.
+		await this.#probeUntilNoneEnds(open.filter(({ result }) => !result.isAwaited));
 	}
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
@@ -249,7 +258,7 @@ class RecoveryWait {
 			const ofNode = this.#outages.find(
 				({ result }) => result.scope !== 'key' && result.nodes.length === 1 && shares(result),
 			);
-			return ofNode?.hasAnswer ?? !mayBeOutage;
+			return ofNode?.result.hasAnswer ?? !mayBeOutage;
 		});
 	}
 

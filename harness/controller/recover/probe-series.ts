@@ -36,6 +36,8 @@ export interface ProbeResult {
 export interface ProbedOutage extends Outage, ProbeResult {
 	/** How its last attempt or probe has failed. */
 	readonly last: AttemptEnd;
+	/** Whether an answer has ended it, and not an ordinary failure. */
+	readonly hasAnswer: boolean;
 }
 
 export interface ProbedErrors extends SuspectErrors, ProbeResult {
@@ -49,8 +51,6 @@ export interface ProbedErrors extends SuspectErrors, ProbeResult {
  */
 export class OutageProbes {
 	result: ProbedOutage;
-	/** Whether an answer has ended it, and not an ordinary failure. */
-	hasAnswer = false;
 	readonly #symptoms: ReadonlySet<string>;
 	#probes: readonly RecoveryAttempt[];
 	#answersOldRequest = false;
@@ -62,7 +62,14 @@ export class OutageProbes {
 		// The few failed attempts of a key may all have had an input that the system never accepts.
 		const repeated = outage.scope === 'key' ? failed.slice(1 - repeatedMax) : failed;
 		this.#probes = [...(lastServed ? [lastServed] : []), ...repeated].slice(-repeatedMax);
-		this.result = { ...outage, last, seenAt: Math.max(from, last.from), endedAt: undefined, isConfirmed: false };
+		this.result = {
+			...outage,
+			last,
+			seenAt: Math.max(from, last.from),
+			endedAt: undefined,
+			isConfirmed: false,
+			hasAnswer: false,
+		};
 	}
 
 	/** Asks all its nodes at once. Each round begins with another probe. */
@@ -71,7 +78,7 @@ export class OutageProbes {
 		const { scope, nodes, lastServed } = this.result;
 		const probes = new Set([...this.#probes, ...(lastServed ? [lastServed] : [])]);
 		const stillFailing = new Set<NodeId>();
-		let { last, isAwaited } = this.result;
+		let { last, isAwaited, hasAnswer } = this.result;
 		let works = false;
 		// The key may have recovered between two probes, so the failed requests get one more round.
 		if (this.#answersOldRequest) isAwaited = false;
@@ -83,7 +90,7 @@ export class OutageProbes {
 					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
 					else {
 						works = true;
-						this.hasAnswer ||= isAnswered(end);
+						hasAnswer ||= isAnswered(end);
 					}
 					if (this.#showsFailure(probe, end)) stillFailing.add(node);
 					// A node that redirects one key may serve another.
@@ -92,7 +99,7 @@ export class OutageProbes {
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;
 				const news = works
-					? { endedAt: clock.now() }
+					? { endedAt: clock.now(), hasAnswer }
 					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
 				this.result = { ...this.result, ...news };
 				done();

@@ -8,12 +8,14 @@ export function refusal(error: string): Completion {
 	return { type: 'fail', outcome: 'refused', error };
 }
 
-/** RFC 9110, section 15. Undefined for a success, because its body may still report any error. */
+/** The status of both a quota (RFC 4331, section 6) and a server that has run out of space (RFC 4918, section 11.5). */
+export const insufficientStorage = 507;
+
+/** RFC 9110, section 15. Undefined if the status does not tell: the body of a success may still report any error. */
 export function outcomeOfStatus(status: number): OperationOutcome | undefined {
-	if (status < 300) return undefined;
+	if (status < 300 || status === insufficientStorage) return undefined;
 	if ([301, 302, 307, 308, 421].includes(status)) return 'redirected';
-	// 507 reports a quota (RFC 4331, section 6).
-	if (status < 500 || status === 507) return 'refused';
+	if (status < 500) return 'refused';
 	return [502, 503, 504].includes(status) ? 'unavailable' : 'error';
 }
 

@@ -127,7 +127,8 @@ export class EventColumns {
 	}
 
 	setOutcome(index: number, { outcome, status }: OutcomeFields): void {
-		if (outcome !== undefined) this.#outcomes.set(index, status === undefined ? { outcome } : { outcome, status });
+		if (outcome === undefined && status === undefined) return;
+		this.#outcomes.set(index, { ...(outcome && { outcome }), ...(status !== undefined && { status }) });
 	}
 
 	/** Changes an event's function. An invocation and its completion must have the same one. */

@@ -190,6 +190,6 @@ function isUnknown({ status }: ApiResponse): boolean {
 
 function outcomeFieldsOf({ status }: ApiResponse): OutcomeFields {
 	return typeof status === 'number'
-		? { status, outcome: outcomeOfStatus(status) ?? 'refused' }
+		? { status, outcome: status < 300 ? 'refused' : outcomeOfStatus(status) }
 		: { outcome: 'unavailable' };
 }

@@ -25,11 +25,3 @@ export function isHealthy({ history, faults, delayedUntil = 0 }: Disturbances): 
 export function isDisturbed({ faults, delayedUntil = 0 }: Disturbances): boolean {
 	return faults === undefined || faults.length > 0 || delayedUntil > 0;
 }
-
-/** `isHealthy` without the operations that began while the system recovered, if it has. */
-export function isAfterRecovery(time: Disturbances): (invoked: number) => boolean {
-	const isHealed = isHealthy(time);
-	if (!isDisturbed(time)) return isHealed;
-	const first = [...time.history.operations()].find(({ type, invoked }) => type === 'ok' && isHealed(invoked));
-	return first === undefined ? isHealed : (invoked) => invoked > first.invoked;
-}

@@ -119,16 +119,6 @@ describe('whyTooLittleWasTested', () => {
 		).toContain('there is no `cas`');
 	});
 
-	it('ignores an operation that has failed during the recovery, but none after it', () => {
-		const operations = [
-			['read', ok],
-			['join', silence],
-			['read', ok],
-		] as const;
-		expect(reasonOf({ operations, healedAt: 1 })).toBeUndefined();
-		expect(reasonOf({ operations, healedAt: 0 })).toContain('no `join` succeeded');
-	});
-
 	it('ignores a few operations without an answer if faults came after all of them, but no wrong reply', () => {
 		const operations = [
 			['read', ok],

@@ -10,7 +10,7 @@ import {
 import { countOf, listOf } from '../../../model/support/words.ts';
 import { type AttemptOutcome, type AttemptsOfKind, attemptsOf } from './attempts.ts';
 import { errorOf, frequentErrors } from './frequent-errors.ts';
-import { type Disturbances, isAfterRecovery, isHealthy } from './healthy-time.ts';
+import { type Disturbances, isHealthy } from './healthy-time.ts';
 import { defaultSuccessMin, findShortfall } from './success-share.ts';
 
 /** After this many refusals of one kind of operation without a success, chance is ruled out. */
@@ -26,6 +26,8 @@ export interface AnswersInput extends Disturbances {
 	readonly guessOutcome?: ((completion: HistoryEvent) => AttemptOutcome) | undefined;
 	/** The share of operations of each kind that must succeed, from 0 to 1. */
 	readonly successMin?: number | undefined;
+	/** The functions that failed at the end of the history, and have then answered a probe. */
+	readonly probed?: readonly string[] | undefined;
 	/** The nodes that clients contacted, if known. */
 	readonly contacted?: { readonly nodes: readonly NodeId[]; readonly concurrency: number };
 	/**
@@ -81,7 +83,7 @@ function problemOf(kind: AttemptsOfKind, someSucceeded: boolean, input: AnswersI
 
 /** Whether a kind of operation may have had no success by chance, or because of faults. */
 function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput): boolean {
-	const { history, workload } = input;
+	const { history, workload, probed = [] } = input;
 	const refused = invoked.filter((_, position) => outcomes[position] === 'refused');
 	if (refused.length > 0) {
 		const isExplained = errorOf(history, refused[0]!) !== undefined;
@@ -91,7 +93,7 @@ function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput
 	const isSilence = invoked.every(
 		(index, position) => outcomes[position] !== 'error' || history.operation(index).status !== undefined,
 	);
-	return isSilence && invoked.length < affectedMax && !invoked.some(isAfterRecovery(input));
+	return isSilence && invoked.length < affectedMax && (probed.includes(f) || !invoked.some(isHealthy(input)));
 }
 
 /** A client that times out is replaced by a client of another node, so a silent node soon gets no more requests. */

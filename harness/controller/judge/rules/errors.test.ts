@@ -363,6 +363,17 @@ it('is not valid if an allowed outage has kept the run from comparing the replic
 	expect(verdict.checkers['recovery']).toMatchObject({ valid: 'unknown', reason: expect.stringContaining('replicas') });
 });
 
+it('probes a rare operation whose only attempt has failed during the recovery', async () => {
+	const until = (end: number) => {
+		const system = failing(({ type, since }) => between(0, type === 'drop' ? end : 1, since) && 'status 503');
+		const operations = () => fromFunction((_, value) => ({ f: value === 90 ? 'drop' : 'add', value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+	};
+	expect(await until(1)).toEqual([true]);
+	expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+});
+
 describe('the run without faults is the standard', () => {
 	it('for a node that a fault hits before it has served', async () => {
 		expect(
@@ -398,10 +409,13 @@ describe('the run without faults is the standard', () => {
 		expect(await outcomeOf(({ now }) => now % 3 > 2.5 && 'status 500')).toEqual([true]);
 	});
 
-	it('for a quota', async () => {
-		expect(await outcomeOf(({ type, now }) => type === 'add' && now > 5 && 'status 507')).toEqual([true]);
+	it('for status 507, which may be a quota or a leak', async () => {
+		for (const schedule of [{}, { schedule: undefined }] as object[]) {
+			const full = await outcomeOf(({ type, now }) => type === 'add' && now > 5 && 'status 507', schedule);
+			expect(full).toEqual(['unknown', 'errors of add without end: status 507']);
+		}
 		const stuck = await outcomeOf(({ type, since }) => type === 'add' && since !== undefined && 'status 507');
-		expect(stuck).toEqual(['unknown', 'errors of add without end: status 507']);
+		expect(stuck).toEqual([false, 'no-recovery']);
 	});
 
 	it('for a standby that fails in a new way', async () => {

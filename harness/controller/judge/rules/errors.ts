@@ -53,14 +53,17 @@ export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
 	return [valid(checker, `${countOf(failed.length, 'operation')} failed without any fault: ${errorsOf(failed, run)}.`)];
 }
 
-/** Unfinished errors count only if the probes have seen them for too long. */
+/** Unfinished errors count only if the probes have seen them for too long. An endless outage has its own rule. */
 function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	const { test, attempts, faults, exits, recovery } = run;
 	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
 	const probed = recovery?.notStarted.size === 0 ? recovery.errors : [];
+	const endless = recovery?.outages.filter(({ scope, endedAt }) => scope === 'cluster' && endedAt === undefined) ?? [];
+	const endsInOutage = ({ failed }: SuspectErrors): boolean =>
+		endless.some((one) => one.failed.includes(failed.at(-1)!));
 	return [
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
-		...found.filter(({ type }) => type !== 'unfinished'),
+		...found.filter((errors) => errors.type !== 'unfinished' && !endsInOutage(errors)),
 	];
 }
 

@@ -131,7 +131,7 @@ function inputOf(
 	};
 }
 
-function answersOf({ test, history, faults }: RecordedRun): AnswersInput {
+function answersOf({ test, history, faults, recovery }: RecordedRun): AnswersInput {
 	const { options, workload, program, nodes } = test;
 	const { concurrency, delays, successMin = workload.successMin, scenario } = options;
 	return {
@@ -139,6 +139,7 @@ function answersOf({ test, history, faults }: RecordedRun): AnswersInput {
 		faults,
 		workload,
 		successMin,
+		probed: recovery?.outages.filter(({ hasAnswer }) => hasAnswer).map(({ failed }) => failed[0].f),
 		contacted: { nodes: contactsOf(program, nodes), concurrency },
 		delayedUntil: delays === undefined || delays.kind === 'constant' ? 0 : nanosUntil(delays.untilMs),
 		isScenario: scenario !== undefined,

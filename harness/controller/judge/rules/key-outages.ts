@@ -94,9 +94,13 @@ function beyondUsual(
 	return [...endless.map((outage) => lasting(outage, doubtAbout(outage), run)), ...findingsOf(ended, run)];
 }
 
-/** The outage from its first failure on, if a probe has seen it too. */
-function sinceFirstFailure(outage: ProbedOutage, { recovery }: RecoveredRun): ProbedOutage {
-	return outage.isConfirmed ? { ...outage, from: Math.max(recovery.from, outage.failed[0].from) } : outage;
+/**
+ * The outage from its first failure on, if a probe has seen it too. That needs a control run, which shows whether two such failures
+ * may be unrelated.
+ */
+function sinceFirstFailure(outage: ProbedOutage, { recovery, faults }: RecoveredRun): ProbedOutage {
+	if (!outage.isConfirmed || faults.length === 0) return outage;
+	return { ...outage, from: Math.max(recovery.from, outage.failed[0].from) };
 }
 
 function doubtAbout({ isAwaited, lastServed }: ProbedOutage): string {
