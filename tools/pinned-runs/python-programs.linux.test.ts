@@ -124,7 +124,7 @@ pin(
 		'a race that the control run does not have': test(library('unique'), undefined, {
 			time: '2s',
 			recovery: '100ms',
-			seed: 3,
+			seed: 1,
 		}),
 	},
 	host,
