@@ -25,7 +25,8 @@ export function refusalItemsOf(
 	return [...lastBySubject.values()].map(({ subject, operation, message }) => ({
 		behavior: `refusals of ${subject}`,
 		anomaly: { type: 'lasting-refusal', message, operations: [operation.invoked] },
-		reason: 'A system may refuse requests on purpose, for example until a lock expires',
+		reason:
+			'A system may refuse requests on purpose, for example until a lock expires. The run has not waited for that',
 		count: refusals.filter((one) => one.subject === subject).length,
 	}));
 }

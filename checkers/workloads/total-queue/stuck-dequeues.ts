@@ -7,8 +7,8 @@ import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
 const emptyMin = 10;
 
 /**
- * The dequeues at the end that have found nothing, although an element waited until the drain. A queue that delivers in batches has
- * had similar series before.
+ * The dequeues at the end that have found nothing, although an element waited until the drain. Each client is also judged alone,
+ * because only its node may be stuck.
  *
  * @param healedAt in nanoseconds. An older element may wait for its redelivery
  */
@@ -17,17 +17,29 @@ export function stuckDequeuesOf(
 	elements: readonly QueueElement[],
 	healedAt: number,
 ): readonly LastingRefusal[] {
-	const series = emptySeriesOf(queue.dequeues);
-	const last = series.pop()!;
 	const waiting = elements
 		.filter((one) => one.queue === queue && one.taken.length > 0 && one.taken.every(({ f }) => f !== 'dequeue'))
 		.flatMap(({ attempts }) => attempts)
 		.find(({ type, invokedAt }) => type === 'ok' && invokedAt >= healedAt);
 	if (waiting === undefined) return [];
-	const stuck = last.filter(({ invoked }) => invoked > waiting.completed);
-	if (stuck.length < emptyMin || series.some(({ length }) => 2 * length > stuck.length)) return [];
-	const message = `The last ${stuck.length} dequeues found nothing, although ${JSON.stringify(waiting.input)} was in the queue from ${formatSeconds(waiting.completedAt)} until the drain.`;
-	return stuck.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
+	const byClient = new Map<number, Operation[]>();
+	for (const one of queue.dequeues)
+		if (byClient.get(one.process)?.push(one) === undefined) byClient.set(one.process, [one]);
+	const ofAll = stuckAmong([queue.dequeues], waiting);
+	return (ofAll.length > 0 ? ofAll : stuckAmong([...byClient.values()], waiting)).flatMap((stuck) => {
+		const whose = ofAll.length > 0 ? '' : ` of client ${stuck[0]!.process}`;
+		const message = `The last ${stuck.length} dequeues${whose} found nothing, although ${JSON.stringify(waiting.input)} was in the queue from ${formatSeconds(waiting.completedAt)} until the drain.`;
+		return stuck.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
+	});
+}
+
+/** The last series of these streams that are unusually long. A queue that delivers in batches has had similar ones before. */
+function stuckAmong(streams: readonly (readonly Operation[])[], waiting: Operation): readonly (readonly Operation[])[] {
+	const series = streams.map(emptySeriesOf);
+	const usual = series.flatMap((all) => all.slice(0, -1)).reduce((most, { length }) => Math.max(most, length), 0);
+	return series
+		.map((all) => all.at(-1)!.filter(({ invoked }) => invoked > waiting.completed))
+		.filter(({ length }) => length >= Math.max(emptyMin, 2 * usual));
 }
 
 /** The empty answers before each delivery, and those after the last one. */

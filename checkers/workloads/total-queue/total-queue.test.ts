@@ -252,6 +252,7 @@ it('leaves it to review if only the drain finds an element, unless the queue del
 	expect(await reviewOf(...enqueue(0, 2), ...polls)).toMatchObject([
 		{ behavior: 'refusals of dequeue while elements wait' },
 	]);
+	expect(await reviewOf(...enqueue(0, 1), ...enqueue(0, 2), ...polls, ...dequeue(2, 1))).toHaveLength(1);
 	expect(await reviewOf(...polls, ...enqueue(0, 2))).toBeUndefined();
 	expect(await reviewOf(...enqueue(0, 1), ...polls, ...dequeue(1, 1), ...enqueue(0, 2), ...polls)).toBeUndefined();
 });
