@@ -239,7 +239,7 @@ class PeriodView {
 			mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unusual.has(one);
 		const middle = settled[settled.length >> 1]?.from ?? 0;
 		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
-			(part) => part.length >= refusalsMin && part.at(-1)!.from >= middle,
+			(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && part.at(-1)!.from >= middle,
 		);
 		const refused = new Set([...all, ...parts].flat());
 		return this.#grouped(

@@ -333,6 +333,11 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add without end: status 429']);
 	});
 
+	it('or a few refusals that do not depend on the data', async () => {
+		const isRare = ({ type, since = 0 }: Request) => type === 'add' && since % 4 > 3.8 && 'status 429';
+		expect(await outcomeOf(isRare)).toEqual(['unknown', 'errors of add without end: status 429']);
+	});
+
 	it('or conflicts of a kind that has none without faults', async () => {
 		const conflicts = (hasBegun: (request: Request) => boolean) =>
 			outcomeOf((one) => one.type === 'read' && hasBegun(one) && one.chance(0.2) && 'status 409', {

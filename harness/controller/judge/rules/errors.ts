@@ -142,7 +142,8 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	// Allowing errors that end must not allow those that last.
 	const withoutEnd = type === 'refused' || type === 'unfinished' ? ' without end' : '';
 	const reasons: Partial<Record<typeof type, string>> = {
-		refused: 'A system may refuse requests on purpose, for example after a lockout',
+		refused:
+			'A system may refuse requests on purpose, for example after a lockout. A longer --recovery shows whether the refusals end',
 		unfinished: isEndless(errors)
 			? 'A fresh start has fewer or none, but they began early, and may depend on the data or the load'
 			: 'Only repeated operations failed after that, and a system may reject those',
