@@ -49,3 +49,16 @@ test('the line names the current phase, within the phases that group it', () => 
 		'replaying',
 	]);
 });
+
+test('short tasks in a row get a line every five seconds too', () => {
+	vi.useFakeTimers({ now: 0 });
+	onTestFinished(() => void vi.useRealTimers());
+	const lines: string[] = [];
+	const output = { live: false, short: false, line: (text: string) => void lines.push(text) } as Output;
+	for (const task of ['replaying', 'shrinking', 'explaining']) {
+		const progress = startProgress(output, () => `${task} at ${Date.now() / 1000} s`);
+		vi.advanceTimersByTime(4_000);
+		progress.stop();
+	}
+	expect(lines).toEqual(['shrinking at 5 s', 'explaining at 10 s']);
+});

@@ -42,15 +42,24 @@ interface Display extends ProgressDisplay {
 	update(): void;
 }
 
+/** The time that was left until the next line when a task ended. Short tasks in a row must not add up to a long silence. */
+const leftMs = new WeakMap<Output, number>();
+
 function append(output: Output, describe: () => string): Display {
-	let dueAt = performance.now() + appendMs;
+	let dueAt = performance.now() + (leftMs.get(output) ?? appendMs);
 	const update = (): void => {
 		if (performance.now() < dueAt) return;
 		while (dueAt <= performance.now()) dueAt += appendMs;
 		output.line(describe());
 	};
 	const timer = setInterval(update, redrawMs);
-	return { stop: () => clearInterval(timer), update };
+	return {
+		update,
+		stop() {
+			clearInterval(timer);
+			leftMs.set(output, dueAt - performance.now());
+		},
+	};
 }
 
 function redraw(output: Output, describe: () => string): Display {

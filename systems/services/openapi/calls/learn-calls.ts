@@ -54,8 +54,9 @@ export async function* learnCalls(
 		yield { calls: [call] };
 	}
 	let isComplete = suspects === undefined;
-	for (const [index, operation] of (isComplete ? inOrder(operations) : []).entries()) {
-		setLearningStep(`how to call ${operation.method} ${operation.path}, ${index + 1} of ${operations.length}`);
+	const steps = isComplete ? inOrder(operations) : [];
+	for (const [index, operation] of steps.entries()) {
+		setLearningStep(`how to call ${operation.method} ${operation.path}, step ${index + 1} of ${steps.length}`);
 		const result = await learner.learn(operation);
 		if (result === undefined) continue;
 		learner.add(result.call);
