@@ -58,7 +58,7 @@ export async function executeCampaign(
 	const faultPointReports = [...earlier.faultPointReports];
 	const thresholds = shardThresholds(header.thresholds, campaign.shard);
 	const startedAt = performance.now() - earlier.millis;
-	let stopped = 0;
+	const stopped: PlannedRun[] = [];
 	try {
 		const { budgetMs, bail, runTimeoutMs } = campaign;
 		for (const reporter of reporters) reporter.onBegin?.({ runs, jobs: work[0]?.jobs ?? 1, budgetMs, header });
@@ -71,7 +71,7 @@ export async function executeCampaign(
 				earlier,
 				async run(planned, leftMs) {
 					const executed = await (queue ?? executors.of(planned.options.runtime)).run(planned, leftMs);
-					if (executed === undefined && (planned.batch ?? planned.repeats) === undefined) stopped++;
+					if (executed === undefined && (planned.batch ?? planned.repeats) === undefined) stopped.push(planned);
 					return executed;
 				},
 				async keep(executed, elapsedMs) {
@@ -95,9 +95,11 @@ export async function executeCampaign(
 		for (const { name, test } of hasStarted && campaign.shard === null ? faultPoints : [])
 			if (!tried.has(name) && !(test.mode === 'default' && hitSystems.has(test.options.system)))
 				note(`The campaign ended before it had tried a fault point of ${name}.`);
-		if (stopped > 0) note(`The budget ran out: stopped ${countOf(stopped, 'simulation')} without a verdict.`);
-		if (stopped > 0 && summary.runs.length === 0) note(whyNoVerdict(campaign));
-		return summary;
+		if (stopped.length > 0)
+			note(`The budget ran out: stopped ${countOf(stopped.length, 'simulation')} without a verdict.`);
+		const lacksFaults = campaign.shard === null && stopped.some(hasFaults) && !summary.runs.some(hasFaults);
+		if (lacksFaults || (stopped.length > 0 && summary.runs.length === 0)) note(whyNoVerdict(campaign));
+		return { ...summary, ...(lacksFaults && { lacksFaults }) };
 	} catch (error) {
 		environment.onInterrupted?.({
 			runs: [...ended.values()],
@@ -112,6 +114,10 @@ export async function executeCampaign(
 		journal?.close();
 		await executors.close();
 	}
+}
+
+function hasFaults({ options }: Pick<PlannedRun, 'options'>): boolean {
+	return options.nemeses.length > 0 || options.schedule !== undefined;
 }
 
 function whyNoVerdict({ out }: ResolvedCampaign): string {

@@ -25,6 +25,10 @@ describe('campaignExitCode', () => {
 		expect(campaignExitCode(summaryOf([invalid], { missing: ['There is no blob of shard 2/3'] }))).toBe(255);
 	});
 
+	it('is not 0 if the budget has stopped every run with faults', () => {
+		expect(campaignExitCode(summaryOf([valid], { lacksFaults: true }))).toBe(2);
+	});
+
 	it('permits unknown runs and errors up to the thresholds', () => {
 		expect(codeOf([valid, unknown], { unknownShareMax: 0.5 })).toBe(0);
 		expect(codeOf([valid, unknown, unknown], { unknownShareMax: 0.5 })).toBe(2);

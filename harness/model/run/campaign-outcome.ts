@@ -74,6 +74,7 @@ export function shortfallsOf({
 	runs,
 	thresholds,
 	missing,
+	lacksFaults = false,
 	faultPointReports = [],
 }: CampaignSummary): readonly Shortfall[] {
 	const { unknownShareMax, errorShareMax, runsMin, okShareMin } = thresholds;
@@ -112,6 +113,7 @@ export function shortfallsOf({
 			exitCode: 2,
 			message: `${countOf(runs.length, 'run')} finished, expected at least ${runsMin}`,
 		},
+		lacksFaults && runs.length > 0 && { exitCode: 2, message: 'No run with faults finished within the budget' },
 		okShare < okShareMin && {
 			exitCode: 2,
 			message: `${percent(okShare)} of the operations succeeded, expected at least ${percent(okShareMin)}`,

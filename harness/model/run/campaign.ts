@@ -170,6 +170,8 @@ export interface CampaignSummary {
 	readonly thresholds: Thresholds;
 	/** Missing parts, as text, for example a shard without a blob. Empty if the campaign is complete. */
 	readonly missing: readonly string[];
+	/** Set if the budget has stopped runs with faults, and none has finished. */
+	readonly lacksFaults?: boolean;
 	/** The results of shrinking: at most one for each finding. */
 	readonly smallest?: readonly SmallestRun[];
 	/** The earlier campaign of `--compare`. */
