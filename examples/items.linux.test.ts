@@ -28,3 +28,13 @@ it.skipIf(isMissing)(
 		expect(await judge(command, '')).toMatchObject({ valid: true });
 	},
 );
+
+it.skipIf(isMissing)('a trigger that would fire during learning hits the test instead', async () => {
+	const program = { command: () => ['python3', `${folder}/items.py`], port: 8080, dataFolder: '/data' };
+	const system = describedService({ name: 'items', program, description: `${folder}/openapi.json` });
+	const schedule = 'once when n1 sends "201": pause n1 for 10ms';
+	const { history, faults, verdict } = await run({ system, time: '1s', recovery: '200ms', schedule, seed: 1 });
+	const learned = [...history.events()].findLast(({ f }) => f === 'learn')!;
+	expect(faults[0]?.time).toBeGreaterThan(learned.time);
+	expect(verdict).toMatchObject({ valid: true });
+});

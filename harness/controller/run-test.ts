@@ -101,7 +101,7 @@ async function prepare(spec: RunSpec, environment: CachingEnvironment): Promise<
 	return withSeparateLearning(spec, test, environment, runTest);
 }
 
-/** A run that could learn no model of its API is executed again with calls. */
+/** A run that could learn no model of its API is executed again with calls, and one that learned under a fault with sound rules. */
 async function executeTest(
 	spec: RunSpec,
 	test: PreparedTest,
@@ -110,7 +110,7 @@ async function executeTest(
 ): Promise<RecordedRun> {
 	const run = await execute(spec, test, environment, folder);
 	using _ = enterWithoutModel(test, run.history);
-	const other = await withSeparateLearning(spec, test, environment, runTest, run.history);
+	const other = await withSeparateLearning(spec, test, environment, runTest, run);
 	if (other === test) return run;
 	folder?.restart();
 	return execute(spec, other, environment, folder);

@@ -4,6 +4,7 @@ import {
 	type JsonValue,
 	type Learn,
 	type LearningRun,
+	learn as learnOperation,
 	type Registry,
 	type RunRecord,
 	type TestOptions,
@@ -37,14 +38,14 @@ const sharedOptions = [
  * Returns the test with a preparation that recalls its learning runs, and has no idle crashes. They follow from the options, so a replay
  * gets the same ones. If one has found a problem, the test learns by itself, and so shows the problem in its own history.
  *
- * @param own the history of the run in which the test has already learned by itself, if any
+ * @param own the run in which the test has already learned by itself, if any
  */
 export async function withSeparateLearning(
 	spec: RunSpec,
 	test: PreparedTest,
 	environment: RunEnvironment & { readonly cache: RunCache },
 	runTest: RunTest,
-	own?: History,
+	own?: OwnLearning,
 ): Promise<PreparedTest> {
 	const { options, workload } = test;
 	const { afterCrash: _, separate, ...kept } = workload.preparation ?? {};
@@ -52,7 +53,11 @@ export async function withSeparateLearning(
 	const { program } = test;
 	const isUsersOwn = program.kind === 'compose' && !program.isOwnCopy && !environment.runtime.traits.deterministic;
 	const isSeparate = options.learning === 'separate' || separate.isRequired;
-	if (own === undefined ? !isSeparate : isSeparate || isUsersOwn || !separate.isNeededAfter(own)) return test;
+	const isDisturbed = own !== undefined && hasLearnedUnderFault(own);
+	if (isDisturbed && isUsersOwn)
+		throw new UsageError('A trigger has fired while the API was being learned. Schedule the fault by time instead');
+	const lacksModel = own !== undefined && !isUsersOwn && separate.isNeededAfter(own.history);
+	if (own === undefined ? !isSeparate : isSeparate || !(isDisturbed || lacksModel)) return test;
 	const { cache, registry, signal } = environment;
 	const learnOnce: Learn = (task) => {
 		if (task !== undefined && isUsersOwn)
@@ -70,6 +75,14 @@ export async function withSeparateLearning(
 	};
 	const operations = await separate.recall(learnOnce, options, createRandom(options.seed, 'recall'));
 	return operations === undefined ? test : { ...test, workload: { ...workload, preparation: { ...kept, operations } } };
+}
+
+type OwnLearning = Pick<RunRecord, 'history' | 'faults'>;
+
+/** Only a trigger can fire that early. The rules may then describe a bug as the normal behavior. */
+function hasLearnedUnderFault({ history, faults }: OwnLearning): boolean {
+	const learnedAt = [...history.events()].findLast(({ f }) => f === learnOperation)?.time ?? 0;
+	return faults.some(({ type, time }) => type === 'inject' && time >= 0 && time < learnedAt);
 }
 
 /** The options of a run without faults that is the same for all seeds of a test, so that a campaign needs it only once. */
