@@ -9,6 +9,7 @@ import {
 	type Operation,
 	type ReviewItem,
 } from '../../harness/model/index.ts';
+import { groupOperations } from '../shared/group-operations.ts';
 import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 
 /** The judge's own rules cover the refusals after a fault. */
@@ -95,11 +96,8 @@ const refusalsMin = 4;
 /** The calls that had worked, and were only refused at the end. Each is its last attempt. */
 function lastingRefusalsIn(history: History): readonly LastingRefusal[] {
 	const calls = [...history.operations()].filter(({ f, input }) => f !== learn && input === null);
-	const byOperation = new Map<string, Operation[]>();
-	for (const call of calls)
-		if (byOperation.get(nameOf(call))?.push(call) === undefined) byOperation.set(nameOf(call), [call]);
 	const isRefused = ({ status = 500 }: Operation): boolean => status < 500 && status !== 429;
-	return [...byOperation.values()].flatMap((all) => {
+	return groupOperations(calls, nameOf).flatMap((all) => {
 		const hasWorked = all.slice(0, -refusalsMin).some(({ type }) => type === 'ok');
 		if (!hasWorked || !all.slice(-refusalsMin).every(isRefused)) return [];
 		const operation = all.at(-1)!;

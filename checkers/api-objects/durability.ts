@@ -84,7 +84,7 @@ export function lostDataOf(
 					meaning: 'The service does not keep this resource across a restart.',
 					operations: [creation.invoked, operation.invoked],
 				},
-				reason: `A service may keep data only in memory. Declare that with the hint \`${name} not durable\`, or \`not durable\` for all resources`,
+				reason: `A service may ${crash.kind === 'kill' ? 'keep data only in memory' : 'leave its data unsynced on purpose'}. Declare that with the hint \`${name} not durable\`, or \`not durable\` for all resources`,
 				count: 1,
 			},
 		];

@@ -17,7 +17,7 @@ import { judgeCalls } from './calls.ts';
 import { type Classification, classificationsOf } from './control-run.ts';
 import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
-import { judgeResources } from './judge-resource.ts';
+import { type JudgedResource, judgeResources } from './judge-resource.ts';
 import { lastingRefusalsOf } from './lasting-refusals.ts';
 import {
 	type ClassifiedResource,
@@ -83,21 +83,24 @@ function classifyViolations(
 ): readonly ClassifiedResource[] {
 	const resources = judgeResources(history, faults, deadline);
 	const controls = controlRun === undefined ? [] : judgeResources(controlRun, [], deadline);
-	// A write may need another object that a crash has removed.
-	const hasLostObjects = resources.some(({ resource, requests, durability }) =>
-		resource.requirements?.durable === false
-			? durability.losses.length > 0
-			: lostDataOf(resource, requests, durability).length > 0,
-	);
+	const emptied = resources.filter(hasLostObjects);
 	return resources.map((judged) => {
 		const control = controls.find(({ resource }) => resource.route === judged.resource.route);
 		const ruleOn = classificationsOf(judged.resource, control);
+		// A creation may need an object of another resource.
+		const lastCreation = emptied.length > 0 ? undefined : judged.lastCreation;
 		return {
 			...judged,
-			lastingRefusals: hasLostObjects ? [] : lastingRefusalsOf(judged, control),
+			lastingRefusals: emptied.includes(judged) ? [] : lastingRefusalsOf({ ...judged, lastCreation }, control),
 			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
 		};
 	});
+}
+
+/** Whether a crash has removed objects that it may remove. A write may need one of them. */
+function hasLostObjects({ resource, requests, durability }: JudgedResource): boolean {
+	if (resource.requirements?.durable === false) return durability.losses.length > 0;
+	return lostDataOf(resource, requests, durability).length > 0;
 }
 
 function collectAnomalies(resources: readonly ClassifiedResource[], kind: Classification['kind']): AnomalyCollector {

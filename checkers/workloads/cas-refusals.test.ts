@@ -20,6 +20,7 @@ const besideOtherKey = during(operation('write', 5, {}, 1, 'b'), refused);
 it.each<[string, boolean, Event[][]]>([
 	['the value matches', true, [write, refused]],
 	['the client gives no outcome', true, [write, failed]],
+	['only another node accepts one', true, [write, refused, operation('cas', [1, 2], {}, 1)]],
 	['conflicts never end', true, [write, ...Array(4).fill(besideOtherKey)]],
 	['it may be a conflict', false, [write, besideOtherKey]],
 	['the value differs', false, [write, operation('write', 3), refused]],
@@ -28,6 +29,9 @@ it.each<[string, boolean, Event[][]]>([
 	['writes fail too', false, [write, failed, operation('write', 3, { type: 'fail' })]],
 ])('a refused cas, if %s, is to review: %s', async (_, isToReview, events) => {
 	const history = History.of(events.flat().map((event, time) => ({ ...event, time })));
-	const { toReview = [] } = await casRefusals.check({ history, faults: [] }, { timeoutMs: 1000 });
+	const { toReview = [] } = await casRefusals.check(
+		{ history, faults: [], homes: new Map([[1, 'n2']]) },
+		{ timeoutMs: 1000 },
+	);
 	expect(toReview.map(({ behavior }) => behavior)).toEqual(isToReview ? ['refusals of a matching cas'] : []);
 });

@@ -9,6 +9,7 @@ import {
 } from '../../harness/model/index.ts';
 import { formatSeconds } from '../../harness/model/support/words.ts';
 import { canonical } from '../shared/canonical.ts';
+import { groupOperations } from '../shared/group-operations.ts';
 import { healedAtOf } from '../shared/healed-at.ts';
 import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
@@ -16,7 +17,7 @@ import { refuseOptions } from '../shared/refuse-options.ts';
 /**
  * The checker `cas-refusals`, for registers with `read`, `write value` and `cas [old, new]`. A failed `cas` is always linearizable,
  * so a key that refuses all of them would go unnoticed. It is to review if the recovered system has refused a `cas` although the key
- * had the expected value, and the key has accepted none since.
+ * had the expected value, and that node has accepted none for the key since.
  */
 export const casRefusals: Checker = defineChecker({
 	name: 'cas-refusals',
@@ -33,21 +34,27 @@ const conflictsMax = 3;
 function judge(input: CheckerInput): Judgement {
 	const healedAt = healedAtOf(input);
 	const operations = [...input.history.operations()].filter(({ invokedAt }) => invokedAt >= healedAt);
-	const byKey = new Map<string, Operation[]>();
-	for (const one of operations)
-		if (byKey.get(canonical(one.key))?.push(one) === undefined) byKey.set(canonical(one.key), [one]);
-	const toReview = refusalItemsOf([...byKey.values()].flatMap((ofKey) => lastingRefusalsOf(ofKey, operations)));
+	const refusals = groupOperations(operations, ({ key }) => canonical(key)).flatMap((ofKey) =>
+		groupOperations(ofKey, ({ process }) => input.homes?.get(process)).flatMap((atNode) =>
+			lastingRefusalsOf(atNode, ofKey, operations),
+		),
+	);
+	const toReview = refusalItemsOf(refusals);
 	return { valid: true, anomalies: [], ...(toReview.length > 0 && { toReview }) };
 }
 
-function lastingRefusalsOf(ofKey: readonly Operation[], all: readonly Operation[]): readonly LastingRefusal[] {
-	const lastAccepted = ofKey.findLastIndex(({ f, type }) => f === 'cas' && type === 'ok');
-	const refused = ofKey.slice(lastAccepted + 1).filter((one) => isRefusedCas(one, all) && expectsValue(one, ofKey));
+function lastingRefusalsOf(
+	atNode: readonly Operation[],
+	ofKey: readonly Operation[],
+	all: readonly Operation[],
+): readonly LastingRefusal[] {
+	const lastAccepted = atNode.findLastIndex(({ f, type }) => f === 'cas' && type === 'ok');
+	const refused = atNode.slice(lastAccepted + 1).filter((one) => isRefusedCas(one, all) && expectsValue(one, ofKey));
 	const mayConflict = (cas: Operation): boolean => all.some((other) => other !== cas && overlaps(other, cas, cas));
 	if (refused.length <= conflictsMax && refused.every(mayConflict)) return [];
 	return refused.map((operation) => {
 		const { key, input, invokedAt } = operation;
-		const message = `The \`cas\` ${JSON.stringify(input)} of ${JSON.stringify(key)} at ${formatSeconds(invokedAt)} was refused, although the key had the expected value. The key has accepted no \`cas\` since.`;
+		const message = `The \`cas\` ${JSON.stringify(input)} of ${JSON.stringify(key)} at ${formatSeconds(invokedAt)} was refused, although the key had the expected value. No \`cas\` of this key has succeeded at its node since.`;
 		return { subject: 'a matching cas', operation, message };
 	});
 }

@@ -1,15 +1,14 @@
 import {
 	type Checker,
+	type CheckerInput,
 	type CheckerParameters,
 	type CheckerResult,
 	defineChecker,
-	type History,
 	UsageError,
 } from '../../../harness/model/index.ts';
 import { totalQueueForms } from '../../forms/built-in-forms.ts';
 import { judgeInForm } from '../../forms/read-forms.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
-import { healedAtOf } from '../../shared/healed-at.ts';
 import { quantilesOf } from '../../shared/quantiles.ts';
 import { refusalItemsOf } from '../../shared/refusal-items.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
@@ -39,14 +38,15 @@ import { stuckDequeuesOf } from './stuck-dequeues.ts';
  *   with at-least-once delivery, which Jepsen assumes for every queue.
  * - `unexpected-element`: it was dequeued but never enqueued.
  *
- * It is to review if dequeues stop finding the elements that a drain then returns.
+ * It is to review if the dequeues at a node stop finding elements that wait.
  */
 export const totalQueue: Checker = defineChecker({
 	name: 'total-queue',
 	description: 'every enqueued element is dequeued once, and nothing else; also measures delivery latency',
 	prepare(options) {
 		const resolved = resolve(options);
-		return (input) => judgeInForm(totalQueueForms, input.history, (read) => judge(read, healedAtOf(input), resolved));
+		return (input) =>
+			judgeInForm(totalQueueForms, input.history, (read) => judge({ ...input, history: read }, resolved));
 	},
 });
 
@@ -55,12 +55,8 @@ interface Options {
 	readonly drained: boolean;
 }
 
-function judge(
-	history: History,
-	healedAt: number,
-	{ duplicatesAllowed, drained }: Options,
-): Omit<CheckerResult, 'millis'> {
-	const evidence = evidenceOf(history);
+function judge(input: CheckerInput, { duplicatesAllowed, drained }: Options): Omit<CheckerResult, 'millis'> {
+	const evidence = evidenceOf(input.history);
 	const { elements } = evidence;
 	const missing = missingByQueue(evidence, drained);
 	const lost = missing.filter(({ lostMin }) => lostMin > 0);
@@ -74,7 +70,7 @@ function judge(
 	}
 	if (!duplicatesAllowed) collector.addEach(duplicated, duplicatedElement);
 	collector.addEach(strange, ({ element, taken }) => unexpectedElement(element, taken));
-	const toReview = refusalItemsOf(evidence.queues.flatMap((queue) => stuckDequeuesOf(queue, elements, healedAt)));
+	const toReview = refusalItemsOf(evidence.queues.flatMap((queue) => stuckDequeuesOf(queue, elements, input)));
 	const acknowledged = sum(elements, acknowledgedOf);
 	return {
 		...verdictOf(collector, whyUnknown(missing, acknowledged)),

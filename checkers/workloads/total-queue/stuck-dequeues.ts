@@ -1,5 +1,7 @@
-import type { Operation } from '../../../harness/model/index.ts';
+import type { CheckerInput, Operation } from '../../../harness/model/index.ts';
 import { formatSeconds } from '../../../harness/model/support/words.ts';
+import { groupOperations } from '../../shared/group-operations.ts';
+import { healedAtOf } from '../../shared/healed-at.ts';
 import type { LastingRefusal } from '../../shared/refusal-items.ts';
 import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
 
@@ -7,39 +9,38 @@ import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
 const emptyMin = 10;
 
 /**
- * The dequeues at the end that have found nothing, although an element waited until the drain. Each client is also judged alone,
- * because only its node may be stuck.
- *
- * @param healedAt in nanoseconds. An older element may wait for its redelivery
+ * The last dequeues at a node, if they have found nothing although elements were waiting. A queue that delivers in batches has had
+ * similar series before.
  */
 export function stuckDequeuesOf(
 	queue: ObservedQueue,
 	elements: readonly QueueElement[],
-	healedAt: number,
+	input: CheckerInput,
 ): readonly LastingRefusal[] {
-	const waiting = elements
-		.filter((one) => one.queue === queue && one.taken.length > 0 && one.taken.every(({ f }) => f !== 'dequeue'))
-		.flatMap(({ attempts }) => attempts)
-		.find(({ type, invokedAt }) => type === 'ok' && invokedAt >= healedAt);
-	if (waiting === undefined) return [];
-	const byClient = new Map<number, Operation[]>();
-	for (const one of queue.dequeues)
-		if (byClient.get(one.process)?.push(one) === undefined) byClient.set(one.process, [one]);
-	const ofAll = stuckAmong([queue.dequeues], waiting);
-	return (ofAll.length > 0 ? ofAll : stuckAmong([...byClient.values()], waiting)).flatMap((stuck) => {
-		const whose = ofAll.length > 0 ? '' : ` of client ${stuck[0]!.process}`;
-		const message = `The last ${stuck.length} dequeues${whose} found nothing, although ${JSON.stringify(waiting.input)} was in the queue from ${formatSeconds(waiting.completedAt)} until the drain.`;
+	// An older element may wait for its redelivery.
+	const healedAt = healedAtOf(input);
+	const recent = elements.filter(
+		(one) => one.queue === queue && one.attempts.every(({ invokedAt }) => invokedAt >= healedAt),
+	);
+	const nodeOf = ({ process }: Operation): string | undefined => input.homes?.get(process);
+	return groupOperations(queue.dequeues, nodeOf).flatMap((dequeues) => {
+		const series = emptySeriesOf(dequeues);
+		const stuck = series.pop()!.filter((dequeue) => recent.some((element) => waitsDuring(element, dequeue)));
+		if (stuck.length < emptyMin || series.some(({ length }) => 2 * length > stuck.length)) return [];
+		const first = stuck[0]!;
+		const where = nodeOf(first) === undefined ? '' : ` at ${nodeOf(first)}`;
+		const message = `From ${formatSeconds(first.invokedAt)} on, no dequeue${where} found an element, although the queue had one during ${stuck.length} of them.`;
 		return stuck.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
 	});
 }
 
-/** The last series of these streams that are unusually long. A queue that delivers in batches has had similar ones before. */
-function stuckAmong(streams: readonly (readonly Operation[])[], waiting: Operation): readonly (readonly Operation[])[] {
-	const series = streams.map(emptySeriesOf);
-	const usual = series.flatMap((all) => all.slice(0, -1)).reduce((most, { length }) => Math.max(most, length), 0);
-	return series
-		.map((all) => all.at(-1)!.filter(({ invoked }) => invoked > waiting.completed))
-		.filter(({ length }) => length >= Math.max(emptyMin, 2 * usual));
+function waitsDuring({ attempts: [enqueue], taken: [take] }: QueueElement, dequeue: Operation): boolean {
+	return (
+		enqueue !== undefined &&
+		take !== undefined &&
+		enqueue.completed < dequeue.invoked &&
+		dequeue.completed < take.invoked
+	);
 }
 
 /** The empty answers before each delivery, and those after the last one. */

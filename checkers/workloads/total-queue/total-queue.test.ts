@@ -18,7 +18,7 @@ function historyOf(...events: readonly Short[]): History {
 }
 
 const check = (history: History, options = {}) =>
-	totalQueue.check({ history, faults: [] }, { timeoutMs: 1000, ...options });
+	totalQueue.check({ history, faults: [], homes: new Map([[1, 'n1']]) }, { timeoutMs: 1000, ...options });
 
 const enqueue = (process: number, value: JsonValue, type: 'ok' | 'info' | 'fail' = 'ok'): Short[] => [
 	[process, 'invoke', 'enqueue', value],

@@ -106,6 +106,8 @@ export interface CheckerResult {
 export interface CheckerInput {
 	readonly history: History;
 	readonly faults: readonly FaultEvent[];
+	/** The node that each process has contacted first, if known. */
+	readonly homes?: ReadonlyMap<number, string>;
 	/** The resources that the cluster used after everything was healed, if the runtime measures them. */
 	readonly usageAfterHealing?: Usage;
 	/** The number of messages that nodes sent to other nodes in the whole run, if the runtime records messages. */

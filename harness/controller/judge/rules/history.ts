@@ -117,13 +117,14 @@ async function judgeOwnClient(
 }
 
 function inputOf(
-	{ usageAfterHealing, messagesBetweenNodes, quorumHealedAt }: Driven,
+	{ usageAfterHealing, messagesBetweenNodes, quorumHealedAt, homes }: Driven,
 	{ test, history, faults }: RecordedRun,
 ): CheckerInput {
 	const { delays } = test.options;
 	return {
 		history,
 		faults,
+		...(homes && { homes }),
 		...(usageAfterHealing && { usageAfterHealing }),
 		...(messagesBetweenNodes !== null && { messagesBetweenNodes }),
 		...(quorumHealedAt !== undefined && { quorumHealedAt }),
