@@ -16,6 +16,7 @@ import {
 import { staysOverloaded } from '../recover/open-loop.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { type ReplicaFacts, readReplicas } from '../recover/replicas.ts';
+import { withShardRedirects } from '../recover/shards.ts';
 import { isWanted, type RunEnvironment } from './environment.ts';
 
 /** The facts of each step, by the name of its result in the verdict. A step that was not wanted, or had nothing to do, is absent. */
@@ -51,7 +52,8 @@ export async function afterOperations(
 	{ spec, environment, driven, operator, isComplete }: DrivenRun,
 ): Promise<AfterOperations> {
 	if (spec.timetable !== undefined) return { attempts: [] };
-	const attempts = isWanted(environment, 'recovery') ? attemptsIn(run.history, run.test, driven.homes) : [];
+	const recorded = isWanted(environment, 'recovery') ? attemptsIn(run.history, run.test, driven.homes) : [];
+	const attempts = withShardRedirects(recorded, run.faults);
 	if (spec.openLoop !== undefined)
 		return { attempts, staysOverloaded: await staysOverloaded(spec.openLoop, run, attempts) };
 

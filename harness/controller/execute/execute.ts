@@ -25,6 +25,7 @@ import { attemptsIn } from '../recover/attempts.ts';
 import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
 import { awaitFinalReads } from '../recover/final-reads.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
+import { withShardRedirects } from '../recover/shards.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';
@@ -95,7 +96,7 @@ export function withoutCluster(run: RecordedRun): RecordedRun {
 	return {
 		...run,
 		spec: { options: spec.options },
-		attempts: attemptsIn(history, test, 'homes' in end ? end.homes : undefined),
+		attempts: withShardRedirects(attemptsIn(history, test, 'homes' in end ? end.homes : undefined), run.faults),
 		assertions: { failed: assertions.failed, reached: assertions.reached },
 		logs: () => logs,
 		trace: () => [],

@@ -107,7 +107,7 @@ class RecoveryWait {
 		const unfinished = suspects.filter(({ type }) => type === 'unfinished');
 		this.#run = run;
 		this.#task = task;
-		this.#prober = new Prober(test, cluster, history);
+		this.#prober = new Prober(test, cluster, history, attempts);
 		const outages = [...findOutages(test, events, standby), ...findKeyOutages(test, events)];
 		this.#outages = outages.map((outage) => new OutageProbes(outage));
 		this.#unfinished = unfinished.map((errors) => new ErrorProbes(errors, attempts));

@@ -22,7 +22,7 @@ export async function staysOverloaded(
 	{ test, cluster, history }: RecoveringRun,
 	attempts: readonly RecoveryAttempt[],
 ): Promise<boolean> {
-	const loaded = { clock: cluster.clock, prober: new Prober(test, cluster, history) };
+	const loaded = { clock: cluster.clock, prober: new Prober(test, cluster, history, attempts) };
 	const probes = attempts.filter(isServed).slice(-repeatedMax);
 	if (probes.length === 0 || (await serves(load, probes, loaded, 'once'))) return false;
 	await sleep(cluster, deadlineMsOf(test) * 1e6);

@@ -4,6 +4,7 @@ import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-p
 import { Load } from '../drive/clients/load.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
+import { redirectStatusesIn, withRedirect } from './shards.ts';
 
 interface ClosedLoop {
 	/** Operations per second, of all clients together. */
@@ -22,12 +23,13 @@ export class Prober {
 	readonly #workload: Workload;
 	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
 	readonly #history: History;
+	readonly #redirects: ReadonlySet<number | undefined>;
 	readonly #busy = new Set<ClientProcess>();
 	#idle: { readonly client: ClientProcess; readonly home: NodeId }[] = [];
 	#nextProcess: number;
 	#fail: (error: Error) => void = () => {};
 
-	constructor(test: PreparedTest, cluster: Cluster, history: History) {
+	constructor(test: PreparedTest, cluster: Cluster, history: History, attempts: readonly RecoveryAttempt[]) {
 		const { options, createClient: create, program, nodes } = test;
 		const { operationTimeoutMs } = options;
 		const contacts = contactsOf(program, nodes);
@@ -35,6 +37,7 @@ export class Prober {
 		const failed = (error: Error): void => this.#fail(error);
 		this.#environment = { cluster, create, operationTimeoutMs, concurrency: contacts.length, load, contacts, failed };
 		this.#history = history;
+		this.#redirects = redirectStatusesIn(attempts);
 		this.#workload = test.workload;
 		const highest = Array.from(history.columns.processes).reduce((a, b) => Math.max(a, b), 0);
 		this.#nextProcess = highest + options.concurrency + 1;
@@ -70,7 +73,7 @@ export class Prober {
 				if (!this.#busy.delete(client)) return;
 				if (completion.type === 'info') client.close();
 				else this.#idle.push({ client, home });
-				const end = endOf({ ...completion, f: probe.f }, this.#workload);
+				const end = withRedirect(endOf({ ...completion, f: probe.f }, this.#workload), this.#redirects);
 				this.hasAnswer ||= isAnswered(end);
 				done(end);
 			});

@@ -505,20 +505,20 @@ describe('a key that the clients have left behind', () => {
 
 describe('a key that a node redirects', () => {
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
-	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7) => {
+	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7, error = 'moved', atMs = 1500) => {
 		let restartedAt: number | undefined;
 		const errorOf = ({ node, value, since, now }: Request) => {
-			if (now < 1) restartedAt = undefined;
+			if (now < atMs / 1500) restartedAt = undefined;
 			else if (since !== undefined) restartedAt = now;
 			const key = value % keys;
-			if (key === 0 && restartedAt !== undefined) return node !== heir && 'moved';
-			return !servesAll && node !== `n${(key % 3) + 1}` && 'moved';
+			if (key === 0 && restartedAt !== undefined) return node !== heir && error;
+			return !servesAll && node !== `n${(key % 3) + 1}` && error;
 		};
 		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % keys, value }));
 		const system = failing(errorOf);
 		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		const schedule = 'at 1500ms crash n1 for 200ms';
-		return (await run({ system: { ...system, workloads }, seed: 1, schedule })).verdict;
+		const schedule = `at ${atMs}ms crash n1 for 200ms`;
+		return (await run({ system: { ...system, workloads }, seed: 1, schedule, successMin: 0.1 })).verdict;
 	};
 
 	it('is valid if another node serves it', async () => {
@@ -529,6 +529,11 @@ describe('a key that a node redirects', () => {
 		expect((await withHeir(undefined, false, keys)).checkers['recovery']?.anomalies).toMatchObject([
 			{ type: 'no-recovery', message: expect.stringContaining('for the key 0 on all nodes') },
 		]);
+	});
+
+	it.each([100, 1500])('is judged alike with status 503, and a fault at %d ms', async (atMs) => {
+		expect((await withHeir('n2', false, 7, 'status 503', atMs)).valid).not.toBe(false);
+		expect((await withHeir(undefined, false, 7, 'status 503', atMs)).valid).not.toBe(true);
 	});
 
 	it('is to review if no redirect has ever named another node', async () => {

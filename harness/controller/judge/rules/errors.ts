@@ -15,7 +15,7 @@ import { type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
-import { unlessCallsCauseIt } from './outages.ts';
+import { accusationOf } from './outages.ts';
 
 const checker = 'recovery';
 /** Errors that the control run has too count only if they are more frequent with this significance. */
@@ -100,7 +100,7 @@ function isEndlessIn(control: RecordedRun | Error, { kind, symptom }: SuspectErr
 
 function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
 	const broken = further.filter((errors) => isEndless(errors) || breaksLimit(errors, run));
-	if (broken.length > 0) return broken.map((errors) => unlessCallsCauseIt(anomalyOf(errors, run), run));
+	if (broken.length > 0) return broken.map((errors) => accusationOf(anomalyOf(errors, run), errors.failed, run));
 	const [slowest] = further.filter((errors) => isSlow(errors, run)).sort((a, b) => lastedMs(b) - lastedMs(a));
 	const others = further.filter((errors) => !isSlow(errors, run)).map((errors) => itemOf(errors, run));
 	if (slowest === undefined) return others;

@@ -17,12 +17,14 @@ import {
 	isTurnedAway,
 	kindAtNode,
 	mayBeRefusal,
+	type RecoveryAttempt,
 	symptomOf,
 } from '../../recover/attempts.ts';
 import type { RecoveryFacts } from '../../recover/await-recovery.ts';
 import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { answersAtEveryNode, attemptsOfRole } from '../../recover/outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
+import { isErrorStatus, redirectStatusesIn } from '../../recover/shards.ts';
 import { isRepeatable, withoutFaults } from '../control-runs.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
@@ -241,14 +243,32 @@ function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boo
 }
 
 export function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
-	return [unlessCallsCauseIt(noRecovery(proven, run, needsFault), run)];
+	const latest = proven.map(({ failed }) => failed.at(-1)!);
+	return [accusationOf(noRecovery(proven, run, needsFault), latest, run)];
+}
+
+/** After an early fault, only a control run shows whether the status of these failures is how nodes decline the shards of others. */
+export function accusationOf(anomaly: Anomaly, failed: readonly RecoveryAttempt[], run: RecordedRun): RunFinding {
+	const { test, faults } = run;
+	const accusation = unlessCallsCauseIt(anomaly, run);
+	const mayHaveShards = contactsOf(test.program, test.nodes).length > 1 && failed.every(({ key }) => key !== undefined);
+	if (faults.length === 0 || !mayHaveShards || !failed.every(isErrorStatus)) return accusation;
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const redirects = redirectStatusesIn(control instanceof Error ? [] : control.attempts);
+		if (!failed.every(({ status }) => redirects.has(status))) return [accusation];
+		const behavior = `errors of ${failed[0]!.kind} without end: ${symptomOf(failed[0]!)}`;
+		const reason =
+			"Without faults, a node gives this status for the keys of other nodes. Return `outcome: 'redirected'` for it from the client";
+		return [toReview(checker, { behavior, anomaly, reason })];
+	};
+	return { checker, level: 'open', control: withoutFaults(run), conclude };
 }
 
 /**
  * Calls can change anything in a service, also its settings. Errors that never end are then only to review if the same calls cause them
  * one at a time and without faults.
  */
-export function unlessCallsCauseIt(anomaly: Anomaly, run: RecordedRun): RunFinding {
+function unlessCallsCauseIt(anomaly: Anomaly, run: RecordedRun): RunFinding {
 	const { test, history } = run;
 	const hasCalls = test.workload.controlRun !== undefined && lessonsIn(history.events()).some((one) => 'calls' in one);
 	if (!hasCalls || anomaly.type !== 'no-recovery') return invalid(checker, anomaly);
