@@ -9,6 +9,7 @@ import {
 	isAnswered,
 	isRefusedRegardlessOfData,
 	isServed,
+	isTurnedAway,
 	kindOnKey,
 	mayBeRefusal,
 	type RecoveryAttempt,
@@ -24,7 +25,8 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 	const healedAt = healedAtOf(faults, test.options);
 	const healed = attempts.filter(({ from }) => from >= healedAt);
 	const redirected = faults.length > 0 && nodes.length > 1 ? redirectedKeys(healed, attempts, nodes) : [];
-	return [...redirected, ...failingKeys(healed, { attempts, faults }, nodes)];
+	const unowned = faults.length > 0 && nodes.length > 1 ? unownedKeys(healed, attempts, nodes) : [];
+	return [...redirected, ...unowned, ...failingKeys(healed, { attempts, faults }, nodes)];
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -44,6 +46,31 @@ function redirectedKeys(
 		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
 	});
 	return outages.toSorted((a, b) => a.from - b.from);
+}
+
+/** A fault may hit a shard before its first use. Every node then turns its keys away, while it serves others. */
+function unownedKeys(
+	healed: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+	nodes: readonly NodeId[],
+): readonly Outage[] {
+	const served = new Set(attempts.filter(isServed).map(({ key }) => JSON.stringify(key)));
+	const unserved = betweenAnswers(healed).filter(
+		(one) => one.key !== undefined && isTurnedAway(one) && !served.has(JSON.stringify(one.key)),
+	);
+	return groupBy(unserved, kindOnKey)
+		.filter((failed) => groupBy(failed, ({ node }) => node).length === nodes.length)
+		.map((failed) => ({
+			scope: 'key',
+			kind: failed[0].kind,
+			nodes,
+			failed,
+			lastServed: undefined,
+			answeredAt: Number.NEGATIVE_INFINITY,
+			from: attempts.at(-1)!.from,
+			isAwaited: false,
+			ordinary: [],
+		}));
 }
 
 /** The wait for these outages begins at the end of the history. A key that is refused in a new way after a fault may have stayed locked. */

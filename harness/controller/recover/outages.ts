@@ -135,5 +135,17 @@ export function answersAtEveryNode(attempts: readonly RecoveryAttempt[]): boolea
 	const streams = groupBy(attempts, kindAtNode);
 	const firsts = streams.map((stream) => stream.find(isAnswered)?.from ?? Number.POSITIVE_INFINITY);
 	const lasts = streams.map((stream) => stream.findLast(isAnswered)?.from ?? Number.NEGATIVE_INFINITY);
-	return Math.max(...firsts) <= Math.min(...lasts);
+	const begin = Math.max(...firsts);
+	const end = Math.min(...lasts);
+	return begin <= end && !takeTurns(attempts.filter(({ from }) => from >= begin && from <= end));
+}
+
+/**
+ * A leadership may change hands and come back. The answering node then changes rarely, and the others fail in between. Nodes that fail
+ * at random look alike only if most of their attempts fail.
+ */
+function takeTurns(attempts: readonly RecoveryAttempt[]): boolean {
+	const answers = attempts.filter(isAnswered);
+	const changes = answers.filter(({ node }, i) => i > 0 && node !== answers[i - 1]!.node).length;
+	return changes > 0 && attempts.length - answers.length > 2 * changes;
 }

@@ -398,6 +398,16 @@ describe('the run without faults is the standard', () => {
 		expect(await outcomeOf(withSuccessor(undefined), { successMin: 0.2 })).toEqual([false, 'no-recovery']);
 	});
 
+	it('for a leadership that changes hands and comes back', async () => {
+		let hasFailedOver = false;
+		const errorOf = ({ node, type, since, now }: Request) => {
+			hasFailedOver = now > 1 && (hasFailedOver || since !== undefined);
+			const leader = hasFailedOver || since !== undefined ? 'n2' : `n${(Math.floor(now) % 3) + 1}`;
+			return type === 'add' && node !== leader && 'moved';
+		};
+		expect(await outcomeOf(errorOf, { recoveryLimit: '5s' })).toEqual([true]);
+	});
+
 	it('but a standby is none for the node that serves', async () => {
 		const until = (end: number) =>
 			outcomeOf(
@@ -531,9 +541,13 @@ describe('a key that a node redirects', () => {
 		]);
 	});
 
-	it.each([100, 1500])('is judged alike with status 503, and a fault at %d ms', async (atMs) => {
-		expect((await withHeir('n2', false, 7, 'status 503', atMs)).valid).not.toBe(false);
-		expect((await withHeir(undefined, false, 7, 'status 503', atMs)).valid).not.toBe(true);
+	it.each([
+		['moved', 100],
+		['status 503', 100],
+		['status 503', 1500],
+	])('is told from a lost one with `%s`, and a fault at %d ms', async (error, atMs) => {
+		expect((await withHeir('n2', false, 7, error, atMs)).valid).toBe(true);
+		expect((await withHeir(undefined, false, 7, error, atMs)).valid).not.toBe(true);
 	});
 
 	it('is to review if no redirect has ever named another node', async () => {

@@ -13,6 +13,7 @@ import {
 } from '../../recover/attempts.ts';
 import { endOfStart } from '../../recover/calm-periods.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
+import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
 import { withoutFaults } from '../control-runs.ts';
 import type { RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
@@ -22,7 +23,8 @@ import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } f
 export function keyOutages(run: RecordedRun): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const all = partialOutagesOf('key', run);
-	const isRedirect = ({ failed }: ProbedOutage): boolean => failed[0].outcome === 'redirected';
+	const isRedirect = ({ failed, lastServed }: ProbedOutage): boolean =>
+		lastServed !== undefined && failed[0].outcome === 'redirected';
 	const failing = all.filter((outage) => !isRedirect(outage));
 	return [...ofRedirectedKeys(all.filter(isRedirect), run), ...ofFailingKeys(failing, run)];
 }
@@ -49,10 +51,10 @@ function ofFailingKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonl
 	const hasFaults = run.faults.length > 0;
 	const startedAt = endOfStart(run.attempts, run.faults);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const usual = [
-			...run.attempts.filter(({ to }) => to < startedAt),
-			...(control instanceof Error ? [] : control.attempts),
-		];
+		const ofControl = control instanceof Error ? [] : control.attempts;
+		const redirects = redirectStatusesIn(ofControl);
+		const ofStart = run.attempts.filter(({ to }) => to < startedAt).map((one) => withRedirect(one, redirects));
+		const usual = [...ofStart, ...ofControl];
 		// A fresh start has little data and one client, so it cannot accuse.
 		return beyondUsual(suspects, usual, hasFaults && !(control instanceof Error), run);
 	};
@@ -80,9 +82,12 @@ function beyondUsual(
 	mayAccuse: boolean,
 	run: RecoveredRun,
 ): readonly RunFinding[] {
-	const ofWorkingKeys = [...onWorkingKeys(usual)];
+	const working = onWorkingKeys(usual);
+	// A redirection that another node has answered explains no key that all nodes fail.
+	const failures = usual.filter((one) => one.outcome !== 'redirected' || !working.has(one));
+	const ofWorkingKeys = failures.filter((one) => working.has(one));
 	const isUsual = ({ kind, failed: [first], isAwaited }: ProbedOutage): boolean =>
-		(isAwaited ? ofWorkingKeys : usual).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
+		(isAwaited ? ofWorkingKeys : failures).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
 	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isUsual(one)));
 	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
