@@ -10,6 +10,7 @@ import {
 	isRefusedRegardlessOfData,
 	isServed,
 	isTurnedAway,
+	kindAtNode,
 	kindOnKey,
 	mayBeRefusal,
 	type RecoveryAttempt,
@@ -96,32 +97,42 @@ function failingKeys(
 	).filter((ofKey) => ofKey.some(isServed));
 	const orders = workingOrders(keys);
 	const from = attempts.at(-1)!.from;
-	return keys.flatMap((ofKey) =>
-		groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind): readonly Outage[] => {
-			const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
-			const [first, ...others] = ofKind.slice(answered + 1).filter((one) => isError(one) && isOfKey(one));
-			if (first === undefined) return [];
-			const { kind } = first;
-			const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
-			if (!changes.every((one) => orders.has(orderOf(one.kind, kind)))) return [];
-			const lastServed = ofKind.findLast(isServed);
-			const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
-			const isAwaited = lastServed !== undefined;
-			return [
-				{
-					scope: 'key',
-					kind,
-					nodes,
-					failed: [first, ...others],
-					lastServed,
-					answeredAt,
-					from,
-					isAwaited,
-					ordinary,
-				},
-			];
-		}),
-	);
+	const outageAmong = (ofKind: readonly RecoveryAttempt[], ofKey: readonly RecoveryAttempt[]): readonly Outage[] => {
+		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
+		const [first, ...others] = ofKind.slice(answered + 1).filter((one) => isError(one) && isOfKey(one));
+		if (first === undefined) return [];
+		const { kind } = first;
+		const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
+		if (!changes.every((one) => orders.has(orderOf(one.kind, kind)))) return [];
+		const lastServed = ofKind.findLast(isServed);
+		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
+		const isAwaited = lastServed !== undefined;
+		return [
+			{ scope: 'key', kind, nodes, failed: [first, ...others], lastServed, answeredAt, from, isAwaited, ordinary },
+		];
+	};
+	const serving = faults.length > 0 && nodes.length > 1 ? servingAtEnd(healed) : new Set<string>();
+	const redirects = new Set(attempts.filter(({ outcome }) => outcome === 'redirected').map(codeOf));
+	// Another node may have taken the key over, so nobody waits for a single node.
+	const atOneNode = (outage: Outage): Outage => ({
+		...outage,
+		nodes: [outage.failed[0].node],
+		lastServed: undefined,
+		isAwaited: false,
+		ordinary: [...ordinary, ...redirects],
+	});
+	return keys.flatMap((ofKey) => [
+		...groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind) => outageAmong(ofKind, ofKey)),
+		...groupBy(ofKey, kindAtNode)
+			.filter(([first]) => serving.has(kindAtNode(first)))
+			.flatMap((atNode) => outageAmong(atNode, ofKey).map(atOneNode)),
+	]);
+}
+
+/** The `kindAtNode` of the kinds that a node still answers. Any other has an outage of its own. */
+function servingAtEnd(attempts: readonly RecoveryAttempt[]): ReadonlySet<string> {
+	const latest = groupBy(attempts, kindAtNode).map((stream) => stream.at(-1)!);
+	return new Set(latest.filter(isAnswered).map(kindAtNode));
 }
 
 /** The kinds that have been answered after another kind was served on their key. A system may always fail a read after a deletion. */

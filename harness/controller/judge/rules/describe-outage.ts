@@ -122,7 +122,7 @@ export function errorsOf(failed: readonly RecoveryAttempt[], { history }: Record
 
 /** A sentence about the faults before an outage. */
 export function causeOf(faults: readonly FaultEvent[], run: RecordedRun): string {
-	if (faults.length > 0) return `It began with ${nameFaults(faults, run.test.nodes)}.`;
+	if (faults.length > 0) return `It began after ${nameFaults(faults, run.test.nodes)}.`;
 	return run.faults.length === 0 ? 'There was no fault.' : 'It also happens without faults.';
 }
 
@@ -145,7 +145,9 @@ function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
 function whereOf(outages: readonly ProbedOutage[]): string {
 	if (outages.every(({ scope }) => scope === 'key')) {
 		const [first, ...others] = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
-		return ` for the key ${first}${others.length > 0 ? ` and ${countOf(others.length, 'other')}` : ''} on all nodes`;
+		const probed = [...new Set(outages.flatMap(({ nodes }) => nodes))].sort();
+		const where = outages.some(({ nodes }) => nodes.length > 1) ? 'all nodes' : listOf(probed);
+		return ` for the key ${first}${others.length > 0 ? ` and ${countOf(others.length, 'other')}` : ''} on ${where}`;
 	}
 	const nodes = nodesOf(outages);
 	return nodes.length === 0 ? '' : ` on ${listOf(nodes)}`;

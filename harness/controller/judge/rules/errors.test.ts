@@ -478,6 +478,13 @@ describe('a key that the clients have left behind', () => {
 		expect(await until(9.5)).toEqual([true]);
 	});
 
+	it.each([423, 500])('is to review if only one node keeps answering it with %d', async (status) => {
+		const until = (end: number) =>
+			outcomeWith((key, { node, since }) => key === 2 && node === 'n1' && between(0, end, since) && `status ${status}`);
+		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: status ${status}`]);
+		expect(await until(3)).toEqual([true]);
+	});
+
 	it('is to review if it recovers slowly, but soon after the history', async () => {
 		const outcome = await outcomeWith((key, { since }) => key === 2 && between(0, 15, since) && 'status 500');
 		expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);

@@ -1,4 +1,5 @@
 /** After the healing, each key works again, also one that the clients have left behind. */
+import { contactsOf } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
 import {
@@ -55,8 +56,11 @@ function ofFailingKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonl
 		const redirects = redirectStatusesIn(ofControl);
 		const ofStart = run.attempts.filter(({ to }) => to < startedAt).map((one) => withRedirect(one, redirects));
 		const usual = [...ofStart, ...ofControl];
+		const isOfOtherNode = ({ nodes, last }: ProbedOutage): boolean =>
+			nodes.length < contactsOf(run.test.program, run.test.nodes).length && redirects.has(last.status);
+		const left = suspects.filter((outage) => !isOfOtherNode(outage));
 		// A fresh start has little data and one client, so it cannot accuse.
-		return beyondUsual(suspects, usual, hasFaults && !(control instanceof Error), run);
+		return beyondUsual(left, usual, hasFaults && !(control instanceof Error), run);
 	};
 	return [
 		{
@@ -112,5 +116,5 @@ function doubtAbout({ isAwaited, lastServed }: ProbedOutage): string {
 	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
 	return lastServed
 		? 'The key still answers an earlier request, so the failures may depend on the input'
-		: 'The run has not waited for this key, because this operation had never worked on it';
+		: 'The run has not waited for this key, because this operation had never worked on it, or fails at only one node';
 }
