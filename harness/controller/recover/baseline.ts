@@ -63,17 +63,12 @@ export class ErrorBaseline {
 	readonly #onWorkingKeys: ReadonlySet<RecoveryAttempt>;
 
 	/**
-	 * Errors with which a node ends the run are left out: a node that has stopped working is not in ordinary operation.
+	 * A node that has stopped working is not in ordinary operation, so its last errors are left out.
 	 *
 	 * @param until only the attempts that ended before this time count, in nanoseconds
 	 */
 	constructor(attempts: readonly RecoveryAttempt[], until: number = Number.POSITIVE_INFINITY) {
-		const broken = new Set(
-			groupBy(attempts, kindAtNode).flatMap((stream) => {
-				const lastServed = stream.findLastIndex((one) => !hasFailed(one));
-				return stream.some(isServed) ? stream.slice(lastServed + 1) : [];
-			}),
-		);
+		const broken = new Set(groupBy(attempts, kindAtNode).flatMap(breakdownOf));
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
 		this.#atServingNodes = betweenAnswers(attempts)
 			.filter((one) => one.to < until)
@@ -119,6 +114,20 @@ export class ErrorBaseline {
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(hasSymptom));
 	}
+}
+
+/** The errors with which the attempts of one kind at one node end, unless the node has come back from an outage as long. */
+function breakdownOf(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const last = stream.slice(stream.findLastIndex((one) => !hasFailed(one)) + 1);
+	if (last.length === 0 || !stream.some(isServed)) return [];
+	const lasted = last.at(-1)!.from - last[0]!.from;
+	let answeredAt = Number.POSITIVE_INFINITY;
+	for (const [index, one] of stream.entries()) {
+		if (hasFailed(one)) continue;
+		if (one.from - answeredAt > lasted && hasFailed(stream[index - 1]!)) return [];
+		answeredAt = one.from;
+	}
+	return last;
 }
 
 function countIn({ failed, among }: Errors): ErrorCount {

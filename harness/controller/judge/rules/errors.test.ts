@@ -108,6 +108,11 @@ describe('errors that are no finding', () => {
 	])('%s', async (_, errorOf) => {
 		expect(await outcomeOf(errorOf, { successMin: 0.2 })).toEqual([true]);
 	});
+
+	it('in maintenance windows, of which one ends the run', async () => {
+		const inWindows = ({ now }: Request) => (between(4, 5.5, now) || between(8.7, 10.2, now)) && 'status 503';
+		expect(await outcomeOf(inWindows, { successMin: 0 })).toEqual([true]);
+	});
 });
 
 it('lists the server errors of a valid run without faults', async () => {
