@@ -19,7 +19,7 @@ export interface JobsOptions {
 	submit(context: ClientContext, id: number): Promise<HttpResponse | boolean>;
 	/** For each effect of a job, by its name: returns the ids of all jobs that had it, as often as they had it. */
 	readonly effects: Readonly<Record<string, ReadEffect>>;
-	/** A limit for the jobs alone: an effect is missing if no job has finished for this long, in milliseconds. Default: the deadline of the run. */
+	/** A limit for the jobs alone: an effect is missing if no job has had one for this long, in milliseconds. Default: the deadline of the run. */
 	readonly settleMs?: number;
 	/** How long to watch for a second effect after all jobs are done, in milliseconds. Default: 3,000. */
 	readonly quietMs?: number;
@@ -66,6 +66,7 @@ export function jobsWorkload(options: JobsOptions): Workload {
 function jobsClient(context: ClientContext, { submit, effects }: JobsOptions, times: SettleTimes): AsyncClient {
 	const { notes, sleep } = context;
 	const submitJob = async (id: number): Promise<Completion> => {
+		notes.set(String(id), 'submitted');
 		const answer = await submit(context, id);
 		if (typeof answer !== 'boolean' && typeof answer?.status !== 'number')
 			throw new UsageError(`Expected \`submit\` to return an HTTP response or a boolean, got ${typeof answer}`);
@@ -84,7 +85,9 @@ function jobsClient(context: ClientContext, { submit, effects }: JobsOptions, ti
 	return {
 		async invoke({ f, value }) {
 			if (f === 'submit') return Promise.race([submitJob(value as number), timeout()]);
-			return { type: 'ok', value: await readSettled(context, effects, [...notes.keys()], times) };
+			const submitted = [...notes.keys()];
+			const acknowledged = submitted.filter((id) => notes.get(id) === 'acknowledged');
+			return { type: 'ok', value: await readSettled(context, effects, { submitted, acknowledged }, times) };
 		},
 	};
 }

@@ -3,8 +3,8 @@ import { Eventually } from '../../../harness/controller/drive/eventually.ts';
 import type { ClientContext } from '../../../harness/model/index.ts';
 import { readSettled } from './settle.ts';
 
-/** Reads the charges of the acknowledged jobs 1 and 2, which are a function of the time. */
-async function settle(chargesAt: (ms: number) => unknown) {
+/** Reads the effects of the acknowledged jobs 1 and 2 and of job 3, which are functions of the time. */
+async function settle(chargesAt: (ms: number) => unknown, mailsAt?: (ms: number) => unknown) {
 	let time = 0;
 	const sleep = async (ms: number) => {
 		time += ms;
@@ -19,7 +19,8 @@ async function settle(chargesAt: (ms: number) => unknown) {
 	};
 	const context = { sleep, eventually } as Partial<ClientContext> as ClientContext;
 	const times = { settleMs: 90_000, quietMs: 3_000 };
-	const result = await readSettled(context, { charge: async () => chargesAt(time) }, ['1', '2'], times);
+	const readers = { charge: async () => chargesAt(time), ...(mailsAt && { mail: async () => mailsAt(time) }) };
+	const result = await readSettled(context, readers, { submitted: ['1', '2', '3'], acknowledged: ['1', '2'] }, times);
 	return { result, time };
 }
 
@@ -34,6 +35,13 @@ it('ends soon after all jobs are done, but sees a second effect that follows clo
 it('waits for an acknowledged job that has not begun', async () => {
 	expect((await settle((ms) => (ms < 60_000 ? [1] : [1, 2]))).result).toMatchObject({ effects: { 2: once } });
 	expect(await settle(() => [1])).toEqual({ result: { settled: true, effects: { 1: once } }, time: 90_000 });
+});
+
+it('counts each effect as progress, and not only a finished job', async () => {
+	const charges = (ms: number) => [1, 2, 3].slice(0, ms / 60_000);
+	const { result } = await settle(charges, (ms) => (ms < 240_000 ? [] : [1, 2, 3]));
+	expect(result).toMatchObject({ effects: { 1: ['charge', 'mail'], 3: ['charge', 'mail'] } });
+	expect((await settle(charges, () => [])).result).toMatchObject({ settled: true, effects: { 1: once } });
 });
 
 it('does not count the time in which reads fail', async () => {

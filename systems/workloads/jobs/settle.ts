@@ -9,6 +9,12 @@ export interface SettleTimes {
 	readonly quietMs: number;
 }
 
+/** The jobs of a run. */
+export interface JobIds {
+	readonly submitted: readonly string[];
+	readonly acknowledged: readonly string[];
+}
+
 /** The names of the effects of each id. */
 type Effects = Readonly<Record<string, readonly string[]>>;
 
@@ -19,17 +25,21 @@ type Effects = Readonly<Record<string, readonly string[]>>;
 export async function readSettled(
 	context: ClientContext,
 	readers: Readonly<Record<string, ReadEffect>>,
-	acknowledged: readonly string[],
+	{ submitted, acknowledged }: JobIds,
 	{ settleMs, quietMs }: SettleTimes,
 ): Promise<JsonValue> {
 	let effects: Effects = {};
 	let failure: { readonly error: unknown } | undefined;
-	const open = (): readonly string[] => openJobs(effects, acknowledged, Object.keys(readers));
-	const countOpen = async (): Promise<number> => {
+	const missingOf = (id: string): readonly string[] =>
+		Object.keys(readers).filter((name) => !effects[id]?.includes(name));
+	const withBegun = (ids: readonly string[]): readonly string[] => [...new Set([...ids, ...Object.keys(effects)])];
+	const open = (): readonly string[] => withBegun(acknowledged).filter((id) => missingOf(id).length > 0);
+	const countMissing = async (): Promise<number> => {
 		try {
 			effects = await readEffects(context, readers);
 			failure = undefined;
-			return open().length;
+			// Each effect is progress, also the first one of a job without an acknowledgement.
+			return open().length === 0 ? 0 : withBegun(submitted).flatMap(missingOf).length;
 		} catch (error) {
 			if (error instanceof UsageError) throw error;
 			failure = { error };
@@ -39,7 +49,7 @@ export async function readSettled(
 	for (let before: Effects | undefined; ; before = effects) {
 		await new Promise<void>((done, reject) =>
 			context.eventually(
-				{ subject: 'jobs', limitMs: settleMs, look: (report) => countOpen().then(report, reject) },
+				{ subject: 'jobs', limitMs: settleMs, look: (report) => countMissing().then(report, reject) },
 				done,
 			),
 		);
@@ -67,10 +77,4 @@ async function readEffects(context: ClientContext, readers: Readonly<Record<stri
 
 function hasDuplicate(effects: Effects): boolean {
 	return Object.values(effects).some((names) => new Set(names).size < names.length);
-}
-
-/** The jobs that were acknowledged or have begun, and lack an effect. */
-function openJobs(effects: Effects, acknowledged: readonly string[], names: readonly string[]): readonly string[] {
-	const ids = new Set([...acknowledged, ...Object.keys(effects)]);
-	return [...ids].filter((id) => names.some((name) => !effects[id]?.includes(name)));
 }
