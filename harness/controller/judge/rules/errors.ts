@@ -159,7 +159,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 function whyErrorsMayBeIntended({ failed }: SuspectErrors): string {
 	return failed.every(mayBeRefusal)
 		? "They may be ordinary answers. If so, return `outcome: 'refused'` from the client"
-		: 'The errors have ended, and clients may be meant to retry';
+		: 'Clients may be meant to retry. A longer --recovery shows whether the errors keep coming';
 }
 
 function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
