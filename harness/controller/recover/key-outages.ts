@@ -81,6 +81,9 @@ function failingKeys(
 	nodes: readonly NodeId[],
 ): readonly Outage[] {
 	const atWorkingNodes = new Set(betweenAnswers(healed));
+	const working = servingAtEnd(healed);
+	// A request that got no answer during a fault may hang for a reason of its own.
+	const mayHang = (one: RecoveryAttempt): boolean => one.type === 'info' && working.has(kindAtNode(one));
 	// Any other failure is that of the whole node.
 	const isOfKey = (one: RecoveryAttempt): boolean =>
 		one.outcome === 'error' || one.status !== undefined || atWorkingNodes.has(one);
@@ -99,7 +102,9 @@ function failingKeys(
 	const from = attempts.at(-1)!.from;
 	const outageAmong = (ofKind: readonly RecoveryAttempt[], ofKey: readonly RecoveryAttempt[]): readonly Outage[] => {
 		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
-		const [first, ...others] = ofKind.slice(answered + 1).filter((one) => isError(one) && isOfKey(one));
+		const errors = ofKind.slice(answered + 1).filter(isError);
+		const isHang = !errors.some(isOfKey);
+		const [first, ...others] = errors.filter(isHang ? mayHang : isOfKey);
 		if (first === undefined) return [];
 		const { kind } = first;
 		const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
@@ -107,11 +112,10 @@ function failingKeys(
 		const lastServed = ofKind.findLast(isServed);
 		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
-		return [
-			{ scope: 'key', kind, nodes, failed: [first, ...others], lastServed, answeredAt, from, isAwaited, ordinary },
-		];
+		const failed = [first, ...others] as const;
+		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary, isHang }];
 	};
-	const serving = faults.length > 0 && nodes.length > 1 ? servingAtEnd(healed) : new Set<string>();
+	const serving = faults.length > 0 && nodes.length > 1 ? working : new Set<string>();
 	const redirects = new Set(attempts.filter(({ outcome }) => outcome === 'redirected').map(codeOf));
 	// Another node may have taken the key over, so nobody waits for a single node.
 	const atOneNode = (outage: Outage): Outage => ({

@@ -111,7 +111,8 @@ export class OutageProbes {
 
 	/** A refusal is ordinary, unless the outage consists of it. */
 	#isOrdinary(end: AttemptEnd): boolean {
-		const { ordinary } = this.result;
+		const { ordinary, isHang } = this.result;
+		if (isHang) return end.type !== 'info' || end.outcome !== 'unavailable' || end.status !== undefined;
 		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
 		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 	}

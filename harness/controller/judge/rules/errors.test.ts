@@ -55,7 +55,7 @@ function failing(errorOf: (request: Request) => string | false) {
 					});
 					if (!error) served.add(value);
 					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
-					node.reply(message, { type: 'answer', error } as Message['body']);
+					if (error !== 'hangs') node.reply(message, { type: 'answer', error } as Message['body']);
 				},
 				inspect: () => ({}),
 			};
@@ -468,6 +468,18 @@ describe('a key that the clients have left behind', () => {
 		const until = (end: number) => outcomeWith((key, { since }) => key === 2 && between(0, end, since) && 'status 500');
 		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
 		expect(await until(3)).toEqual([true]);
+	});
+
+	it('is invalid if it hangs for good, although a fault hides its last attempts', async () => {
+		const schedule = 'at 100ms crash all for 10ms; at 1s clock-skew';
+		const afterwards = (error: string | false) =>
+			outcomeWith(
+				(key, { value, since = -1 }) => key === 1 && since >= 0 && (since < 2 ? value > 56 && 'hangs' : error),
+				{ schedule },
+			);
+		expect(await afterwards('hangs')).toEqual([false, 'no-recovery']);
+		expect(await afterwards(false)).toEqual([true]);
+		expect(await afterwards('status 500: duplicate')).toEqual([true]);
 	});
 
 	it('is not hidden by ordinary errors', async () => {
