@@ -83,7 +83,7 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 
 export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun): Anomaly {
 	const failed = failedIn(outages);
-	const symptom = `${describeEnd(outages, run.recovery)}: ${errorsOf(failed, run)}.${limitOf(run.recovery)}`;
+	const symptom = `${describeEnd(outages)}: ${errorsOf(failed, run)}.${limitOf(run.recovery)}`;
 	return {
 		type: 'no-progress',
 		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
@@ -94,9 +94,9 @@ export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun
 }
 
 /** For outages that probes have seen end. */
-export function describeEnd(outages: readonly ProbedOutage[], { from }: RecoveryFacts): string {
-	const took = formatSeconds(Math.max(...outages.map(({ endedAt = 0 }) => endedAt)) - from);
-	return `${kindsOf(outages)} still failed${whereOf(outages)} at the end of the history, and worked again within ${took} of the ${from > 0 ? 'healing' : 'start'}`;
+export function describeEnd(outages: readonly ProbedOutage[]): string {
+	const took = formatSeconds(Math.max(...outages.map(({ from, endedAt = from }) => endedAt - from)));
+	return `${kindsOf(outages)} still failed${whereOf(outages)} at the end of the history, and worked again within ${took} without an active fault`;
 }
 
 /** The fields of an anomaly that say which operations have failed, and how. */

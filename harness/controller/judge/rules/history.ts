@@ -66,7 +66,7 @@ export function untestedRecovery({
 	const isSlow = outages.some(({ from, seenAt }) => seenAt - from > test.expectedRecoveryMs * 1e6);
 	if (healed.length === 0 || healed.some(isAnswered) || outages.length === 0 || isSlow) return [];
 	return because(
-		`${describeEnd(outages, recovery)}. To test the recovered system, use --recovery ${Math.ceil(neededMs / 1000) + 2}s`,
+		`${describeEnd(outages)}. To test the recovered system, use --recovery ${Math.ceil(neededMs / 1000) + 2}s`,
 	);
 }
 
