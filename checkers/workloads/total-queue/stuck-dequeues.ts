@@ -9,7 +9,7 @@ import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
 const emptyMin = 10;
 
 /**
- * The last dequeues at a node, if they have found nothing although elements were waiting. A queue that delivers in batches has had
+ * The last dequeues at a node, if they have found nothing new although elements were waiting. A queue that delivers in batches has had
  * similar series before.
  */
 export function stuckDequeuesOf(
@@ -22,14 +22,15 @@ export function stuckDequeuesOf(
 	const recent = elements.filter(
 		(one) => one.queue === queue && one.attempts.every(({ invokedAt }) => invokedAt >= healedAt),
 	);
+	const redeliveries = new Set(elements.flatMap(({ taken, attempts }) => taken.slice(Math.max(1, attempts.length))));
 	const nodeOf = ({ process }: Operation): string | undefined => input.homes?.get(process);
 	return groupOperations(queue.dequeues, nodeOf).flatMap((dequeues) => {
-		const series = emptySeriesOf(dequeues);
+		const series = emptySeriesOf(dequeues, redeliveries);
 		const stuck = series.pop()!.filter((dequeue) => recent.some((element) => waitsDuring(element, dequeue)));
 		if (stuck.length < emptyMin || series.some(({ length }) => 2 * length > stuck.length)) return [];
 		const first = stuck[0]!;
 		const where = nodeOf(first) === undefined ? '' : ` at ${nodeOf(first)}`;
-		const message = `From ${formatSeconds(first.invokedAt)} on, no dequeue${where} found an element, although the queue had one during ${stuck.length} of them.`;
+		const message = `From ${formatSeconds(first.invokedAt)} on, no dequeue${where} found a new element, although the queue had one during ${stuck.length} of them.`;
 		return stuck.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
 	});
 }
@@ -43,11 +44,11 @@ function waitsDuring({ attempts: [enqueue], taken: [take] }: QueueElement, deque
 	);
 }
 
-/** The empty answers before each delivery, and those after the last one. */
-function emptySeriesOf(dequeues: readonly Operation[]): Operation[][] {
+/** The empty answers and redeliveries before each new element, and those after the last one. */
+function emptySeriesOf(dequeues: readonly Operation[], redeliveries: ReadonlySet<Operation>): Operation[][] {
 	const series: Operation[][] = [[]];
 	for (const dequeue of dequeues) {
-		if (isEmpty(dequeue)) series.at(-1)!.push(dequeue);
+		if (isEmpty(dequeue) || redeliveries.has(dequeue)) series.at(-1)!.push(dequeue);
 		else if (dequeue.type === 'ok') series.push([]);
 	}
 	return series;

@@ -256,3 +256,11 @@ it('leaves it to review if only the drain finds an element, unless the queue del
 	expect(await reviewOf(...polls, ...enqueue(0, 2))).toBeUndefined();
 	expect(await reviewOf(...enqueue(0, 1), ...polls, ...dequeue(1, 1), ...enqueue(0, 2), ...polls)).toBeUndefined();
 });
+
+it('leaves it to review if the queue only repeats an element while others wait', async () => {
+	const repeats: Short[] = Array(11).fill(dequeue(1, 1)).flat();
+	const reviewOf = async (...end: Short[]) =>
+		(await check(historyOf(...enqueue(0, 1), ...enqueue(0, 2), ...repeats, ...end))).toReview;
+	expect(await reviewOf([0, 'invoke', 'drain', null], [0, 'ok', 'drain', [2]])).toHaveLength(1);
+	expect(await reviewOf(...dequeue(1, 2))).toBeUndefined();
+});

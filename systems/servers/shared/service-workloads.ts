@@ -55,6 +55,9 @@ const setWithStaleReads: Workload = {
 	checkers: [{ checker: 'set-full', options: { linearizable: 'review' } }, ...set.checkers.slice(1)],
 };
 
+/** Only the built-in brokers get a minute for their recovery. */
+const queueOfService: Workload = { ...queue, checkers: queue.checkers.with(1, { checker: 'progress' }) };
+
 const listUnderLock: Workload = {
 	...lock,
 	description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?',
@@ -68,7 +71,7 @@ export const serviceWorkloads: readonly Workload[] = [
 	withFinalReads(inventory, allSales),
 	register,
 	withFinalReads(setWithStaleReads, allElements),
-	withFinalReads(queue, allMessages),
+	withFinalReads(queueOfService, allMessages),
 	withFinalReads(listUnderLock, allElements),
 	storeWorkload,
 ];
