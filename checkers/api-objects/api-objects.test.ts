@@ -216,6 +216,14 @@ describe('a control run', () => {
 		expect(result).toMatchObject({ valid: 'unknown', reason: expect.stringContaining('did not test that rule') });
 	});
 
+	it('shows whether a list that does not grow after a fault is one page', async () => {
+		const cut: Steps = (h) => h.create(1).create(2).crash().list(1).read(2).create(3).list(1);
+		const whole: Steps = (h) => h.create(1).create(2).list(1, 2).read(2).create(3).list(1, 2, 3);
+		const page: Steps = (h) => h.create(1).create(2).list(1).read(2).create(3).list(1);
+		expect(await typesOf(cut, whole)).toEqual(['missing-object']);
+		expect(await typesOf(cut, page)).toEqual([]);
+	});
+
 	it('confirms no missing object if its own list is one page', async () => {
 		const result = await check(cases['missing-object'].wrong, cases['missing-object'].correct);
 		expect(result).toMatchObject({ valid: true, remark: expect.stringContaining('may be paginated') });

@@ -123,15 +123,10 @@ function missing(
 	});
 }
 
-/** A list that does not grow is probably one page. If it ends exactly at a fault, the control run must show that. */
+/** A list that does not grow is probably one page. If a fault may have cut it, the control run must show that. */
 function missingSinceFault(list: ObjectList, history: ResourceHistory): readonly RuleViolation[] {
-	const listed = new Set<string | undefined>(list.items.map(([id]) => id));
-	const newest = history.requests.findLast(({ kind, id }) => kind === 'create' && listed.has(id));
-	if (newest === undefined) return [];
-	const violations = missing(list, history, 'without faults');
-	const firstMissingAt = Math.min(...violations.map(({ proof: [creation] }) => creation!.operation.completedAt));
-	if (!history.faultTimes.some((time) => newest.operation.invokedAt <= time && time <= firstMissingAt)) return [];
-	return violations.map((violation) => ({ ...violation, pageSize: list.items.length }));
+	if (!history.hasFaults || list.items.length === 0) return [];
+	return missing(list, history, 'without faults').map((violation) => ({ ...violation, pageSize: list.items.length }));
 }
 
 function lastCreationOf(id: string, requests: readonly ObjectRequest[]): ObjectRequest | undefined {

@@ -13,8 +13,7 @@ export interface ResourceHistory extends ResourceRules {
 	/** The successful `GET` requests that are not among `requests`. */
 	readonly otherReads: readonly Operation[];
 	readonly durability: Durability;
-	/** When faults were injected and healed, in nanoseconds. */
-	readonly faultTimes: readonly number[];
+	readonly hasFaults: boolean;
 	/** The periods in which a clock was wrong, in nanoseconds. */
 	readonly wrongClocks: readonly { readonly from: number; readonly to: number }[];
 }
@@ -40,7 +39,7 @@ export function resourceHistoryOf(
 		lists,
 		otherReads,
 		durability: durabilityOf(resource, requests, faults),
-		faultTimes: faults.map(({ time }) => time),
+		hasFaults: faults.length > 0,
 		wrongClocks,
 	};
 }
