@@ -142,9 +142,14 @@ describe('errors without any fault', () => {
 
 	it('are invalid if they begin late and never end, or to review if chance may explain that', async () => {
 		const verdicts = await verdictsOf(
-			({ node, type, now, chance }) => now > 7 && node === 'n2' && type === 'add' && chance(0.3) && 'status 503',
+			({ node, type, now, chance }) => now > 7 && node === 'n2' && type === 'add' && chance(0.3) && 'status 500',
 		);
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
+	});
+
+	it('are to review if they begin late, and may be maintenance', async () => {
+		const system = failing(({ now }) => now > 7 && now % 1 > 0.8 && 'status 503');
+		expect((await run({ system, seed: 1 })).verdict.valid).toBe('unknown');
 	});
 
 	it('are not valid if they begin early, and a fresh start does not have them', async () => {

@@ -72,10 +72,16 @@ function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	const start = new FreshStart(errors, run);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
-		const isDoubtful = errors.endedAt === undefined && !hasWorkedAtFirst(errors, start.rate, run.attempts);
+		const isDoubtful =
+			errors.endedAt === undefined && (mayBeMaintenance(errors) || !hasWorkedAtFirst(errors, start.rate, run.attempts));
 		return isDoubtful ? [itemOf(errors, run)] : findingsOf([errors], run);
 	};
 	return { checker, level: 'open', control: start.spec, conclude };
+}
+
+/** A node that serves in between may announce its maintenance with this status (RFC 9110, section 15.6.4). */
+function mayBeMaintenance({ failed }: SuspectErrors): boolean {
+	return failed.every(({ status }) => status === 503);
 }
 
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
@@ -145,7 +151,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 		refused:
 			'A system may refuse requests on purpose, for example after a lockout. A longer --recovery shows whether the refusals end',
 		unfinished: isEndless(errors)
-			? 'A fresh start has fewer or none, but they began early, and may depend on the data or the load'
+			? 'A fresh start has fewer or none, but they need no fault, and may depend on the data or the load'
 			: 'Only repeated operations failed after that, and a system may reject those',
 	};
 	return toReview(checker, {
