@@ -217,7 +217,15 @@ describe('a control run', () => {
 	});
 
 	it('shows whether a list that does not grow after a fault is one page', async () => {
-		const cut: Steps = (h) => h.create(1).create(2).crash().list(1).read(2).create(3).list(1);
+		const cut: Steps = (h) =>
+			h
+				.create(1)
+				.create(2)
+				.during({ kind: 'pause', nodes: ['n1'] }, () => {})
+				.list(1)
+				.read(2)
+				.create(3)
+				.list(1);
 		const whole: Steps = (h) => h.create(1).create(2).list(1, 2).read(2).create(3).list(1, 2, 3);
 		const page: Steps = (h) => h.create(1).create(2).list(1).read(2).create(3).list(1);
 		expect(await typesOf(cut, whole)).toEqual(['missing-object']);
