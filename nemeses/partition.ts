@@ -105,7 +105,24 @@ export const anyPartition: Nemesis = {
 	aimedAt: (choice) => isolation('partition', 'cuts the nodes off from all others', choice),
 };
 
-export const partitions: readonly Nemesis[] = [...shapes, anyPartition];
+/** A partition by a firewall that rejects packets, as `iptables -j REJECT --reject-with tcp-reset` does. A live node then looks dead. */
+export const partitionReject: Nemesis = rejecting(anyPartition);
+
+export const partitions: readonly Nemesis[] = [...shapes, anyPartition, partitionReject];
+
+function rejecting({ restrictedTo: _, aimedAt, ...dropping }: Nemesis): Nemesis {
+	return {
+		...dropping,
+		name: 'partition-reject',
+		description: 'a partition that refuses and resets connections; only for simulated servers',
+		deployment: 'reject',
+		choose(view) {
+			const fault = dropping.choose(view);
+			return fault?.kind === 'cut' ? { ...fault, rejects: true } : undefined;
+		},
+		...(aimedAt && { aimedAt: (choice) => rejecting(aimedAt(choice)) }),
+	};
+}
 
 /** A nemesis that cuts these links. It has no target if there are none. */
 function partition(name: string, description: string, links: (view: ClusterView) => readonly Link[]): Nemesis {

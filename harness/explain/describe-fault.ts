@@ -51,7 +51,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 	if (isConnectionFault(fault)) return describeConnectionFault(fault);
 	switch (fault.kind) {
 		case 'cut':
-			return describeCut(fault.links, nodes);
+			return `${describeCut(fault.links, nodes)}${fault.rejects ? ', and a firewall refuses the connections' : ''}`;
 		case 'loss':
 			return `${percentOf(fault.probability)} of the messages are lost ${where(fault.links, nodes)}`;
 		case 'duplicate':

@@ -2,7 +2,7 @@ import type { ClusterFault, Distribution, Link, NodeId, PowerOutcome } from '../
 
 /** The faults currently in effect on a link. */
 export interface LinkCondition {
-	readonly cut: boolean;
+	readonly cut: boolean | 'rejects';
 	readonly lossProbability: number;
 	readonly duplicateProbability: number;
 	/** Additional delays of each message: the sum of a draw from each distribution. */

@@ -111,7 +111,7 @@ type Turn = 'inject' | 'heal';
 function worsen(condition: LinkCondition, fault: LinkFault): LinkCondition {
 	switch (fault.kind) {
 		case 'cut':
-			return { ...condition, cut: true };
+			return { ...condition, cut: fault.rejects ? 'rejects' : true };
 		case 'loss':
 			return { ...condition, lossProbability: Math.max(condition.lossProbability, fault.probability) };
 		case 'duplicate':

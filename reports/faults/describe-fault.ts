@@ -113,6 +113,8 @@ function describeParameters(fault: Fault): string {
 	if (isAimed(fault)) return `${describeEffect(fault)} at ${describeFaultPoint(fault.at)}`;
 	if (isConnectionFault(fault)) return `${effectOfAction(fault)} for ${percentOf(fault.probability)} of requests`;
 	switch (fault.kind) {
+		case 'cut':
+			return fault.rejects ? 'connections are refused' : '';
 		case 'loss':
 		case 'duplicate':
 			return `${percentOf(fault.probability)} of messages`;

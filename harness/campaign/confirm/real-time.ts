@@ -88,14 +88,14 @@ export function differencesOf({ faults }: RunRecord): readonly string[] {
 function obstacleTo({ inject: { fault, time } }: FaultPeriod, runtime: Runtime, program: Program): string | undefined {
 	if (time < 0) return 'it came during the first start';
 	if (isOnlySimulated(fault))
-		return 'only the simulation can freeze a kernel, or choose the build and the process ids of a start';
+		return 'only the simulation can freeze a kernel, reject packets, or choose the build and the process ids of a start';
 	const cutsPower = fault.kind === 'crash' && fault.unsynced !== undefined;
 	const support = cutsPower ? runtime.supportsPowerFailure(program) : supportOf(runtime, fault.kind, program);
 	return support.supported ? undefined : support.reason;
 }
 
 function isOnlySimulated(fault: Fault): boolean {
-	return 'freezesMachine' in fault || 'samePids' in fault || 'build' in fault;
+	return 'freezesMachine' in fault || 'rejects' in fault || 'samePids' in fault || 'build' in fault;
 }
 
 function timedFaultOf({ inject: { fault, leader }, heal, from }: FaultPeriod): ScenarioFault {

@@ -11,6 +11,7 @@ export function whyNoRestart(
 ): string | undefined {
 	const isSimulatedServer = traits.deterministic && programTraitsOf(program).hasAddresses;
 	if (deployment === 'freeze' && !isSimulatedServer) return 'only the simulation of a server can stop its kernel';
+	if (deployment === 'reject' && !isSimulatedServer) return 'only the simulation of a server can reject its packets';
 	if (deployment !== 'same-pids' && deployment !== 'upgrade' && deployment !== 'downgrade') return undefined;
 	if (!isSimulatedServer) return 'only the simulation of a server decides the build and the process ids of a start';
 	if (deployment === 'same-pids') return undefined;

@@ -11,8 +11,8 @@ export interface Link {
 
 /** Network faults. */
 export type LinkFault =
-	/** All messages on these links are lost. */
-	| { readonly kind: 'cut'; readonly links: readonly Link[] }
+	/** All messages on these links are lost. With `rejects`, the sender of a packet gets the answer of a closed port. */
+	| { readonly kind: 'cut'; readonly links: readonly Link[]; readonly rejects?: true }
 	/** Each message is lost with this probability, 0 to 1. */
 	| { readonly kind: 'loss'; readonly links: readonly Link[]; readonly probability: number }
 	/** Each message arrives twice with this probability, 0 to 1. */

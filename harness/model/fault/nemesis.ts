@@ -36,7 +36,7 @@ export interface Nemesis {
 	/** Its crashes are power failures, which lose unsynced writes. */
 	readonly cutsPower?: true;
 	/**
-	 * Set for a fault of deployments, which a swarm draws only for Linux programs. `same-pids` and `freeze` need a simulated server, and
+	 * Set for a fault of deployments, which a swarm draws only for Linux programs. `same-pids`, `freeze` and `reject` need a simulated server, and
 	 * `upgrade` and `downgrade` also its `upgrade`.
 	 */
 	readonly deployment?:
@@ -47,6 +47,7 @@ export interface Nemesis {
 		| 'new-address'
 		| 'same-pids'
 		| 'freeze'
+		| 'reject'
 		| 'upgrade'
 		| 'downgrade';
 	/** Set if only some of its faults are power failures: the same nemesis without them. */

@@ -41,7 +41,7 @@ const onRequests = { nodes, probability, at: at.exactOptional() };
 
 /** The fields of each kind of fault. The compiler checks that no kind is missing. */
 const fields = {
-	cut: { links },
+	cut: { links, rejects: z.literal(true).exactOptional() },
 	loss: { links, probability },
 	duplicate: { links, probability },
 	delay: { links, delay: distribution },

@@ -120,6 +120,7 @@ function canServe(runtime: Runtime, program: Program, nemesis: Nemesis): boolean
  */
 function isPromised({ deployment }: Nemesis, system: System, nodeCount: number): boolean {
 	if (deployment === 'new-address') return nodeCount > 1 && mayMove(system);
+	if (deployment === 'reject') return targetCountOf(system, nodeCount) > 1;
 	if (deployment === 'clock-leap') return listsFault(system, 'clock-step');
 	if (deployment === 'clock-setback')
 		return (

@@ -6,6 +6,7 @@ import { byteLength, LinkQueue } from '../../shared/link-queue.ts';
 import type { Draws } from '../engine/draws.ts';
 import { FunctionTask, type Task } from '../engine/event-queue.ts';
 import type { SimulationOptions } from '../engine/options.ts';
+import { isPacket, refusalOf } from '../os/network/packet.ts';
 import { copyOf } from '../trace/data-recorder.ts';
 import type { Trace } from '../trace/trace.ts';
 import type { TraceLabel } from '../trace/trace-label.ts';
@@ -83,6 +84,8 @@ export class SimulatedNetwork {
 		if (condition !== healthyLink) {
 			if (condition.cut || link.random.chance(condition.lossProbability)) {
 				trace.recordMessage(this.#environment.now(), link.dropped, number, sent.type);
+				const refusal = condition.cut === 'rejects' && isPacket(sent) ? refusalOf(sent) : undefined;
+				if (refusal !== undefined) this.insert(dest, src, refusal, link.delay());
 				return;
 			}
 			if (link.random.chance(condition.duplicateProbability)) {

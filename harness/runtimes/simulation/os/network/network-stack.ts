@@ -13,7 +13,7 @@ import {
 import { ClosedConnections } from './closed-connections.ts';
 import { type ConnectionEnvironment, TcpConnection } from './connection.ts';
 import { Listener } from './listener.ts';
-import type { Packet } from './packet.ts';
+import { type Packet, resetFor } from './packet.ts';
 import { conflicts, type PortHolder, Ports } from './ports.ts';
 import { SocketSettings } from './settings.ts';
 import { SocketRefusal } from './socket.ts';
@@ -237,7 +237,7 @@ export class NetworkStack {
 	#accept(machine: string, local: SocketAddress, packet: Packet): void {
 		const remote = parseAddress(packet.from);
 		const listener = this.#listenerAt(local, remote);
-		if (listener === undefined) this.#reset(machine, packet);
+		if (listener === undefined) this.#send(machine, resetFor(packet));
 		else if (listener.hasRoom) this.#add(machine, local, remote, listener.settings.copy()).accept(packet);
 	}
 
@@ -251,12 +251,8 @@ export class NetworkStack {
 
 	/** Answers a packet for a connection that this machine has closed, or lost in a restart. */
 	#answerStray(machine: string, packet: Packet, answer: Packet | undefined): void {
-		if (answer === undefined) this.#reset(machine, packet);
+		if (answer === undefined) this.#send(machine, resetFor(packet));
 		else if (packet.kind === 'fin') this.#send(machine, answer);
-	}
-
-	#reset(machine: string, { from, to, seq, ack }: Packet): void {
-		this.#send(machine, { type: 'reset', kind: 'reset', from: to, to: from, seq: ack, ack: seq + 1, window: 0 });
 	}
 
 	#add(peer: string, local: SocketAddress, remote: SocketAddress, settings: SocketSettings): TcpConnection {

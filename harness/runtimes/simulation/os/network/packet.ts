@@ -34,6 +34,25 @@ export function isPacket(body: MessageBody): body is Packet {
 	return 'kind' in body && 'window' in body;
 }
 
+/** An ICMP error quotes at most this many bytes of the datagram (RFC 1812, section 4.3.2.3). */
+const quotedMax = 520;
+
+/** The answer of a closed port. An error gets none. */
+export function refusalOf(packet: Packet): Packet | undefined {
+	if (packet.kind === 'reset' || packet.kind === 'unreachable') return undefined;
+	return packet.kind === 'datagram' ? unreachableFor(packet) : resetFor(packet);
+}
+
+export function resetFor({ from, to, seq, ack }: Packet): Packet {
+	return { type: 'reset', kind: 'reset', from: to, to: from, seq: ack, ack: seq + 1, window: 0 };
+}
+
+export function unreachableFor(datagram: Packet): Packet {
+	const { from, to } = datagram;
+	const quoted = payloadOf(bytesOf(datagram).subarray(0, quotedMax));
+	return { type: 'unreachable', kind: 'unreachable', from: to, to: from, seq: 0, ack: 0, window: 0, ...quoted };
+}
+
 /** The fields that carry a packet's bytes. Text stays readable. */
 export type Payload = { readonly text: string } | { readonly base64: string };
 

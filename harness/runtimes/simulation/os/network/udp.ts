@@ -9,13 +9,10 @@ import {
 } from './addresses.ts';
 import { type DatagramEnvironment, type DatagramHeader, DatagramSocket } from './datagram-socket.ts';
 import { answerQuery, type HostEntry, nameInQuery, nameServer } from './name-server.ts';
-import { bytesOf, type Packet, payloadOf } from './packet.ts';
+import { bytesOf, type Packet, payloadOf, unreachableFor } from './packet.ts';
 import { conflicts, Ports } from './ports.ts';
 import type { SocketSettings } from './settings.ts';
 import { SocketRefusal } from './socket.ts';
-
-/** An ICMP error quotes at most this many bytes of the datagram (RFC 1812, section 4.3.2.3). */
-const quotedMax = 520;
 
 /** What UDP needs from its network stack. */
 export interface UdpEnvironment {
@@ -60,10 +57,9 @@ export class Udp {
 		const bytes = bytesOf(packet);
 		const socket = this.ports.find(to, from);
 		if (packet.kind === 'unreachable') socket?.refused({ from: to, to: from, bytes });
-		else if (isNameServer(to))
-			this.#answer(bytes, (answer) => this.#stack.send(machine, packetOf('datagram', to, from, answer)));
+		else if (isNameServer(to)) this.#answer(bytes, (answer) => this.#stack.send(machine, datagramOf(to, from, answer)));
 		else if (socket !== undefined) socket.arrive({ from, to, bytes, ttl: packet.ttl, tos: packet.tos });
-		else this.#stack.send(machine, packetOf('unreachable', to, from, bytes.subarray(0, quotedMax)));
+		else this.#stack.send(machine, unreachableFor(packet));
 	}
 
 	#answer(query: Uint8Array, send: (answer: Uint8Array) => void): void {
@@ -90,14 +86,14 @@ export class Udp {
 		const machine = this.#stack.machineAt(to.ip);
 		if (machine === undefined) return;
 		const ip = sourceIp ?? (isAnyAddress(local.ip) ? this.#stack.sourceFor(to.ip) : local.ip);
-		const packet = packetOf('datagram', { ip, port: local.port }, to, bytes);
+		const packet = datagramOf({ ip, port: local.port }, to, bytes);
 		this.#stack.send(machine, { ...packet, ...(ttl !== undefined && { ttl }), ...(tos !== undefined && { tos }) });
 	}
 }
 
 const isNameServer = ({ ip, port }: SocketAddress): boolean => port === nameServer.port && ip === nameServer.ip;
 
-function packetOf(kind: 'datagram' | 'unreachable', from: SocketAddress, to: SocketAddress, bytes: Uint8Array): Packet {
+function datagramOf(from: SocketAddress, to: SocketAddress, bytes: Uint8Array): Packet {
 	const ends = { from: formatAddress(from), to: formatAddress(to) };
-	return { type: kind, kind, ...ends, seq: 0, ack: 0, window: 0, ...payloadOf(bytes) };
+	return { type: 'datagram', kind: 'datagram', ...ends, seq: 0, ack: 0, window: 0, ...payloadOf(bytes) };
 }
