@@ -49,7 +49,18 @@ export const faultPointError: Nemesis = atRareFaultPoints(
 	({ at }) => (at.call === 'sync' ? 1 : 1 / 4),
 );
 
-export const faultPoints: readonly Nemesis[] = [faultPointKill, faultPointPowerFailure, faultPointError];
+/** Blocks one thread in a rarely reached syscall, while the other threads and nodes go on. */
+export const faultPointSlow: Nemesis = atRareFaultPoints(
+	{ name: 'fault-point-slow', description: 'blocks one thread in a rarely reached syscall', kinds: ['syscall-slow'] },
+	({ node, at }) => ({ kind: 'syscall-slow', nodes: [node], at }),
+);
+
+export const faultPoints: readonly Nemesis[] = [
+	faultPointKill,
+	faultPointPowerFailure,
+	faultPointError,
+	faultPointSlow,
+];
 
 /**
  * Begins with a fault point that has not had its kind of fault. Among the others it prefers rare ones, and those that have not had it

@@ -73,6 +73,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'new-address':
 			return `${these(fault, 'is shut down', 'are shut down')}, to get a new IP address`;
 		case 'syscall-error':
+		case 'syscall-slow':
 			return describeTriggeredEvent(fault);
 		case 'pause':
 			return fault.freezesMachine ? these(fault, 'is frozen', 'are frozen') : these(fault, 'is paused', 'are paused');
@@ -161,6 +162,8 @@ function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
 			return `the disk of ${listOf(fault.nodes)} recovers`;
 		case 'syscall-error':
 			return `later syscalls of ${listOf(fault.nodes)} work again`;
+		case 'syscall-slow':
+			return `the blocked syscall of ${listOf(fault.nodes)} returns`;
 		case 'disk-bit-flip':
 			return `the disk of ${listOf(fault.nodes)} flips no more bits`;
 		case 'traitor':

@@ -167,6 +167,7 @@ function weaken(condition: NodeCondition, fault: NodeFault, node: NodeId): NodeC
 		case 'disk-truncate':
 		case 'disk-wipe':
 		case 'syscall-error':
+		case 'syscall-slow':
 			return condition;
 	}
 }

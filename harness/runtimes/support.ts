@@ -20,7 +20,7 @@ export function unsupported(reason: string): Support {
 /** Whether only the simulation of a Linux program has faults of this kind. Every runtime can stop a server. */
 export function needsSimulatedLinux(kind: FaultKind, program?: Pick<Program, 'kind'>): boolean {
 	if (kind === 'stop') return program?.kind !== 'server' && program?.kind !== 'roles';
-	return kind === 'new-address' || kind === 'syscall-error';
+	return kind === 'new-address' || kind === 'syscall-error' || kind === 'syscall-slow';
 }
 
 /** The time that a program has between SIGTERM and SIGKILL, as in `docker stop`. */

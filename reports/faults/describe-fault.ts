@@ -64,6 +64,7 @@ const meanings: Readonly<Record<FaultKind, string>> = {
 	'disk-wipe': 'The nodes restart with empty disks.',
 	'disk-lost-sync':
 		'Syncs of these nodes have no effect. Healing causes a power failure, which loses the writes since the fault began.',
+	'syscall-slow': 'One syscall of this node lasts until the fault is healed.',
 	'syscall-error': 'One syscall of this node fails.',
 	traitor: 'These nodes are Byzantine: they drop, falsify, replay or delay messages.',
 	twins: 'These nodes run twice under one name. Some nodes and clients know one twin, the rest the other.',
@@ -105,6 +106,7 @@ function describeTargets(fault: Fault, nodes: readonly NodeId[]): string {
 
 function describeEffect(fault: AimedFault): string {
 	if (fault.kind === 'syscall-error') return fault.error;
+	if (fault.kind === 'syscall-slow') return 'slow';
 	if (fault.kind !== 'crash') return effectOfAction(fault);
 	return fault.unsynced === undefined ? 'kill' : `power failure (${fault.outcome ?? fault.unsynced})`;
 }

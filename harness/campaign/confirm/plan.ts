@@ -135,7 +135,8 @@ function omittedFaults(faults: readonly FaultEvent[], from: number): readonly st
 	const active = faults.filter(({ type, id }) => type === 'inject' && !healedBefore.has(id));
 	const names = active.flatMap(({ fault }) => {
 		if (fault.kind === 'syscall-error') return fault.error === 'short-write' ? [fault.error] : [];
-		const isOmitted = ['clock', 'connection'].includes(familyOf(fault.kind)) || fault.kind === 'new-address';
+		const isOmitted =
+			['clock', 'connection'].includes(familyOf(fault.kind)) || ['new-address', 'syscall-slow'].includes(fault.kind);
 		return isOmitted ? [fault.kind] : [];
 	});
 	return [...new Set(names)];

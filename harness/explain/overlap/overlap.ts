@@ -29,6 +29,7 @@ const raceKinds =
 /** These faults change only the timing, so they cannot lose a change by themselves. */
 const timingFaults: ReadonlySet<FaultKind> = new Set([
 	'pause',
+	'syscall-slow',
 	'delay',
 	'disk-slow',
 	'burst',

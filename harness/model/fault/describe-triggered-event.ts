@@ -41,6 +41,7 @@ export function describeTriggeredEvent(fault: AimedFault): string {
 	const [node] = fault.nodes;
 	const { at } = fault;
 	if (fault.kind === 'syscall-error') return `${node} gets ${describeError(fault.error)} when it ${describeCall(at)}`;
+	if (fault.kind === 'syscall-slow') return `a thread of ${node} blocks while it ${describeCall(at)}`;
 	if (fault.kind !== 'crash') return `${node} ${describeCall(at)}, and ${describeAction(fault)}`;
 	const moment = `${at.call === 'sync' ? 'while' : 'right after'} it ${describeCall(at)}`;
 	if (fault.unsynced === undefined) return `${node} is killed ${moment}`;

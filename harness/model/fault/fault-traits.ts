@@ -58,6 +58,7 @@ export const faultTraits: Readonly<Record<FaultKind, FaultTraits>> = {
 	stop: { family: 'process', restart: 'at-healing', disk: 'intact', needsMs: 0 },
 	'new-address': { family: 'process', restart: 'at-healing', disk: 'intact', needsMs: 0 },
 	pause: { family: 'process', restart: 'never', disk: 'intact', needsMs: 0 },
+	'syscall-slow': { family: 'process', restart: 'never', disk: 'intact', needsMs: 5_000 },
 	'clock-step': { family: 'clock', restart: 'never', disk: 'intact', needsMs: 0 },
 	'clock-skew': { family: 'clock', restart: 'never', disk: 'intact', needsMs: 0 },
 	'clock-drift': { family: 'clock', restart: 'never', disk: 'intact', needsMs: 0 },

@@ -78,7 +78,12 @@ export type ProcessFault =
 			readonly nodes: readonly NodeId[];
 			/** The kernel stops too, as in a suspended virtual machine: it accepts no connection and acknowledges nothing. */
 			readonly freezesMachine?: true;
-	  };
+	  }
+	/**
+	 * One syscall of a simulated Linux program lasts until the healing, while the other threads go on. A call on a file takes effect at
+	 * its end, and a send at its beginning.
+	 */
+	| { readonly kind: 'syscall-slow'; readonly nodes: readonly NodeId[]; readonly at: FaultPointTrigger };
 
 /** Clock faults. */
 export type ClockFault =
@@ -165,7 +170,10 @@ export type Conduct = 'silent' | 'lie' | 'contradict' | 'replay' | 'delay';
 export type ClusterFault = LinkFault | ConnectionFault | ProcessFault | ClockFault | DiskFault | TraitorFault;
 
 /** A fault that waits until its node reaches a fault point. */
-export type AimedFault = (Extract<ClusterFault, { readonly kind: 'crash' | 'syscall-error' }> | ConnectionFault) & {
+export type AimedFault = (
+	| Extract<ClusterFault, { readonly kind: 'crash' | 'syscall-error' | 'syscall-slow' }>
+	| ConnectionFault
+) & {
 	readonly at: FaultPointTrigger;
 };
 

@@ -25,10 +25,12 @@ export function promiseOf(system: System, requested: readonly FaultKind[] = []):
 	const usual = [...(tolerates === undefined ? faultKinds : declared), ...requested];
 	const promised = [...usual.filter((kind) => !isDamage(kind, system)), ...(tolerates ?? []), ...includeFaults];
 	if (promised.includes('crash')) promised.push('power-failure');
+	if (promised.includes('pause')) promised.push('syscall-slow');
 	return new Set(promised.filter((name) => ![name, ...partsOf(name)].some((one) => excludeFaults.includes(one))));
 }
 
 function partsOf(name: FaultName): readonly FaultName[] {
+	if (name === 'syscall-slow') return ['pause'];
 	return name === 'power-failure' ? ['crash'] : needsOf(name);
 }
 

@@ -203,6 +203,11 @@ const everyFault: readonly ClusterFault[] = Object.values({
 		error: 'EIO',
 		at: { phase: 'serving', call: 'write', target: 'log', occurrence: 1 },
 	},
+	'syscall-slow': {
+		kind: 'syscall-slow',
+		nodes: nodesOfAny,
+		at: { phase: 'serving', call: 'write', target: 'log', occurrence: 1 },
+	},
 	traitor: { kind: 'traitor', nodes: nodesOfAny, conduct: 'lie', peers: ['n2'], share: 1 },
 	twins: { kind: 'twins', nodes: nodesOfAny, peers: ['n2'] },
 } satisfies Record<ClusterFaultKind, ClusterFault>);

@@ -70,6 +70,7 @@ const fields = {
 	stop: { nodes, build: z.enum(['old', 'new']).exactOptional() },
 	'new-address': { nodes },
 	pause: { nodes, freezesMachine: z.literal(true).exactOptional() },
+	'syscall-slow': { nodes, at },
 	'clock-step': { nodes, offsetMs: z.number(), stays: z.literal(true).exactOptional() },
 	'clock-skew': { nodes, offsetsMs: z.array(z.number()) },
 	'clock-drift': { nodes, rate: z.number().positive() },

@@ -1,11 +1,5 @@
 import { clients, nemesis, nothing, once, sleepMs, timeLimitMs } from '../../../generator/index.ts';
-import {
-	type Generator,
-	isConnectionFault,
-	type Nemesis,
-	type NodeId,
-	preparationLimitMs,
-} from '../../../model/index.ts';
+import { type Generator, type Nemesis, type NodeId, preparationLimitMs, restartedBy } from '../../../model/index.ts';
 import { idleCrashes } from '../idle-crashes.ts';
 import { operate, read, write } from './client-steps.ts';
 import type { InjectionLog, TriggeredInjection } from './injection-log.ts';
@@ -57,7 +51,7 @@ export function* lifecycle(run: StepContext, operations: number): StepScript {
 
 /** What follows the newest injection. */
 export function* afterInjection(run: StepContext, injection: TriggeredInjection, injections: InjectionLog): StepScript {
-	if (isConnectionFault(injection.fault)) return yield* afterConnectionFault(run, injections);
+	if (restartedBy(injection).length === 0) return yield* withoutRestart(run, injections);
 	const node = injection.fault.nodes[0]!;
 	if (injection.fault.kind === 'syscall-error') yield* afterError(run, injection, node);
 	yield { generator: until(() => injections.areHealed) };
@@ -94,7 +88,7 @@ function* act(run: StepContext): RecordingScript {
 }
 
 /** No node is restarted, because that would hide a request that hangs. The program gets the recovery time for its retries. */
-function* afterConnectionFault(run: StepContext, injections: InjectionLog): StepScript {
+function* withoutRestart(run: StepContext, injections: InjectionLog): StepScript {
 	yield* operate(run, fewOperations);
 	yield { generator: until(() => injections.areHealed) };
 	if (!(yield* awaitStart(run)) || !(yield* write(run))) return false;

@@ -64,11 +64,12 @@ export interface FaultPointStatement extends Pick<ScheduleStatement, 'text' | 'p
 	readonly at: FaultPointTrigger;
 	readonly effect:
 		| { readonly kind: 'kill' }
+		| { readonly kind: 'slow' }
 		/** Without an outcome, the seed draws one. */
 		| { readonly kind: 'power-failure'; readonly outcome: PowerOutcome | undefined }
 		| { readonly kind: 'fail'; readonly error: InjectedError }
 		| { readonly kind: 'connection'; readonly name: ConnectionEffect };
-	/** How long a crashed node stays down, or how long a late answer is held back. */
+	/** How long a crashed node stays down, or how long a slow call or a late answer takes. */
 	readonly forMs: number | undefined;
 }
 

@@ -158,9 +158,15 @@ class Parser {
 		const isMessage = call === 'answer' || call === 'request';
 		if (isMessage && this.#isNext('fail'))
 			throw this.#expected('`kill` or `power-failure`, because only calls on files can fail');
-		const kind = this.#oneOf(['kill', 'power-failure', 'fail', ...(call === 'request' ? connectionEffects : [])]);
+		const kind = this.#oneOf([
+			'kill',
+			'power-failure',
+			'fail',
+			'slow',
+			...(call === 'request' ? connectionEffects : []),
+		]);
 		if (isConnectionEffect(kind)) return { kind: 'connection', name: kind };
-		if (kind === 'kill') return { kind };
+		if (kind === 'kill' || kind === 'slow') return { kind };
 		if (kind === 'fail') return { kind, error: this.#oneOf(injectedErrors) };
 		return { kind, outcome: this.#endsHere() || this.#isNext('for') ? undefined : this.#oneOf(powerOutcomes) };
 	}

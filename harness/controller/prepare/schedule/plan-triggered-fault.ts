@@ -75,6 +75,7 @@ function faultOf({ node, at, effect }: FaultPointStatement): AimedFault {
 	if (effect.kind === 'connection')
 		return { ...connectionActions[effect.name], nodes, probability: effect.name === 'outage' ? 1 : 0, at };
 	if (effect.kind === 'kill') return { kind: 'crash', nodes, at };
+	if (effect.kind === 'slow') return { kind: 'syscall-slow', nodes, at };
 	const { outcome } = effect;
 	return { kind: 'crash', nodes, unsynced: outcome === 'lost' ? 'lost' : 'torn', ...(outcome && { outcome }), at };
 }

@@ -47,6 +47,7 @@ export class ClusterFaultPoints implements ClientOperations {
 			// The twin of a traitor has the node's name, but another disk.
 			if (context.storage !== this.#environment.diskOf(context.id)) return createNode(context);
 			const faultPoints = this.of(context.id);
+			faultPoints.defer = (task) => context.setTimer('slow call', 0, task);
 			const send = (dest: string, body: MessageBody): void => {
 				faultPoints.sent(dest, body);
 				context.send(dest, body);

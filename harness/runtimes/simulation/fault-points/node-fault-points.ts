@@ -1,5 +1,6 @@
 import type { CallText } from '../../../model/fault/fault-point.ts';
 import {
+	type AimedFault,
 	type ClientId,
 	describeFaultPoint,
 	effectOfAction,
@@ -26,6 +27,7 @@ import type {
 	ProgramFaultPoints,
 	ReachedFaultPoint,
 	SentBytes,
+	SlowCall,
 } from '../os/program-fault-points.ts';
 import { ArmedFaults, type WaitingFault } from './armed-faults.ts';
 import { FileTargets, patternOf } from './file-targets.ts';
@@ -74,6 +76,8 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 	readonly listeners: Set<(call: ReachedCall) => void> = new Set();
 	readonly phases: Phases;
 	readonly spinWatch: SpinWatch | undefined;
+	/** Runs a task as an event of the node, which waits for the end of a pause. */
+	defer: ((task: () => void) => void) | undefined;
 	readonly #id: NodeId;
 	readonly #environment: FaultPointsEnvironment;
 	readonly #files = new FileTargets();
@@ -84,6 +88,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 	readonly #messages: ProgramCall[] = [];
 	/** The crashes that are injected after the next answer. */
 	readonly #postponed: (() => void)[] = [];
+	readonly #slowCalls = new Map<AimedFault, SlowCall>();
 
 	constructor(id: NodeId, environment: FaultPointsEnvironment) {
 		this.#id = id;
@@ -128,6 +133,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 
 	report(event: ProgramEvent): void {
 		const { observer, runTime, diskOf, ownersOf } = this.#environment;
+		if (event.kind === 'end') this.#slowCalls.clear();
 		observer?.program?.(event, {
 			node: this.#id,
 			time: runTime(),
@@ -208,7 +214,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 			for (const inject of injections) inject();
 			return injections.length > 0;
 		};
-		return { occurrence: active, error: this.#errorAmong(due, call), pass, returned };
+		return { occurrence: active, error: this.#errorAmong(due, call), slow: this.#slowAmong(due), pass, returned };
 	}
 
 	stall(thread: () => number, wanted: number, capture: () => CapturedStack): number {
@@ -234,6 +240,24 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 
 	withFailingSync<Result>(begin: () => Result): Result {
 		return this.#environment.diskOf(this.#id).withFailingSync(begin);
+	}
+
+	/** Ends the wait of a slow call. */
+	release(fault: AimedFault): void {
+		const wake = this.#slowCalls.get(fault)?.wake;
+		this.#slowCalls.delete(fault);
+		if (wake !== undefined) this.defer?.(wake);
+	}
+
+	#slowAmong(due: readonly WaitingFault[]): SlowCall | undefined {
+		const hits = due.filter((waiting) => waiting.fault.kind === 'syscall-slow' && this.armed.take(waiting));
+		if (hits.length === 0) return undefined;
+		const slow = { isOver: () => !hits.some(({ fault }) => this.#slowCalls.has(fault)) };
+		for (const waiting of hits) {
+			this.#slowCalls.set(waiting.fault, slow);
+			this.#environment.inject(waiting);
+		}
+		return slow;
 	}
 
 	#aimAtRequest(waiting: WaitingFault, { outgoing }: ProgramCall): void {

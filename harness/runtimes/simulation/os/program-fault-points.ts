@@ -56,12 +56,20 @@ export interface CallSite {
 	scanMappings(): void;
 }
 
+/** A call that lasts until its faults are healed. */
+export interface SlowCall {
+	isOver(): boolean;
+	/** The program sets it. It runs in an event of the node, unless the program has ended. */
+	wake?(): void;
+}
+
 /** A call that has been counted. */
 export interface ReachedFaultPoint {
 	/** The number of calls at this fault point that were watched, including this one. Undefined if only a passive observer sees it. */
 	readonly occurrence: number | undefined;
 	/** The error that the call must return. */
 	readonly error: InjectedError | undefined;
+	readonly slow: SlowCall | undefined;
 	/** Call it when the call has taken effect, or its sync has begun. Returns whether a crash is injected: the program must not run any further. */
 	pass(site: CallSite): boolean;
 	/** Call it when the result is known: before `pass`, or when a sync has ended. */

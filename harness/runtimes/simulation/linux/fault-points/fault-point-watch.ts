@@ -4,7 +4,7 @@ import type { SyscallArguments, SyscallResult } from '../../../fault-point-obser
 import { linux } from '../../../shared/linux-abi/errno.ts';
 import { nameOf } from '../../../shared/linux-abi/syscall-numbers.ts';
 import type { RegularFile } from '../../os/files/inode.ts';
-import type { ProgramCall, ProgramFaultPoints, ReachedFaultPoint } from '../../os/program-fault-points.ts';
+import type { ProgramCall, ProgramFaultPoints, ReachedFaultPoint, SlowCall } from '../../os/program-fault-points.ts';
 import { blocked, type SyscallOutcome } from '../process/outcome.ts';
 import type { Thread } from '../process/process.ts';
 import type { ProgramState, SyscallInterceptor } from '../program/program-state.ts';
@@ -46,6 +46,8 @@ export class FaultPointWatch implements SyscallInterceptor {
 	#fullFile: RegularFile | undefined;
 	/** What to do with the result of each call that waits for its sync. */
 	readonly #syncing = new WeakMap<Thread, (result: number) => void>();
+	/** How each thread continues that is in a slow call. */
+	readonly #slowed = new WeakMap<Thread, () => SyscallOutcome>();
 
 	constructor(program: ProgramState, faultPoints: ProgramFaultPoints, workingFolder: string) {
 		this.#program = program;
@@ -59,6 +61,8 @@ export class FaultPointWatch implements SyscallInterceptor {
 	}
 
 	handle(thread: Thread, proceed: () => SyscallOutcome): SyscallOutcome {
+		const resume = this.#slowed.get(thread);
+		if (resume !== undefined) return resume();
 		const whenSynced = this.#syncing.get(thread);
 		this.#syncing.delete(thread);
 		// A thread that a sync has woken repeats its syscall.
@@ -67,12 +71,22 @@ export class FaultPointWatch implements SyscallInterceptor {
 		const outcome = proceed();
 		if (typeof outcome !== 'number') return outcome;
 		if (thread.isWoken) whenSynced?.(outcome);
+		let slow: SlowCall | undefined;
 		for (const send of outcome > 0 ? sendsOf(this.#faultPoints, thread, outcome) : []) {
 			const reached = this.#scanBefore(this.#reach(send));
 			reached.returned({ bytes: outcome });
 			this.#pass(thread, reached, () => (send.sent === undefined ? {} : { sent: send.sent }));
+			slow ??= reached.slow;
 		}
-		return outcome;
+		return slow === undefined ? outcome : this.#after(slow, thread, () => outcome);
+	}
+
+	#after(slow: SlowCall, thread: Thread, then: () => SyscallOutcome): SyscallOutcome {
+		this.#slowed.delete(thread);
+		if (slow.isOver()) return then();
+		this.#slowed.set(thread, () => this.#after(slow, thread, then));
+		slow.wake = () => this.#program.host.wake();
+		return this.#program.block(thread, { isReady: slow.isOver, isUninterruptible: true });
 	}
 
 	#handleFileCall(thread: Thread, fileCall: FileCall, proceed: () => SyscallOutcome): SyscallOutcome {
@@ -81,6 +95,17 @@ export class FaultPointWatch implements SyscallInterceptor {
 		const target = this.#faultPoints.targetOf(file, randomLength);
 		const verb = verbs[call];
 		const reached = this.#reach({ call, target, file, errors, text: verb && { verb, text: path } });
+		if (reached.slow === undefined) return this.#perform(thread, fileCall, reached, proceed);
+		return this.#after(reached.slow, thread, () => this.#perform(thread, fileCall, reached, proceed));
+	}
+
+	#perform(
+		thread: Thread,
+		fileCall: FileCall,
+		reached: ReachedFaultPoint,
+		proceed: () => SyscallOutcome,
+	): SyscallOutcome {
+		const { call } = fileCall;
 		if (call !== 'read') this.#scanBefore(reached);
 		const error = this.#errorAfterShortWrite(fileCall) ?? reached.error;
 		const outcome = error === undefined ? proceed() : this.#fail(fileCall, error, proceed);
