@@ -55,12 +55,30 @@ export const faultPointSlow: Nemesis = atRareFaultPoints(
 	({ node, at }) => ({ kind: 'syscall-slow', nodes: [node], at }),
 );
 
+/** Holds back an answer of another node until the caller gives up, and then others until just before and just after that moment. */
+export const faultPointLateAnswer: Nemesis = aroundTimeout('answer');
+
+/** The same for a request. */
+export const faultPointLateRequest: Nemesis = aroundTimeout('request');
+
 export const faultPoints: readonly Nemesis[] = [
 	faultPointKill,
 	faultPointPowerFailure,
 	faultPointError,
 	faultPointSlow,
+	faultPointLateAnswer,
+	faultPointLateRequest,
 ];
+
+function aroundTimeout(message: 'answer' | 'request'): Nemesis {
+	const kind = `connection-late-${message}` as const;
+	const description = `measures the timeout of a call to another node, and delays its ${message} until just before and after it`;
+	return atRareFaultPoints(
+		{ name: `fault-point-late-${message}`, description, kinds: [kind] },
+		({ node, at, connectionEffects }) =>
+			connectionEffects?.includes(`late-${message}`) ? { kind, nodes: [node], probability: 0, at } : undefined,
+	);
+}
 
 /**
  * Begins with a fault point that has not had its kind of fault. Among the others it prefers rare ones, and those that have not had it

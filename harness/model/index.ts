@@ -178,6 +178,7 @@ export {
 } from './fault/fault-point.ts';
 export {
 	type FaultFamily,
+	type FaultTraits,
 	familyOf,
 	faultKinds,
 	faultTraits,

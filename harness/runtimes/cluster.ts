@@ -49,6 +49,8 @@ export interface Cluster {
 	arm?(fault: AimedFault, onInjected: () => void): ArmedFault;
 	/** Calls `hear` before each call at a fault point, on any node. A fault that it arms can be injected at that call. Returns a function that ends this. */
 	hearCalls?(hear: (call: ReachedCall) => void): () => void;
+	/** Tells what the sender does about the request that a triggered fault has just hit, until the fault is healed. */
+	watchCaller?(fault: AimedFault, hear: (reaction: CallerReaction) => void): void;
 	/** If the last injected fault cut the power of simulated Linux programs: see `FaultEvent.fileSystems`. */
 	fileSystemsOfLastFault?(): FaultEvent['fileSystems'];
 	/**
@@ -87,6 +89,9 @@ export interface Cluster {
 	/** The trace so far, one JSON object per line, in order. */
 	trace(): Iterable<string>;
 }
+
+/** What a caller does about a request that gets no answer. */
+export type CallerReaction = 'closes' | 'retries';
 
 /** A fault that waits for its fault point. */
 export interface ArmedFault {

@@ -1,8 +1,19 @@
 import { describeFaultPoint } from '../../model/fault/fault-point.ts';
-import type { AimedFault, ClusterFault, FaultEvent, NodeId, ReachedCall } from '../../model/index.ts';
+import {
+	type AimedFault,
+	type ClusterFault,
+	effectOfAction,
+	type FaultEvent,
+	faultTraits,
+	isAimed,
+	isConnectionFault,
+	type NodeId,
+	type ReachedCall,
+} from '../../model/index.ts';
 import type { ArmedFault, Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { TriggeredFault } from '../prepare/schedule/plan-triggered-fault.ts';
+import { awaitLastRetry, awaitTimeout, delaysAround } from './caller-patience.ts';
 
 /** A fault that was cancelled before it was injected. */
 export interface MissedFault {
@@ -17,7 +28,13 @@ export interface InjectionListener {
 	failed(error: Error): void;
 }
 
-interface Waiting extends TriggeredFault {
+/** A nemesis delays several messages at one fault point: see `delaysAround`. */
+interface ChosenFault extends TriggeredFault {
+	/** The delays of the further messages, in milliseconds. Absent if the fault does not repeat. */
+	readonly laterMs?: readonly number[] | undefined;
+}
+
+interface Waiting extends ChosenFault {
 	readonly armed: ArmedFault;
 	/** The last checkpoint, and the number of calls at the fault point until then. */
 	checkpoint?: { readonly time: number; readonly calls: number };
@@ -31,7 +48,7 @@ interface Choosing {
 	checkpoint: { readonly time: number; readonly callsSince: Map<string, number> };
 }
 
-interface Active extends Omit<TriggeredFault, 'fault'> {
+interface Active extends Omit<ChosenFault, 'fault'> {
 	readonly id: number;
 	readonly fault: ClusterFault;
 	/** What is armed again after the healing. */
@@ -41,6 +58,7 @@ interface Active extends Omit<TriggeredFault, 'fault'> {
 /** A first start may hang after an injected error. That is no bug, so the node is restarted after this time. */
 const startAfterErrorMs = 30_000;
 const restartMs = 50;
+const betweenDelaysMs = 1_000;
 
 /**
  * The triggered faults of one run. It arms them, records their injections and heals them. A fault can be injected during the
@@ -103,16 +121,39 @@ export class TriggeredFaults {
 
 	/** Asks `choose` at each call until it returns a fault, which is injected at once. `chosen` is called then. */
 	waitForCall(name: string, choose: (call: ReachedCall) => AimedFault | undefined, chosen: () => void): void {
+		this.#listen(name, (call) => {
+			const fault = choose(call);
+			if (fault === undefined) return undefined;
+			chosen();
+			return faultTraits[fault.kind].needsMs === 'timeout'
+				? { name, fault, forMs: 'timeout', laterMs: [] }
+				: { name, fault };
+		});
+	}
+
+	/** Any node may get the next delay, because the last one may have moved a lease. */
+	#delayAgain({ name, fault }: Active, [forMs, ...laterMs]: readonly number[]): void {
+		if (forMs === undefined || !isAimed(fault) || !isConnectionFault(fault)) return;
+		const { clock } = this.#cluster;
+		const from = clock.now() + (1 + this.#cluster.random('delays').next()) * betweenDelaysMs * 1e6;
+		this.#listen(name, ({ node, at, connectionEffects }) => {
+			const isAlike = at.target === fault.at.target && connectionEffects?.includes(effectOfAction(fault));
+			return isAlike && clock.now() >= from
+				? { name, fault: { ...fault, nodes: [node], at }, forMs, laterMs }
+				: undefined;
+		});
+	}
+
+	#listen(name: string, choose: (call: ReachedCall) => ChosenFault | undefined): void {
 		const stop = this.#cluster.hearCalls?.((call) => {
 			const { time, callsSince } = choosing.checkpoint;
 			const key = `${call.node} ${describeFaultPoint(call.at)}`;
 			const earlier = callsSince.get(key) ?? 0;
 			callsSince.set(key, earlier + 1);
-			const fault = choose(call);
-			if (fault === undefined) return;
+			const chosen = choose(call);
+			if (chosen === undefined) return;
 			this.#stopChoosing(choosing);
-			this.#arm({ name, fault }).checkpoint = { time, calls: -earlier };
-			chosen();
+			this.#arm(chosen).checkpoint = { time, calls: -earlier };
 		});
 		if (stop === undefined) throw this.#noFaultPoints();
 		const choosing: Choosing = { name, stop, checkpoint: { time: this.#cluster.clock.now(), callsSince: new Map() } };
@@ -124,7 +165,7 @@ export class TriggeredFaults {
 		this.#choosing.delete(choosing);
 	}
 
-	#arm(triggered: TriggeredFault): Waiting {
+	#arm(triggered: ChosenFault): Waiting {
 		// The ledger tells faults apart by their identity.
 		const fault = { ...triggered.fault };
 		const armed = this.#cluster.arm?.(fault, () => this.#fire(waiting));
@@ -181,7 +222,7 @@ export class TriggeredFaults {
 	}
 
 	#fire(waiting: Waiting): void {
-		const { name, fault, forMs, checkpoint } = waiting;
+		const { name, fault, forMs, laterMs, checkpoint } = waiting;
 		this.#waiting.delete(waiting);
 		this.#injectedNames.add(name);
 		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
@@ -190,7 +231,7 @@ export class TriggeredFaults {
 		if (waiting.trigger === 'once') this.#cancel((other) => other.name === name);
 		const next = waiting.trigger === 'always' && { next: { name, fault, forMs, trigger: waiting.trigger } };
 		this.#injected(
-			{ name, fault, forMs, ...next },
+			{ name, fault, forMs, laterMs, ...next },
 			{ ...(fileSystems && { fileSystems }), ...(armed && { armed }), ...(file && { file }) },
 		);
 		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
@@ -203,11 +244,19 @@ export class TriggeredFaults {
 		const active = { ...injected, id: this.nextId() };
 		this.#active.add(active);
 		this.#record('inject', active, details);
-		if (active.forMs === undefined) return;
-		this.#cluster.clock.setTimer(active.forMs * 1e6, () => {
-			if (active.next !== undefined && this.#active.has(active)) this.arm(active.next);
-			this.#heal(active);
-		});
+		const { fault, forMs } = active;
+		const cluster = this.#cluster;
+		if (typeof forMs === 'number') cluster.clock.setTimer(forMs * 1e6, () => this.#expire(active, active.laterMs));
+		if (forMs === 'retries' && isAimed(fault)) awaitLastRetry(cluster, fault, () => this.#expire(active));
+		if (forMs === 'timeout' && isAimed(fault))
+			awaitTimeout(cluster, fault, (timeoutMs) => this.#expire(active, active.laterMs && delaysAround(timeoutMs)));
+	}
+
+	#expire(active: Active, laterMs: readonly number[] = []): void {
+		if (!this.#active.has(active)) return;
+		if (active.next !== undefined) this.arm(active.next);
+		this.#delayAgain(active, laterMs);
+		this.#heal(active);
 	}
 
 	#heal(active: Active): void {

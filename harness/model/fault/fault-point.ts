@@ -127,6 +127,8 @@ export interface ReachedCall {
 	readonly at: FaultPointTrigger;
 	/** The errors that Linux can return for it. */
 	readonly errors: readonly InjectedError[];
+	/** For a request to another node: what can happen to its connection. */
+	readonly connectionEffects?: readonly ConnectionEffect[] | undefined;
 }
 
 /** `serving write wal/N-N.wal` */

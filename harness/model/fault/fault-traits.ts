@@ -27,10 +27,10 @@ export interface FaultTraits {
 	/** `error`: file operations fail. `damage`: synced data is lost or changed without an error. */
 	readonly disk: 'intact' | 'error' | 'damage';
 	/**
-	 * How long it must last to show something, in milliseconds. A late message outlasts the common timeouts, an outage outlasts most
-	 * retries, and a slow lookup ends before the resolver gives up.
+	 * How long it must last to show something: a time in milliseconds, or until the caller has reached its `timeout` or used up its
+	 * `retries`. A slow lookup ends before the resolver gives up.
 	 */
-	readonly needsMs: number;
+	readonly needsMs: number | 'timeout' | 'retries';
 }
 
 /** The compiler checks that each kind has a row, and each row all traits. */
@@ -44,13 +44,13 @@ export const faultTraits: Readonly<Record<FaultKind, FaultTraits>> = {
 	'connection-reset': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
 	'connection-lost-answer': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
 	'connection-half-open': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
-	'connection-late-answer': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 12_000 },
+	'connection-late-answer': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 'timeout' },
 	'connection-split': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
 	'connection-http-error': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
-	'connection-late-request': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 12_000 },
+	'connection-late-request': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 'timeout' },
 	'connection-truncated-request': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
 	'connection-truncated-answer': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
-	'connection-outage': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 60_000 },
+	'connection-outage': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 'retries' },
 	'dns-error': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 0 },
 	'dns-slow': { family: 'connection', restart: 'never', disk: 'intact', needsMs: 4_000 },
 	crash: { family: 'process', restart: 'at-healing', disk: 'intact', needsMs: 0 },
@@ -101,7 +101,7 @@ export function isDiskError(kind: FaultKind): boolean {
 
 /** Whether faults of this kind show something only if they outlast a timeout or a retry. */
 export function needsLongDuration(kind: FaultKind): boolean {
-	return faultTraits[kind].needsMs > 0;
+	return faultTraits[kind].needsMs !== 0;
 }
 
 /** The nodes that a fault restarts, or that may exit on it, or refuse to work until their next start. */

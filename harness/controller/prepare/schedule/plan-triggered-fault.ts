@@ -1,5 +1,11 @@
 import { triggerCalls } from '../../../model/fault/fault-point.ts';
-import { type AimedFault, connectionActions, faultTraits, type Nemesis } from '../../../model/index.ts';
+import {
+	type AimedFault,
+	connectionActions,
+	type FaultTraits,
+	faultTraits,
+	type Nemesis,
+} from '../../../model/index.ts';
 import type { FaultPointStatement, ScheduleStatement } from './fault-schedule.ts';
 
 /** A triggered fault, with the name of its nemesis. */
@@ -7,7 +13,7 @@ export interface TriggeredFault {
 	readonly name: string;
 	readonly fault: AimedFault;
 	/** The time from the injection to the healing, in milliseconds. Without it, the nemesis process heals the fault. */
-	readonly forMs?: number | undefined;
+	readonly forMs?: FaultTraits['needsMs'] | undefined;
 	/** Set for a trigger, which waits from time 0 on. It is injected `once` on any of its nodes, or again after each healing. */
 	readonly trigger?: 'once' | 'always';
 }
@@ -26,7 +32,7 @@ export function planTriggeredFault(
 		triggered: {
 			name,
 			fault,
-			forMs: statement.forMs ?? Math.max(faultTraits[fault.kind].needsMs, defaultForMs),
+			forMs: statement.forMs ?? (faultTraits[fault.kind].needsMs || defaultForMs),
 		},
 		nemesis: {
 			name,

@@ -10,9 +10,11 @@ import {
 	type Random,
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
+import type { CallerReaction } from '../../cluster.ts';
 import type { RequestHit } from '../../fault-point-observer.ts';
 import { isPacket, type Packet } from '../os/network/packet.ts';
 import type { OutgoingRequest, SentBytes } from '../os/program-fault-points.ts';
+import { CallerWatch } from './caller-watch.ts';
 import { Flow, type InsertPacket } from './flow.ts';
 import { type Treatment, treatmentOf } from './treatments.ts';
 
@@ -64,6 +66,7 @@ export class ConnectionFaults {
 	/** The DNS queries that a fault holds back. */
 	readonly #heldQueries = new Map<ConnectionFault, (() => void)[]>();
 	readonly #hasHit = new Map<ConnectionFaultKind, boolean>();
+	readonly #callers = new Map<ConnectionFault, CallerWatch>();
 
 	constructor(environment: ConnectionFaultsEnvironment) {
 		this.#environment = environment;
@@ -79,9 +82,15 @@ export class ConnectionFaults {
 		this.#hasHit.set(fault.kind, this.#hasHit.get(fault.kind) === true);
 	}
 
+	/** See `Cluster`. */
+	watchCaller(fault: ConnectionFault, hear: (reaction: CallerReaction) => void): void {
+		this.#callers.set(fault, new CallerWatch(hear));
+	}
+
 	/** A triggered fault still waits for the answer to its request, unless it is to delay a message until now. */
 	heal(fault: ConnectionFault): void {
 		this.#active.delete(fault);
+		this.#callers.delete(fault);
 		const endsNow = fault.at === undefined || fault.kind.startsWith('connection-late-');
 		for (const [flow, treated] of this.#treated)
 			if (endsNow && treated.fault === fault && treated.watch === undefined) this.#release(flow, treated);
@@ -133,6 +142,7 @@ export class ConnectionFaults {
 		const tracked = this.#track(src, dest, packet);
 		if (tracked === undefined) return true;
 		const { flow } = tracked;
+		if (flow.senderOf(packet) === 'client') for (const caller of this.#callers.values()) caller.onPacket(flow, packet);
 		const isNewData = flow.isNewData(packet);
 		const fault = isNewData && flow.senderOf(packet) === 'client' ? this.#choose(tracked, packet) : undefined;
 		flow.note(packet);
@@ -193,6 +203,7 @@ export class ConnectionFaults {
 	}
 
 	#treat(flow: Flow, fault: ConnectionFault, request: Packet): void {
+		this.#callers.get(fault)?.onHit(flow, request);
 		let isReported = false;
 		const hit = (next?: Treatment): void => {
 			if (!isReported) this.#environment.onHit?.(hitOf(flow, fault, request));

@@ -196,7 +196,12 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 		const active = isFollowingFault || this.#isActive ? (this.#activeCounts.get(name) ?? 0) + 1 : undefined;
 		if (active !== undefined) this.#activeCounts.set(name, active);
 		for (const hear of this.listeners)
-			hear({ node: this.#id, at: { ...faultPoint, occurrence: 1 }, errors: call.errors });
+			hear({
+				node: this.#id,
+				at: { ...faultPoint, occurrence: 1 },
+				errors: call.errors,
+				connectionEffects: call.outgoing?.possible,
+			});
 		const due = this.armed.count(name, call);
 		if (call.text !== undefined) this.#environment.callListener()?.(this.#id, call.text);
 		for (const waiting of due) this.#aimAtRequest(waiting, call);
