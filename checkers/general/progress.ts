@@ -1,5 +1,6 @@
 import {
 	type Anomaly,
+	backoffMsOf,
 	type Checker,
 	type CheckerInput,
 	type CheckerParameters,
@@ -71,7 +72,7 @@ function judge(input: CheckerInput, { boundMs, isRequired }: Limit, only: readon
 	if (!all.some(({ succeeded }) => succeeded)) {
 		return { ...unknown('no operation ever succeeded, so the client or its configuration may be wrong'), statistics };
 	}
-	if (outageMs > boundMs) {
+	if (outageMs > boundMs + (isRequired ? 0 : backoffMsOf(faults))) {
 		if (isRequired)
 			return { valid: false as const, anomalies: [anomalyOf(outage, operations, healedAt, boundMs)], statistics };
 		const hasEnded = operations.some(({ succeeded, endsAt }) => succeeded && endsAt >= outage.to);

@@ -1,5 +1,6 @@
 /** The one deadline of a run: how long it waits before something counts as never happening. */
 import {
+	backoffMsOf,
 	type ClientWait,
 	type Fault,
 	type FaultEvent,
@@ -21,13 +22,20 @@ export interface Waiting {
 	readonly patience?: Patience | undefined;
 }
 
+/** How long a recovery from the faults of a run may take before it is to review, in milliseconds. A limit is never extended. */
+export function expectedRecoveryMsOf({ test, faults }: Waiting): number {
+	return test.expectedRecoveryMs + (test.recoveryLimitMs === undefined ? backoffMsOf(faults) : 0);
+}
+
 /** @param neededMs a longer time that this system needs. The user's limit comes first */
-export function deadlineMsOf({ options, expectedRecoveryMs }: PreparedTest, neededMs = 0): number {
-	return options.recoveryLimitMs ?? Math.max(usualDeadlineMs, expectedRecoveryMs, neededMs);
+export function deadlineMsOf({ test, faults }: Waiting, neededMs = 0): number {
+	return (
+		test.options.recoveryLimitMs ?? Math.max(usualDeadlineMs, test.expectedRecoveryMs, neededMs) + backoffMsOf(faults)
+	);
 }
 
 /** @param limitMs the user's limit for this work */
-export function workDeadlineMsOf(run: Waiting, limitMs: number = deadlineMsOf(run.test)): number {
+export function workDeadlineMsOf(run: Waiting, limitMs: number = deadlineMsOf(run)): number {
 	return Math.min(limitMs, run.patience?.workWaitMs ?? limitMs) + (postponementMsOf(run) ?? 0);
 }
 

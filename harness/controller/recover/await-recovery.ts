@@ -129,7 +129,7 @@ class RecoveryWait {
 	}
 
 	async untilDeadline(since: number = this.#dueAt): Promise<void> {
-		const { test, cluster, patience } = this.#run;
+		const { cluster, patience } = this.#run;
 		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
 		const starting = [...this.#starting.keys()];
 		const conditions: string[] = [];
@@ -138,7 +138,7 @@ class RecoveryWait {
 		await eventually(this.#run, {
 			what: conditions.join(' and '),
 			since,
-			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(test, (startFactor * cluster.startNanos) / 1e6),
+			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(this.#run, (startFactor * cluster.startNanos) / 1e6),
 			look: () => this.#look(),
 			isHopeless: () => this.#isBeyondBound || this.#hasUsedUpStarts || this.#isOnlyToReview,
 		});

@@ -1,6 +1,6 @@
 /** A node that has failed its final read is not compared with the others, so the read is repeated while the node may still recover. */
 import { isFinalRead } from '../../model/index.ts';
-import { workDeadlineMsOf } from '../drive/deadline.ts';
+import { expectedRecoveryMsOf, workDeadlineMsOf } from '../drive/deadline.ts';
 import { attemptsIn, hasFailed } from './attempts.ts';
 import { eventually, type RecoveringRun } from './recovering-run.ts';
 
@@ -12,7 +12,7 @@ export async function awaitFinalReads(run: RecoveringRun, repeatFinalOperations:
 	if (run.test.options.heal === 'quorum' || !hasFailedFinalRead(run)) return;
 	await eventually(run, {
 		what: 'the final reads to succeed',
-		deadlineMs: workDeadlineMsOf(run, run.test.expectedRecoveryMs),
+		deadlineMs: workDeadlineMsOf(run, expectedRecoveryMsOf(run)),
 		look: async () => {
 			await repeatFinalOperations();
 			return hasFailedFinalRead(run) ? 1 : 0;

@@ -19,13 +19,13 @@ const repeatedMax = 1_000;
 /** Whether the system stays down under the load, and serves the same load after a rest. Call it when the last fault is healed. */
 export async function staysOverloaded(
 	load: OpenLoop,
-	{ test, cluster, history }: RecoveringRun,
+	{ test, cluster, history, faults }: RecoveringRun,
 	attempts: readonly RecoveryAttempt[],
 ): Promise<boolean> {
 	const loaded = { clock: cluster.clock, prober: new Prober(test, cluster, history, attempts) };
 	const probes = attempts.filter(isServed).slice(-repeatedMax);
 	if (probes.length === 0 || (await serves(load, probes, loaded, 'once'))) return false;
-	await sleep(cluster, deadlineMsOf(test) * 1e6);
+	await sleep(cluster, deadlineMsOf({ test, faults }) * 1e6);
 	return serves({ ...load, forMs: usualRecoveryMs }, probes, loaded, 'at the end');
 }
 

@@ -3,6 +3,7 @@
  * not the system's ordinary errors.
  */
 import { changeOf, type FaultEvent } from '../../model/index.ts';
+import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
 	betweenAnswers,
@@ -81,12 +82,13 @@ export function findSuspectErrors(
 	const suspects: SuspectErrors[] = [];
 	let causes: readonly FaultEvent[] = [];
 	let isRecovered = true;
+	const expectedNanos = expectedRecoveryMsOf({ test, faults }) * 1e6;
 	for (const period of calmPeriodsOf(faults, delayedUntilOf(test.options), exitTimes)) {
 		if (period.after.length > 0) causes = [...(isRecovered ? [] : causes), ...period.after];
 		const view = new PeriodView(attempts, period, causes);
 		isRecovered = view.isRecovered;
 		// Without faults, the run is its own control run.
-		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(test.expectedRecoveryMs * 1e6));
+		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
 		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));

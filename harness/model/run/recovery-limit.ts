@@ -1,5 +1,7 @@
 import { behaviorName } from '../checker/review.ts';
 import type { Anomaly, ReviewItem } from '../checker/verdict.ts';
+import type { FaultEvent } from '../fault/fault.ts';
+import { familyOf } from '../fault/fault-traits.ts';
 import { truncate } from '../secrets/mask-text.ts';
 
 /** A recovery that takes longer is to review, unless the user has set a limit or allowed a longer one. In milliseconds. */
@@ -34,4 +36,22 @@ export function allowedDelayMs(subject: string, allow: readonly string[] = []): 
 /** It leaves room for the time. */
 function nameOf(subject: string): string {
 	return truncate(behaviorName(subject), 100);
+}
+
+/**
+ * How much longer a recovery may take after these faults, in milliseconds. Programs and TCP double the pause between their retries, so
+ * the next retry after a long outage may come as much later as the outage has lasted.
+ */
+export function backoffMsOf(faults: readonly FaultEvent[]): number {
+	const injectedAt = new Map<number, number>();
+	let total = 0;
+	let countedUntil = Number.NEGATIVE_INFINITY;
+	for (const { type, id, time, fault } of faults) {
+		if (type === 'inject') injectedAt.set(id, time);
+		const from = injectedAt.get(id) ?? time;
+		if (time - from <= usualRecoveryMs * 1e6 || ['clock', 'load'].includes(familyOf(fault.kind))) continue;
+		total += time - Math.max(from, countedUntil);
+		countedUntil = time;
+	}
+	return Math.ceil(total / 1e6);
 }

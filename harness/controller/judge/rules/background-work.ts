@@ -68,13 +68,13 @@ export function lateWork(run: RecordedRun, context: RuleContext): readonly RunFi
  * backoff short.
  */
 export function wokenWork(
-	{ spec, test, finalChecks: facts }: RecordedRun,
+	{ spec, test, faults, finalChecks: facts }: RecordedRun,
 	context: RuleContext,
 ): readonly RunFinding[] {
 	if (facts === undefined || !isWanted(context, checker) || spec.furtherSilenceMs !== undefined) return [];
 	const { checks, unfinishedAfterSilence, sinceSilenceMs } = facts;
 	const finished = checks.filter(({ name, waited }) => waited.isMet && unfinishedAfterSilence.includes(name));
-	const furtherSilenceMs = sinceSilenceMs + deadlineMsOf(test);
+	const furtherSilenceMs = sinceSilenceMs + deadlineMsOf({ test, faults });
 	return finished.map(({ name }) => ({
 		checker,
 		level: 'open',

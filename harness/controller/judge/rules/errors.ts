@@ -4,6 +4,7 @@
  */
 import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
+import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline } from '../../recover/baseline.ts';
@@ -133,9 +134,9 @@ function lastedMs(errors: SuspectErrors): number {
 	return ((isProbed(errors) ? errors.seenAt : errors.failed.at(-1)!.from) - beganAt(errors)) / 1e6;
 }
 
-function isSlow(errors: SuspectErrors, { test }: RecordedRun): boolean {
+function isSlow(errors: SuspectErrors, run: RecordedRun): boolean {
 	if ((errors.type !== 'late' && errors.type !== 'unfinished') || isEndless(errors)) return false;
-	return lastedMs(errors) > test.expectedRecoveryMs;
+	return lastedMs(errors) > expectedRecoveryMsOf(run);
 }
 
 function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {

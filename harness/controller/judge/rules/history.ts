@@ -8,6 +8,7 @@ import {
 	textOfError,
 	timed,
 } from '../../../model/index.ts';
+import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { Driven } from '../../drive/drive-test.ts';
 import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
@@ -48,6 +49,7 @@ export function untestedRecovery({
 	hasStarted,
 	isComplete,
 	attempts,
+	faults,
 	recovery,
 }: RecordedRun): readonly RunFinding[] {
 	const because = (reason: string) => [unknown('recovery', reason)];
@@ -63,7 +65,7 @@ export function untestedRecovery({
 	const outages = recovery.outages.filter(({ scope }) => scope === 'cluster');
 	const neededMs = (recovery.endedAt - recovery.from) / 1e6;
 	// A slower recovery is to review, and its acceptance makes the run longer.
-	const isSlow = outages.some(({ from, seenAt }) => seenAt - from > test.expectedRecoveryMs * 1e6);
+	const isSlow = outages.some(({ from, seenAt }) => seenAt - from > expectedRecoveryMsOf({ test, faults }) * 1e6);
 	if (healed.length === 0 || healed.some(isAnswered) || outages.length === 0 || isSlow) return [];
 	return because(
 		`${describeEnd(outages)}. To test the recovered system, use --recovery ${Math.ceil(neededMs / 1000) + 2}s`,

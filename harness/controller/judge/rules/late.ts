@@ -1,6 +1,6 @@
 import { type Anomaly, lateItem, usualRecoveryMs } from '../../../model/index.ts';
 import { formatSeconds } from '../../../model/support/words.ts';
-import { postponementMsOf } from '../../drive/deadline.ts';
+import { expectedRecoveryMsOf, postponementMsOf } from '../../drive/deadline.ts';
 import type { Waited } from '../../drive/eventually.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { type DecidedFinding, type ReviewFinding, toReview, valid } from '../finding.ts';
@@ -27,7 +27,7 @@ export function ifLate(
 	waited: Waited,
 	run: RecordedRun,
 ): readonly DecidedFinding[] {
-	const usualMs = Math.max(usualRecoveryMs, run.test.expectedRecoveryMs);
+	const usualMs = Math.max(usualRecoveryMs, expectedRecoveryMsOf(run));
 	if (!waited.isMet || waited.unmetMs <= usualMs) return [];
 	const unmetMs = waited.unmetMs - (postponementMsOf(run) ?? 0);
 	if (unmetMs <= usualMs) return ifPostponed(checker, event, waited, run);

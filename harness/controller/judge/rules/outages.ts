@@ -4,6 +4,7 @@
  */
 import { type Anomaly, contactsOf, lessonsIn } from '../../../model/index.ts';
 import { listOf } from '../../../model/support/words.ts';
+import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { sharedRunOf } from '../../execute/learning-run.ts';
 import type { StandbyCodes } from '../../plan/run-spec.ts';
@@ -83,7 +84,7 @@ function ifTooLong(
 	{ from, seenAt, endedAt = seenAt }: Pick<ProbedOutage, 'from' | 'seenAt' | 'endedAt'>,
 	neededRestart: boolean,
 	anomaly: Anomaly,
-	{ test, recovery }: RecoveredRun,
+	{ test, faults, recovery }: RecoveredRun,
 ): readonly RunFinding[] {
 	if (neededRestart) {
 		const roles = new Set(recovery.restarted.map((node) => roleNameOf(test.program, node)));
@@ -92,7 +93,7 @@ function ifTooLong(
 	}
 	const waited = { unmetMs: (seenAt - from) / 1e6, tookMs: (endedAt - from) / 1e6 };
 	if (waited.unmetMs > (test.options.recoveryLimitMs ?? Number.POSITIVE_INFINITY)) return [invalid(checker, anomaly)];
-	return waited.unmetMs > test.expectedRecoveryMs ? [late(checker, 'recovery', waited, anomaly)] : [];
+	return waited.unmetMs > expectedRecoveryMsOf({ test, faults }) ? [late(checker, 'recovery', waited, anomaly)] : [];
 }
 
 /** A node may be a standby. One run without faults, which all seeds share, shows whether the system has such nodes. */
