@@ -4,7 +4,7 @@
  * unnoticed.
  */
 import type { Fault, Nemesis, NodeChoice, NodeId } from '../harness/model/index.ts';
-import { anyNemesis, nodeNemesisNamedByChoice } from './target.ts';
+import { anyNemesis, nodeNemesis, nodeNemesisNamedByChoice } from './target.ts';
 
 /** Pauses one random node. */
 export const pauseOne: Nemesis = pause('pause-one', 'pauses one random node', 'one');
@@ -33,7 +33,19 @@ export const anyPause: Nemesis = {
 	aimedAt: (choice) => pause('pause', 'pauses the nodes', choice),
 };
 
-export const pauses: readonly Nemesis[] = [...sizes, anyPause];
+/** Pauses one random node under an open-loop load. Requests pile up in its queues, which can start a retry storm. */
+export const pauseUnderLoad: Nemesis = {
+	...nodeNemesis({
+		name: 'pause-under-load',
+		description: 'pauses one random node, while clients keep their rate without waiting for answers',
+		kinds: ['pause'],
+		choice: 'one',
+		faultOn: (nodes) => ({ kind: 'pause', nodes, underLoad: true }),
+	}),
+	needsLongPace: true,
+};
+
+export const pauses: readonly Nemesis[] = [...sizes, anyPause, pauseUnderLoad];
 
 function pause(name: string, description: string, choice: NodeChoice): Nemesis {
 	const faultOn = (nodes: readonly NodeId[]): Fault => ({ kind: 'pause', nodes });

@@ -193,7 +193,7 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 		seed: Number.isSafeInteger(Number(seed)) ? Number(seed) : seed,
 		traceHash,
 		operations: history.count(learn),
-		...('idle' in end && end.shortenedAt !== undefined && { shortenedAt: end.shortenedAt }),
+		...('idle' in end && end.faultsEndedAt !== undefined && { faultsEndedAt: end.faultsEndedAt }),
 		...('idle' in end && end.idle.length > 0 && { nemesesWithoutTarget: end.idle }),
 		...(unsimulated.length > 0 && { unsimulated }),
 		checkers,

@@ -76,6 +76,7 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 		case 'syscall-slow':
 			return describeTriggeredEvent(fault);
 		case 'pause':
+			if (fault.underLoad) return `${these(fault, 'is paused', 'are paused')}, and the load does not slow down`;
 			return fault.freezesMachine ? these(fault, 'is frozen', 'are frozen') : these(fault, 'is paused', 'are paused');
 		case 'clock-step':
 			return `the clock of ${listOf(fault.nodes)} jumps by ${describeOffset(fault.offsetMs)}`;

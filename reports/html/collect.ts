@@ -137,7 +137,7 @@ function factsOfRun({ options, versions, verdict, directory }: RunRecord): reado
 		['Nodes', String(options.nodeCount)],
 		['Clients', clientsOf(options, verdict)],
 		['Rate', `${options.rate} operations/s`],
-		['Time with faults', formatDuration(verdict.shortenedAt ?? options.timeMs * 1e6)],
+		['Time with faults', formatDuration(verdict.faultsEndedAt ?? options.timeMs * 1e6)],
 		['Time to recover', formatDuration(options.recoveryMs * 1e6)],
 		['Operation timeout', formatDuration(options.operationTimeoutMs * 1e6)],
 		['Checker timeout', formatDuration(options.checkTimeoutMs * 1e6)],

@@ -16,7 +16,7 @@ export interface Judged {
 	readonly verdict?: Verdict;
 }
 
-const pace = process.env['FAULTLINE_BENCH_PACE'] === 'progress' ? 'progress' : 'clock';
+const pace = (['progress', 'long'] as const).find((one) => one === process.env['FAULTLINE_BENCH_PACE']) ?? 'clock';
 
 /** Runs a test in the simulation. Never rejects. */
 export async function judgedRun(definition: TestDefinition): Promise<Judged> {

@@ -8,12 +8,20 @@
  * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
  *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
  * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
+ * - Some runs have a few long faults instead of many short ones.
  * - Triggered faults prefer what earlier runs have not tried.
  *
  * Options that the user has set are kept. Every choice ends up in the options of the run, so its replay command needs no campaign.
  */
+
+import { smallestSize } from '../../controller/plan/pace/run-size.ts';
 import { effectKindsOf } from '../../controller/prepare/exploration/effect-kinds.ts';
-import { possibleActions, promisedNemeses } from '../../controller/prepare/exploration/promised-nemeses.ts';
+import {
+	absences,
+	longNemeses,
+	possibleActions,
+	promisedNemeses,
+} from '../../controller/prepare/exploration/promised-nemeses.ts';
 import { type DrawEnvironment, resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import { loadsOf, swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
@@ -56,14 +64,13 @@ const faultModes = ['faultPoints', 'times', 'mixed'] as const;
 /** Runs without faults are rare, because the others have concurrent clients and calm stretches too. */
 const faultDeck: readonly boolean[] = [false, ...Array(7).fill(true)];
 
+const longDeck: readonly boolean[] = [false, false, false, false, true];
+
 const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 	kill: 'fault-point-kill',
 	'power-failure': 'fault-point-power-failure',
 	error: 'fault-point-error',
 };
-
-/** The `size` of the smallest run of a Linux program: a few seconds of CPU time. */
-const smallestSize = 120_000;
 
 /** Each fault at a fault point waits for a recovery, which takes virtual time but little work. */
 const sweepTimeFactor = 3;
@@ -95,6 +102,7 @@ export class RunVariation {
 	#count = 0;
 	/** The position in Luby's sequence. */
 	#position = 0;
+	#longPosition = 0;
 	/** The further workloads that have had no run. */
 	#newWorkloads: Workload[] | undefined;
 	#hasHadFaults = false;
@@ -124,6 +132,8 @@ export class RunVariation {
 		this.#firstSeed ??= seed;
 		const { workload, isNew } = this.#nextWorkload(seed);
 		const named = { ...this.#given, seed, workload: workload.name };
+		const long = this.#hasHadFaults && !isNew && this.#deal('is long', longDeck) && this.#asLong(named, experience);
+		if (long) return long;
 		const faults = isNew ? this.#deal('first faults', faultModes) : this.#nextFaults();
 		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(named).includes('kill');
 		// Stalls multiply the cost of each node, and a race needs no further one.
@@ -189,10 +199,7 @@ export class RunVariation {
 		const { hasNoClients } = this.#partsOf(test).workload;
 		const shortestMs = hasNoClients ? usual.timeMs : Math.max(usual.recoveryMs, 1_000);
 		const load = this.#deal('load', ['usual', 'quiet', 'usual', 'busy'] as const);
-		let length = test.timeMs === undefined ? factor : 1;
-		const sizeMax = this.#sizeMax(experience);
-		while (length > 1 && length > sizeMax) length /= 2;
-		this.#sizes.set(test.seed!, length);
+		const length = this.#affordable(test, test.timeMs === undefined ? factor : 1, experience);
 		const { concurrency, rate } = { usual, ...loadsOf(usual) }[load];
 		const pace = test.pace ?? (hasNoClients ? undefined : 'progress');
 		const isExpensive = this.#isSimulatedLinux(test);
@@ -205,6 +212,15 @@ export class RunVariation {
 			// A workload with one client may rely on the order of its operations.
 			concurrency: test.concurrency ?? (usual.concurrency === 1 ? 1 : concurrency),
 		};
+	}
+
+	/** Halves the size of a run until it fits into the time that is left. */
+	#affordable({ seed }: PartialTestOptions, wanted: number, experience: Experience): number {
+		const sizeMax = this.#sizeMax(experience);
+		let length = wanted;
+		while (length > 1 && length > sizeMax) length /= 2;
+		this.#sizes.set(seed!, length);
+		return length;
 	}
 
 	/** The largest run that is likely to end in time, as a multiple of the smallest. */
@@ -238,6 +254,38 @@ export class RunVariation {
 		return { ...options, nemeses, timeMs: options.timeMs * (options.size === undefined ? 1 : sweepTimeFactor) };
 	}
 
+	/**
+	 * Most of these runs spread their size over all kinds of long faults. The others spend it on one absent node, so that it falls far
+	 * behind. Undefined if the user has decided the timing, or the system promises no such fault.
+	 */
+	#asLong(named: PartialTestOptions, experience: Experience): TestOptions | undefined {
+		const { system, workload } = this.#partsOf(named);
+		const usual = this.#resolve(named);
+		const runtime = this.#environment.runtimeOf(usual.runtime);
+		if ((named.timeMs ?? named.pace ?? named.schedule) !== undefined || !runtime.traits.deterministic) return undefined;
+		const mix = mixOf(named, system, workload);
+		const kinds = this.#nemesesOf({ ...usual, nemeses: mix.filter((name) => name !== swarmName) }).flatMap(
+			(one) => one.kinds,
+		);
+		const all = longNemeses(system, this.#environment.registry, runtime, usual.nodeCount)
+			.filter((one) => mix.includes(swarmName) || one.kinds.every((kind) => kinds.includes(kind)))
+			.filter(({ waitForCall }) => this.#usesFaultPoints || waitForCall === undefined)
+			.map(({ name }) => name);
+		if (all.length === 0) return undefined;
+		const hasReplicas = replicaGroupsOf(programOf(system), nodesOf(usual)).some(({ length }) => length >= 3);
+		const absent = hasReplicas ? all.filter((name) => absences.includes(name)) : [];
+		const nemeses = this.#deal('long faults', [all, all, ...absent.map((name) => [name])]);
+		const length = this.#affordable(named, luby(this.#longPosition++), experience);
+		return {
+			...this.#resolve({ ...this.#withSetup(named), timeMs: Math.max(usual.recoveryMs, 1_000) }),
+			nemeses,
+			pace: 'long',
+			size: length * smallestSize,
+			idleNemeses: 'allowed',
+			...triedFaultsFor(usual, experience),
+		};
+	}
+
 	#withNewKinds(options: TestOptions, system: System): TestOptions {
 		const { registry, runtimeOf } = this.#environment;
 		const drawn = this.#nemesesOf(options);
@@ -265,7 +313,7 @@ export class RunVariation {
 		return { ...options, nemeses: [...options.nemeses, `${kind}:${node}`] };
 	}
 
-	#atFaultPoints(options: TestOptions, test: PartialTestOptions, { triedFaults }: Experience): TestOptions {
+	#atFaultPoints(options: TestOptions, test: PartialTestOptions, experience: Experience): TestOptions {
 		const atFaultPoints = this.#effectsOf(test).flatMap((effect) => faultPointNemeses[effect] ?? []);
 		const drawn = this.#nemesesOf(options);
 		if (atFaultPoints.length === 0 || drawn.some(movesNode)) return options;
@@ -282,7 +330,7 @@ export class RunVariation {
 			...options,
 			nemeses: [...atFaultPoints, ...new Set(kept)],
 			idleNemeses: 'allowed',
-			...(triedFaults.size > 0 && { triedFaults: encodeTriedFaults(triedFaults, options.seed) }),
+			...triedFaultsFor(options, experience),
 		};
 	}
 
@@ -326,6 +374,10 @@ export class RunVariation {
 	#partsOf(test: PartialTestOptions): { readonly system: System; readonly workload: Workload } {
 		return partsOf(this.#resolve(test), this.#environment.registry);
 	}
+}
+
+function triedFaultsFor({ seed }: TestOptions, { triedFaults }: Experience): Pick<TestOptions, 'triedFaults'> {
+	return triedFaults.size > 0 ? { triedFaults: encodeTriedFaults(triedFaults, seed) } : {};
 }
 
 export function hasFaultsAtFaultPoints({ nemeses }: TestOptions): boolean {

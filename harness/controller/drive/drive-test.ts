@@ -17,9 +17,11 @@ import type { Cluster } from '../../runtimes/cluster.ts';
 import { AbortedError, RuntimeError } from '../../runtimes/runtime-error.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import type { FaultWorth } from '../plan/pace/fault-turns.ts';
+import type { ClientEvent } from '../plan/pace/progress.ts';
 import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
+import { SteadyLoad } from './clients/steady-load.ts';
 import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
 import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
@@ -60,7 +62,7 @@ export interface Driven {
 	/** In nanoseconds. Set only if just a quorum was healed. */
 	readonly quorumHealedAt?: number | undefined;
 	/** See `Verdict`. */
-	readonly shortenedAt?: number | undefined;
+	readonly faultsEndedAt?: number | undefined;
 	/** The node that each process has contacted first. */
 	readonly homes?: ReadonlyMap<number, NodeId>;
 	readonly waits?: readonly EndedClientWait[];
@@ -185,7 +187,7 @@ class Drive {
 			// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
 			usageAfterHealing: isPartial ? undefined : this.#usage.sinceHealing(),
 			quorumHealedAt: isPartial ? this.#usage.healedAt : undefined,
-			shortenedAt: this.#plan.pace?.shortenedAt,
+			faultsEndedAt: this.#plan.pace?.faultsEndedAt,
 			homes: this.#driver.homes,
 			waits: this.#waits.all,
 		};
@@ -214,8 +216,9 @@ class Drive {
 				work: () => cluster.work(),
 				lacksFault: () => this.#missed.wouldFail(this.#nemesisProcess.idle()),
 			});
-		if (giveUpMs !== undefined)
-			this.#listen(new LostRequests(clock, giveUpMs * 1e6, (lost) => this.#driver.moveOn(lost.process, lost)));
+		const moveOn = (invocation: ClientEvent): void => this.#driver.moveOn(invocation.process, invocation);
+		this.#listen(new SteadyLoad(clock, test.options, moveOn));
+		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, moveOn));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
 		if (steps !== undefined) this.#listen(new Reconnection(contacts, (error) => this.#driver.replaceClients(error)));
 		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });

@@ -29,8 +29,12 @@ export async function orError<Result>(run: Promise<Result>): Promise<Result | Er
 
 /** The same run without its faults. It lasts as long, although it would use up its size at another time. */
 export function withoutFaults({ spec, end }: RecordedRun): RunSpec {
-	const shortensAt = 'error' in end ? undefined : end.shortenedAt;
-	return { options: optionsWithoutFaults(spec.options), ...(shortensAt !== undefined && { shortensAt }) };
+	const faultsEndAt = 'error' in end ? undefined : end.faultsEndedAt;
+	const options = optionsWithoutFaults(spec.options);
+	if (faultsEndAt === undefined) return { options };
+	return options.pace === 'long'
+		? { options: { ...options, timeMs: Math.ceil(faultsEndAt / 1e6) } }
+		: { options, faultsEndAt };
 }
 
 /** A run that only starts the nodes, and sends these invocations at their times. */

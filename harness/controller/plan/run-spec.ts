@@ -28,8 +28,8 @@ export interface RunSpec {
 	readonly openLoop?: OpenLoop;
 	/** How much longer a quiet run stays without requests, in milliseconds. */
 	readonly furtherSilenceMs?: number;
-	/** In a run without faults, the recovery time begins at this time, in nanoseconds: see `Verdict.shortenedAt`. */
-	readonly shortensAt?: number;
+	/** In a run without faults, the recovery time begins at this time, in nanoseconds: see `Verdict.faultsEndedAt`. */
+	readonly faultsEndAt?: number;
 	readonly change?: RunChange;
 }
 

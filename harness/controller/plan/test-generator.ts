@@ -32,6 +32,9 @@ import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
 import { afterOpenRequests } from './open-requests.ts';
 import { endingAt, type Pace } from './pace/pace.ts';
 
+/** Long faults decide themselves when they end, long before this time. */
+const openEndMs = 1e9;
+
 /**
  * The phases of a run. For `timeMs` clients work while nemeses inject and heal faults. Then everything is healed, and
  * clients continue for `recoveryMs`, unless the run is quiet. The final operations follow when no operation is pending. A workload with a preparation uses the
@@ -46,7 +49,8 @@ export function testGenerator(
 	beforeFinal?: Generator,
 	pace?: Pace,
 ): Generator {
-	const main = (events: readonly GeneratorEvent[], beganMs: number, timed = options): Generator => {
+	const main = (events: readonly GeneratorEvent[], beganMs: number, extended = options): Generator => {
+		const timed = options.pace === 'long' && nemeses.length > 0 ? { ...extended, timeMs: openEndMs } : extended;
 		const schedule = given ?? wholeSchedule(timed, nemeses, planned, beganMs, pace);
 		const hasFaults = nemeses.length > 0 || planned !== undefined || options.heal !== undefined;
 		const operations = generatorOf('operations', workload.operations(options, events));
@@ -104,7 +108,7 @@ function mainPhase(
 	const staggered = staggerMs(1000 / rate, lasting);
 	const paced = pace?.operations(staggered, schedule === undefined ? timeMs : undefined) ?? staggered;
 	const until = (ms: number): Generator => timeLimitMs(Math.max(0, ms - beganMs), paced);
-	const quiet = (): Generator => sequence([endingAt(() => pace?.shortenedAt, until(timeMs)), silenceUntilMs(endMs)]);
+	const quiet = (): Generator => sequence([endingAt(() => pace?.faultsEndedAt, until(timeMs)), silenceUntilMs(endMs)]);
 	const shortened = (whole: Generator): Generator => (pace ? endingAt(() => pace.recoveryEndsAt, whole) : whole);
 	const operations = clients(shortened(isQuiet(options) ? quiet() : until(endMs)));
 	if (schedule === undefined) return operations;

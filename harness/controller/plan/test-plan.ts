@@ -83,6 +83,6 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 		pace,
 		triggers: planned?.triggers ?? [],
 		triggeredFaults: new TriggeredFaults(planned?.triggeredFaults),
-		waiting: areWaiting ? nemeses : [],
+		waiting: areWaiting && options.pace !== 'long' ? nemeses : [],
 	};
 }

@@ -121,6 +121,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	assertActions(test);
 	assertClients(test);
 	if (options.steps !== undefined) assertSteps(test, runtime);
+	if (options.pace === 'long') assertLongPace(options, runtime);
 	assertFaultPoints(test, runtime);
 	if (test.schedule !== undefined) assertTriggers(test.schedule, test.nodes, program, runtime);
 	assertKills(test);
@@ -242,6 +243,18 @@ function assertSteps({ options, program, system, schedule }: PreparedTest, { nam
 	throw new UsageError(
 		`Expected \`--steps\` only with triggered faults (\`when n1 reaches …\`), got ${timed}. Other faults need \`--time\``,
 	);
+}
+
+function assertLongPace({ schedule, scenario }: TestOptions, { name, traits }: Runtime): void {
+	if (scenario !== undefined) return;
+	if (!traits.deterministic)
+		throw new UsageError(
+			`Expected \`--pace long\` only with the runtime \`sim\`, which skips idle time, got \`${name}\``,
+		);
+	if (schedule !== undefined)
+		throw new UsageError(
+			'Expected `--pace long` without `--schedule`. A statement has its own duration: `crash n1 for 2m`',
+		);
 }
 
 function assertFaultPoints({ schedule, nemeses, program, options }: PreparedTest, runtime: Runtime): void {

@@ -179,8 +179,8 @@ export interface Verdict {
 	readonly seed: number | string;
 	/** 16 hexadecimal digits; null if the runtime is not deterministic. */
 	readonly traceHash: string | null;
-	/** When the recovery time began, in nanoseconds, if the run had used up its size before the end of `--time`. */
-	readonly shortenedAt?: number;
+	/** When the recovery time began, in nanoseconds, if the size of the run or a long fault has decided that, and not `--time`. */
+	readonly faultsEndedAt?: number;
 	/** Nemeses that found no target, for example because there was no leader; absent if there are none. */
 	readonly nemesesWithoutTarget?: readonly string[];
 	/** What Linux programs used, and the simulation ignored or refused; absent if there is nothing. */

@@ -78,6 +78,8 @@ export type ProcessFault =
 			readonly nodes: readonly NodeId[];
 			/** The kernel stops too, as in a suspended virtual machine: it accepts no connection and acknowledges nothing. */
 			readonly freezesMachine?: true;
+			/** Clients send further requests without waiting for their answers, as independent users do. */
+			readonly underLoad?: true;
 	  }
 	/**
 	 * One syscall of a simulated Linux program lasts until the healing, while the other threads go on. A call on a file takes effect at

@@ -33,6 +33,8 @@ export interface Nemesis {
 	): (call: ReachedCall) => AimedFault | undefined;
 	/** The same nemesis for explicitly chosen nodes; absent if the nemesis does not target nodes. */
 	aimedAt?(choice: NodeChoice): Nemesis;
+	/** Its faults differ from those of another nemesis only if they last long, so a swarm does not draw it. */
+	readonly needsLongPace?: true;
 	/** Its crashes are power failures, which lose unsynced writes. */
 	readonly cutsPower?: true;
 	/**

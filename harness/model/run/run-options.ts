@@ -85,12 +85,13 @@ export const runOptions = {
 	},
 	/**
 	 * What decides when faults and operations come. With `progress`, a fault comes when the system has acknowledged something new, and
-	 * clients work in bursts around the faults, which costs less CPU time for each fault.
+	 * clients work in bursts around the faults, which costs less CPU time for each fault. With `long`, one fault at a time lasts for
+	 * seconds to minutes, and the run goes on until the system has served again.
 	 */
 	pace: {
 		type: 'choice',
-		choices: ['clock', 'progress'],
-		help: 'When faults come: by the clock, or after progress, with operations in bursts around them [default: clock]',
+		choices: ['clock', 'progress', 'long'],
+		help: 'When faults come: by the clock, after progress, or long ones in turn (in sim) [default: clock]',
 	},
 	/**
 	 * With the pace `progress`, a simulation ends its faults before `time` if it would do more than this work, counted in ptrace stops. A

@@ -51,7 +51,7 @@ export function testedIn({ options, verdict, history, faults }: RunRecord): Test
 		faults: counts,
 		nanos: history.length === 0 ? 0 : history.event(history.length - 1).time,
 		isVirtual: traitsOf(options.runtime).deterministic,
-		...(verdict.shortenedAt !== undefined && { isShortened: true }),
+		...(verdict.faultsEndedAt !== undefined && options.pace === 'progress' && { isShortened: true }),
 		...(api && { api }),
 	};
 }

@@ -99,17 +99,17 @@ describe('a run with a size', () => {
 
 	it('ends its faults early, has each of them, and keeps its recovery time', async () => {
 		const run = await runOf(given);
-		const { valid, shortenedAt = Number.NaN } = run.verdict;
+		const { valid, faultsEndedAt = Number.NaN } = run.verdict;
 		expect(valid).toBe(true);
-		expect(shortenedAt).toBeLessThan(100e9);
+		expect(faultsEndedAt).toBeLessThan(100e9);
 		expect(new Set(injectionsOf(run).map(({ nemesis }) => nemesis))).toEqual(new Set(nemeses));
-		expect(run.faults.at(-1)!.time).toBeLessThanOrEqual(shortenedAt);
-		expect((endOf(run) - shortenedAt) / 10e9).toBeCloseTo(1, 1);
+		expect(run.faults.at(-1)!.time).toBeLessThanOrEqual(faultsEndedAt);
+		expect((endOf(run) - faultsEndedAt) / 10e9).toBeCloseTo(1, 1);
 	});
 
 	it('does less with more nodes, and more with a larger size', async () => {
 		const lengthOf = async (other: Partial<PartialTestOptions>) =>
-			(await runOf({ ...given, nemeses: [], ...other })).verdict.shortenedAt!;
+			(await runOf({ ...given, nemeses: [], ...other })).verdict.faultsEndedAt!;
 		const usual = await lengthOf({});
 		expect(await lengthOf({ nodeCount: 7 })).toBeLessThan(0.6 * usual);
 		expect(await lengthOf({ size: 4 * given.size })).toBeGreaterThan(3 * usual);
@@ -128,7 +128,7 @@ describe('a run with a size', () => {
 
 	it('has no operation after its faults if it is quiet', async () => {
 		const run = await runOf({ ...given, system: 'echo', size: 3_000, recoveryLoad: 'off' });
-		expect(endOf(run)).toBeLessThanOrEqual(run.verdict.shortenedAt!);
+		expect(endOf(run)).toBeLessThanOrEqual(run.verdict.faultsEndedAt!);
 	});
 
 	it('still sees an outage that begins in its recovery time', async () => {

@@ -2,6 +2,8 @@
  * `--pace progress`. Operations and restarts cost CPU time, and idle virtual time costs little. So a fault comes when the system has
  * acknowledged something new (`FaultTurns`), clients work in bursts around the faults (`Bursts`), and they slow down when they have
  * seen the recovery (`RecoveryEvidence`). A run that has used up its size (`RunSize`) ends its faults early.
+ *
+ * `--pace long` has `LongFaults` instead, and its clients back off.
  */
 import { exhausted, pending, rewrap, updateInner } from '../../../generator/next.ts';
 import {
@@ -20,9 +22,13 @@ import {
 import { createRandom } from '../../../model/support/seeded-random.ts';
 import { RecoveryEvidence } from './evidence.ts';
 import { FaultTurns, type FaultWorth } from './fault-turns.ts';
+import { LongFaults } from './long-faults.ts';
 import { type ClientEvent, ClientProgress } from './progress.ts';
-import { RunSize, type WorkSource } from './run-size.ts';
+import { RunSize, smallestSize, type WorkSource } from './run-size.ts';
 import { giveUpMsOf, type PaceScale, scaleOf } from './scale.ts';
+
+/** Clients that back off rest for this share of the time since the last injection or healing. */
+const backoffShare = 1 / 6;
 
 const never = Number.POSITIVE_INFINITY;
 
@@ -30,17 +36,17 @@ const never = Number.POSITIVE_INFINITY;
 export class Pace {
 	readonly scale: PaceScale;
 	readonly giveUpMs: number;
-	/** When the recovery time began, if that was before the end of `timeMs`. */
-	shortenedAt: number | undefined;
 	readonly #options: TestOptions;
 	readonly #hasClients: boolean;
 	readonly #progress: ClientProgress;
 	readonly #bursts: Bursts;
 	readonly #evidence: RecoveryEvidence;
 	#turns: FaultTurns | undefined;
+	#long: LongFaults | undefined;
 	#size: RunSize | undefined;
+	#shortenedAt: number | undefined;
 	/** See `RunSpec`. */
-	#shortensAt = never;
+	#faultsEndAt = never;
 	/** When the recovery time is to begin, in a run that has nothing to heal. */
 	#recoveryFrom = never;
 	#healedAt = never;
@@ -59,18 +65,23 @@ export class Pace {
 
 	/** Call it when the nodes of a simulation have started. */
 	countWork(source: WorkSource): void {
-		const { size, nodeCount } = this.#options;
+		const { pace, nodeCount, size = pace === 'long' ? smallestSize : undefined } = this.#options;
 		if (size !== undefined) this.#size = new RunSize(size, nodeCount, source);
 	}
 
 	/** Makes a run without faults as long as another one that was shortened. */
-	shortenAt(time: number): void {
-		this.#shortensAt = time;
+	endFaultsAt(time: number): void {
+		this.#faultsEndAt = time;
 	}
 
-	/** The end of the recovery time of a shortened run, as soon as it is known. */
+	/** When the recovery time began, if `timeMs` has not decided that. */
+	get faultsEndedAt(): number | undefined {
+		return this.#long?.endedAt ?? this.#shortenedAt;
+	}
+
+	/** The end of that recovery time, as soon as it is known. */
 	get recoveryEndsAt(): number {
-		return Math.max(this.shortenedAt ?? never, this.#healedAt) + Math.round(this.#options.recoveryMs * 1e6);
+		return Math.max(this.faultsEndedAt ?? never, this.#healedAt) + Math.round(this.#options.recoveryMs * 1e6);
 	}
 
 	onEvent(event: ClientEvent): void {
@@ -84,6 +95,7 @@ export class Pace {
 	onFault(event: FaultEvent): void {
 		this.#progress.onFault(event);
 		this.#turns?.onFault(event);
+		this.#long?.onFault(event);
 		this.#bursts.surroundFault();
 	}
 
@@ -97,6 +109,7 @@ export class Pace {
 
 	/** See `FaultTurns`. Without clients, nothing tells how long to wait for a better fault. */
 	accepts(worth: FaultWorth): boolean {
+		if (this.#long !== undefined) return worth !== 'infrastructure';
 		return !this.#hasClients || (this.#turns?.accepts(worth) ?? true);
 	}
 
@@ -111,6 +124,12 @@ export class Pace {
 	 * than a span, the faults begin late, because a history grows faster without them. Faults at fault points have calm stretches instead.
 	 */
 	faults(nemeses: readonly Nemesis[], fromMs: number, untilMs: number): Generator {
+		const random = createRandom(this.#options.seed, 'turns');
+		if (this.#options.pace === 'long') {
+			const period = { from: fromMs * 1e6, until: this.#options.timeMs * 1e6 };
+			this.#long = new LongFaults(nemeses, period, this.scale, this.#progress, random, () => this.#size!);
+			return this.#long;
+		}
 		const start = createRandom(this.#options.seed, 'first fault');
 		const isLate = start.chance(1 / 2) && !nemeses.some(({ waitForCall }) => waitForCall);
 		const delay = isLate ? start.next() * Math.max(0, (untilMs - fromMs) * 1e6 - this.scale.span) : 0;
@@ -119,9 +138,8 @@ export class Pace {
 			until: Math.round(untilMs * 1e6),
 			fromShare: delay / Math.max(1, (untilMs - fromMs) * 1e6),
 		};
-		const random = createRandom(this.#options.seed, 'turns');
 		this.#turns = new FaultTurns(nemeses, period, this.scale, this.#progress, random, () => this.#size);
-		return endingAt(() => this.shortenedAt, this.#turns);
+		return endingAt(() => this.faultsEndedAt, this.#turns);
 	}
 
 	/**
@@ -146,8 +164,9 @@ export class Pace {
 	}
 
 	#areFaultsOver(now: number): boolean {
+		if (this.#options.pace === 'long') return false;
 		return (
-			now >= this.#shortensAt ||
+			now >= this.#faultsEndAt ||
 			(this.#size?.endsFaults === true && (this.#turns?.isOver(now) ?? now < this.#recoveryFrom))
 		);
 	}
@@ -155,14 +174,18 @@ export class Pace {
 	/** Delays, a schedule and the healing of a quorum have their times, so such a run keeps its length, with few operations. */
 	#shortenIfDue(now: number): void {
 		const { delays, schedule, heal } = this.#options;
-		if (this.#evidence.hasBegun || (this.shortenedAt ?? delays ?? schedule ?? heal) !== undefined) return;
+		if (this.#evidence.hasBegun || (this.faultsEndedAt ?? delays ?? schedule ?? heal) !== undefined) return;
 		if (!this.#areFaultsOver(now)) return;
-		this.shortenedAt = now;
+		this.#shortenedAt = now;
 		if (this.#turns === undefined) this.onHealed(now);
 	}
 
 	#restsUntil(now: number): number {
 		if (this.#evidence.hasBegun) return this.#evidence.restsUntil(this.#size?.isUsedUp ?? false);
+		if (this.#options.pace === 'long')
+			return (this.#long?.keepsRate ?? !this.#size!.endsFaults)
+				? 0
+				: Math.min(this.#bursts.backsOffUntil, this.#recoveryFrom);
 		if (this.#areFaultsOver(now) && this.#progress.failures === 0) return this.#evidence.watchesAt;
 		return this.#bursts.restUntil(this.#turns?.awaitsProgressFrom(now) ?? Number.POSITIVE_INFINITY);
 	}
@@ -216,6 +239,11 @@ class Bursts {
 		if (this.#left > 0) return 0;
 		// A rest after a failure would look like an outage of the system.
 		return Math.min(this.#paidUntil, this.#progress.failures > 0 ? probeAt : Math.max(probeAt, awaitedFrom));
+	}
+
+	/** The earliest time of the next operation, for clients that slow down more and more. */
+	get backsOffUntil(): number {
+		return this.#invokedAt + Math.max(this.#scale.meanGap, backoffShare * (this.#invokedAt - this.#progress.changedAt));
 	}
 
 	/** @param rateFactor of the fault `burst`, whose operations come on top */

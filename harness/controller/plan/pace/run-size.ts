@@ -6,6 +6,9 @@ export interface WorkSource {
 	lacksFault(): boolean;
 }
 
+/** The `size` of the smallest run of a Linux program: a few seconds of CPU time. */
+export const smallestSize = 120_000;
+
 /** The share of the size for the time with faults. The rest is for the recovery time. */
 const faultShare = 2 / 3;
 
@@ -34,6 +37,11 @@ export class RunSize {
 	/** Grows from 0, and is 1 when the faults have had their part. */
 	get share(): number {
 		return this.#used / (faultShare * this.#size);
+	}
+
+	/** Grows from 0, and is 1 when the size is used up. */
+	get spent(): number {
+		return this.#used / this.#size;
 	}
 
 	get endsFaults(): boolean {

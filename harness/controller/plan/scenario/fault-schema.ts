@@ -69,7 +69,7 @@ const fields = {
 	'crash-loop': { nodes, downMs: time, up: distribution },
 	stop: { nodes, build: z.enum(['old', 'new']).exactOptional() },
 	'new-address': { nodes },
-	pause: { nodes, freezesMachine: z.literal(true).exactOptional() },
+	pause: { nodes, freezesMachine: z.literal(true).exactOptional(), underLoad: z.literal(true).exactOptional() },
 	'syscall-slow': { nodes, at },
 	'clock-step': { nodes, offsetMs: z.number(), stays: z.literal(true).exactOptional() },
 	'clock-skew': { nodes, offsetsMs: z.array(z.number()) },

@@ -41,7 +41,7 @@ function endsInSilence({ options: { scenario, steps, recoveryLoad }, history, ve
 function finalPhaseFrom({ options: { timeMs, recoveryMs, steps, pace, nemeses }, faults, verdict }: RunRecord): number {
 	// Such a run has no recovery time before its last reads.
 	if (steps !== undefined) return Number.POSITIVE_INFINITY;
-	if (verdict.shortenedAt !== undefined) return verdict.shortenedAt + recoveryMs * 1e6;
+	if (verdict.faultsEndedAt !== undefined) return verdict.faultsEndedAt + recoveryMs * 1e6;
 	const planned = (timeMs + recoveryMs) * 1e6;
 	const limitOf = (nemesis: string): number =>
 		pace !== undefined && nemeses.includes(nemesis) ? timeMs * 1e6 : planned;

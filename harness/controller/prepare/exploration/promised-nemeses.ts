@@ -47,8 +47,41 @@ export function promisedNemeses(
 export function servedNemeses(system: System, registry: Registry, runtime: Runtime): readonly Nemesis[] {
 	const program = programOf(system);
 	return registry.nemeses
-		.filter(({ deployment, waitForCall }) => deployment === undefined && waitForCall === undefined)
+		.filter(({ deployment, waitForCall, needsLongPace }) => (deployment ?? waitForCall ?? needsLongPace) === undefined)
 		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis));
+}
+
+/** Each makes one node miss what the others do. */
+export const absences: readonly string[] = ['partition-node', 'crash-one'];
+/** One nemesis for each way in which a program can be kept waiting. */
+const waits: readonly string[] = [
+	...absences,
+	'partition',
+	'partition-reject',
+	'pause-one',
+	'pause-under-load',
+	'clock-skew',
+	'connection-outage',
+	'fault-point-slow',
+	'fault-point-late-answer',
+	'fault-point-late-request',
+];
+
+/** The nemeses of a run with long faults. */
+export function longNemeses(
+	system: System,
+	registry: Registry,
+	runtime: Runtime,
+	nodeCount: number,
+): readonly Nemesis[] {
+	const program = programOf(system);
+	const hasTarget = (nemesis: Nemesis): boolean => {
+		if (nemesis.waitForCall === undefined) return fitsCluster(nemesis, system, nodeCount);
+		return programTraitsOf(program).isLinuxProgram && (nodeCount > 1 || !hitsConnections(nemesis));
+	};
+	return registry.nemeses
+		.filter((nemesis) => waits.includes(nemesis.name) && whyNoRestart(nemesis, program, runtime) === undefined)
+		.filter((nemesis) => canServe(runtime, program, nemesis) && isFor(system, nemesis) && hasTarget(nemesis));
 }
 
 /** Whether a cluster of this size has a target for the nemesis, and tolerates its traitors. */

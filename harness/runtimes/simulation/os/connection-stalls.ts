@@ -1,6 +1,6 @@
 import type { NodeContext } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
-import { logUniform } from './log-uniform.ts';
+import { logUniform } from '../../../model/support/log-uniform.ts';
 import type { Packet } from './network/packet.ts';
 
 const stallMicros = { min: 4_000, max: 128_000 } as const;

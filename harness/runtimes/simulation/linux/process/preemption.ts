@@ -1,5 +1,5 @@
 import type { Random } from '../../../../model/index.ts';
-import { logUniform } from '../../os/log-uniform.ts';
+import { logUniform } from '../../../../model/support/log-uniform.ts';
 import type { ClockPage } from '../clock/clock-page.ts';
 
 /** The longest time slice, in ptrace stops. */

@@ -1,8 +1,8 @@
 import type { Random } from '../../../../model/index.ts';
+import { logUniform } from '../../../../model/support/log-uniform.ts';
 import { PTRACE_SINGLESTEP } from '../../../shared/linux-abi/ptrace.ts';
 import { SIGSTOP, SIGTRAP } from '../../../shared/linux-abi/signal.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { logUniform } from '../../os/log-uniform.ts';
 import type { Thread } from '../process/process.ts';
 import type { Breakpoint, DebugRegisters } from './debug-registers.ts';
 import { isInStub } from './program-code.ts';

@@ -1,6 +1,6 @@
 import type { Random } from '../../../../model/index.ts';
+import { logUniform } from '../../../../model/support/log-uniform.ts';
 import { registers } from '../../../shared/linux-abi/x86-64/registers.ts';
-import { logUniform } from '../../os/log-uniform.ts';
 import type { Thread } from '../process/process.ts';
 import { DebugRegisters, slots } from './debug-registers.ts';
 import { Follower } from './follower.ts';

@@ -1,5 +1,5 @@
 import type { Random } from '../../../../model/index.ts';
-import { logUniform } from '../../os/log-uniform.ts';
+import { logUniform } from '../../../../model/support/log-uniform.ts';
 import type { CallSites } from '../fast-path/call-sites.ts';
 import type { Preemption, Stallable } from '../process/preemption.ts';
 import type { Process, Thread } from '../process/process.ts';

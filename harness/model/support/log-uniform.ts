@@ -1,4 +1,4 @@
-import type { Random } from '../../../model/index.ts';
+import type { Random } from '../random.ts';
 
 /** Draws an integer from `min` to `max`, both at least 1. Each doubling is about equally likely. It uses only exact arithmetic. */
 export function logUniform(random: Random, min: number, max: number): number {
