@@ -50,10 +50,10 @@ interface Limit {
 }
 
 function judge(input: CheckerInput, { boundMs, isRequired }: Limit, only: readonly string[] | undefined) {
-	const { history, faults, quorumHealedAt } = input;
+	const { history, faults } = input;
 	const unhealed = countUnhealed(faults);
 	if (unhealed > 0) return unknown(`${unhealed} faults were never healed, so recovery from them cannot be judged`);
-	const healedAt = quorumHealedAt ?? healedAtOf(input);
+	const healedAt = healedAtOf(input);
 	const endedAt = history.length === 0 ? 0 : history.event(history.length - 1).time;
 	const all = waitedFor(history, endedAt, only);
 	const operations = sinceHealing(all, healedAt);

@@ -30,6 +30,8 @@ import { settingsOf } from '../../controller/prepare/settings.ts';
 import {
 	type EffectKind,
 	encodeTriedFaults,
+	familyOf,
+	faultTraits,
 	findNemesis,
 	type Nemesis,
 	nemesesFor,
@@ -144,7 +146,9 @@ export class RunVariation {
 		this.#hasHadFaults ||= faults !== 'none';
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
 		const drawn = isSweep ? this.#asSweep(sized) : this.#withFaults(sized);
-		return faults === 'times' || !this.#usesFaultPoints ? drawn : this.#atFaultPoints(drawn, sized, experience);
+		return faults === 'times' || !this.#usesFaultPoints
+			? this.#withHealing(drawn)
+			: this.#atFaultPoints(drawn, sized, experience);
 	}
 
 	#nextFaults(): (typeof faultModes)[number] | 'none' {
@@ -311,6 +315,17 @@ export class RunVariation {
 		if (kind === undefined || system.excludeFaults?.includes(kind)) return options;
 		const node = createRandom(options.seed, 'damage').pick(replicas);
 		return { ...options, nemeses: [...options.nemeses, `${kind}:${node}`] };
+	}
+
+	/** A further node may be out of service after a disk fault or a change of the members, so those runs heal all nodes. */
+	#withHealing(options: TestOptions): TestOptions {
+		const { system, workload } = this.#partsOf(options);
+		const isPromised = system.servesWithMajority && workload.nemeses === undefined && promiseOf(system).has('crash');
+		const hasMinority = replicaGroupsOf(programOf(system), nodesOf(options)).some(({ length }) => length >= 3);
+		const kinds = this.#nemesesOf(options).flatMap((nemesis) => nemesis.kinds);
+		const losesNode = kinds.some((kind) => faultTraits[kind].disk !== 'intact' || familyOf(kind) === 'membership');
+		if (!isPromised || !hasMinority || losesNode || options.concurrency < options.nodeCount) return options;
+		return this.#deal('heals a quorum', [false, true]) ? { ...options, heal: 'quorum' } : options;
 	}
 
 	#atFaultPoints(options: TestOptions, test: PartialTestOptions, experience: Experience): TestOptions {

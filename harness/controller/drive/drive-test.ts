@@ -35,7 +35,7 @@ import { RunningActions } from './faults/running-actions.ts';
 import type { RunListener } from './listener.ts';
 import { LostRequests } from './lost-requests.ts';
 import { errorOfMissedDamage, MissedFaults } from './missed-faults.ts';
-import { Reconnection } from './reconnection.ts';
+import { QuorumContacts, Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 import { UsageMeter } from './usage-meter.ts';
 
@@ -59,8 +59,6 @@ export interface Driven {
 	readonly missedDamage?: RuntimeError | undefined;
 	readonly usageAfterHealing?: Usage | undefined;
 	readonly messagesBetweenNodes: number | null;
-	/** In nanoseconds. Set only if just a quorum was healed. */
-	readonly quorumHealedAt?: number | undefined;
 	/** See `Verdict`. */
 	readonly faultsEndedAt?: number | undefined;
 	/** The node that each process has contacted first. */
@@ -179,14 +177,11 @@ class Drive {
 		const { test, cluster } = this.#environment;
 		const { nemeses, recordingRun } = this.#plan;
 		const idle = this.#nemesisProcess.idle().filter((nemesis) => !recordingRun?.nemeses.includes(nemesis));
-		const isPartial = test.options.heal === 'quorum';
 		return {
 			idle: this.#missed.names(nemeses, idle, this.#triggeredFaults),
 			missedDamage: errorOfMissedDamage(cluster, test.options),
 			messagesBetweenNodes: cluster.messagesBetweenNodes(),
-			// An incomplete cluster does extra work, and clients search for missing nodes, so the usage is not meaningful.
-			usageAfterHealing: isPartial ? undefined : this.#usage.sinceHealing(),
-			quorumHealedAt: isPartial ? this.#usage.healedAt : undefined,
+			usageAfterHealing: this.#usage.sinceHealing(),
 			faultsEndedAt: this.#plan.pace?.faultsEndedAt,
 			homes: this.#driver.homes,
 			waits: this.#waits.all,
@@ -200,7 +195,7 @@ class Drive {
 	/** The listeners that only some plans have. */
 	#listenForPlan(contacts: NodeId[]): void {
 		const { test, cluster } = this.#environment;
-		const { pace, recordingRun, endsWhenHealed } = this.#plan;
+		const { pace, quorum, recordingRun, endsWhenHealed } = this.#plan;
 		const { scenario, steps } = test.options;
 		const { clock } = cluster;
 		const giveUpMs = pace?.giveUpMs ?? scenario?.giveUpMs;
@@ -211,6 +206,7 @@ class Drive {
 			this.#listen(new RefusalWatch(test.workload, restart, patience));
 		}
 		if (pace) this.#listen(pace);
+		if (quorum) this.#listen(quorum);
 		if (isDeterministic(cluster))
 			pace?.countWork({
 				work: () => cluster.work(),
@@ -220,7 +216,9 @@ class Drive {
 		this.#listen(new SteadyLoad(clock, test.options, moveOn));
 		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, moveOn));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
-		if (steps !== undefined) this.#listen(new Reconnection(contacts, (error) => this.#driver.replaceClients(error)));
+		const replaceClients = (error: string): void => this.#driver.replaceClients(error);
+		this.#listen(new QuorumContacts(contacts, replaceClients));
+		if (steps !== undefined) this.#listen(new Reconnection(contacts, replaceClients));
 		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });
 	}
 

@@ -224,8 +224,8 @@ export class Driver implements LoadTarget {
 				if (this.#ended) return;
 				if (outcome instanceof Error) throw outcome;
 				this.#faultsInFlight--;
-				if (isLast) {
-					this.#release('nemesis');
+				if (isLast) this.#release('nemesis');
+				if (f === 'heal-all') {
 					for (const listener of this.#environment.listeners) listener.onHealed?.(this.#environment.clock.now());
 				}
 				this.#tell(this.#eventOf('nemesis', eventTypeOf[outcome], invocation));

@@ -4,8 +4,6 @@ import type { RunListener } from './listener.ts';
 
 /** Measures the resources of the healed cluster; from the start if there are no faults. */
 export class UsageMeter implements RunListener {
-	/** When the faults were first healed, in nanoseconds. */
-	healedAt: number | undefined;
 	readonly #cluster: Cluster;
 	#before: Usage | null;
 
@@ -15,7 +13,6 @@ export class UsageMeter implements RunListener {
 	}
 
 	onHealed(): void {
-		this.healedAt ??= this.#cluster.clock.now();
 		this.#before = this.#cluster.usage();
 	}
 

@@ -65,7 +65,7 @@ export async function afterOperations(
 	};
 	try {
 		await observe('recovery', () => awaitRecovery(run, { attempts, standby: spec.standby, mustBeReady: !isComplete }));
-		const isWhole = isComplete && facts.recovery?.hasRecovered !== false && run.test.options.heal !== 'quorum';
+		const isWhole = isComplete && facts.recovery?.hasRecovered !== false;
 		if (operator === undefined || !isWhole) return { attempts, ...facts };
 		await observe('replicas', () => readReplicas(run, operator));
 		await observe('integrity', () => checkIntegrity(run, operator));

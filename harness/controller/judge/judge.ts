@@ -12,6 +12,7 @@ import { keyOutages } from './rules/key-outages.ts';
 import { actions, backups, integrity, replicas, skippedMaintenance } from './rules/maintenance.ts';
 import { outages, starts } from './rules/outages.ts';
 import { overload } from './rules/overload.ts';
+import { quorum } from './rules/quorum.ts';
 
 /** Their order is that of the results in the verdict. */
 const rules: readonly JudgeRule[] = [
@@ -24,6 +25,7 @@ const rules: readonly JudgeRule[] = [
 	integrity,
 	backups,
 	programFailures,
+	quorum,
 	overload,
 	starts,
 	outages,

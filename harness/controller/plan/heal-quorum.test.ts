@@ -30,7 +30,7 @@ const unanimous: System = defineSystem({
 		};
 	},
 	operations: () => repeat({ f: 'touch', value: null }),
-	check: [{ checker: 'progress', options: { boundMs: 10_000 } }],
+	check: [{ checker: 'progress' }],
 });
 
 function runOf(system: string, heal: 'quorum' | undefined, nemeses: readonly string[] = []): Promise<RunRecord> {
@@ -41,7 +41,7 @@ function runOf(system: string, heal: 'quorum' | undefined, nemeses: readonly str
 }
 
 describe('healing only a quorum', () => {
-	it('stops a minority after the faults, until the end of the recovery time', async () => {
+	it('stops a minority after the faults, for at least the recovery time', async () => {
 		const { faults } = await runOf('raft', 'quorum', ['partition']);
 		const stopped = faults.filter(({ nemesis }) => nemesis === 'minority');
 		expect(stopped.map(({ type, time }) => [type, Math.round(time / 1e9)])).toEqual([
@@ -54,12 +54,11 @@ describe('healing only a quorum', () => {
 	it('is enough for Raft', async () => {
 		const { verdict } = await runOf('raft', 'quorum', ['partition', 'crash']);
 		expect(verdict.valid).toBe(true);
-		expect(verdict.checkers['progress']?.statistics?.['healedAtMs']).toBeCloseTo(2000, -2);
 	});
 
 	it('is not enough for a system that needs every node, which is detected', async () => {
 		expect((await runOf('unanimous', undefined)).verdict.valid).toBe(true);
 		const { verdict } = await runOf('unanimous', 'quorum');
-		expect(verdict.checkers['progress']?.anomalies.map(({ type }) => type)).toEqual(['no-progress']);
+		expect(verdict.checkers['recovery']?.anomalies.map(({ type }) => type)).toEqual(['no-progress']);
 	});
 });

@@ -5,6 +5,7 @@ import {
 	nemesis,
 	nemesisSchedule,
 	nothing,
+	once,
 	phases,
 	sequence,
 	staggerMs,
@@ -27,7 +28,7 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { silenceUntilMs } from '../prepare/schedule/orders.ts';
 import type { PlannedSchedule } from '../prepare/schedule/plan-schedule.ts';
-import { healing } from './heal-quorum.ts';
+import type { QuorumWait } from './heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
 import { afterOpenRequests } from './open-requests.ts';
 import { endingAt, type Pace } from './pace/pace.ts';
@@ -48,13 +49,16 @@ export function testGenerator(
 	given?: Generator,
 	beforeFinal?: Generator,
 	pace?: Pace,
+	quorum?: QuorumWait,
 ): Generator {
 	const main = (events: readonly GeneratorEvent[], beganMs: number, extended = options): Generator => {
 		const timed = options.pace === 'long' && nemeses.length > 0 ? { ...extended, timeMs: openEndMs } : extended;
 		const schedule = given ?? wholeSchedule(timed, nemeses, planned, beganMs, pace);
-		const hasFaults = nemeses.length > 0 || planned !== undefined || options.heal !== undefined;
+		const hasFaults = nemeses.length > 0 || planned !== undefined;
 		const operations = generatorOf('operations', workload.operations(options, events));
 		const lasting = workload.hasNoClients ? silenceUntilMs(timed.timeMs + timed.recoveryMs) : operations;
+		if (quorum)
+			return mainPhase(timed, quorum.operations(lasting), sequence([schedule, quorum.faults()]), beganMs, pace);
 		return mainPhase(timed, lasting, hasFaults ? schedule : undefined, beganMs, pace);
 	};
 	const final = (events: readonly GeneratorEvent[]): Generator | undefined => {
@@ -112,7 +116,7 @@ function mainPhase(
 	const shortened = (whole: Generator): Generator => (pace ? endingAt(() => pace.recoveryEndsAt, whole) : whole);
 	const operations = clients(shortened(isQuiet(options) ? quiet() : until(endMs)));
 	if (schedule === undefined) return operations;
-	const faults = nemesis(sequence([schedule, healing(options)]));
+	const faults = nemesis(sequence([schedule, once({ f: 'heal-all', value: null })]));
 	if (isQuiet(options)) return any(operations, faults);
 	return any(untilRecovered(Math.max(0, endMs - beganMs), recoveryMs, clients(shortened(paced))), faults);
 }
@@ -197,5 +201,5 @@ function untilRecovered(durationMs: number, recoveryMs: number, clients: Generat
 }
 
 function endsHealing({ process, type, f }: GeneratorEvent): boolean {
-	return process === 'nemesis' && type !== 'invoke' && (f === 'heal-all' || f === 'heal-others');
+	return process === 'nemesis' && type !== 'invoke' && f === 'heal-all';
 }

@@ -2,7 +2,7 @@ import { nothing } from '../../generator/index.ts';
 import { contactsOf, type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { FaultTrigger } from '../prepare/schedule/plan-schedule.ts';
-import { minority } from './heal-quorum.ts';
+import { minority, QuorumWait } from './heal-quorum.ts';
 import { idleCrashesOf } from './idle-crashes.ts';
 import { Pace } from './pace/pace.ts';
 import { scenarioGenerator, scenarioNemeses, triggeredFaultsOfScenario } from './scenario/scenario-generator.ts';
@@ -26,6 +26,8 @@ export interface TestPlan {
 	readonly waiting: readonly Nemesis[];
 	/** Set in a run with `--pace progress`. It must hear all events. */
 	readonly pace?: Pace | undefined;
+	/** Set in a run with `--heal quorum`. It must hear all events. */
+	readonly quorum?: QuorumWait | undefined;
 	/** The generator, in a run with `--steps`. */
 	readonly recordingRun?: RecordingRun;
 	/** Part of the generator, in a quiet run with final checks. */
@@ -77,10 +79,12 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	// A program written against `NodeContext` starts at once. A given schedule has its own times. Only clients see a recovery.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
 	const pace = options.pace && new Pace(options, test.system, workload, contactsOf(program, test.nodes));
+	const quorum = options.heal && new QuorumWait(test);
 	return {
-		nemeses: [...chosen, ...(options.heal === 'quorum' ? [minority] : []), ...idleCrashesOf(workload, chosen)],
-		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace),
+		nemeses: [...chosen, ...(quorum ? [minority(test)] : []), ...idleCrashesOf(workload, chosen)],
+		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace, quorum),
 		pace,
+		quorum,
 		triggers: planned?.triggers ?? [],
 		triggeredFaults: new TriggeredFaults(planned?.triggeredFaults),
 		waiting: areWaiting && options.pace !== 'long' ? nemeses : [],

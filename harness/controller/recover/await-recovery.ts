@@ -103,7 +103,7 @@ class RecoveryWait {
 		const { test, cluster, faults, history } = run;
 		const { attempts, standby } = task;
 		const events = { attempts, faults, exitTimes: cluster.exits().map(({ time }) => time) };
-		const suspects = test.options.heal === 'quorum' ? [] : findSuspectErrors(test, events);
+		const suspects = findSuspectErrors(test, events);
 		const unfinished = suspects.filter(({ type }) => type === 'unfinished');
 		this.#run = run;
 		this.#task = task;

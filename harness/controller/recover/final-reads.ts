@@ -9,7 +9,7 @@ import { eventually, type RecoveringRun } from './recovering-run.ts';
  * its own.
  */
 export async function awaitFinalReads(run: RecoveringRun, repeatFinalOperations: () => Promise<void>): Promise<void> {
-	if (run.test.options.heal === 'quorum' || !hasFailedFinalRead(run)) return;
+	if (!hasFailedFinalRead(run)) return;
 	await eventually(run, {
 		what: 'the final reads to succeed',
 		deadlineMs: workDeadlineMsOf(run, expectedRecoveryMsOf(run)),

@@ -21,7 +21,7 @@ import type { Outage } from './outages.ts';
 import type { Events } from './suspect-errors.ts';
 
 export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
-	if (test.options.heal === 'quorum' || attempts.every(isServed)) return [];
+	if (attempts.every(isServed)) return [];
 	const nodes = contactsOf(test.program, test.nodes);
 	const healedAt = healedAtOf(faults, test.options);
 	const healed = attempts.filter(({ from }) => from >= healedAt);

@@ -81,7 +81,7 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 	const contacts = contactsOf(test.program, test.nodes);
 	const whole = outageAmong(attempts);
 	const outages: Outage[] = whole ? [{ ...whole, scope: 'cluster', nodes: contacts, isAwaited: true }] : [];
-	if (contacts.length === 1 || test.options.heal === 'quorum') return outages;
+	if (contacts.length === 1) return outages;
 	for (const stream of streams) {
 		const outage = outageAmong(stream);
 		if (outage === undefined) continue;

@@ -112,8 +112,6 @@ export interface CheckerInput {
 	readonly usageAfterHealing?: Usage;
 	/** The number of messages that nodes sent to other nodes in the whole run, if the runtime records messages. */
 	readonly messagesBetweenNodes?: number;
-	/** The time at which a quorum was healed, in nanoseconds, if the rest was healed only at the end. */
-	readonly quorumHealedAt?: number;
 	/** The time until which an adversary controlled message delays, in nanoseconds; absent if there was no adversary. */
 	readonly adversaryUntil?: number;
 	/** The history of the control run, if the first check returned `unconfirmed` anomalies (`Workload.controlRun`). */

@@ -56,6 +56,8 @@ export type ProcessFault =
 			readonly at?: FaultPointTrigger;
 			/** From now on, each start gets the process ids of the previous one, as in a container. By default it gets new ones. */
 			readonly samePids?: true;
+			/** The nodes are a minority without which the others must serve. Clients do not contact them first: see `--heal quorum`. */
+			readonly leavesQuorum?: true;
 	  }
 	/**
 	 * A clean shutdown: SIGTERM, and SIGKILL if the program has not exited after a grace period. Healing restarts the

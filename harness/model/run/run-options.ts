@@ -175,11 +175,11 @@ export const runOptions = {
 		type: 'share',
 		help: "Minimum success rate per operation type in the best part of a run; below it, the verdict is unknown [default: 50%, or the workload's own]",
 	},
-	/** What is healed when the faults end. With `quorum`, the rest is healed after the recovery time. */
+	/** What is healed when the faults end. With `quorum`, a minority stays down until the others have served. */
 	heal: {
 		type: 'choice',
 		choices: ['all', 'quorum'],
-		help: 'Nodes to heal when the faults end: all, or quorum (the rest after the recovery time) [default: all]',
+		help: 'Nodes to heal when the faults end: all, or quorum (the rest when the quorum has served) [default: all]',
 	},
 	/** The file system of simulated Linux programs. It decides what a power failure can leave. */
 	fileSystem: {

@@ -49,6 +49,7 @@ const system: Fields<SystemDefinition> = {
 	forbid: true,
 	hasChecksums: true,
 	toleratesMinorityDamage: true,
+	servesWithMajority: true,
 	traitorsMax: true,
 	membership: true,
 	actions: true,
@@ -178,7 +179,15 @@ function assertUpgrade(given: Upgrade | undefined, of: string): void {
 }
 
 /** A text such as `'false'` would count as true. */
-const switches = ['hasLeader', 'hasChecksums', 'toleratesMinorityDamage', 'startsInTurn', 'clonesSetup', 'external'];
+const switches = [
+	'hasLeader',
+	'hasChecksums',
+	'toleratesMinorityDamage',
+	'servesWithMajority',
+	'startsInTurn',
+	'clonesSetup',
+	'external',
+];
 
 function assertTypes(given: object, of: string): void {
 	for (const [name, value] of Object.entries(given)) {

@@ -103,6 +103,8 @@ export interface System extends HasProgram {
 	 * each role. If such a node refuses to start, the run is `unknown`. The swarms of a default campaign then damage one node.
 	 */
 	readonly toleratesMinorityDamage?: boolean;
+	/** True if any majority of the nodes serves all operations. Some runs of a default campaign then leave a minority down. */
+	readonly servesWithMajority?: boolean;
 	/**
 	 * The number of traitors that a cluster of this size tolerates; none by default. A swarm injects traitor faults only
 	 * if this is above zero.

@@ -12,6 +12,7 @@ export const paxos: System = {
 	description: 'A replicated key-value store on Multi-Paxos, with a stable leader, catch-up and log trimming',
 	nodeCount: 5,
 	hasLeader: true,
+	servesWithMajority: true,
 	createNode: (context) => new PaxosNode(context),
 	createClient: (context) => new KvClient(context),
 	workloads: [kv, register],

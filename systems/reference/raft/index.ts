@@ -13,6 +13,7 @@ export const raft: System = {
 	description: 'A replicated key-value store on Raft, with sessions, snapshots and membership changes',
 	nodeCount: 5,
 	hasLeader: true,
+	servesWithMajority: true,
 	createNode: (context) => new RaftNode(context),
 	createClient: (context) => new RaftClient(context),
 	workloads,

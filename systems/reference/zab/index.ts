@@ -13,6 +13,7 @@ export const zab: System = {
 	description: 'A replicated tree on Zab, with local reads and sync, as in ZooKeeper',
 	nodeCount: 5,
 	hasLeader: true,
+	servesWithMajority: true,
 	createNode: (context) => new ZabNode(context),
 	createClient: (context) => new ZabClient(context),
 	workloads,

@@ -56,5 +56,6 @@ export const etcd: System = {
 	actions: etcdActions,
 	checkIntegrity: findAlarms,
 	replicaData: etcdReplicas,
+	servesWithMajority: true,
 	swarmNodeCounts: [1, 3, 3, 5],
 };

@@ -67,5 +67,6 @@ export const nats: System = {
 	toleratesMinorityDamage: true,
 	actions: natsActions,
 	replicaData: natsReplicas,
+	servesWithMajority: true,
 	swarmNodeCounts: [1, 3, 3],
 };

@@ -45,5 +45,6 @@ export const zookeeper: System = {
 	actions: zookeeperActions,
 	checkIntegrity: findDigestMismatches,
 	replicaData: zookeeperReplicas,
+	servesWithMajority: true,
 	swarmNodeCounts: [1, 3, 3, 5],
 };

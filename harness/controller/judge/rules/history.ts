@@ -119,7 +119,7 @@ async function judgeOwnClient(
 }
 
 function inputOf(
-	{ usageAfterHealing, messagesBetweenNodes, quorumHealedAt, homes }: Driven,
+	{ usageAfterHealing, messagesBetweenNodes, homes }: Driven,
 	{ test, history, faults }: RecordedRun,
 ): CheckerInput {
 	const { delays } = test.options;
@@ -129,7 +129,6 @@ function inputOf(
 		...(homes && { homes }),
 		...(usageAfterHealing && { usageAfterHealing }),
 		...(messagesBetweenNodes !== null && { messagesBetweenNodes }),
-		...(quorumHealedAt !== undefined && { quorumHealedAt }),
 		...(delays?.kind === 'adversary' && { adversaryUntil: nanosUntil(delays.untilMs) }),
 	};
 }

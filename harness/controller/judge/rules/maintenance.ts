@@ -195,7 +195,7 @@ function judgeBackup(
 
 /** The run leaves these checks out during an outage. Allowing the outage must not make it valid. */
 export function skippedMaintenance({ test, faults, recovery }: RecordedRun): readonly RunFinding[] {
-	if (recovery?.hasRecovered !== false || test.options.heal === 'quorum') return [];
+	if (recovery?.hasRecovered !== false) return [];
 	const skipped: string[] = [];
 	if (test.system.replicaData !== undefined && test.nodes.length > 1) skipped.push('replicas');
 	if (test.system.checkIntegrity !== undefined) skipped.push('integrity');

@@ -171,10 +171,10 @@ export class Pace {
 		);
 	}
 
-	/** Delays, a schedule and the healing of a quorum have their times, so such a run keeps its length, with few operations. */
+	/** Delays and a schedule have their times, so such a run keeps its length, with few operations. */
 	#shortenIfDue(now: number): void {
-		const { delays, schedule, heal } = this.#options;
-		if (this.#evidence.hasBegun || (this.faultsEndedAt ?? delays ?? schedule ?? heal) !== undefined) return;
+		const { delays, schedule } = this.#options;
+		if (this.#evidence.hasBegun || (this.faultsEndedAt ?? delays ?? schedule) !== undefined) return;
 		if (!this.#areFaultsOver(now)) return;
 		this.#shortenedAt = now;
 		if (this.#turns === undefined) this.onHealed(now);

@@ -64,6 +64,7 @@ const fields = {
 		unsynced: z.enum(['lost', 'torn']).exactOptional(),
 		outcome: z.enum(powerOutcomes).exactOptional(),
 		at: at.exactOptional(),
+		leavesQuorum: z.literal(true).exactOptional(),
 		samePids: z.literal(true).exactOptional(),
 	},
 	'crash-loop': { nodes, downMs: time, up: distribution },

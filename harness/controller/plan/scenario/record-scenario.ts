@@ -38,9 +38,15 @@ function endsInSilence({ options: { scenario, steps, recoveryLoad }, history, ve
 }
 
 /** In nanoseconds. If a long preparation has extended the run, its faults show by how much. */
-function finalPhaseFrom({ options: { timeMs, recoveryMs, steps, pace, nemeses }, faults, verdict }: RunRecord): number {
+function finalPhaseFrom({
+	options: { timeMs, recoveryMs, steps, pace, nemeses, heal },
+	faults,
+	verdict,
+}: RunRecord): number {
 	// Such a run has no recovery time before its last reads.
 	if (steps !== undefined) return Number.POSITIVE_INFINITY;
+	const afterLastFault = (faults.at(-1)?.time ?? 0) + recoveryMs * 1e6;
+	if (heal !== undefined) return afterLastFault;
 	if (verdict.faultsEndedAt !== undefined) return verdict.faultsEndedAt + recoveryMs * 1e6;
 	const planned = (timeMs + recoveryMs) * 1e6;
 	const limitOf = (nemesis: string): number =>
@@ -48,7 +54,7 @@ function finalPhaseFrom({ options: { timeMs, recoveryMs, steps, pace, nemeses },
 	const isExtended = faults.some(
 		({ type, nemesis, time, orderedAt = time }) => type === 'inject' && orderedAt > limitOf(nemesis),
 	);
-	return isExtended ? (faults.at(-1)?.time ?? 0) + recoveryMs * 1e6 : planned;
+	return isExtended ? afterLastFault : planned;
 }
 
 /**
