@@ -20,6 +20,8 @@ export interface EffectsRead {
 	readonly completed: number;
 	/** By id: every effect, as often as it was applied. */
 	readonly effects: ReadonlyMap<string, readonly string[]>;
+	/** The ids that had no effect although they were requested again until the deadline. */
+	readonly stuck: readonly string[];
 }
 
 /** A read that found the system not yet settled. */
@@ -106,12 +108,12 @@ function hasEffects({ output }: Operation): boolean {
 }
 
 function effectsRead({ f, output, invoked, completed }: Operation, isSettled: boolean): EffectsRead {
-	const effects = isRecord(output) ? output['effects'] : undefined;
+	const { effects, stuck = [] } = isRecord(output) ? output : {};
 	const isList = (list: JsonValue): boolean =>
 		Array.isArray(list) && list.every((effect) => typeof effect === 'string');
-	if (!isRecord(effects) || !Object.values(effects).every(isList)) throw wrongResult(f, output);
+	if (!isRecord(effects) || ![...Object.values(effects), stuck].every(isList)) throw wrongResult(f, output);
 	const entries = Object.entries(effects) as readonly (readonly [string, readonly string[]])[];
-	return { isSettled, invoked, completed, effects: new Map(entries) };
+	return { isSettled, invoked, completed, effects: new Map(entries), stuck: stuck as readonly string[] };
 }
 
 function unsettledRead({ output, invoked, completedAt }: Operation): UnsettledRead {

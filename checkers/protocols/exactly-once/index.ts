@@ -1,4 +1,10 @@
-import { type Checker, type CheckerInput, defineChecker, isFinalRead } from '../../../harness/model/index.ts';
+import {
+	type Anomaly,
+	type Checker,
+	type CheckerInput,
+	defineChecker,
+	isFinalRead,
+} from '../../../harness/model/index.ts';
 import { formatSeconds } from '../../../harness/model/support/words.ts';
 import { requireOneObject } from '../../forms/one-object.ts';
 import { AnomalyCollector } from '../../shared/anomaly-collector.ts';
@@ -19,7 +25,8 @@ import { brokenRules } from './rules.ts';
  * And operations `settled-read` (option `read`) after all faults were healed. They return
  *
  * - `{ settled: true, effects: { <id>: [<effect>, …], … }, balances: { <account>: <number>, … } }`: the system has
- *   settled. `effects` has all effects of each id, as often as they were applied;
+ *   settled. `effects` has all effects of each id, as often as they were applied. It may list the ids in `stuck` that have
+ *   had no effect, although they were requested again after the recovery;
  * - `{ settled: false, waitingFor: <any> }`: the system had not settled after a while. If it has `effects` too, those that are
  *   doubled, unexpected or contradictory count.
  *
@@ -29,6 +36,7 @@ import { brokenRules } from './rules.ts';
  *   'refund']]`. The first one is the requested outcome, the others are compensations. For a job queue: `[['done']]`;
  * - `total`: the sum of all `balances`. Without it, and without `balances`, only effects are checked;
  * - `negative: true` allows negative balances;
+ * - `repeatable: true` makes a stuck request invalid. By default it is to review;
  * - `settleMs`: the time limit for settling after the last fault is healed, 8 s by default.
  *
  * **Anomalies.**
@@ -41,6 +49,7 @@ import { brokenRules } from './rules.ts';
  * - `contradictory-effects`: both the effects and their compensation;
  * - `not-conserved`: the balances do not match the total, although all effects are correct;
  * - `negative-balance`: in any operation that returns `balances`;
+ * - `stuck-request`: no retry of a request has an effect;
  * - `not-settled`: the system had not settled within the limit.
  */
 export const exactlyOnce: Checker = defineChecker({
@@ -64,11 +73,34 @@ function judge(input: CheckerInput, options: ExactlyOnceOptions) {
 		settledReads: settled.length,
 		outcomes: countOutcomes(settled.at(-1)?.effects ?? new Map()),
 	};
+	const stuck = stuckRequests(evidence);
+	const anomalies = [...brokenRules(evidence, options), ...(options.isRepeatable ? stuck : [])];
+	const reason = 'The client retries this request, but the system may accept each id only once';
+	const toReview = stuck
+		.slice(0, 1)
+		.map((anomaly) => ({ behavior: anomaly.type, anomaly, reason, count: stuck.length }));
 	return {
-		...verdictOf(AnomalyCollector.of(brokenRules(evidence, options)), whyUnknown(evidence, options)),
+		...verdictOf(AnomalyCollector.of(anomalies), whyUnknown(evidence, options)),
+		...(!options.isRepeatable && toReview.length > 0 && { toReview }),
 		...(input.faults.length > 0 && remarkOnLaterRetries(evidence, input)),
 		statistics,
 	};
+}
+
+function stuckRequests({ requests, settled }: ExactlyOnceEvidence): readonly Anomaly[] {
+	return settled.flatMap((read) =>
+		read.stuck
+			.flatMap((id) => requests.get(id) ?? [])
+			.filter(({ id }) => !settled.at(-1)!.effects.has(id))
+			.map(({ id, asked, invoked }) => ({
+				type: 'stuck-request',
+				message: `Stuck request: ${asked} got no acknowledgement, and its retries after the recovery had no effect.`,
+				meaning:
+					'A request that was interrupted can never succeed, for example because its idempotency key stays claimed.',
+				operations: [invoked, read.invoked],
+				details: { id },
+			})),
+	);
 }
 
 function remarkOnLaterRetries({ settled, healedAt }: ExactlyOnceEvidence, { history }: CheckerInput) {

@@ -11,10 +11,19 @@ export interface ExactlyOnceOptions {
 	readonly total: number | null;
 	readonly mayBeNegative: boolean;
 	readonly settleMs: number;
+	readonly isRepeatable: boolean;
 }
 
 export function optionsOf(options: CheckerParameters): ExactlyOnceOptions {
-	allowOptions('exactly-once', options, ['operation', 'read', 'outcomes', 'total', 'negative', 'settleMs']);
+	allowOptions('exactly-once', options, [
+		'operation',
+		'read',
+		'outcomes',
+		'total',
+		'negative',
+		'settleMs',
+		'repeatable',
+	]);
 	const {
 		operation = 'transfer',
 		read = 'settled-read',
@@ -22,6 +31,7 @@ export function optionsOf(options: CheckerParameters): ExactlyOnceOptions {
 		total = null,
 		negative = false,
 		settleMs = 8000,
+		repeatable = false,
 	} = options;
 	if (
 		typeof operation !== 'string' ||
@@ -29,14 +39,15 @@ export function optionsOf(options: CheckerParameters): ExactlyOnceOptions {
 		!areOutcomes(outcomes) ||
 		!(total === null || typeof total === 'number') ||
 		typeof negative !== 'boolean' ||
+		typeof repeatable !== 'boolean' ||
 		!(typeof settleMs === 'number' && settleMs > 0)
 	) {
-		const given = JSON.stringify({ operation, read, outcomes, total, negative, settleMs });
+		const given = JSON.stringify({ operation, read, outcomes, total, negative, settleMs, repeatable });
 		throw new UsageError(
-			`Expected the options of exactly-once to be { outcomes: [[effect, …], …], operation?: string, read?: string, total?: number, negative?: boolean, settleMs?: number above 0 }, got ${given}`,
+			`Expected the options of exactly-once to be { outcomes: [[effect, …], …], operation?: string, read?: string, total?: number, negative?: boolean, settleMs?: number above 0, repeatable?: boolean }, got ${given}`,
 		);
 	}
-	return { operation, read, outcomes, total, mayBeNegative: negative, settleMs };
+	return { operation, read, outcomes, total, mayBeNegative: negative, settleMs, isRepeatable: repeatable };
 }
 
 function areOutcomes(value: JsonValue | undefined): value is readonly (readonly string[])[] {

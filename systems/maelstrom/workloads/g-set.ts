@@ -9,6 +9,11 @@ const read: Rpc = {
 	result: (reply) => reply.list('value'),
 };
 
+/** Every tenth addition repeats an earlier element, as the retry of a client does. */
+function elementAt(index: number): number {
+	return index % 10 === 9 ? index - 5 : index;
+}
+
 export const gSet: Workload = {
 	name: 'g-set',
 	description: 'A grow-only set. All nodes must converge',
@@ -17,7 +22,8 @@ export const gSet: Workload = {
 		read,
 		'final-read': { ...read, node: ({ value }) => String(value) },
 	}),
-	operations: () => mix([fromFunction((_, index) => ({ f: 'add', value: index })), repeat({ f: 'read', value: null })]),
+	operations: () =>
+		mix([fromFunction((_, index) => ({ f: 'add', value: elementAt(index) })), repeat({ f: 'read', value: null })]),
 	finalOperations: readEveryNode,
 	defaults: shortRecovery,
 	checkers: [{ checker: 'broadcast' }, { checker: 'progress' }, { checker: 'statistics' }],

@@ -1,4 +1,4 @@
-import { type ClientContext, isSameJson, type JsonValue, truncate, UsageError } from '../../../harness/model/index.ts';
+import { type ClientContext, isSameJson, truncate, UsageError } from '../../../harness/model/index.ts';
 
 /** Returns a list of ids, which are numbers or strings. */
 export type ReadEffect = (context: ClientContext) => Promise<unknown>;
@@ -16,7 +16,14 @@ export interface JobIds {
 }
 
 /** The names of the effects of each id. */
-type Effects = Readonly<Record<string, readonly string[]>>;
+export type Effects = Readonly<Record<string, readonly string[]>>;
+
+/** The result of a read, for the checker `exactly-once`. */
+export type EffectsResult = {
+	readonly settled: boolean;
+	readonly effects: Effects;
+	readonly waitingFor?: readonly string[];
+};
 
 /**
  * Waits until each job is done and no effect has changed for `quietMs`, or until the deadline. Returns the effects in the form of the
@@ -27,7 +34,7 @@ export async function readSettled(
 	readers: Readonly<Record<string, ReadEffect>>,
 	{ submitted, acknowledged }: JobIds,
 	{ settleMs, quietMs }: SettleTimes,
-): Promise<JsonValue> {
+): Promise<EffectsResult> {
 	let effects: Effects = {};
 	let failure: { readonly error: unknown } | undefined;
 	const missingOf = (id: string): readonly string[] =>
@@ -61,7 +68,10 @@ export async function readSettled(
 	throw failure.error;
 }
 
-async function readEffects(context: ClientContext, readers: Readonly<Record<string, ReadEffect>>): Promise<Effects> {
+export async function readEffects(
+	context: ClientContext,
+	readers: Readonly<Record<string, ReadEffect>>,
+): Promise<Effects> {
 	const effects = new Map<string, string[]>();
 	for (const [name, read] of Object.entries(readers)) {
 		const ids = await read(context);
