@@ -70,7 +70,7 @@ export const setForms: ModelForms = {
 export const growOnlySetForms: ModelForms = { model: 'grow-only-set', functions: { add: change, read: readAll } };
 export const setFullForms: ModelForms = {
 	model: 'set-full',
-	functions: { add: store, read: readAll, 'final-read': readAll },
+	functions: { add: store, delete: store, read: readAll, 'final-read': readAll },
 };
 export const causalReverseForms: ModelForms = { model: 'causal-reverse', functions: { write: store, read: readAll } };
 

@@ -42,18 +42,34 @@ class CounterLedger implements Ledger {
 class SetLedger implements Ledger {
 	/** The elements that were acknowledged or read, as JSON. */
 	readonly #known = new Set<string>();
+	readonly #acknowledged = new Set<string>();
+	/** The elements with a deletion that has not failed, and whether they must be absent. */
+	readonly #deleted = new Map<string, boolean>();
 
 	note({ f, key, value }: Invocation): Listener {
+		if (key !== undefined) return () => {};
+		if (f === 'delete') return this.#noteDeletion(JSON.stringify(value));
 		return ifOk((result) => {
-			if (key === undefined) for (const element of textsOf(f === 'add' ? [value] : result)) this.#known.add(element);
+			if (f === 'add') this.#acknowledged.add(JSON.stringify(value));
+			for (const element of textsOf(f === 'add' ? [value] : result)) this.#known.add(element);
 		});
 	}
 
 	expectation(): (result: JsonValue) => number {
-		const known = [...this.#known];
+		const known = [...this.#known].filter((element) => !this.#deleted.has(element));
 		return (result) => {
 			const present = new Set(textsOf(result));
-			return known.filter((element) => !present.has(element)).length;
+			const resurrected = [...present].filter((element) => this.#deleted.get(element));
+			return known.filter((element) => !present.has(element)).length + resurrected.length;
+		};
+	}
+
+	#noteDeletion(element: string): Listener {
+		const isAfterAddition = this.#acknowledged.has(element);
+		this.#deleted.set(element, false);
+		return ({ type }) => {
+			if (type === 'fail') this.#deleted.delete(element);
+			else this.#deleted.set(element, type === 'ok' && isAfterAddition);
 		};
 	}
 }

@@ -14,6 +14,8 @@ export interface SetElement {
 	add: Operation | undefined;
 	/** A failed attempt to add it, if there is no other. */
 	failedAdd: Operation | undefined;
+	/** The attempts to add or delete it that did not fail. */
+	readonly changes: Operation[];
 	/**
 	 * The first completion of an add of it, or of a read that contains it. From then on it is known to be in the set.
 	 */
@@ -31,6 +33,7 @@ export interface SetElement {
 /** The names of the operations on a set, which differ between protocols. */
 export interface SetOperations {
 	readonly add: readonly string[];
+	readonly delete?: readonly string[];
 	readonly read: readonly string[];
 }
 
@@ -40,7 +43,7 @@ export interface SetEvidence {
 	readonly reads: readonly SetRead[];
 }
 
-const addAndRead: SetOperations = { add: ['add'], read: ['read', 'final-read'] };
+const addAndRead: SetOperations = { add: ['add'], delete: ['delete'], read: ['read', 'final-read'] };
 
 /**
  * Collects the evidence of `add` and `read` operations about each element, in time linear in the size of the reads.
@@ -51,7 +54,10 @@ export function evidenceOf(history: History, names: SetOperations = addAndRead):
 	for (const operation of history.operations()) {
 		if (names.add.includes(operation.f))
 			noteAdd(operation, elements.of(operation.key).getOrCreate(operation.input, creatorFor(operation)));
-		else if (names.read.includes(operation.f)) reads.push(operation);
+		else if (names.delete?.includes(operation.f)) {
+			if (operation.type !== 'fail')
+				elements.of(operation.key).getOrCreate(operation.input, creatorFor(operation)).changes.push(operation);
+		} else if (names.read.includes(operation.f)) reads.push(operation);
 		else throw unexpectedOperation(operation, names);
 	}
 	const shown = reads.filter(({ type }) => type === 'ok').map((read) => shownBy(read, elements.of(read.key)));
@@ -82,6 +88,7 @@ function creatorFor({ key }: Operation): (value: JsonValue, index: number) => Se
 		value,
 		add: undefined,
 		failedAdd: undefined,
+		changes: [],
 		known: undefined,
 		lastPresent: undefined,
 		lastAbsent: undefined,
@@ -96,6 +103,7 @@ function noteAdd(operation: Operation, element: SetElement): void {
 		return;
 	}
 	element.add ??= operation;
+	element.changes.push(operation);
 	if (operation.type === 'ok') noteKnown(operation, element);
 }
 

@@ -14,6 +14,7 @@ import { quantilesOf } from '../../shared/quantiles.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, lostElement, staleElement, unexpectedElement } from './anomalies.ts';
+import { mayBeDeleted, resurrectionOf } from './deletions.ts';
 import { evidenceOf, type SetElement } from './elements.ts';
 import { firstMissed } from './first-miss.ts';
 import { type ElementOutcome, outcomeOf } from './outcomes.ts';
@@ -27,6 +28,8 @@ const worstMax = 8;
  * an element twice, nor one that was never added. With `linearizable: true`, every read that begins after an element
  * is known must contain it. Without it such an element is stale, and counted.
  * With `linearizable: 'review'` it is also a behavior to review.
+ *
+ * An element that is added once may also have a `delete`. It must then be absent in the end.
  *
  * `unknown` if no element was ever permanently visible, because nothing was tested.
  */
@@ -48,7 +51,7 @@ interface Judged {
 function judge(history: History, linearizable: boolean | 'review'): Omit<CheckerResult, 'millis'> {
 	const { elements, reads } = evidenceOf(history);
 	const judged = elements.map((element) => ({ element, outcome: outcomeOf(element) }));
-	const attempted = judged.filter(({ element }) => element.add !== undefined);
+	const attempted = judged.filter(({ element }) => element.add !== undefined && !mayBeDeleted(element));
 	const stable = attempted.filter(({ outcome }) => outcome.kind === 'stable');
 	const lost = attempted.filter(({ outcome }) => outcome.kind === 'lost');
 	const stale = stable.filter(({ outcome }) => outcome.kind === 'stable' && outcome.isStale);
@@ -60,6 +63,8 @@ function judge(history: History, linearizable: boolean | 'review'): Omit<Checker
 	);
 	const collector = new AnomalyCollector();
 	collector.addEach(missed, lostElement);
+	const resurrected = elements.filter(mayBeDeleted).flatMap((element) => resurrectionOf(element, reads) ?? []);
+	collector.addEach(resurrected, (anomaly) => anomaly);
 	collector.addEach(duplicated, ({ element }) => duplicatedElement(element));
 	collector.addEach(unexpected, ({ element }) => unexpectedElement(element));
 	if (linearizable === true) {

@@ -58,6 +58,21 @@ const setWithStaleReads: Workload = {
 /** Only the built-in brokers get a minute for their recovery. */
 const queueOfService: Workload = { ...queue, checkers: queue.checkers.with(1, { checker: 'progress' }) };
 
+/** An eventually consistent set. `delete element` must fail at a node that does not have the element. */
+const setWithDeletions: Workload = {
+	...set,
+	name: 'set-with-deletions',
+	description: 'Adds to a replicated set and deletes from it: is an element lost, or does a deleted one come back?',
+	operations: () => fromFunction((_, index) => additionOrDeletion(index)),
+	mayAlwaysFail: ['delete'],
+};
+
+/** Each deletion takes another element, which is half as old as the run. */
+function additionOrDeletion(index: number): Invocation {
+	if (index % 50 === 49) return read;
+	return index % 8 === 7 ? { f: 'delete', value: (index - 7) / 2 } : { f: 'add', value: index };
+}
+
 const listUnderLock: Workload = {
 	...lock,
 	description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?',
@@ -71,6 +86,7 @@ export const serviceWorkloads: readonly Workload[] = [
 	withFinalReads(inventory, allSales),
 	register,
 	withFinalReads(setWithStaleReads, allElements),
+	withFinalReads(setWithDeletions, allElements),
 	withFinalReads(queueOfService, allMessages),
 	withFinalReads(listUnderLock, allElements),
 	storeWorkload,
