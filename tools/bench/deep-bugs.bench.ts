@@ -8,6 +8,7 @@ import { buildToMeasure, progressOf, watchCampaign } from './watch-campaign.ts';
 const programs: Readonly<Record<string, readonly [command: string, ...options: string[]]>> = {
 	history: ['python3 -S rotating_store.py', '--workload', 'store'],
 	outage: ['python3 -S compacting_set.py', '--workload', 'g-set', '--runtime', 'sim', '--nodes', '3'],
+	slow: ['python3 -S flushing_store.py', '--workload', 'store'],
 	stall: ['./tickets', '--port', '8080', '--client', 'tickets-client.mjs', '--workload', 'unique-ids'],
 };
 
@@ -18,7 +19,7 @@ const cpuSecondsMax = Number(process.env['FAULTLINE_BENCH_SECONDS'] ?? 300);
 const isFailure = (line: string): boolean => line.startsWith('✗');
 
 /**
- * Bugs that need a long history, a long outage or a stall: the CPU time until the default campaign announces each. A bug that is not
+ * Bugs that need a long history, a long outage, a slow file operation or a stall: the CPU time until the default campaign announces each. A bug that is not
  * announced within the limit has an infinite time, which JSON prints as null.
  */
 export async function* bench(): AsyncGenerator<Measurement> {

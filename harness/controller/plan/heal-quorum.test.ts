@@ -46,7 +46,7 @@ describe('healing only a quorum', () => {
 		const stopped = faults.filter(({ nemesis }) => nemesis === 'minority');
 		expect(stopped.map(({ type, time }) => [type, Math.round(time / 1e9)])).toEqual([
 			['inject', 2],
-			['heal', 17],
+			['heal', 18],
 		]);
 		expect(stopped[0]?.fault).toMatchObject({ kind: 'crash', nodes: [expect.any(String), expect.any(String)] });
 	});

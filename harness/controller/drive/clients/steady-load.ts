@@ -8,8 +8,8 @@ export class SteadyLoad {
 	/** The time between two operations of one thread, in nanoseconds. */
 	readonly #interval: number;
 	readonly #moveOn: (invocation: ClientEvent) => void;
-	/** Cancels the timer of each pending operation, by process. */
-	readonly #timers = new Map<number, () => void>();
+	/** The invocations that have not ended, by process. */
+	readonly #pending = new Map<number, ClientEvent>();
 	#pauses = 0;
 
 	constructor(clock: Clock, { concurrency, rate }: TestOptions, moveOn: (invocation: ClientEvent) => void) {
@@ -19,17 +19,22 @@ export class SteadyLoad {
 	}
 
 	onFault({ type, fault }: FaultEvent): void {
-		if ('underLoad' in fault) this.#pauses += type === 'inject' ? 1 : -1;
+		if (!('underLoad' in fault)) return;
+		this.#pauses += type === 'inject' ? 1 : -1;
+		for (const invocation of this.#pending.values()) this.#watch(invocation);
 	}
 
 	onEvent(event: ClientEvent): void {
-		const { type, process } = event;
-		this.#timers.get(process)?.();
-		this.#timers.delete(process);
-		if (type === 'invoke' && this.#pauses > 0)
-			this.#timers.set(
-				process,
-				this.#clock.setTimer(this.#interval, () => this.#moveOn(event)),
-			);
+		if (event.type === 'invoke') {
+			this.#pending.set(event.process, event);
+			this.#watch(event);
+		} else this.#pending.delete(event.process);
+	}
+
+	#watch(invocation: ClientEvent): void {
+		if (this.#pauses === 0) return;
+		this.#clock.setTimer(this.#interval, () => {
+			if (this.#pauses > 0 && this.#pending.get(invocation.process) === invocation) this.#moveOn(invocation);
+		});
 	}
 }

@@ -267,6 +267,17 @@ describe('errors that end', () => {
 		expect(await outcomeOf(breaker)).toEqual(['unknown', expect.stringMatching(/^recovery within /)]);
 	});
 
+	it('may last longer after a long fault, but not for ever', async () => {
+		const until = (end: number) =>
+			outcomeOf(({ since }) => between(0, end, since) && 'status 503', {
+				schedule: 'at 1s crash n1 for 30s',
+				time: '32s',
+			});
+		expect(await until(30)).toEqual([true]);
+		expect(await until(60)).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);
+		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+	});
+
 	it('are invalid if they break the limit', async () => {
 		const slow = ({ since }: Request) => between(0, 6, since) && 'status 503';
 		expect(await outcomeOf(slow, { recoveryLimit: '3s' })).toEqual([false, 'no-progress']);

@@ -154,3 +154,43 @@ describe('a request that a fault has lost', () => {
 		expect(again.verdict.operations).toEqual(run.verdict.operations);
 	});
 });
+
+describe('--pace long', () => {
+	const long = { system: 'echo', pace: 'long', rate: 100, size: 20_000, timeMs: 2_000, nemeses } as const;
+
+	it('has one fault at a time, for seconds to minutes, and a success between two', async () => {
+		const durations: number[] = [];
+		for (const seed of ['1', '2', '3']) {
+			const run = await runOf({ ...long, seed });
+			const { faults } = recordScenario(run);
+			const successesMs = timesOf(run, 'ok').map((time) => time / 1e6);
+			expect(run.verdict.valid).toBe(true);
+			for (const [i, { atMs, untilMs = 0 }] of faults.entries()) {
+				expect(successesMs.some((ms) => ms > untilMs && ms < (faults[i + 1]?.atMs ?? Infinity))).toBe(true);
+				durations.push(untilMs - atMs);
+			}
+		}
+		expect(Math.min(...durations)).toBeLessThan(10_000);
+		expect(Math.max(...durations)).toBeGreaterThan(60_000);
+	});
+
+	it('keeps the rate while the system serves or a pause is under load, and slows down otherwise', async () => {
+		const inFirstFault = async (nemesis: string) => {
+			const run = await runOf({ ...long, nemeses: [nemesis] });
+			return timesOf(run, 'invoke').filter((time) => time > run.faults[0]!.time && time < run.faults[1]!.time).length;
+		};
+		expect(await inFirstFault('partition')).toBeGreaterThan(1000);
+		expect(await inFirstFault('pause:all')).toBeLessThan(60);
+		expect(await inFirstFault('pause-under-load:all')).toBeGreaterThan(200);
+	});
+
+	it.each(['partition', 'pause-under-load'])('has a scenario that repeats its run with %s', async (nemesis) => {
+		const run = await runOf({ ...long, nemeses: [nemesis] });
+		const again = await runOf({ ...run.options, scenario: recordScenario(run) });
+		expect([...again.history.events()]).toEqual([...run.history.events()]);
+	});
+
+	it('refuses a schedule', async () => {
+		await expect(runOf({ ...long, schedule: 'at 1s crash n1' })).rejects.toThrow('without `--schedule`');
+	});
+});
