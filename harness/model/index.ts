@@ -301,7 +301,14 @@ export {
 } from './run/fault-point-search.ts';
 export { type Outcome, outcomeWith, type ScheduledFault } from './run/outcome.ts';
 export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from './run/program-identity.ts';
-export { allowedDelayMs, backoffMsOf, lateItem, usualDeadlineMs, usualRecoveryMs } from './run/recovery-limit.ts';
+export {
+	allowedDelayMs,
+	backoffMsOf,
+	lateItem,
+	longFaultPeriodsOf,
+	usualDeadlineMs,
+	usualRecoveryMs,
+} from './run/recovery-limit.ts';
 export type {
 	HistorySource,
 	RunRecord,

@@ -30,6 +30,7 @@ import { settingsOf } from '../../controller/prepare/settings.ts';
 import {
 	type EffectKind,
 	encodeTriedFaults,
+	type FaultKind,
 	familyOf,
 	faultTraits,
 	findNemesis,
@@ -317,15 +318,17 @@ export class RunVariation {
 		return { ...options, nemeses: [...options.nemeses, `${kind}:${node}`] };
 	}
 
-	/** A further node may be out of service after a disk fault or a change of the members, so those runs heal all nodes. */
+	/** A further node may be out of service after a disk fault or a change of the members, so a run that heals a quorum has none. */
 	#withHealing(options: TestOptions): TestOptions {
 		const { system, workload } = this.#partsOf(options);
 		const isPromised = system.servesWithMajority && workload.nemeses === undefined && promiseOf(system).has('crash');
 		const hasMinority = replicaGroupsOf(programOf(system), nodesOf(options)).some(({ length }) => length >= 3);
-		const kinds = this.#nemesesOf(options).flatMap((nemesis) => nemesis.kinds);
-		const losesNode = kinds.some((kind) => faultTraits[kind].disk !== 'intact' || familyOf(kind) === 'membership');
-		if (!isPromised || !hasMinority || losesNode || options.concurrency < options.nodeCount) return options;
-		return this.#deal('heals a quorum', [false, true]) ? { ...options, heal: 'quorum' } : options;
+		if (!isPromised || !hasMinority || options.concurrency < options.nodeCount) return options;
+		const drawn = this.#nemesesOf(options);
+		const nemeses = options.nemeses.filter((_, index) => !drawn[index]!.kinds.some(mayLoseNode));
+		return nemeses.length > 0 && this.#deal('heals a quorum', [false, false, true])
+			? { ...options, nemeses, heal: 'quorum' }
+			: options;
 	}
 
 	#atFaultPoints(options: TestOptions, test: PartialTestOptions, experience: Experience): TestOptions {
@@ -421,4 +424,8 @@ function kindOf({ name, kinds, deployment, cutsPower }: Nemesis): string {
 
 function movesNode({ deployment }: Nemesis): boolean {
 	return deployment === 'new-address';
+}
+
+function mayLoseNode(kind: FaultKind): boolean {
+	return faultTraits[kind].disk !== 'intact' || familyOf(kind) === 'membership';
 }

@@ -43,15 +43,22 @@ function nameOf(subject: string): string {
  * the next retry after a long outage may come as much later as the outage has lasted.
  */
 export function backoffMsOf(faults: readonly FaultEvent[]): number {
-	const injectedAt = new Map<number, number>();
-	let total = 0;
-	let countedUntil = Number.NEGATIVE_INFINITY;
-	for (const { type, id, time, fault } of faults) {
-		if (type === 'inject') injectedAt.set(id, time);
-		const from = injectedAt.get(id) ?? time;
-		if (time - from <= usualRecoveryMs * 1e6 || ['clock', 'load'].includes(familyOf(fault.kind))) continue;
-		total += time - Math.max(from, countedUntil);
-		countedUntil = time;
+	return Math.ceil(longFaultPeriodsOf(faults).reduce((total, { from, to }) => total + to - from, 0) / 1e6);
+}
+
+/** The disjoint periods, in nanoseconds, of the faults that can block requests and have lasted longer than a usual recovery. */
+export function longFaultPeriodsOf(
+	faults: readonly FaultEvent[],
+): readonly { readonly from: number; readonly to: number }[] {
+	const healedAt = new Map(faults.filter(({ type }) => type === 'heal').map(({ id, time }) => [id, time]));
+	const periods: { from: number; to: number }[] = [];
+	for (const { type, id, time: from, fault } of faults) {
+		const to = healedAt.get(id) ?? from;
+		if (type !== 'inject' || to - from <= usualRecoveryMs * 1e6 || ['clock', 'load'].includes(familyOf(fault.kind)))
+			continue;
+		const last = periods.at(-1);
+		if (last !== undefined && from <= last.to) last.to = Math.max(last.to, to);
+		else periods.push({ from, to });
 	}
-	return Math.ceil(total / 1e6);
+	return periods;
 }

@@ -1,4 +1,4 @@
-import { isAnswer } from '../../../model/index.ts';
+import { isAnswer, longFaultPeriodsOf } from '../../../model/index.ts';
 import { percentOf } from '../../../model/support/words.ts';
 import type { AttemptOutcome, AttemptsOfKind } from './attempts.ts';
 import { type Disturbances, isDisturbed, isHealthy } from './healthy-time.ts';
@@ -37,7 +37,21 @@ export function findShortfall(
 	const end = findEnd(kind, time);
 	if (end !== undefined) return end;
 	if (time.isRetried) return findLowShare(beforeFaults(kind, time), isDisturbed(time), successMin);
-	return failedOnlyUnderFaults(kind, time) ? undefined : findLowShare(kind, isDisturbed(time), successMin);
+	const counted = withoutLongOutages(kind, time);
+	return failedOnlyUnderFaults(counted, time) ? undefined : findLowShare(counted, isDisturbed(time), successMin);
+}
+
+/** The number of failures during a long fault says how long it lasted, not how much was tested. */
+function withoutLongOutages(
+	{ f, invoked, outcomes }: AttemptsOfKind,
+	{ history, faults = [] }: Disturbances,
+): AttemptsOfKind {
+	const periods = longFaultPeriodsOf(faults);
+	const isCounted = (_: unknown, position: number): boolean => {
+		const time = history.columns.times[invoked[position]!]!;
+		return isWorking(outcomes[position]!) || !periods.some(({ from, to }) => from <= time && time < to);
+	};
+	return { f, invoked: invoked.filter(isCounted), outcomes: outcomes.filter(isCounted) };
 }
 
 /** Clients make many attempts while a node is down, so the successes between frequent crashes may never add up to a good period. */
