@@ -1,6 +1,6 @@
 /** The faults that a system promises to survive. Campaigns draw only these, and the judge accuses a system only under these. */
 import { type Fault, type FaultKind, type FaultName, needsOf } from '../fault/fault.ts';
-import { familyOf, faultKinds, faultTraits } from '../fault/fault-traits.ts';
+import { familyOf, faultKinds, faultTraits, takesNodesDown } from '../fault/fault-traits.ts';
 import type { Nemesis } from '../fault/nemesis.ts';
 import { didYouMean, UsageError } from '../support/errors.ts';
 import { programOf } from './program.ts';
@@ -22,7 +22,9 @@ export function promiseOf(system: System, requested: readonly FaultKind[] = []):
 	const { tolerates, includeFaults = [], excludeFaults = [] } = system;
 	// `actions` and `traitorsMax` say whether a system has these.
 	const declared = faultKinds.filter((kind) => ['operator', 'traitor'].includes(familyOf(kind)));
-	const usual = [...(tolerates === undefined ? faultKinds : declared), ...requested];
+	// A shutdown is a kill for a program that does not handle SIGTERM.
+	const byDefault = faultKinds.filter((kind) => !(takesNodesDown(kind) && excludeFaults.includes('crash')));
+	const usual = [...(tolerates === undefined ? byDefault : declared), ...requested];
 	const promised = [...usual.filter((kind) => !isDamage(kind, system)), ...(tolerates ?? []), ...includeFaults];
 	if (promised.includes('crash')) promised.push('power-failure');
 	if (promised.includes('pause')) promised.push('syscall-slow');

@@ -30,8 +30,22 @@ function isOfDeployment(drawn: string): boolean {
 
 it('draws each fault that a correct deployment must survive, and no other', () => {
 	expect(new Set(mixesOf().flat().filter(isOfDeployment))).toEqual(
-		new Set(['stop', 'upgrade', 'crash-same-pids', 'freeze', 'clock-rewind', 'clock-setback', 'new-address:store']),
+		new Set([
+			'stop',
+			'upgrade',
+			'crash-same-pids',
+			'freeze',
+			'clock-rewind',
+			'clock-setback',
+			'new-address:store',
+			'partition-reject',
+		]),
 	);
+});
+
+it('stops no node of a system that need not survive a crash, unless it includes that', () => {
+	expect(mixesOf({ excludeFaults: ['crash'] }).flat()).not.toContain('stop');
+	expect(mixesOf({ excludeFaults: ['crash'], includeFaults: ['stop'] }).flat()).toContain('stop');
 });
 
 it('draws a leap of the clock only for a system that promises to survive clock steps', () => {
