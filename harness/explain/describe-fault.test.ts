@@ -134,6 +134,11 @@ const told: readonly (readonly [Fault, string, string])[] = [
 		'n1 restarts',
 	],
 	[
+		{ kind: 'syscall-slow', nodes: ['n1'], at: { phase: 'serving', call: 'sync', target: 'wal', occurrence: 1 } },
+		'a thread of n1 blocks while it syncs wal',
+		'the blocked syscall of n1 returns',
+	],
+	[
 		{
 			kind: 'syscall-error',
 			nodes: ['n1'],

@@ -18,6 +18,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['duplicate', 'Two operations received the same element.'],
 	['revision-went-back', 'A reply has a lower revision than an earlier reply.'],
 	['lost-element', 'An element was in the set or queue, or was acknowledged, and is lost on at least one node.'],
+	['resurrected-element', 'A deletion was lost or undone, for example by a replica that had missed it.'],
 	['stale-element', 'A later read missed an element that was already known to be there.'],
 	['duplicated-element', 'An element is present, or was removed, more often than it was added.'],
 	['unexpected-element', 'An element is present, or was removed, that was never added.'],
@@ -154,6 +155,10 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['transfer-from-the-future', 'A snapshot contains a transfer that was requested after the snapshot had ended.'],
 	['not-conserved', 'The total of all balances changed: a transfer between services created or lost money.'],
 	['not-settled', 'All faults were healed and there was time to settle, but some requests were still unfinished.'],
+	[
+		'stuck-request',
+		'A request that was interrupted can never succeed, for example because its idempotency key stays claimed.',
+	],
 	['lost-effect', 'An acknowledged request never took effect.'],
 	['unexpected-effect', 'An effect occurred that no successful request explains.'],
 	['doubled-effect', 'The effect of a single request occurred twice, usually because it was retried.'],

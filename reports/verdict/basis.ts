@@ -23,6 +23,7 @@ const limits = [
 	'undecided',
 	'AC5-undecided',
 	'not-settled',
+	'stuck-request',
 	'job-not-finished',
 	'too-many-messages',
 	'too-many-syncs',

@@ -95,8 +95,6 @@ function stuckRequests({ requests, settled }: ExactlyOnceEvidence): readonly Ano
 			.map(({ id, asked, invoked }) => ({
 				type: 'stuck-request',
 				message: `Stuck request: ${asked} got no acknowledgement, and its retries after the recovery had no effect.`,
-				meaning:
-					'A request that was interrupted can never succeed, for example because its idempotency key stays claimed.',
 				operations: [invoked, read.invoked],
 				details: { id },
 			})),

@@ -31,10 +31,7 @@ export function staleElement(element: SetElement, latency: number): Anomaly {
 
 export function resurrectedElement(element: SetElement, deletion: Operation, read: Operation): Anomaly {
 	const message = `Resurrected element: ${name(element)} was deleted at ${seconds(deletion.completedAt)}, but client ${read.process}'s last read has it at ${seconds(read.completedAt)}.`;
-	return {
-		...anomaly('resurrected-element', element, [element.add, deletion, read], { message }),
-		meaning: 'A deletion was lost or undone, for example by a replica that had missed it.',
-	};
+	return anomaly('resurrected-element', element, [element.add, deletion, read], { message });
 }
 
 /** `was acknowledged at 1.250 s` */

@@ -46,7 +46,7 @@ const etcd = runsOf('etcd');
 test("the lengths follow Luby's sequence, in units of the recovery time", () => {
 	const terms = [1, 1, 2, 1, 1, 2, 4, 1, 1, 2, 1, 1, 2, 4, 8];
 	expect(
-		runsOf('etcd', { seeds: '1..15', workload: 'register', 'fault-points': 'off' }).map(
+		runsOf('etcd', { seeds: '1..15', pace: 'progress', workload: 'register', 'fault-points': 'off' }).map(
 			({ timeMs }) => timeMs / 10_000,
 		),
 	).toEqual(terms);
@@ -54,7 +54,7 @@ test("the lengths follow Luby's sequence, in units of the recovery time", () => 
 });
 
 test('the sizes of Linux programs grow with the lengths, unless the user has set the time', () => {
-	const runs = runsOf('etcd', { workload: 'register', 'fault-points': 'off' });
+	const runs = runsOf('etcd', { pace: 'progress', workload: 'register', 'fault-points': 'off' });
 	expect(valuesOf(runs, ({ size, timeMs }) => size! / timeMs)).toEqual(new Set([runs[0]!.size! / 10_000]));
 	expect(runs[0]!.size).toBeGreaterThan(0);
 	expect(valuesOf(runsOf('etcd', { time: '20s' }), ({ size }) => size)).toEqual(new Set([undefined]));
@@ -118,7 +118,7 @@ test('a run with faults at fault points has all actions or none', () => {
 });
 
 test('the choices are independent', () => {
-	const runs = runsOf('etcd', { seeds: '1..600', workload: 'register' });
+	const runs = runsOf('etcd', { seeds: '1..600', pace: 'progress', workload: 'register' });
 	const combinations = valuesOf(runs, (run) =>
 		[run.nodeCount, run.setting, run.nemeses.length > 0, run.timeMs > 10_000].join(),
 	);
@@ -146,6 +146,26 @@ test('a service is learned by its first run, and once for all others', () => {
 	expect(valuesOf(others, ({ learning, initialSync }) => [learning, initialSync].join())).toEqual(
 		new Set(['separate,']),
 	);
+});
+
+test('a fifth of the runs have long faults, unless the user has set the time', () => {
+	const long = runsOf('etcd', { seeds: '1..102', workload: 'register' }).filter(({ pace }) => pace === 'long');
+	expect(long).toHaveLength(20);
+	expect(long[0]!.nemeses).toEqual(
+		expect.arrayContaining(['partition-reject', 'pause-under-load', 'fault-point-slow', 'fault-point-late-answer']),
+	);
+	expect(long.map(({ nemeses }) => nemeses)).toContainEqual(['crash-one']);
+	expect(valuesOf(runsOf('etcd', { time: '20s' }), ({ pace }) => pace)).toEqual(new Set(['progress']));
+});
+
+test('only a cluster that serves with a majority has a minority left down', () => {
+	expect(
+		valuesOf(
+			etcd.filter(({ heal }) => heal === 'quorum'),
+			({ nodeCount }) => nodeCount > 1,
+		),
+	).toEqual(new Set([true]));
+	expect(valuesOf(runsOf('redis'), ({ heal }) => heal)).toEqual(new Set([undefined]));
 });
 
 test('a store keeps its one client', () => {

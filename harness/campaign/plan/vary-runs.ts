@@ -269,13 +269,10 @@ export class RunVariation {
 		const runtime = this.#environment.runtimeOf(usual.runtime);
 		if ((named.timeMs ?? named.pace ?? named.schedule) !== undefined || !runtime.traits.deterministic) return undefined;
 		const mix = mixOf(named, system, workload);
-		const kinds = this.#nemesesOf({ ...usual, nemeses: mix.filter((name) => name !== swarmName) }).flatMap(
-			(one) => one.kinds,
-		);
-		const all = longNemeses(system, this.#environment.registry, runtime, usual.nodeCount)
-			.filter((one) => mix.includes(swarmName) || one.kinds.every((kind) => kinds.includes(kind)))
+		const promised = longNemeses(system, this.#environment.registry, runtime, usual.nodeCount)
 			.filter(({ waitForCall }) => this.#usesFaultPoints || waitForCall === undefined)
 			.map(({ name }) => name);
+		const all = mix.includes(swarmName) ? promised : mix;
 		if (all.length === 0) return undefined;
 		const hasReplicas = replicaGroupsOf(programOf(system), nodesOf(usual)).some(({ length }) => length >= 3);
 		const absent = hasReplicas ? all.filter((name) => absences.includes(name)) : [];

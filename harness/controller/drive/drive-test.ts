@@ -22,7 +22,7 @@ import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
 import { SteadyLoad } from './clients/steady-load.ts';
-import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
+import { ClientWaits, deadlineMsOf, type EndedClientWait, type Waiting } from './deadline.ts';
 import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
@@ -206,7 +206,7 @@ class Drive {
 			this.#listen(new RefusalWatch(test.workload, restart, patience));
 		}
 		if (pace) this.#listen(pace);
-		if (quorum) this.#listen(quorum);
+		if (quorum) this.#listen(quorum).useDeadline(() => deadlineMsOf(this.#environment));
 		if (isDeterministic(cluster))
 			pace?.countWork({
 				work: () => cluster.work(),

@@ -133,8 +133,9 @@ export class Driver implements LoadTarget {
 	/** Replaces all clients, whose connections a restart has broken. Pending operations end in `info` with this error. */
 	replaceClients(error: string): void {
 		const clients = [...this.#clients];
-		for (const [process] of clients) if (!this.#busy.has(process)) this.#retire(process);
-		for (const [process, client] of clients) if (this.#busy.has(process)) client.crash(error);
+		const isPending = (process: number): boolean => this.#busy.has(process) || this.#leftOpen.has(process);
+		for (const [process] of clients) if (!isPending(process)) this.#retire(process);
+		for (const [process, client] of clients) if (isPending(process)) client.crash(error);
 	}
 
 	/** Starts all due operations, then sleeps until the next one is due or until an operation completes. */

@@ -4,15 +4,7 @@
  */
 import { once, sequence } from '../../generator/index.ts';
 import { exhausted, pending, rewrap, updateInner } from '../../generator/next.ts';
-import {
-	type FaultEvent,
-	type Generator,
-	isAnswer,
-	type Nemesis,
-	outcomeOf,
-	replicaGroupsOf,
-} from '../../model/index.ts';
-import { deadlineMsOf } from '../drive/deadline.ts';
+import { type Generator, isAnswer, type Nemesis, outcomeOf, replicaGroupsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { ClientEvent } from './pace/progress.ts';
 
@@ -40,7 +32,6 @@ export function minority({ program, nodes }: PreparedTest): Nemesis {
 /** Waits until the quorum has answered each kind of operation that has ever succeeded. Times are in nanoseconds. */
 export class QuorumWait {
 	readonly #test: PreparedTest;
-	readonly #faults: FaultEvent[] = [];
 	readonly #worked = new Set<string>();
 	/** The functions that the quorum was asked for, and whether it has answered them. */
 	readonly #asked = new Map<string, boolean>();
@@ -48,13 +39,15 @@ export class QuorumWait {
 	/** Set during the wait. */
 	#period: { readonly from: number; readonly until: number } | undefined;
 	#invokedAt = 0;
+	#deadlineMs = (): number => 0;
 
 	constructor(test: PreparedTest) {
 		this.#test = test;
 	}
 
-	onFault(event: FaultEvent): void {
-		this.#faults.push(event);
+	/** Call it before the run. The deadline depends on its faults. */
+	useDeadline(deadlineMs: () => number): void {
+		this.#deadlineMs = deadlineMs;
 	}
 
 	onEvent(event: ClientEvent): void {
@@ -100,7 +93,7 @@ export class QuorumWait {
 		const test = this.#test;
 		const recovery = test.options.recoveryMs * 1e6;
 		if (this.#period === undefined) {
-			const deadline = 1e6 * (test.recoveryLimitMs ?? deadlineMsOf({ test, faults: this.#faults }));
+			const deadline = 1e6 * (test.recoveryLimitMs ?? this.#deadlineMs());
 			this.#period = { from: now, until: now + deadline + Math.max(recovery, overtimeShare * deadline) };
 		}
 		const { from, until } = this.#period;

@@ -148,6 +148,12 @@ describe('a request that a fault has lost', () => {
 		expect(timesOf(run, 'ok').filter((time) => time < 10e9).length).toBeGreaterThan(50);
 	});
 
+	it('ends when the clients move to a quorum', async () => {
+		const run = await runOf({ system: 'echo', nemeses: ['crash-one'], heal: 'quorum', timeMs: 2_000 });
+		expect(run.verdict.valid).toBe(true);
+		expect(run.history.length).toBe(2 * timesOf(run, 'invoke').length);
+	});
+
 	it('is given up in the scenario too', async () => {
 		const run = await runOf(given);
 		const again = await runOf({ ...given, nemeses: [], pace: undefined, scenario: recordScenario(run) });

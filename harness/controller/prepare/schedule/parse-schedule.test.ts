@@ -139,7 +139,10 @@ describe('parseSchedule', () => {
 		['when a node reaches "serving sync log": kill', 'expected a node like n1, got `a`'],
 		['when n1 reaches "serving sync log" #2: kill', 'or a count like `3 times`, got the end'],
 		['when n1 reaches "serving sync log" 0 times: kill', 'expected a count of at least 1'],
-		['when n1 reaches "serving sync log": crash', 'expected one of `kill`, `power-failure`, `fail`, got `crash`'],
+		[
+			'when n1 reaches "serving sync log": crash',
+			'expected one of `kill`, `power-failure`, `fail`, `slow`, got `crash`',
+		],
 		['when n1 reaches "serving sync log": fail EPERM', 'expected one of `ENOSPC`, `short-write`, `EIO`, `EMFILE`'],
 		['when n1 reaches "serving sync log": fail EIO for 1s', 'only one call fails'],
 		['when n1 reaches "serving answer put": fail EIO', 'only calls on files can fail'],
