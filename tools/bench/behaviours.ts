@@ -21,7 +21,9 @@ const pace = (['progress', 'long'] as const).find((one) => one === process.env['
 /** Runs a test in the simulation. Never rejects. */
 export async function judgedRun(definition: TestDefinition): Promise<Judged> {
 	try {
-		const { verdict } = await run({ pace, ...definition, runtime: 'sim' });
+		// A schedule has its own durations.
+		const isPaced = pace !== 'long' || definition.schedule === undefined;
+		const { verdict } = await run({ ...(isPaced && { pace }), ...definition, runtime: 'sim' });
 		const toReview = reviewItemsOf(verdict).map(({ behavior }) => behavior);
 		const result = verdict.valid === 'unknown' && toReview.length > 0 ? 'to review' : resultOf(verdict.valid);
 		return { result, toReview, reason: reasonOf(verdict), verdict };
