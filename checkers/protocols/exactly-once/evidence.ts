@@ -9,7 +9,7 @@ export interface ObservedRequest {
 	/** Positions in the history: the first request, and the first acknowledgement, if any. */
 	readonly invoked: number;
 	readonly promisedAt: number | undefined;
-	/** False if every request failed. */
+	/** False if every request failed, and no read sends it again. */
 	readonly mayHappen: boolean;
 }
 
@@ -53,7 +53,7 @@ export interface ExactlyOnceEvidence {
 /** Collects the requests and effects of a history. Throws a `TypeError` if an operation has another shape. */
 export function gather(
 	{ history, faults }: CheckerInput,
-	{ operation, read }: ExactlyOnceOptions,
+	{ operation, read, isRepeatable }: ExactlyOnceOptions,
 ): ExactlyOnceEvidence {
 	const requests = new Map<string, ObservedRequest>();
 	const effects: EffectsRead[] = [];
@@ -62,7 +62,8 @@ export function gather(
 	for (const found of history.operations()) {
 		if (found.f === operation) {
 			const id = idOf(found);
-			requests.set(id, withOperation(requests.get(id), id, found));
+			const request = withOperation(requests.get(id), id, found);
+			requests.set(id, isRepeatable ? { ...request, mayHappen: true } : request);
 		} else if (found.type === 'ok') {
 			const isSettled = found.f === read && isSettledRead(found);
 			if (isSettled || (found.f === read && hasEffects(found))) effects.push(effectsRead(found, isSettled));

@@ -36,7 +36,8 @@ import { brokenRules } from './rules.ts';
  *   'refund']]`. The first one is the requested outcome, the others are compensations. For a job queue: `[['done']]`;
  * - `total`: the sum of all `balances`. Without it, and without `balances`, only effects are checked;
  * - `negative: true` allows negative balances;
- * - `repeatable: true` makes a stuck request invalid. By default it is to review;
+ * - `repeatable: true` says that the read sends each request again that was not acknowledged, also a failed one. A stuck request is
+ *   then invalid, and not only to review;
  * - `settleMs`: the time limit for settling after the last fault is healed, 8 s by default.
  *
  * **Anomalies.**

@@ -26,7 +26,7 @@ async function outcomeOf(server: Server, attempts: number, repeatable: boolean) 
 	for (const [process, f] of ['submit', 'settled-read'].entries()) {
 		const event = { process, time: process, f, value: 1 };
 		history.append({ ...event, type: 'invoke' });
-		history.append({ ...event, ...(await client.invoke(event)) });
+		history.append({ ...event, ...(await client.invoke(event).catch(() => ({ type: 'fail' as const }))) });
 		isHealed = true;
 	}
 	const parameters = { timeoutMs: 60_000, operation: 'submit', outcomes: [['charge']], repeatable };
@@ -50,6 +50,15 @@ it.each([
 	['runs again', serverOf('charges', 'charges', 200), ['doubled-effect']],
 ])('judges a repeatable job whose retry %s', async (_, server, expected) => {
 	expect(await outcomeOf(server, 1, true)).toEqual(expected);
+});
+
+it('accepts the effect of a repeatable job whose first connection was refused', async () => {
+	const wasDown: Server = (isHealed, charge) => {
+		if (!isHealed) throw new Error('ECONNREFUSED');
+		charge();
+		return 200;
+	};
+	expect(await outcomeOf(wasDown, 1, true)).toEqual([]);
 });
 
 it('repeats any other job only if its client has retried it', async () => {
