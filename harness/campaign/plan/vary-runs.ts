@@ -25,6 +25,7 @@ import {
 import { type DrawEnvironment, resolveDrawn } from '../../controller/prepare/exploration/resolve-drawn.ts';
 import { loadsOf, swarmName } from '../../controller/prepare/exploration/swarm.ts';
 import { partsOf } from '../../controller/prepare/prepare-test.ts';
+import { hasMinority, whyNoQuorum } from '../../controller/prepare/quorum.ts';
 import { type PartialTestOptions, resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { settingsOf } from '../../controller/prepare/settings.ts';
 import {
@@ -274,8 +275,7 @@ export class RunVariation {
 			.map(({ name }) => name);
 		const all = mix.includes(swarmName) ? promised : mix;
 		if (all.length === 0) return undefined;
-		const hasReplicas = replicaGroupsOf(programOf(system), nodesOf(usual)).some(({ length }) => length >= 3);
-		const absent = hasReplicas ? all.filter((name) => absences.includes(name)) : [];
+		const absent = hasMinority(usual, system) ? all.filter((name) => absences.includes(name)) : [];
 		const nemeses = this.#deal('long faults', [all, all, ...absent.map((name) => [name])]);
 		const length = this.#affordable(named, luby(this.#longPosition++), experience);
 		return {
@@ -306,8 +306,8 @@ export class RunVariation {
 
 	/** It damages the same node for the whole run, because nothing tells when the others have repaired it. */
 	#withDamage(options: TestOptions, system: System): TestOptions {
-		const hasMinority = (group: readonly string[]): boolean => group.length >= 3;
-		const replicas = replicaGroupsOf(programOf(system), nodesOf(options)).filter(hasMinority).flat();
+		const isLargeEnough = (group: readonly string[]): boolean => group.length >= 3;
+		const replicas = replicaGroupsOf(programOf(system), nodesOf(options)).filter(isLargeEnough).flat();
 		if (!system.toleratesMinorityDamage || replicas.length === 0) return options;
 		const kind = this.#deal('damage', [undefined, 'disk-bit-flip', undefined, 'disk-truncate'] as const);
 		if (kind === undefined || system.excludeFaults?.includes(kind)) return options;
@@ -319,8 +319,8 @@ export class RunVariation {
 	#withHealing(options: TestOptions): TestOptions {
 		const { system, workload } = this.#partsOf(options);
 		const isPromised = system.servesWithMajority && workload.nemeses === undefined && promiseOf(system).has('crash');
-		const hasMinority = replicaGroupsOf(programOf(system), nodesOf(options)).some(({ length }) => length >= 3);
-		if (!isPromised || !hasMinority || options.concurrency < options.nodeCount) return options;
+		const isPossible = whyNoQuorum(options, system, workload) === undefined;
+		if (!isPromised || !isPossible || options.concurrency < options.nodeCount) return options;
 		const drawn = this.#nemesesOf(options);
 		const nemeses = options.nemeses.filter((_, index) => !drawn[index]!.kinds.some(mayLoseNode));
 		return nemeses.length > 0 && this.#deal('heals a quorum', [false, false, true])

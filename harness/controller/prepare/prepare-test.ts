@@ -33,6 +33,7 @@ import { assertUpgradeFirst, whyNoRestart, withUpgrade } from './deployment-faul
 import { adviseOtherRuntimes, lacksModule } from './other-runtimes.ts';
 import { type PreparedCheck, prepareChecks } from './prepare-checks.ts';
 import { withSecrets } from './program-secrets.ts';
+import { whyNoQuorum } from './quorum.ts';
 import {
 	expectedRecoveryOf,
 	isQuiet,
@@ -122,6 +123,7 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	assertClients(test);
 	if (options.steps !== undefined) assertSteps(test, runtime);
 	if (options.pace === 'long') assertLongPace(options, runtime);
+	assertQuorum(test);
 	assertFaultPoints(test, runtime);
 	if (test.schedule !== undefined) assertTriggers(test.schedule, test.nodes, program, runtime);
 	assertKills(test);
@@ -243,6 +245,12 @@ function assertSteps({ options, program, system, schedule }: PreparedTest, { nam
 	throw new UsageError(
 		`Expected \`--steps\` only with triggered faults (\`when n1 reaches …\`), got ${timed}. Other faults need \`--time\``,
 	);
+}
+
+function assertQuorum({ options, system, workload }: PreparedTest): void {
+	if (options.heal === undefined || options.scenario !== undefined) return;
+	const obstacle = whyNoQuorum(options, system, workload);
+	if (obstacle !== undefined) throw new UsageError(`\`--heal quorum\` cannot run: ${obstacle}`);
 }
 
 function assertLongPace({ schedule, scenario }: TestOptions, { name, traits }: Runtime): void {

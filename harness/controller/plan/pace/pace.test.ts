@@ -161,6 +161,13 @@ describe('a request that a fault has lost', () => {
 	});
 });
 
+it.each([
+	[{ nodeCount: 2 }, 'at least three nodes'],
+	[{ recoveryLoad: 'off' }, 'only clients can show'],
+] as const)('refuses to heal a quorum with %j', async (given, reason) => {
+	await expect(runOf({ system: 'echo', heal: 'quorum', ...given })).rejects.toThrow(reason);
+});
+
 describe('--pace long', () => {
 	const long = { system: 'echo', pace: 'long', rate: 100, size: 20_000, timeMs: 2_000, nemeses } as const;
 
