@@ -165,7 +165,7 @@ it.each([
 	[{ nodeCount: 2 }, 'at least three nodes'],
 	[{ recoveryLoad: 'off' }, 'only clients can show'],
 ] as const)('refuses to heal a quorum with %j', async (given, reason) => {
-	await expect(runOf({ system: 'echo', heal: 'quorum', ...given })).rejects.toThrow(reason);
+	await expect(runOf({ system: 'echo', nemeses, heal: 'quorum', ...given })).rejects.toThrow(reason);
 });
 
 describe('--pace long', () => {
