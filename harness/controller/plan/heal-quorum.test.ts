@@ -8,33 +8,35 @@ import { runTest } from '../run-test.ts';
 import { versions } from '../store/versions.ts';
 
 /** Answers a request after every other node has confirmed it: correct, but blocked if one node is missing. */
-const unanimous: System = defineSystem({
-	name: 'unanimous',
-	createNode(node: NodeContext): NodeProgram {
-		const open = new Map<number, { reply: () => void; missing: number }>();
-		let last = 0;
-		return {
-			start() {},
-			receive(message) {
-				const body = message.body as { type: string; id?: number };
-				if (body.type === 'confirm') node.send(message.src, { type: 'confirmed', id: body.id } as never);
-				else if (body.type === 'confirmed') {
-					const asked = open.get(body.id!);
-					if (asked !== undefined && --asked.missing === 0) asked.reply();
-				} else {
-					open.set(++last, { missing: node.peers.length, reply: () => node.reply(message, { type: 'touch_ok' }) });
-					for (const peer of node.peers) node.send(peer, { type: 'confirm', id: last } as never);
-				}
-			},
-			inspect: () => ({}),
-		};
-	},
-	operations: () => repeat({ f: 'touch', value: null }),
-	check: [{ checker: 'progress' }],
-});
+const unanimous = (name: string, aloneUntilMs = 0): System =>
+	defineSystem({
+		name,
+		createNode(node: NodeContext): NodeProgram {
+			const open = new Map<number, { reply: () => void; missing: number }>();
+			let last = 0;
+			return {
+				start() {},
+				receive(message) {
+					const body = message.body as { type: string; id?: number };
+					if (body.type === 'confirm') node.send(message.src, { type: 'confirmed', id: body.id } as never);
+					else if (body.type === 'confirmed') {
+						const asked = open.get(body.id!);
+						if (asked !== undefined && --asked.missing === 0) asked.reply();
+					} else if (node.monotonic() < aloneUntilMs) node.reply(message, { type: 'touch_ok' });
+					else {
+						open.set(++last, { missing: node.peers.length, reply: () => node.reply(message, { type: 'touch_ok' }) });
+						for (const peer of node.peers) node.send(peer, { type: 'confirm', id: last } as never);
+					}
+				},
+				inspect: () => ({}),
+			};
+		},
+		operations: () => repeat({ f: 'touch', value: null }),
+		check: [{ checker: 'progress' }],
+	});
 
 function runOf(system: string, heal: 'quorum' | undefined, nemeses: readonly string[] = []): Promise<RunRecord> {
-	const own = { ...registry, systems: [unanimous, ...registry.systems] };
+	const own = { ...registry, systems: [unanimous('unanimous'), unanimous('leasing', 3000), ...registry.systems] };
 	const given = { system, heal, nemeses, nodeCount: 5, timeMs: 2000, recoveryMs: 15_000, seed: '1' };
 	const options = resolveOptions(given, own, () => '1');
 	return runTest(options, { registry: own, runtime: createSimulation({ keepTrace: false }), versions });
@@ -54,6 +56,12 @@ describe('healing only a quorum', () => {
 	it('is enough for Raft', async () => {
 		const { verdict } = await runOf('raft', 'quorum', ['partition', 'crash']);
 		expect(verdict.valid).toBe(true);
+	});
+
+	it('is not valid if the majority serves at first, and then stops', async () => {
+		expect((await runOf('leasing', undefined)).verdict.valid).toBe(true);
+		const { verdict } = await runOf('leasing', 'quorum');
+		expect(verdict.checkers['recovery']?.toReview?.[0]?.behavior).toMatch(/^recovery of a majority/);
 	});
 
 	it('is not enough for a system that needs every node, which is detected', async () => {

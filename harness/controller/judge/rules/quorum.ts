@@ -25,13 +25,14 @@ export function quorum(run: RecordedRun): readonly RunFinding[] {
 	const up = contactsOf(test.program, test.nodes).filter((node) => !period.down.includes(node));
 	const worked = new Set(attempts.filter(isServed).map(({ f }) => f));
 	const inside = attempts.filter(({ f, from }) => from >= period.from && from < period.to && worked.has(f));
-	const [failed = []] = groupBy(inside, ({ f }) => f)
-		.map(beforeFirstAnswer)
-		.sort((a, b) => (b.at(-1)?.from ?? 0) - (a.at(-1)?.from ?? 0));
-	const unmetMs = ((failed.at(-1)?.from ?? 0) - period.from) / 1e6;
+	const [longest] = groupBy(inside, ({ f }) => f)
+		.flatMap((ofKind) => outagesIn(ofKind, period.from))
+		.sort((a, b) => b.unmetMs - a.unmetMs);
+	if (longest === undefined) return [];
+	const { failed, from, unmetMs } = longest;
 	const earlier = { test, faults: run.faults.filter(({ time }) => time <= period.from) };
 	if (unmetMs <= expectedRecoveryMsOf(earlier)) return [];
-	const anomaly = anomalyOf(failed, period, run);
+	const anomaly = anomalyOf(failed, { ...period, from }, run);
 	// The clients may all have ended up at standbys.
 	const hasAskedAll = up.every((node) => failed.slice(failed.length >> 1).some((one) => one.node === node));
 	if (hasAskedAll && unmetMs >= (test.recoveryLimitMs ?? deadlineMsOf(earlier))) return [invalid(checker, anomaly)];
@@ -46,9 +47,18 @@ function periodOf({ test, faults }: RecordedRun): QuorumPeriod | undefined {
 	return calm && { from: Math.max(inject.time, calm.from), to: heal.time, down: inject.fault.nodes };
 }
 
-function beforeFirstAnswer(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
-	const answered = attempts.findIndex(isAnswered);
-	return answered === -1 ? attempts : attempts.slice(0, answered);
+/** Each series of attempts without an answer. The one before the first answer counts from `since`. */
+function outagesIn(attempts: readonly RecoveryAttempt[], since: number) {
+	const series: RecoveryAttempt[][] = [[]];
+	for (const attempt of attempts) {
+		if (isAnswered(attempt)) series.push([]);
+		else series.at(-1)!.push(attempt);
+	}
+	return series.flatMap((failed, index) => {
+		if (failed.length === 0) return [];
+		const from = index === 0 ? since : failed[0]!.from;
+		return { failed, from, unmetMs: (failed.at(-1)!.from - from) / 1e6 };
+	});
 }
 
 function anomalyOf(failed: readonly RecoveryAttempt[], { from, down }: QuorumPeriod, run: RecordedRun): Anomaly {
