@@ -4,7 +4,7 @@
  */
 import { once, sequence } from '../../generator/index.ts';
 import { exhausted, pending, rewrap, updateInner } from '../../generator/next.ts';
-import { type Generator, isAnswer, majorityOf, type Nemesis, outcomeOf, replicaGroupsOf } from '../../model/index.ts';
+import { type Generator, isAnswer, minorityOf, type Nemesis, outcomeOf, replicaGroupsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { ClientEvent } from './pace/progress.ts';
 
@@ -22,7 +22,7 @@ export function minority({ program, nodes }: PreparedTest): Nemesis {
 		kinds: ['crash'],
 		choose({ nodes: targets, random }) {
 			const stopped = replicaGroupsOf(program, nodes)
-				.flatMap((group) => random.shuffle(group).slice(0, group.length - majorityOf(group.length)))
+				.flatMap((group) => random.shuffle(group).slice(0, minorityOf(group.length)))
 				.filter((node) => targets.includes(node));
 			return stopped.length === 0 ? undefined : { kind: 'crash', nodes: stopped, leavesQuorum: true };
 		},
