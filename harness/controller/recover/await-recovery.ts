@@ -76,7 +76,9 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 		await restart(cluster, restarted);
 		await wait.untilDeadline(cluster.clock.now());
 	}
-	return { ...wait.facts(restarted), restartedAt, logs };
+	const facts = wait.facts(restarted);
+	if (facts.hasRecovered) await wait.repeatFinalOperation();
+	return { ...facts, restartedAt, logs };
 }
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
@@ -154,6 +156,13 @@ class RecoveryWait {
 		);
 		await this.#prober.repeat(failing, { rate: Math.min(rate, load.rate), concurrency, forMs: load.forMs });
 		await this.#look();
+	}
+
+	/** A probe may leave work for the next operation, such as a prepared transaction. That must not block the later checks. */
+	async repeatFinalOperation(): Promise<void> {
+		const last = this.#task.attempts.findLast(isServed);
+		if (last === undefined || this.#run.test.workload.finalOperations === undefined) return;
+		await this.#prober.drive((finish) => this.#prober.send(last, last.node, () => finish()));
 	}
 
 	/** A node that has served clients since its last start needs no restart. */
