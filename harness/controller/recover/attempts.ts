@@ -122,6 +122,11 @@ export function isTurnedAway({ outcome }: AttemptEnd): boolean {
 	return outcome === 'unavailable' || outcome === 'redirected';
 }
 
+/** Whether the request may have reached the node, and no reply came. */
+export function hasNoReply({ type, outcome, status }: AttemptEnd): boolean {
+	return type === 'info' && outcome === 'unavailable' && status === undefined;
+}
+
 /** How it has ended, without any text of the program: `status 500`, `redirected`, `fail`. */
 export function codeOf({ type, outcome, status }: AttemptEnd): string {
 	return status === undefined ? (outcome ?? type) : `status ${status}`;

@@ -103,8 +103,7 @@ function failingKeys(
 	const outageAmong = (ofKind: readonly RecoveryAttempt[], ofKey: readonly RecoveryAttempt[]): readonly Outage[] => {
 		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
 		const errors = ofKind.slice(answered + 1).filter(isError);
-		const isHang = !errors.some(isOfKey);
-		const [first, ...others] = errors.filter(isHang ? mayHang : isOfKey);
+		const [first, ...others] = errors.filter(errors.some(isOfKey) ? isOfKey : mayHang);
 		if (first === undefined) return [];
 		const { kind } = first;
 		const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
@@ -113,7 +112,8 @@ function failingKeys(
 		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
-		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary, isHang }];
+		const onOtherKey = healed.findLast((one) => one.kind === kind && isServed(one) && !ofKey.includes(one));
+		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary, onOtherKey }];
 	};
 	const serving = faults.length > 0 && nodes.length > 1 ? working : new Set<string>();
 	const redirects = new Set(attempts.filter(({ outcome }) => outcome === 'redirected').map(codeOf));

@@ -38,8 +38,8 @@ export interface Outage {
 	readonly isAwaited: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
 	readonly ordinary: readonly string[];
-	/** Set if its requests only got no reply. They may have taken effect, so any reply to a probe ends it. */
-	readonly isHang?: boolean;
+	/** For a key: a served attempt of this kind on another key. Repeating it shows how the system answers a duplicate. */
+	readonly onOtherKey?: RecoveryAttempt | undefined;
 }
 
 /** @param standby what a run without faults has shown */

@@ -8,6 +8,7 @@ import {
 	type AttemptEnd,
 	betweenAnswers,
 	codeOf,
+	hasNoReply,
 	isAnswered,
 	isServed,
 	isTurnedAway,
@@ -85,8 +86,8 @@ export class OutageProbes {
 		let left = nodes.length;
 		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[], errors: number): void => {
 			if (probe !== undefined && !works && errors < repeatedMax) {
-				prober.send(probe, node, (end) => {
-					if (!this.#isOrdinary(end)) last = end;
+				this.#send(prober, probe, node, (end, isOrdinary) => {
+					if (!isOrdinary) last = end;
 					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
 					else {
 						works = true;
@@ -109,10 +110,24 @@ export class OutageProbes {
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
 	}
 
+	/** A request without a reply may have taken effect. A new error is then ordinary if a duplicate on another key gets it too. */
+	#send(
+		prober: Prober,
+		probe: RecoveryAttempt,
+		node: NodeId,
+		done: (end: AttemptEnd, isOrdinary: boolean) => void,
+	): void {
+		const { onOtherKey } = this.result;
+		prober.send(probe, node, (end) => {
+			if (this.#isOrdinary(end)) done(end, true);
+			else if (onOtherKey === undefined || !hasNoReply(probe) || this.#showsFailure(probe, end)) done(end, false);
+			else prober.send(onOtherKey, onOtherKey.node, (other) => done(end, symptomOf(other) === symptomOf(end)));
+		});
+	}
+
 	/** A refusal is ordinary, unless the outage consists of it. */
 	#isOrdinary(end: AttemptEnd): boolean {
-		const { ordinary, isHang } = this.result;
-		if (isHang) return end.type !== 'info' || end.outcome !== 'unavailable' || end.status !== undefined;
+		const { ordinary } = this.result;
 		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
 		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 	}

@@ -18,9 +18,10 @@ interface Request {
 	chance(probability: number): boolean;
 }
 
-/** The protocol of these nodes: an error has an HTTP status, is a redirection, or says nothing about its outcome. */
+/** The protocol of these nodes: an error has an HTTP status, names its outcome, or says nothing about it. */
 function fieldsOf(error: string): OutcomeFields {
 	if (error.startsWith('status ')) return { status: Number.parseInt(error.slice(7), 10) };
+	if (error === 'busy') return { outcome: 'unavailable' };
 	return error === 'moved' ? { outcome: 'redirected' } : {};
 }
 
@@ -147,8 +148,8 @@ describe('errors without any fault', () => {
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
 	});
 
-	it('are to review if they begin late, and may be maintenance', async () => {
-		const system = failing(({ now }) => now > 7 && now % 1 > 0.8 && 'status 503');
+	it.each(['status 503', 'busy'])('are to review if they begin late, and may be maintenance: %s', async (error) => {
+		const system = failing(({ now }) => now > 7 && now % 1 > 0.8 && error);
 		expect((await run({ system, seed: 1 })).verdict.valid).toBe('unknown');
 	});
 
@@ -495,7 +496,15 @@ describe('a key that the clients have left behind', () => {
 			);
 		expect(await afterwards('hangs')).toEqual([false, 'no-recovery']);
 		expect(await afterwards(false)).toEqual([true]);
-		expect(await afterwards('status 500: duplicate')).toEqual([true]);
+		expect((await afterwards('status 500: broken'))[0]).toBe('unknown');
+	});
+
+	it('may reject a request that had got no reply, if other keys reject duplicates alike', async () => {
+		const errorOf = (key: number, { value, isRepeated, since = -1 }: Request) => {
+			if (key === 1 && since >= 0 && value > 56) return since < 2 ? 'hangs' : 'status 500: duplicate';
+			return isRepeated && 'status 500: duplicate';
+		};
+		expect(await outcomeWith(errorOf, { schedule: 'at 100ms crash all for 10ms; at 1s clock-skew' })).toEqual([true]);
 	});
 
 	it('is not hidden by ordinary errors', async () => {

@@ -6,7 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
+import { hasNoReply, mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
@@ -74,15 +74,15 @@ function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
 		const isDoubtful =
-			errors.endedAt === undefined && (mayBeMaintenance(errors) || !hasWorkedAtFirst(errors, start.rate, run.attempts));
+			errors.endedAt === undefined && (areDeclined(errors) || !hasWorkedAtFirst(errors, start.rate, run.attempts));
 		return isDoubtful ? [itemOf(errors, run)] : findingsOf([errors], run);
 	};
 	return { checker, level: 'open', control: start.spec, conclude };
 }
 
-/** A node that serves in between may announce its maintenance with this status (RFC 9110, section 15.6.4). */
-function mayBeMaintenance({ failed }: SuspectErrors): boolean {
-	return failed.every(({ status }) => status === 503);
+/** A node that serves in between may declare itself unavailable on purpose, for maintenance or to shed load. */
+function areDeclined({ failed }: SuspectErrors): boolean {
+	return failed.every((one) => one.outcome === 'unavailable' && !hasNoReply(one));
 }
 
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {

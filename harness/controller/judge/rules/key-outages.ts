@@ -6,6 +6,7 @@ import {
 	codeOf,
 	groupBy,
 	hasFailed,
+	hasNoReply,
 	isAnswered,
 	isServed,
 	kindOnKey,
@@ -90,8 +91,11 @@ function beyondUsual(
 	// A redirection that another node has answered explains no key that all nodes fail.
 	const failures = usual.filter((one) => one.outcome !== 'redirected' || !working.has(one));
 	const ofWorkingKeys = failures.filter((one) => working.has(one));
-	const isUsual = ({ kind, failed: [first], isAwaited }: ProbedOutage): boolean =>
-		(isAwaited ? ofWorkingKeys : failures).some((one) => one.kind === kind && codeOf(one) === codeOf(first));
+	const isUsual = ({ kind, failed: [first], last, isAwaited }: ProbedOutage): boolean => {
+		// A fault may have swallowed the reply, so that only the probes show how the key fails.
+		const code = codeOf(hasNoReply(first) ? last : first);
+		return (isAwaited ? ofWorkingKeys : failures).some((one) => one.kind === kind && codeOf(one) === code);
+	};
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
 	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isUsual(one)));
 	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
