@@ -4,6 +4,7 @@ import {
 	contactsOf,
 	type FaultEvent,
 	type GeneratorEvent,
+	type History,
 	type HistoryEvent,
 	infrastructureOf,
 	isAimed,
@@ -22,7 +23,7 @@ import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
 import { SteadyLoad } from './clients/steady-load.ts';
-import { ClientWaits, deadlineMsOf, type EndedClientWait, type Waiting } from './deadline.ts';
+import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
 import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
@@ -35,12 +36,14 @@ import { RunningActions } from './faults/running-actions.ts';
 import type { RunListener } from './listener.ts';
 import { LostRequests } from './lost-requests.ts';
 import { errorOfMissedDamage, MissedFaults } from './missed-faults.ts';
-import { QuorumContacts, Reconnection } from './reconnection.ts';
+import { QuorumWatch } from './quorum-watch.ts';
+import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 import { UsageMeter } from './usage-meter.ts';
 
 export interface DriveEnvironment extends Waiting {
 	readonly cluster: Cluster;
+	readonly history: History;
 	recordEvent(event: Omit<HistoryEvent, 'index'>): void;
 	recordFault(event: FaultEvent | RefusedFault): void;
 	/** Called before the first operation. */
@@ -206,7 +209,6 @@ class Drive {
 			this.#listen(new RefusalWatch(test.workload, restart, patience));
 		}
 		if (pace) this.#listen(pace);
-		if (quorum) this.#listen(quorum).useDeadline(() => deadlineMsOf(this.#environment));
 		if (isDeterministic(cluster))
 			pace?.countWork({
 				work: () => cluster.work(),
@@ -217,7 +219,9 @@ class Drive {
 		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, moveOn));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
 		const replaceClients = (error: string): void => this.#driver.replaceClients(error);
-		this.#listen(new QuorumContacts(contacts, replaceClients));
+		const moving = { contacts, homes: () => this.#homes, replace: replaceClients };
+		const majority = this.#listen(new QuorumWatch(this.#environment, moving));
+		if (quorum) this.#listen(quorum).lookWith((now) => majority.look(now));
 		if (steps !== undefined) this.#listen(new Reconnection(contacts, replaceClients));
 		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });
 	}

@@ -21,24 +21,3 @@ export class Reconnection {
 		this.#replaceClients('no answer before the restart');
 	}
 }
-
-/** While a minority is left down, all clients contact the other nodes, as behind a load balancer. */
-export class QuorumContacts {
-	readonly #all: readonly NodeId[];
-	readonly #contacts: NodeId[];
-	readonly #replaceClients: (error: string) => void;
-
-	/** @param contacts the list from which new clients take their node. It is changed in place. */
-	constructor(contacts: NodeId[], replaceClients: (error: string) => void) {
-		this.#all = [...contacts];
-		this.#contacts = contacts;
-		this.#replaceClients = replaceClients;
-	}
-
-	onFault({ type, fault }: FaultEvent): void {
-		if (!('leavesQuorum' in fault)) return;
-		const up = this.#all.filter((node) => type === 'heal' || !fault.nodes.includes(node));
-		if (up.length > 0) this.#contacts.splice(0, this.#contacts.length, ...up);
-		this.#replaceClients('no answer before the client moved to another node');
-	}
-}

@@ -46,7 +46,7 @@ export function awaitLastRetry(cluster: Cluster, fault: AimedFault, end: () => v
 	});
 }
 
-/** The delays that follow the experiment. A message that is just in time gets two tries, because the caller still acts on it. */
+/** The delays that follow the experiment: just in time, and just too late. */
 export function delaysAround(timeoutMs: number | undefined): readonly number[] {
-	return timeoutMs === undefined ? [] : [0.9, 1.1, 0.9].map((factor) => Math.round(factor * timeoutMs));
+	return timeoutMs === undefined ? [] : [0.9, 1.1].map((factor) => Math.round(factor * timeoutMs));
 }

@@ -8,7 +8,7 @@ import { runTest } from '../run-test.ts';
 import { versions } from '../store/versions.ts';
 
 /** Answers a request after every other node has confirmed it: correct, but blocked if one node is missing. */
-const unanimous = (name: string, aloneUntilMs = 0): System =>
+const unanimous = (name: string, isAlone = (_: NodeContext) => false): System =>
 	defineSystem({
 		name,
 		createNode(node: NodeContext): NodeProgram {
@@ -22,7 +22,7 @@ const unanimous = (name: string, aloneUntilMs = 0): System =>
 					else if (body.type === 'confirmed') {
 						const asked = open.get(body.id!);
 						if (asked !== undefined && --asked.missing === 0) asked.reply();
-					} else if (node.monotonic() < aloneUntilMs) node.reply(message, { type: 'touch_ok' });
+					} else if (isAlone(node)) node.reply(message, { type: 'touch_ok' });
 					else {
 						open.set(++last, { missing: node.peers.length, reply: () => node.reply(message, { type: 'touch_ok' }) });
 						for (const peer of node.peers) node.send(peer, { type: 'confirm', id: last } as never);
@@ -35,8 +35,14 @@ const unanimous = (name: string, aloneUntilMs = 0): System =>
 		check: [{ checker: 'progress' }],
 	});
 
+const systems = [
+	unanimous('unanimous'),
+	unanimous('leasing', (node) => node.monotonic() < 3000),
+	unanimous('partial', ({ id }) => id !== 'n1'),
+];
+
 function runOf(system: string, heal: 'quorum' | undefined, nemeses: readonly string[] = []): Promise<RunRecord> {
-	const own = { ...registry, systems: [unanimous('unanimous'), unanimous('leasing', 3000), ...registry.systems] };
+	const own = { ...registry, systems: [...systems, ...registry.systems] };
 	const given = { system, heal, nemeses, nodeCount: 5, timeMs: 2000, recoveryMs: 15_000, seed: '1' };
 	const options = resolveOptions(given, own, () => '1');
 	return runTest(options, { registry: own, runtime: createSimulation({ keepTrace: false }), versions });
@@ -48,7 +54,7 @@ describe('healing only a quorum', () => {
 		const stopped = faults.filter(({ nemesis }) => nemesis === 'minority');
 		expect(stopped.map(({ type, time }) => [type, Math.round(time / 1e9)])).toEqual([
 			['inject', 2],
-			['heal', 18],
+			['heal', 19],
 		]);
 		expect(stopped[0]?.fault).toMatchObject({ kind: 'crash', nodes: [expect.any(String), expect.any(String)] });
 	});
@@ -58,10 +64,16 @@ describe('healing only a quorum', () => {
 		expect(verdict.valid).toBe(true);
 	});
 
-	it('is not valid if the majority serves at first, and then stops', async () => {
+	it('is invalid if the majority serves at first, and then stops', async () => {
 		expect((await runOf('leasing', undefined)).verdict.valid).toBe(true);
 		const { verdict } = await runOf('leasing', 'quorum');
-		expect(verdict.checkers['recovery']?.toReview?.[0]?.behavior).toMatch(/^recovery of a majority/);
+		expect(verdict.checkers['recovery']?.anomalies.map(({ kind }) => kind)).toEqual(['quorum']);
+	});
+
+	it('is to review if one node of the majority is silent', async () => {
+		expect((await runOf('partial', undefined)).verdict.valid).toBe(true);
+		const { verdict } = await runOf('partial', 'quorum');
+		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/^`touch` failed at n1 for/);
 	});
 
 	it('is not enough for a system that needs every node, which is detected', async () => {

@@ -4,13 +4,11 @@
  */
 import { once, sequence } from '../../generator/index.ts';
 import { exhausted, pending, rewrap, updateInner } from '../../generator/next.ts';
-import { type Generator, isAnswer, minorityOf, type Nemesis, outcomeOf, replicaGroupsOf } from '../../model/index.ts';
+import { type Generator, minorityOf, type Nemesis, replicaGroupsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { ClientEvent } from './pace/progress.ts';
 
 const name = 'minority';
-/** The wait goes on beyond the deadline by this share, because only an operation that begins after the deadline can miss it. */
-const overtimeShare = 1 / 10;
 /** The longest rest between two operations, in nanoseconds. */
 const restMax = 1e9;
 
@@ -29,40 +27,30 @@ export function minority({ program, nodes }: PreparedTest): Nemesis {
 	};
 }
 
-/** Waits until the quorum has answered each kind of operation that has ever succeeded. Times are in nanoseconds. */
+/** Keeps the minority down for the recovery time, and then for as long as `look` asks for. Times are in nanoseconds. */
 export class QuorumWait {
-	readonly #test: PreparedTest;
-	readonly #worked = new Set<string>();
-	/** The functions that the quorum was asked for, and whether it has answered them. */
-	readonly #asked = new Map<string, boolean>();
-	readonly #askers = new Set<number>();
+	readonly #recovery: number;
 	/** Set during the wait. */
-	#period: { readonly from: number; readonly until: number } | undefined;
+	#since: number | undefined;
+	#looksAt = 0;
 	#invokedAt = 0;
-	#deadlineMs = (): number => 0;
+	#look = (_now: number): number | undefined => undefined;
 
-	constructor(test: PreparedTest) {
-		this.#test = test;
+	constructor(recoveryMs: number) {
+		this.#recovery = Math.round(recoveryMs * 1e6);
 	}
 
-	/** Call it before the run. The deadline depends on its faults. */
-	useDeadline(deadlineMs: () => number): void {
-		this.#deadlineMs = deadlineMs;
+	/** Call it before the run. `look` returns the pause before its next call, or undefined to end the wait. */
+	lookWith(look: (now: number) => number | undefined): void {
+		this.#look = look;
 	}
 
-	onEvent(event: ClientEvent): void {
-		const { type, process, f, time } = event;
-		if (type === 'ok') this.#worked.add(f);
-		if (this.#period === undefined) return;
-		if (type === 'invoke') {
-			this.#invokedAt = time;
-			this.#askers.add(process);
-			if (this.#worked.has(f) && !this.#asked.has(f)) this.#asked.set(f, false);
-		} else if (this.#askers.has(process) && isAnswer(outcomeOf(event, this.#test.workload))) this.#asked.set(f, true);
+	onEvent({ type, time }: ClientEvent): void {
+		if (type === 'invoke') this.#invokedAt = time;
 	}
 
 	onHealed(): void {
-		this.#period = undefined;
+		this.#since = undefined;
 	}
 
 	/** The operations of the nemesis process before the last healing. */
@@ -80,7 +68,7 @@ export class QuorumWait {
 		const wrap = (rest: Generator): Generator => this.operations(rest);
 		const self: Generator = {
 			next: (context) => {
-				const rest = Math.min(restMax, (this.#invokedAt - (this.#period?.from ?? this.#invokedAt)) / 16);
+				const rest = Math.min(restMax, (this.#invokedAt - (this.#since ?? this.#invokedAt)) / 16);
 				const until = Math.ceil(this.#invokedAt + rest);
 				return until > context.time ? pending(self, until) : rewrap(generator.next(context), wrap);
 			},
@@ -90,13 +78,10 @@ export class QuorumWait {
 	}
 
 	#isOver(now: number): boolean {
-		const test = this.#test;
-		const recovery = test.options.recoveryMs * 1e6;
-		if (this.#period === undefined) {
-			const deadline = 1e6 * (test.recoveryLimitMs ?? this.#deadlineMs());
-			this.#period = { from: now, until: now + deadline + Math.max(recovery, overtimeShare * deadline) };
-		}
-		const { from, until } = this.#period;
-		return now >= until || (now >= from + recovery && [...this.#asked.values()].every(Boolean));
+		this.#since ??= now;
+		if (now < Math.max(this.#since + this.#recovery, this.#looksAt)) return false;
+		const pause = this.#look(now);
+		this.#looksAt = now + (pause ?? 0);
+		return pause === undefined;
 	}
 }

@@ -118,7 +118,7 @@ function mainPhase(
 	if (schedule === undefined) return operations;
 	const faults = nemesis(sequence([schedule, once({ f: 'heal-all', value: null })]));
 	if (isQuiet(options)) return any(operations, faults);
-	return any(untilRecovered(Math.max(0, endMs - beganMs), recoveryMs, clients(shortened(paced))), faults);
+	return any(untilRecovered(Math.max(0, endMs - beganMs), recoveryMs, clients(shortened(paced)), pace), faults);
 }
 
 /** Throws a `UsageError` if the function of a workload returned something else, such as a single operation. */
@@ -180,12 +180,13 @@ const pacesMs = [8000, 2000, 500] as const;
  * Ends the clients' generator `recoveryMs` after the faults are healed, and not before `durationMs` have passed. The healing can take
  * long, for example if a server ignores SIGTERM.
  */
-function untilRecovered(durationMs: number, recoveryMs: number, clients: Generator): Generator {
+function untilRecovered(durationMs: number, recoveryMs: number, clients: Generator, pace?: Pace): Generator {
 	const limited = (generator: Generator, plannedEnd: number | undefined, healedAt: number | undefined): Generator => ({
 		next(context) {
 			const planned = plannedEnd ?? context.time + Math.round(durationMs * 1e6);
-			const end =
+			const recovered =
 				healedAt === undefined ? Number.POSITIVE_INFINITY : Math.max(planned, healedAt + Math.round(recoveryMs * 1e6));
+			const end = pace?.extended(recovered) ?? recovered;
 			if (context.time >= end) return exhausted;
 			const next = generator.next(context);
 			const wrap = (rest: Generator): Generator => limited(rest, planned, healedAt);

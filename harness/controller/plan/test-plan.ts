@@ -4,7 +4,9 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { FaultTrigger } from '../prepare/schedule/plan-schedule.ts';
 import { minority, QuorumWait } from './heal-quorum.ts';
 import { idleCrashesOf } from './idle-crashes.ts';
-import { Pace } from './pace/pace.ts';
+import { LongPace } from './pace/long-pace.ts';
+import type { Pace } from './pace/pace.ts';
+import { ProgressPace } from './pace/progress-pace.ts';
 import { scenarioGenerator, scenarioNemeses, triggeredFaultsOfScenario } from './scenario/scenario-generator.ts';
 import type { Silence } from './silence.ts';
 import { RecordingRun } from './steps/recording-run.ts';
@@ -78,8 +80,9 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	const chosen = [...nemeses, ...(planned?.nemeses ?? [])];
 	// A program written against `NodeContext` starts at once. A given schedule has its own times. Only clients see a recovery.
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
-	const pace = options.pace && new Pace(options, test.system, workload, contactsOf(program, test.nodes));
-	const quorum = options.heal && new QuorumWait(test);
+	const ChosenPace = options.pace === 'long' ? LongPace : ProgressPace;
+	const pace = options.pace && new ChosenPace(options, test.system, workload, contactsOf(program, test.nodes));
+	const quorum = options.heal && new QuorumWait(options.recoveryMs);
 	return {
 		nemeses: [...chosen, ...(quorum ? [minority(test)] : []), ...idleCrashesOf(workload, chosen)],
 		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace, quorum),

@@ -121,8 +121,8 @@ export function prepareTest(options: TestOptions, registry: Registry, runtime: R
 	assertTime(test, runtime, registry);
 	assertActions(test);
 	assertClients(test);
-	if (options.steps !== undefined) assertSteps(test, runtime);
 	if (options.pace === 'long') assertLongPace(options, runtime);
+	if (options.steps !== undefined) assertSteps(test, runtime);
 	assertQuorum(test);
 	assertFaultPoints(test, runtime);
 	if (test.schedule !== undefined) assertTriggers(test.schedule, test.nodes, program, runtime);
@@ -253,7 +253,7 @@ function assertQuorum({ options, system, workload }: PreparedTest): void {
 	if (obstacle !== undefined) throw new UsageError(`\`--heal quorum\` cannot run: ${obstacle}`);
 }
 
-function assertLongPace({ schedule, scenario }: TestOptions, { name, traits }: Runtime): void {
+function assertLongPace({ schedule, scenario, steps }: TestOptions, { name, traits }: Runtime): void {
 	if (scenario !== undefined) return;
 	if (!traits.deterministic)
 		throw new UsageError(
@@ -263,6 +263,7 @@ function assertLongPace({ schedule, scenario }: TestOptions, { name, traits }: R
 		throw new UsageError(
 			'Expected `--pace long` without `--schedule`. A statement has its own duration: `crash n1 for 2m`',
 		);
+	if (steps !== undefined) throw new UsageError('Expected `--pace long` without `--steps`, which has its own faults');
 }
 
 function assertFaultPoints({ schedule, nemeses, program, options }: PreparedTest, runtime: Runtime): void {

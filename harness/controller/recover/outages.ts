@@ -109,7 +109,11 @@ function redirectsIn(attempts: readonly RecoveryAttempt[]): readonly string[] {
 }
 
 /** Whether the run has had a time without faults in which all nodes of this node's role answered the attempts. */
-function hasSeenEveryNodeAnswer(node: NodeId, test: PreparedTest, { attempts, faults, exitTimes }: Events): boolean {
+export function hasSeenEveryNodeAnswer(
+	node: NodeId,
+	test: PreparedTest,
+	{ attempts, faults, exitTimes }: Events,
+): boolean {
 	const ofRole = attemptsOfRole(attempts, node, test);
 	const nodeCount = groupBy(ofRole, kindAtNode).length;
 	const periods = [

@@ -3,8 +3,16 @@ import { type Anomaly, contactsOf, type NodeId } from '../../../model/index.ts';
 import { formatSeconds, listOf } from '../../../model/support/words.ts';
 import { deadlineMsOf, expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { groupBy, isAnswered, isServed, type RecoveryAttempt } from '../../recover/attempts.ts';
+import {
+	groupBy,
+	isAnswered,
+	isServed,
+	kindAtNode,
+	type RecoveryAttempt,
+	type SomeAttempts,
+} from '../../recover/attempts.ts';
 import { calmPeriodsOf, delayedUntilOf } from '../../recover/calm-periods.ts';
+import { hasSeenEveryNodeAnswer } from '../../recover/outages.ts';
 import { invalid, type RunFinding } from '../finding.ts';
 import { errorsOf, evidenceOf } from './describe-outage.ts';
 import { late } from './late.ts';
@@ -15,28 +23,60 @@ const checker = 'recovery';
 interface QuorumPeriod {
 	readonly from: number;
 	readonly to: number;
+	readonly up: readonly NodeId[];
 	readonly down: readonly NodeId[];
 }
 
+/** Attempts of one kind without an answer between them. */
+interface Series {
+	readonly failed: readonly RecoveryAttempt[];
+	readonly from: number;
+	readonly unmetMs: number;
+}
+
+/** A single node that fails is only to review, because the promise is about the majority as a whole. */
 export function quorum(run: RecordedRun): readonly RunFinding[] {
 	const { test, attempts } = run;
 	const period = periodOf(run);
 	if (period === undefined) return [];
-	const up = contactsOf(test.program, test.nodes).filter((node) => !period.down.includes(node));
-	const worked = new Set(attempts.filter(isServed).map(({ f }) => f));
-	const inside = attempts.filter(({ f, from }) => from >= period.from && from < period.to && worked.has(f));
-	const [longest] = groupBy(inside, ({ f }) => f)
-		.flatMap((ofKind) => outagesIn(ofKind, period.from))
-		.sort((a, b) => b.unmetMs - a.unmetMs);
-	if (longest === undefined) return [];
-	const { failed, from, unmetMs } = longest;
 	const earlier = { test, faults: run.faults.filter(({ time }) => time <= period.from) };
-	if (unmetMs <= expectedRecoveryMsOf(earlier)) return [];
-	const anomaly = anomalyOf(failed, { ...period, from }, run);
-	// The clients may all have ended up at standbys.
-	const hasAskedAll = up.every((node) => failed.slice(failed.length >> 1).some((one) => one.node === node));
-	if (hasAskedAll && unmetMs >= (test.recoveryLimitMs ?? deadlineMsOf(earlier))) return [invalid(checker, anomaly)];
-	return [late(checker, 'recovery of a majority', { unmetMs, tookMs: unmetMs }, anomaly)];
+	const slow = groupBy(attempts, ({ kind }) => kind)
+		.filter((ofKind) => ofKind.some(isServed))
+		.flatMap((ofKind) => outagesOfKind(ofKind, period, run))
+		.filter(({ unmetMs }) => unmetMs > expectedRecoveryMsOf(earlier))
+		.sort((a, b) => b.unmetMs - a.unmetMs);
+	const deadlineMs = test.recoveryLimitMs ?? deadlineMsOf(earlier);
+	const endless = slow.find((one) => one.unmetMs >= deadlineMs && hasAskedAll(one, period));
+	if (endless !== undefined) return [invalid(checker, anomalyOf(endless, period, run))];
+	const [longest] = slow;
+	if (longest === undefined) return [];
+	const { unmetMs } = longest;
+	return [late(checker, 'recovery of a majority', { unmetMs, tookMs: unmetMs }, anomalyOf(longest, period, run))];
+}
+
+/** Those of the majority, and those of each node that serves this kind without faults. */
+function outagesOfKind(
+	attempts: readonly RecoveryAttempt[],
+	period: QuorumPeriod,
+	{ test, faults }: RecordedRun,
+): readonly Series[] {
+	const inside = attempts.filter(({ from }) => from >= period.from && from < period.to);
+	const mustServe = ([{ node }]: SomeAttempts): boolean =>
+		hasSeenEveryNodeAnswer(node, test, { attempts, faults, exitTimes: [] });
+	// After the recovery time, the run may send all clients to a standby: see `QuorumWatch`.
+	const movedAt = period.from + test.options.recoveryMs * 1e6;
+	const ofMajority = seriesIn(inside, period.from).filter((one) => one.from <= movedAt || hasAskedAll(one, period));
+	return [
+		...ofMajority,
+		...groupBy(inside, kindAtNode)
+			.filter(mustServe)
+			.flatMap((atNode) => seriesIn(atNode)),
+	];
+}
+
+/** The clients may all have ended up at standbys. */
+function hasAskedAll({ failed }: Series, { up }: QuorumPeriod): boolean {
+	return up.every((node) => failed.slice(failed.length >> 1).some((one) => one.node === node));
 }
 
 function periodOf({ test, faults }: RecordedRun): QuorumPeriod | undefined {
@@ -44,11 +84,13 @@ function periodOf({ test, faults }: RecordedRun): QuorumPeriod | undefined {
 	if (inject?.fault.kind !== 'crash' || heal === undefined) return undefined;
 	const others = faults.filter(({ id, time }) => id !== inject.id && time <= heal.time);
 	const calm = calmPeriodsOf(others, delayedUntilOf(test.options), []).find(({ to }) => to > heal.time);
-	return calm && { from: Math.max(inject.time, calm.from), to: heal.time, down: inject.fault.nodes };
+	const down = inject.fault.nodes;
+	const up = contactsOf(test.program, test.nodes).filter((node) => !down.includes(node));
+	return calm && { from: Math.max(inject.time, calm.from), to: heal.time, up, down };
 }
 
-/** Each series of attempts without an answer. The one before the first answer counts from `since`. */
-function outagesIn(attempts: readonly RecoveryAttempt[], since: number) {
+/** The series before the first answer counts from `since`. */
+function seriesIn(attempts: readonly RecoveryAttempt[], since?: number): readonly Series[] {
 	const series: RecoveryAttempt[][] = [[]];
 	for (const attempt of attempts) {
 		if (isAnswered(attempt)) series.push([]);
@@ -56,19 +98,20 @@ function outagesIn(attempts: readonly RecoveryAttempt[], since: number) {
 	}
 	return series.flatMap((failed, index) => {
 		if (failed.length === 0) return [];
-		const from = index === 0 ? since : failed[0]!.from;
+		const from = index === 0 && since !== undefined ? since : failed[0]!.from;
 		return { failed, from, unmetMs: (failed.at(-1)!.from - from) / 1e6 };
 	});
 }
 
-function anomalyOf(failed: readonly RecoveryAttempt[], { from, down }: QuorumPeriod, run: RecordedRun): Anomaly {
+function anomalyOf({ failed, from }: Series, { down }: QuorumPeriod, run: RecordedRun): Anomaly {
 	const last = failed.at(-1)!;
+	const nodes = [...new Set(failed.map(({ node }) => node))].sort();
 	const only = `${listOf(down.toSorted())} ${down.length === 1 ? 'was' : 'were'}`;
 	return {
 		type: 'no-progress',
 		kind: 'quorum',
-		message: `\`${last.f}\` failed for ${formatSeconds(last.from - from)} while only ${only} down: ${errorsOf(failed, run)}.`,
-		meaning: 'A majority of the nodes was up and connected, but did not serve.',
+		message: `\`${last.kind}\` failed at ${listOf(nodes)} for ${formatSeconds(last.from - from)} while only ${only} down: ${errorsOf(failed, run)}.`,
+		meaning: 'A majority of the nodes was up and connected, but these nodes did not serve.',
 		...evidenceOf(failed),
 		at: { timeNanos: from },
 	};

@@ -203,7 +203,8 @@ describe('--pace long', () => {
 		expect([...again.history.events()]).toEqual([...run.history.events()]);
 	});
 
-	it('refuses a schedule', async () => {
+	it('refuses a schedule, and steps', async () => {
+		await expect(runOf({ ...long, steps: 5 })).rejects.toThrow('without `--steps`');
 		await expect(runOf({ ...long, schedule: 'at 1s crash n1' })).rejects.toThrow('without `--schedule`');
 	});
 });

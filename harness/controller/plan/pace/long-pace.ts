@@ -13,8 +13,11 @@ import {
 	usualDeadlineMs,
 } from '../../../model/index.ts';
 import { logUniform } from '../../../model/support/log-uniform.ts';
-import type { ClientProgress } from './progress.ts';
-import type { RunSize } from './run-size.ts';
+import { createRandom } from '../../../model/support/seeded-random.ts';
+import type { FaultWorth } from './fault-turns.ts';
+import { Pace } from './pace.ts';
+import type { ClientEvent, ClientProgress } from './progress.ts';
+import { RunSize, smallestSize, type WorkSource } from './run-size.ts';
 import type { PaceScale } from './scale.ts';
 
 /** A program's timers may have any order of magnitude between these, so each is equally likely. */
@@ -30,14 +33,57 @@ const loadBurstsMax = 30;
 const idleShare = 1 / 4;
 /** A nemesis waits at least this long for a call. */
 const armedMin = 5e9;
+/** Clients that back off rest for this share of the time since the last injection or healing. */
+const backoffShare = 1 / 6;
 
 const never = Number.POSITIVE_INFINITY;
 
+/** `--pace long`. The faults are `LongFaults`, and clients back off when they cannot keep their rate. */
+export class LongPace extends Pace {
+	#faults: LongFaults | undefined;
+	#invokedAt = 0;
+
+	countWork(source: WorkSource): void {
+		this.size = new RunSize(this.options.size ?? smallestSize, this.options.nodeCount, source);
+	}
+
+	get faultsEndedAt(): number | undefined {
+		return this.#faults?.endedAt;
+	}
+
+	override onEvent(event: ClientEvent): void {
+		super.onEvent(event);
+		if (event.type === 'invoke') this.#invokedAt = event.time;
+	}
+
+	override onFault(event: FaultEvent): void {
+		super.onFault(event);
+		this.#faults?.onFault(event);
+	}
+
+	accepts(worth: FaultWorth): boolean {
+		return worth !== 'infrastructure';
+	}
+
+	faults(nemeses: readonly Nemesis[], fromMs: number): Generator {
+		const period = { from: fromMs * 1e6, until: this.options.timeMs * 1e6 };
+		const random = createRandom(this.options.seed, 'turns');
+		this.#faults = new LongFaults(nemeses, period, this.scale, this.progress, random, () => this.size!);
+		return this.#faults;
+	}
+
+	protected restsUntil(): number {
+		if (this.#faults?.keepsRate ?? !this.size!.endsFaults) return 0;
+		const rest = Math.max(this.scale.meanGap, backoffShare * (this.#invokedAt - this.progress.changedAt));
+		return Math.min(this.#invokedAt + rest, this.recoveryFrom);
+	}
+}
+
 /**
- * The operations of the nemesis process with `--pace long`. One fault at a time lasts for seconds to minutes, so that the program's
+ * The operations of the nemesis process. One fault at a time lasts for seconds to minutes, so that the program's
  * timeouts, leases and grace periods run out. The next one comes when the system has served again. Times are in nanoseconds.
  */
-export class LongFaults implements Generator {
+class LongFaults implements Generator {
 	/** When the system had served after the last fault, or had had its time for that. */
 	endedAt: number | undefined;
 	readonly #nemeses: readonly Nemesis[];
