@@ -4,6 +4,7 @@ import {
 	type ClientWait,
 	type Fault,
 	type FaultEvent,
+	longFaultPeriodsOf,
 	type NodeId,
 	programTraitsOf,
 	traitsOf,
@@ -22,9 +23,17 @@ export interface Waiting {
 	readonly patience?: Patience | undefined;
 }
 
-/** How long a recovery from the faults of a run may take before it is to review, in milliseconds. A limit is never extended. */
-export function expectedRecoveryMsOf({ test, faults }: Waiting): number {
-	return test.expectedRecoveryMs + (test.recoveryLimitMs === undefined ? backoffMsOf(faults) : 0);
+/**
+ * How long a recovery may take before it is to review, in milliseconds. Programs and TCP double the pause between their retries, so the
+ * next retry after a long fault may come as much later as the fault has lasted. A limit is never extended.
+ *
+ * @param from when the recovery begins, in nanoseconds. Default: at the last healing
+ */
+export function expectedRecoveryMsOf({ test, faults }: Waiting, from: number = faults.at(-1)?.time ?? 0): number {
+	if (test.recoveryLimitMs !== undefined) return test.expectedRecoveryMs;
+	const earlier = longFaultPeriodsOf(faults.filter(({ time }) => time <= from));
+	const retriedAt = Math.max(from, ...earlier.map((fault) => fault.to + (fault.to - fault.from)));
+	return test.expectedRecoveryMs + Math.ceil((retriedAt - from) / 1e6);
 }
 
 /** @param neededMs a longer time that this system needs. The user's limit comes first */

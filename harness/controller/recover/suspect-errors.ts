@@ -82,10 +82,10 @@ export function findSuspectErrors(
 	const suspects: SuspectErrors[] = [];
 	let causes: readonly FaultEvent[] = [];
 	let isRecovered = true;
-	const expectedNanos = expectedRecoveryMsOf({ test, faults }) * 1e6;
 	for (const period of calmPeriodsOf(faults, delayedUntilOf(test.options), exitTimes)) {
 		if (period.after.length > 0) causes = [...(isRecovered ? [] : causes), ...period.after];
 		const view = new PeriodView(attempts, period, causes);
+		const expectedNanos = expectedRecoveryMsOf({ test, faults }, period.from) * 1e6;
 		isRecovered = view.isRecovered;
 		// Without faults, the run is its own control run.
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));

@@ -38,10 +38,7 @@ function nameOf(subject: string): string {
 	return truncate(behaviorName(subject), 100);
 }
 
-/**
- * How much longer a recovery may take after these faults, in milliseconds. Programs and TCP double the pause between their retries, so
- * the next retry after a long outage may come as much later as the outage has lasted.
- */
+/** The longest pause of a backoff that has grown through all long faults, in milliseconds. A bound that accuses must allow for it. */
 export function backoffMsOf(faults: readonly FaultEvent[]): number {
 	return Math.ceil(longFaultPeriodsOf(faults).reduce((total, { from, to }) => total + to - from, 0) / 1e6);
 }

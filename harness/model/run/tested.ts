@@ -49,7 +49,7 @@ export function testedIn({ options, verdict, history, faults }: RunRecord): Test
 	};
 	return {
 		faults: counts,
-		nanos: history.length === 0 ? 0 : history.event(history.length - 1).time,
+		nanos: history.length === 0 ? (faults.at(-1)?.time ?? 0) : history.event(history.length - 1).time,
 		isVirtual: traitsOf(options.runtime).deterministic,
 		...(verdict.faultsEndedAt !== undefined && options.pace === 'progress' && { isShortened: true }),
 		...(api && { api }),

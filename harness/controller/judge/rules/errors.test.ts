@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defineSystem, type Message, run, type TestDefinition } from '../../../../index.ts';
-import { fromFunction } from '../../../generator/index.ts';
+import { fromFunction, once } from '../../../generator/index.ts';
 import { type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
 
 interface Request {
@@ -613,4 +613,35 @@ it('quotes the first logged error that a run without faults does not have', asyn
 	expect(loggedErrors).toEqual([
 		expect.stringMatching(/^n1 logged \d+ times, first at 5\.\d+ s: ERROR add: status 500: oops$/),
 	]);
+});
+
+it.each([
+	['is valid right after a long fault', 'at 1s crash n1 for 30s', '32s', true],
+	['is to review long after it', 'at 1s pause n2 for 30s; at 70s crash n1 for 1s', '72s', 'unknown'],
+])('a slow recovery %s', async (_, schedule, time, valid) => {
+	const errorOf = ({ since }: Request) => between(0, 25, since) && 'status 503';
+	expect((await verdictOf(errorOf, { schedule, time, recovery: '30s', rate: 10 })).valid).toBe(valid);
+});
+
+it('a paced run goes on until the system serves again', async () => {
+	const until = async (end: number, pace: 'clock' | 'progress') => {
+		const settings = { schedule: 'at 1s crash all for 1s', recovery: '3s', pace };
+		return (await verdictOf(({ since }) => between(0, end, since) && 'status 503', settings)).valid;
+	};
+	expect(await until(6, 'clock')).toBe('unknown');
+	expect(await until(6, 'progress')).toBe(true);
+	expect(await until(30, 'progress')).toBe('unknown');
+	expect(await until(Infinity, 'progress')).toBe(false);
+});
+
+it('the probes end with a final operation, which finishes what they have left open', async () => {
+	const seen: string[] = [];
+	const base = failing(({ type, since }) => {
+		seen.push(type);
+		return type === 'add' && between(0, 12, since) && 'status 503';
+	});
+	const finalOperations = () => once({ f: 'commit', value: null });
+	const system = { ...base, workloads: base.workloads.map((workload) => ({ ...workload, finalOperations })) };
+	await run({ system, seed: 1, schedule: 'at 1s crash all for 1s' });
+	expect(seen.slice(-2)).toEqual(['add', 'commit']);
 });

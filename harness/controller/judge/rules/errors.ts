@@ -136,7 +136,7 @@ function lastedMs(errors: SuspectErrors): number {
 
 function isSlow(errors: SuspectErrors, run: RecordedRun): boolean {
 	if ((errors.type !== 'late' && errors.type !== 'unfinished') || isEndless(errors)) return false;
-	return lastedMs(errors) > expectedRecoveryMsOf(run);
+	return lastedMs(errors) > expectedRecoveryMsOf(run, errors.period.from);
 }
 
 function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {
