@@ -86,7 +86,12 @@ export async function executeCampaign(
 				},
 			},
 		);
-		journal?.end(summary.millis);
+		// Until now, a kill could have lost the run that replaces a withdrawn one.
+		const counted = new Set(summary.runs.map(runKey));
+		journal?.end(
+			summary.millis,
+			[...ended.keys()].filter((key) => !counted.has(key)),
+		);
 		const hasStarted = summary.runs.some((run) => run.result !== 'error' && !hasNothingToTest(run));
 		if (!hasStarted && summary.runs.length > 0 && summary.runs.length < (runs ?? Number.POSITIVE_INFINITY))
 			note('The campaign ended early, because no test could run.');

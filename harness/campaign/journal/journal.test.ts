@@ -34,7 +34,8 @@ describe('Journal', () => {
 			ended: false,
 		});
 		journal.append(endedRun(2, { result: 'error', reason: 'no luck', nondeterministic: true }), 30);
-		journal.end(40);
+		journal.append(endedRun(3), 35);
+		journal.end(40, [runKey(endedRun(3))]);
 		journal.close();
 		expect(read(out)).toMatchObject({ runs: [{ seed: '1' }, { seed: '2' }], millis: 40, ended: true });
 	});

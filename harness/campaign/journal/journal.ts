@@ -58,8 +58,9 @@ export class Journal {
 		this.#write({ type: 'files', program, files });
 	}
 
-	end(millis: number): void {
-		this.#write({ type: 'end', millis });
+	/** @param withdrawn the `runKey` of each run that another one has replaced */
+	end(millis: number, withdrawn: readonly string[] = []): void {
+		this.#write({ type: 'end', millis, ...(withdrawn.length > 0 && { withdrawn }) });
 	}
 
 	close(): void {

@@ -49,6 +49,7 @@ export function readRecord(file: string): CampaignRecord {
 		} else {
 			millis = line.millis;
 			ended = true;
+			for (const key of line.withdrawn ?? []) runs.delete(key);
 		}
 	}
 	const header = Object.keys(builds).length === 0 ? first.header : { ...first.header, builds };

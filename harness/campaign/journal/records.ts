@@ -20,7 +20,7 @@ export type CampaignLine =
 	| { readonly type: 'faultPoints'; readonly report: FaultPointReport; readonly elapsedMs: number }
 	/** All host files that a program is known to use so far. */
 	| { readonly type: 'files'; readonly program: string; readonly files: FolderHashes }
-	| { readonly type: 'end'; readonly millis: number };
+	| { readonly type: 'end'; readonly millis: number; readonly withdrawn?: readonly string[] };
 
 /** The process that writes a journal. Another campaign must not resume it while this process is alive. */
 export interface Controller {
@@ -113,7 +113,7 @@ const line = z.discriminatedUnion('type', [
 	z.object({ type: z.literal('run'), run, elapsedMs: z.number() }),
 	z.object({ type: z.literal('faultPoints'), report: faultPointReport, elapsedMs: z.number() }),
 	z.object({ type: z.literal('files'), program: z.string(), files: folderHashesSchema }),
-	z.object({ type: z.literal('end'), millis: z.number() }),
+	z.object({ type: z.literal('end'), millis: z.number(), withdrawn: strings.optional() }),
 ]);
 
 /** Parses and checks a line. Throws an `Error` with the reason. */

@@ -103,7 +103,7 @@ export class FaultPointSearches implements Search {
 		const isReplaced = report?.failures.some(({ fault, toReview }) => fault !== undefined && !toReview) === true;
 		const failures = search.ended(index, report);
 		for (const suspect of suspects) {
-			if (!isReplaced) await state.keep(suspect).then(() => this.#onVerdict(suspect));
+			if (!isReplaced) this.#onVerdict(suspect);
 			else if (!failures.some((one) => runKey(one) === runKey(suspect))) state.withdraw(suspect);
 		}
 		for (const failure of failures) await this.#record(failure);
@@ -117,11 +117,7 @@ export class FaultPointSearches implements Search {
 		for (let cpuMs = 0; ; ) {
 			const announced = this.#announced.get(search) ?? [];
 			const batch = { ...planned.batch!, announced };
-			const executed = await state.execute(phase, { ...planned, batch }, state.leftMs).catch(async (error) => {
-				// The campaign is interrupted, and keeps what it has.
-				for (const run of suspects) await state.keep(run);
-				throw error;
-			});
+			const executed = await state.execute(phase, { ...planned, batch }, state.leftMs);
 			const suspect = executed?.faultPointReport?.suspect;
 			cpuMs += executed?.cpuMs ?? 0;
 			if (suspect === undefined) return { executed, suspects, cpuMs };
@@ -131,6 +127,7 @@ export class FaultPointSearches implements Search {
 			const run = await state.execute(phase, { ...trial, project: planned.project, mix: planned.mix }, state.leftMs);
 			cpuMs += run?.cpuMs ?? 0;
 			if (run?.result !== 'invalid' || state.runs.some((one) => runKey(one) === runKey(run))) continue;
+			await state.keep(run);
 			suspects.push(reportedPart(run));
 			state.announce(reportedPart(run));
 		}

@@ -83,9 +83,13 @@ async function campaign({ seeds, jobs = 1, budgetMs = null, mode = 'default', sh
 }
 
 test.each([
-	['is replaced by the earliest fault point', true, ['found late', 'withdrawn late', 'end early']],
-	['is the result if the budget ends that search', false, ['found late', 'end late']],
-])('a failed trial is announced at once, and %s', async (_, ends, expected) => {
+	[
+		'is replaced by the earliest fault point',
+		true,
+		['kept late', 'found late', 'withdrawn late', 'kept early', 'end early'],
+	],
+	['is the result if the budget ends that search', false, ['kept late', 'found late', 'kept late', 'end late']],
+])('a failed trial is stored and announced at once, and %s', async (_, ends, expected) => {
 	const events: string[] = [];
 	const late = { ...options, schedule: 'late' };
 	const early = { ...options, schedule: 'early' };
@@ -105,7 +109,11 @@ test.each([
 	const { runs } = await runCampaign(
 		[{ runtime: 'sim', plan: () => [], faultPoints, jobs: 1 }],
 		{ budgetMs: null, bail: null, thresholds: defaultThresholds },
-		{ run, reporters: [{ onFound: note('found'), onWithdrawn: note('withdrawn'), onRunEnd: note('end') }] },
+		{
+			run,
+			keep: async (one) => void note('kept')(one),
+			reporters: [{ onFound: note('found'), onWithdrawn: note('withdrawn'), onRunEnd: note('end') }],
+		},
 	);
 	expect([events, runs.length]).toEqual([expected, 1]);
 });
