@@ -64,6 +64,24 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		expect(report).toMatchObject({ valid: false, findings: { length: 1 }, coverage: { hasStoppedEarly: true } });
 	});
 
+	it.each([
+		['chmod +x value; echo >other; chmod -x value', 'test ! -x value'],
+		['ln -s value link; chmod +x link; echo >other; chmod -x link', 'test ! -x value'],
+		['chmod +t .; echo >other; chmod -t .', 'test ! -k .'],
+	])('sees the mode of a file that is not written: %s', async (script, test) => {
+		expect(await check(script, '--check', test, '--result', 'test -e other')).toMatchObject({
+			findings: expect.arrayContaining([expect.objectContaining({ type: 'check-fails' })]),
+		});
+	});
+
+	it('gives no verdict on a command whose child outlives it', async () => {
+		const script = '(sleep 1; echo junk >value) & echo >other';
+		expect(await check(script, '--check', 'grep -q old value')).toMatchObject({
+			exitCode: 2,
+			reason: expect.stringContaining('Make it wait for its children'),
+		});
+	});
+
 	it('gives no verdict on a command that changes no data', async () => {
 		expect(await check('echo >other', ...isOldOrNew)).toMatchObject({
 			exitCode: 2,

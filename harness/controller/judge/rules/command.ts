@@ -1,6 +1,6 @@
 /** The rules of `exec --check`: what a command may leave after a crash or a failed syscall. */
 import { usualRecoveryMs } from '../../../model/index.ts';
-import { formatSeconds } from '../../../model/support/words.ts';
+import { formatSeconds, listOf } from '../../../model/support/words.ts';
 import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
 import type { CrashTest } from '../../../runtimes/simulation/exec/check/crash-test.ts';
 import {
@@ -50,7 +50,9 @@ export const unclearResult: UnknownFinding = unknown(
 
 /** The most basic finding comes first. */
 export function commandFindings(trial: RecordedTrial): readonly CommandFinding[] {
-	return [hangingCommand, failedCheck, missingResult, lostResult, lateEnd].flatMap((rule) => rule(trial) ?? []);
+	return [hangingCommand, failedCheck, missingResult, lostResult, lateEnd, survivingChildren].flatMap(
+		(rule) => rule(trial) ?? [],
+	);
 }
 
 function hangingCommand({ command, state }: RecordedTrial): CommandFinding | undefined {
@@ -103,6 +105,15 @@ function lateEnd({ test, baseline, command, state }: RecordedTrial): CommandFind
 		);
 	}
 	return undefined;
+}
+
+function survivingChildren({ baseline }: RecordedTrial): CommandFinding | undefined {
+	const names = [...new Set(baseline.command.survivors)];
+	if (names.length === 0) return undefined;
+	return unknown(
+		commandChecker,
+		`The command leaves ${listOf(names)} running, and what happens after its exit was not tested. Make it wait for its children.`,
+	);
 }
 
 function unlessItPasses(

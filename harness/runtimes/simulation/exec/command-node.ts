@@ -75,6 +75,10 @@ export class CommandNode implements NodeProgram {
 		return this.#lateTimers.size > 0;
 	}
 
+	get survivors(): readonly string[] {
+		return this.#execution.survivors ?? [];
+	}
+
 	describeThreads(): readonly string[] {
 		return this.#execution.describeThreads?.() ?? [];
 	}

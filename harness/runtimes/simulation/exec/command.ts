@@ -56,6 +56,8 @@ export interface CommandResult {
 	readonly exitCode: number;
 	/** After a deadlock or at the time limit: one line for each thread, with what it waits for. */
 	readonly threads: readonly string[];
+	/** After an exit: the names of the processes that still ran. */
+	readonly survivors: readonly string[];
 	/** The syscalls, flags and options that the command used, and that the simulation ignored or refused. */
 	readonly unsimulated: readonly UnsimulatedCall[];
 	/** The virtual time that has passed, in milliseconds. */

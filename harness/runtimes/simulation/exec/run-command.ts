@@ -181,6 +181,7 @@ class CommandRun {
 			end,
 			exitCode,
 			threads: end === 'deadlock' || end === 'time-limit' ? this.#node.describeThreads() : [],
+			survivors: this.#node.survivors,
 			unsimulated: this.#cluster.unsimulated(),
 			virtualMs:
 				end === 'time-limit' && !this.#isOutOfCpuTime ? this.#command.timeLimitMs : this.#cluster.clock.now() / 1e6,

@@ -76,6 +76,8 @@ export interface ExitDetails extends ProcessEnd {
 
 /** A program that runs in this thread until it blocks, and continues when it is resumed. */
 export interface Execution {
+	/** The names of the processes that were killed because the first one had exited. */
+	readonly survivors?: readonly string[];
 	/** Runs the program until it blocks or exits. */
 	start(): void;
 	/** Puts a line on stdin. Resume the program if it waits for it. */

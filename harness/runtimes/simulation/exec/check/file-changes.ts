@@ -40,7 +40,7 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 		const ownership = ownerships.get(entry.id);
 		const isSame = before?.kind === entry.kind && before.content === entry.content && nameCounts.get(entry.id) === 1;
 		const hasSameMode = entry.kind !== 'file' || ownership?.mode === host?.ownership.mode;
-		return isSame && hasSameMode ? [] : { ...entry, ownership, before };
+		return isSame && hasSameMode && !host?.hasSetAttributes ? [] : { ...entry, ownership, before };
 	});
 	const paths = new Set(entries.map(({ path }) => path));
 	const removed = [...disk.hostFiles.keys()].filter((path) => !paths.has(path) && isPartOfState(path)).sort();
@@ -91,6 +91,6 @@ function hostContentOf(file: HostFile): string {
 function hashOf(removed: readonly string[], written: readonly WrittenEntry[]): string {
 	return hashOfEntries([
 		...removed.map((path) => ({ path, kind: 'symlink' as const, id: 0, content: '' })),
-		...written.map((entry) => ({ ...entry, content: `${entry.content} ${entry.ownership?.mode}` })),
+		...written.map((entry) => ({ ...entry, content: `${entry.content} ${JSON.stringify(entry.ownership)}` })),
 	]);
 }

@@ -16,7 +16,7 @@ import type { CrashTest } from './crash-test.ts';
 import { contains, type FileChanges, fileChangesOf, type WrittenEntry } from './file-changes.ts';
 
 /** How a run of the command or of a script ended. */
-export interface CommandRun extends Pick<CommandResult, 'exitCode' | 'threads' | 'virtualMs'> {
+export interface CommandRun extends Pick<CommandResult, 'exitCode' | 'threads' | 'survivors' | 'virtualMs'> {
 	/** Why it counts as hanging; undefined if it exited. */
 	readonly hang: string | undefined;
 	/** The last lines of stdout and stderr. */
@@ -73,7 +73,7 @@ export class CommandRuns {
 	}
 
 	#shared(entry: WrittenEntry): WrittenEntry {
-		const key = `${entry.id} ${entry.kind} ${entry.ownership?.mode} ${entry.path}\0${entry.content}`;
+		const key = `${entry.id} ${entry.kind} ${JSON.stringify(entry.ownership)} ${entry.path}\0${entry.content}`;
 		if (!this.#entries.has(key)) this.#entries.set(key, entry);
 		return this.#entries.get(key)!;
 	}
@@ -95,10 +95,11 @@ export class CommandRuns {
 		);
 		const cpuMs = usedMs();
 		if (end.hang !== undefined) this.hangingMs += cpuMs;
-		const { exitCode, threads, virtualMs, hang } = end;
+		const { exitCode, threads, survivors, virtualMs, hang } = end;
 		return {
 			exitCode,
 			threads,
+			survivors,
 			virtualMs,
 			hang,
 			cpuMs,
@@ -127,5 +128,5 @@ function hangOf({ end, virtualMs }: CommandResult, { timeLimitMs }: Limits): str
 
 function endlessComputation(error: unknown): Omit<CommandRun, 'output' | 'cpuMs'> {
 	if (!(error instanceof RuntimeError && error.details.isEndless)) throw error;
-	return { exitCode: 124, threads: [error.message], virtualMs: 0, hang: 'computes without end' };
+	return { exitCode: 124, threads: [error.message], survivors: [], virtualMs: 0, hang: 'computes without end' };
 }

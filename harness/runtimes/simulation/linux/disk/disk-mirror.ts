@@ -192,6 +192,12 @@ export class DiskMirror {
 		this.#files.syncAll(then);
 	}
 
+	/** A state of a command's files includes those of the host whose mode or owner it has changed. */
+	changedAttributes(pathOf: () => string | undefined): void {
+		const path = this.#host && pathOf();
+		if (path?.startsWith('/') && !isVolatile(path)) this.#host?.changedAttributes(path);
+	}
+
 	/** The kernel is about to remove or to replace what has this name. */
 	willRemove(process: Process, path: string): void {
 		const inode = this.#find(path)?.inode;

@@ -19,6 +19,8 @@ export interface HostFile {
 	/** On the simulated disk. */
 	readonly id: number;
 	readonly ownership: Ownership;
+	/** Whether a program has set its mode or owner. */
+	readonly hasSetAttributes?: true;
 	/** The records of a file, or the target of a symlink. */
 	readonly content: readonly ContentChange[] | string;
 }
@@ -57,6 +59,12 @@ export class HostFiles {
 			if (inode?.kind !== 'directory') return;
 			inode = this.#adoptEntry(inode, name);
 		}
+	}
+
+	changedAttributes(path: string): void {
+		this.adopt(path);
+		const file = this.adopted.get(path);
+		if (file !== undefined) this.adopted.set(path, { ...file, hasSetAttributes: true });
 	}
 
 	/** Call it before a program reads the file. */

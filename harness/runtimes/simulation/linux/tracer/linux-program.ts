@@ -60,6 +60,7 @@ export class LinuxProgram implements Execution {
 	#seenChanges = -1;
 	readonly followsClockFaults = true;
 	end: ProgramEnd | undefined;
+	survivors: readonly string[] = [];
 	wait: Wait | undefined;
 
 	constructor(
@@ -280,7 +281,7 @@ export class LinuxProgram implements Execution {
 	#ended(exitCode: number): void {
 		for (const output of this.#outputs) output.end();
 		this.end = { exitCode };
-		// Others may be left of a program whose first process has ended.
+		this.survivors = [...this.#state.processes.values()].map(({ name }) => name);
 		this.dispose();
 	}
 }

@@ -6,7 +6,7 @@ import type { FileTimes } from '../../descriptors/file-times.ts';
 import type { Thread } from '../../process/process.ts';
 import type { ProgramState } from '../../program/program-state.ts';
 import type { Handler, Handlers } from '../handler.ts';
-import { type FileArguments, statArgument } from './path-arguments.ts';
+import { type FileArguments, realPathArgument, statArgument } from './path-arguments.ts';
 
 /** Sets the ctime of a file to the node's current time, and the other given times. */
 export function noteInodeChange(
@@ -27,7 +27,9 @@ const changeInode =
 	(where: FileArguments): Handler =>
 	(program, thread) =>
 	(result) => {
-		if (result === 0) noteInodeChange(program, statArgument(program, thread, where));
+		if (result !== 0) return;
+		noteInodeChange(program, statArgument(program, thread, where));
+		program.disk.changedAttributes(() => realPathArgument(program, thread, where));
 	};
 
 /** A user namespace has only one user, and all its files appear to belong to the caller (`stat.ts`). The kernel then changes no owner. */

@@ -1,5 +1,5 @@
 import { type BigIntStats, fstatSync } from 'node:fs';
-import { lstatIn, statIn } from '../../../../shared/host/paths-in-root.ts';
+import { lstatIn, realPathOf, statIn } from '../../../../shared/host/paths-in-root.ts';
 import { AT_FDCWD, AT_SYMLINK_NOFOLLOW } from '../../../../shared/linux-abi/fcntl.ts';
 import { isUnmirrored } from '../../disk/unmirrored-paths.ts';
 import type { Process, Thread } from '../../process/process.ts';
@@ -30,18 +30,35 @@ export function noteUnmirrored(program: ProgramState, thread: Thread, path: stri
 
 /** Returns the kernel's metadata of the file that a syscall names; undefined if there is none. */
 export function statArgument(program: ProgramState, thread: Thread, where: FileArguments): BigIntStats | undefined {
+	const { process } = thread;
+	const file = namedFile(program, thread, where);
+	if ('fd' in file) return statDescriptor(process, file.fd);
+	return file.follows ? statIn(process.root, file.path) : lstatIn(process.root, file.path);
+}
+
+/** Returns the path of the file that a syscall names, without the symlinks that the syscall follows. */
+export function realPathArgument(program: ProgramState, thread: Thread, where: FileArguments): string | undefined {
+	const { process } = thread;
+	const file = namedFile(program, thread, where);
+	if ('fd' in file) return process.pathOf(file.fd);
+	return file.follows ? realPathOf(process.root, file.path) : file.path;
+}
+
+type NamedFile = { readonly fd: number } | { readonly path: string; readonly follows: boolean };
+
+function namedFile(program: ProgramState, thread: Thread, where: FileArguments): NamedFile {
 	const { tracee, process } = thread;
 	const { fd, path, flags, noFollow } = where;
 	if (path === undefined || tracee.arg(path) === 0 || tracee.readText(tracee.arg(path)) === '') {
 		const own = fd === undefined ? AT_FDCWD : tracee.int(fd);
-		return own === AT_FDCWD ? statIn(process.root, process.folder) : statDescriptor(process, own);
+		return own === AT_FDCWD ? { path: process.folder, follows: true } : { fd: own };
 	}
 	const absolute = pathArgument(program, thread, { ...where, path });
 	if (noFollow || (flags !== undefined && (tracee.int(flags) & AT_SYMLINK_NOFOLLOW) !== 0))
-		return lstatIn(process.root, absolute);
+		return { path: absolute, follows: false };
 	// glibc changes files through this link.
 	const link = /^\/proc\/self\/fd\/(\d+)$/.exec(absolute);
-	return link === null ? statIn(process.root, absolute) : statDescriptor(process, Number(link[1]));
+	return link === null ? { path: absolute, follows: true } : { fd: Number(link[1]) };
 }
 
 function statDescriptor(process: Process, fd: number): BigIntStats | undefined {
