@@ -122,6 +122,8 @@ function describeInjection(fault: Fault, nodes: readonly NodeId[]): string {
 }
 
 function describeHealing(fault: Fault, nodes: readonly NodeId[]): string {
+	if (fault.kind === 'connection-late-request') return 'the held requests arrive';
+	if (fault.kind === 'connection-late-answer') return 'the held answers arrive';
 	if (isConnectionFault(fault)) return `later requests from and to ${listOf(fault.nodes)} pass again`;
 	switch (fault.kind) {
 		case 'cut': {

@@ -49,7 +49,7 @@ export async function replayFolder(folder: string, replaying: Replaying): Promis
 	const [failure] = signedFailures(recorded);
 	const reproduced = failure && showsFailure(replayed, failure.signature, 'operation');
 	const reason = `The replay differs from the original run. ${difference}`;
-	const story = identical ? (recorded.story ?? replayed.story) : replayed.story;
+	const story = identical && valid === recorded.verdict.valid ? (recorded.story ?? replayed.story) : replayed.story;
 	const printed = { ...replayed, ...(story && { story }), ...(identical && output.short && { directory: folder }) };
 	const { system, seed } = recorded.options;
 	const outcome = isUnexplained

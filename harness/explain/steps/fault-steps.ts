@@ -25,7 +25,7 @@ const errorsOf: Partial<Record<FaultKind, readonly string[]>> = {
 };
 
 /** The end of these faults changes nothing by itself. */
-const endsQuietly = /^(?:connection|syscall|client|burst|disk-(?!lost-sync))/;
+const endsQuietly = /^(?:connection-(?!late)|syscall|client|burst|disk-(?!lost-sync))/;
 /** Faults that keep nodes down until they are healed. */
 const stopping: ReadonlySet<string> = new Set(['crash', 'stop', 'new-address']);
 /** The maximum number of failed calls or requests of one fault. */

@@ -61,7 +61,7 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 	const lasted = formatSeconds(Math.max(...outages.map(({ seenAt }) => seenAt)) - from);
 	const before = outages.some(({ lastServed }) => lastServed)
 		? 'had worked, and then'
-		: 'worked without faults, but here';
+		: 'never worked in this run, and';
 	const again = restarted.length > 0 ? `, also after another restart of ${listOf(restarted)}` : '';
 	const symptom = `${kindsOf(outages)} ${before} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.`;
 	const suspects = faultsBehind(outages, faults);
