@@ -164,7 +164,8 @@ export class RunVariation {
 		const { system, workload: usual } = this.#partsOf(test);
 		if (!this.#hasHadFaults) return { workload: usual, isNew: false };
 		const isOpen = test.workload === undefined && test.mutant == null && test.workloadOptions === undefined;
-		const others = isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [];
+		const further = isOpen ? furtherWorkloads(system, usual, test.nodeCount) : [];
+		const others = further.filter(({ changesMembers }) => !(changesMembers && test.heal));
 		this.#newWorkloads ??= createRandom(this.#firstSeed!, 'new workloads').shuffle(others);
 		const workload = this.#newWorkloads.shift();
 		if (workload !== undefined) return { workload, isNew: true };
@@ -247,7 +248,9 @@ export class RunVariation {
 		const strategy = mayDelay ? this.#deal('delays', [swarmName, swarmName, swarmName, 'pct']) : null;
 		const given = { ...test, nemeses: isDrawn ? nemeses : undefined };
 		const { options } = resolveDrawn(given, { ...this.#environment, strategy, drawSeed: () => test.seed! });
-		return isDrawn ? this.#withDamage(this.#withNewKinds(options, system), system) : options;
+		if (!isDrawn) return options;
+		const drawn = this.#withDamage(this.#withNewKinds(options, system), system);
+		return drawn.heal ? { ...drawn, nemeses: this.#nemesesForQuorum(drawn) } : drawn;
 	}
 
 	/** A run that is to get only faults at fault points. It keeps the actions, which reach some that no operation does. */
@@ -316,13 +319,17 @@ export class RunVariation {
 	}
 
 	/** A further node may be out of service after a disk fault or a change of the members, so a run that heals a quorum has none. */
+	#nemesesForQuorum(options: TestOptions): readonly string[] {
+		const drawn = this.#nemesesOf(options);
+		return options.nemeses.filter((_, index) => !drawn[index]!.kinds.some(mayLoseNode));
+	}
+
 	#withHealing(options: TestOptions): TestOptions {
 		const { system, workload } = this.#partsOf(options);
 		const isPromised = system.servesWithMajority && workload.nemeses === undefined && promiseOf(system).has('crash');
 		const isPossible = whyNoQuorum(options, system, workload) === undefined;
 		if (!isPromised || !isPossible || options.concurrency < options.nodeCount) return options;
-		const drawn = this.#nemesesOf(options);
-		const nemeses = options.nemeses.filter((_, index) => !drawn[index]!.kinds.some(mayLoseNode));
+		const nemeses = this.#nemesesForQuorum(options);
 		return nemeses.length > 0 && this.#deal('heals a quorum', [false, false, true])
 			? { ...options, nemeses, heal: 'quorum' }
 			: options;

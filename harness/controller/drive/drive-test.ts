@@ -4,7 +4,6 @@ import {
 	contactsOf,
 	type FaultEvent,
 	type GeneratorEvent,
-	type History,
 	type HistoryEvent,
 	infrastructureOf,
 	isAimed,
@@ -23,7 +22,7 @@ import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
 import { SteadyLoad } from './clients/steady-load.ts';
-import { ClientWaits, type EndedClientWait, type Waiting } from './deadline.ts';
+import { ClientWaits, type EndedClientWait } from './deadline.ts';
 import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
@@ -36,14 +35,13 @@ import { RunningActions } from './faults/running-actions.ts';
 import type { RunListener } from './listener.ts';
 import { LostRequests } from './lost-requests.ts';
 import { errorOfMissedDamage, MissedFaults } from './missed-faults.ts';
-import { QuorumWatch } from './quorum-watch.ts';
+import { QuorumWatch, type WatchedRun } from './quorum-watch.ts';
 import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 import { UsageMeter } from './usage-meter.ts';
 
-export interface DriveEnvironment extends Waiting {
+export interface DriveEnvironment extends WatchedRun {
 	readonly cluster: Cluster;
-	readonly history: History;
 	recordEvent(event: Omit<HistoryEvent, 'index'>): void;
 	recordFault(event: FaultEvent | RefusedFault): void;
 	/** Called before the first operation. */
@@ -219,7 +217,7 @@ class Drive {
 		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, moveOn));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
 		const replaceClients = (error: string): void => this.#driver.replaceClients(error);
-		const moving = { contacts, homes: () => this.#homes, replace: replaceClients };
+		const moving = { contacts, homes: () => this.#homes, drain: () => this.#driver.drainClients() };
 		const majority = this.#listen(new QuorumWatch(this.#environment, moving));
 		if (quorum) this.#listen(quorum).lookWith((now) => majority.look(now));
 		if (steps !== undefined) this.#listen(new Reconnection(contacts, replaceClients));

@@ -55,6 +55,8 @@ export class Driver implements LoadTarget {
 	readonly #clients = new Map<number, ClientProcess>();
 	/** The processes that still wait for an answer, although their threads have moved on. */
 	readonly #leftOpen = new Set<number>();
+	/** The processes that are replaced when their pending operation has ended. */
+	readonly #leaving = new Set<number>();
 	#generator: Generator;
 	#cancelWakeUp: () => void = () => {};
 	/** The number of nemesis operations in flight. */
@@ -138,6 +140,14 @@ export class Driver implements LoadTarget {
 		for (const [process, client] of clients) if (isPending(process)) client.crash(error);
 	}
 
+	/** Replaces each client as soon as it has no pending operation. */
+	drainClients(): void {
+		for (const process of [...this.#clients.keys()]) {
+			if (this.#busy.has(process) || this.#leftOpen.has(process)) this.#leaving.add(process);
+			else this.#retire(process);
+		}
+	}
+
 	/** Starts all due operations, then sleeps until the next one is due or until an operation completes. */
 	#advance(): void {
 		// A client may complete inside `invoke`. The loop below then handles the change.
@@ -204,7 +214,7 @@ export class Driver implements LoadTarget {
 		if (this.#ended) return;
 		const isAwaited = !this.#leftOpen.has(process);
 		this.#release(process);
-		if (completion.type === 'info' || !isAwaited) this.#retire(process);
+		if (this.#leaving.delete(process) || completion.type === 'info' || !isAwaited) this.#retire(process);
 		const event = { ...this.#eventOf(process, completion.type, invocation), process, ...detailsOf(completion) };
 		this.#environment.record(event);
 		if (isAwaited) this.#tell(event);

@@ -24,6 +24,7 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { attemptsIn } from '../recover/attempts.ts';
 import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
 import { awaitFinalReads } from '../recover/final-reads.ts';
+import { awaitedOutagesOf } from '../recover/outages.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { withShardRedirects } from '../recover/shards.ts';
 import type { RunFolder } from '../store/run-folder.ts';
@@ -187,6 +188,7 @@ async function runOperations(
 			},
 			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
+			awaitedOutages: (homes) => awaitedOutagesOf(recovering, homes),
 			onHealed: () => phases.healed(),
 			afterSilence: () => checks.lookAfterSilence(),
 		});

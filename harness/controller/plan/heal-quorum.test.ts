@@ -59,8 +59,8 @@ describe('healing only a quorum', () => {
 		expect(stopped[0]?.fault).toMatchObject({ kind: 'crash', nodes: [expect.any(String), expect.any(String)] });
 	});
 
-	it('is enough for Raft', async () => {
-		const { verdict } = await runOf('raft', 'quorum', ['partition', 'crash']);
+	it.each(['raft', 'single-paxos', 'ben-or'])('is enough for %s', async (system) => {
+		const { verdict } = await runOf(system, 'quorum', ['partition', 'crash']);
 		expect(verdict.valid).toBe(true);
 	});
 

@@ -247,9 +247,9 @@ function assertSteps({ options, program, system, schedule }: PreparedTest, { nam
 	);
 }
 
-function assertQuorum({ options, system, workload }: PreparedTest): void {
+function assertQuorum({ options, system, workload, nemeses, schedule }: PreparedTest): void {
 	if (options.heal === undefined || options.scenario !== undefined) return;
-	const obstacle = whyNoQuorum(options, system, workload);
+	const obstacle = whyNoQuorum(options, system, workload, [...nemeses, ...(schedule?.nemeses ?? [])]);
 	if (obstacle !== undefined) throw new UsageError(`\`--heal quorum\` cannot run: ${obstacle}`);
 }
 

@@ -4,6 +4,7 @@ import { contactsOf, type NodeId, replicaGroupsOf } from '../../model/index.ts';
 import type { StandbyCodes } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
+	attemptsIn,
 	betweenAnswers,
 	codeOf,
 	groupBy,
@@ -17,6 +18,8 @@ import {
 } from './attempts.ts';
 import { isOrdinarySeries } from './baseline.ts';
 import { calmPeriodsOf, delayedUntilOf, firstFaultAt, healedAtOf } from './calm-periods.ts';
+import type { RecoveringRun } from './recovering-run.ts';
+import { withShardRedirects } from './shards.ts';
 import type { Events } from './suspect-errors.ts';
 
 /** A kind of operation that has failed since its last answer. */
@@ -48,6 +51,15 @@ export function findOutages(test: PreparedTest, events: Events, standby: Standby
 	return groupBy(events.attempts, ({ kind }) => kind).flatMap((attempts) =>
 		outagesOfKind(test, { ...events, attempts }, standby),
 	);
+}
+
+/** Those of a run whose operations go on. @param homes see `attemptsIn` */
+export function awaitedOutagesOf(
+	{ test, history, faults }: RecoveringRun,
+	homes: ReadonlyMap<number, NodeId>,
+): readonly Outage[] {
+	const attempts = withShardRedirects(attemptsIn(history, test, homes), faults);
+	return findOutages(test, { attempts, faults, exitTimes: [] }).filter(({ isAwaited }) => isAwaited);
 }
 
 function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes): readonly Outage[] {

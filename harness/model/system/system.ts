@@ -205,6 +205,8 @@ export interface Workload {
 	readonly hasOwnFaultPoints?: boolean;
 	/** False if the system's backups do not contain what it writes, such as user accounts. They are then not checked. */
 	readonly isInBackups?: boolean;
+	/** Whether its operations remove members from the cluster. No minority is then left down. */
+	readonly changesMembers?: boolean;
 	/**
 	 * Functions that a correct system may reject every time, such as a `cas` whose expected value is rarely correct.
 	 * Without this field, a run that rejected all of 100 operations of a function is `unknown`.

@@ -14,6 +14,7 @@ export const benOr: System = {
 	swarmNodeCounts: [3, 4, 5],
 	createNode: (context) => new BenOrNode(context),
 	createClient: createRpcClient,
+	servesWithMajority: true,
 	workloads: [bits],
 	defaultWorkload: 'bits',
 	nemeses: ['partition', 'crash', 'pause'],

@@ -9,6 +9,7 @@ const membership: Workload = {
 	name: 'membership',
 	description: 'As kv, while one process removes a server and adds it again, each in turn',
 	operations: (options) => reserve(1, delayMs(changeIntervalMs, changesOfServers(options)), kvOperations()),
+	changesMembers: true,
 	finalOperations: (options) => phases(addEachServer(options), readEachKey()),
 	checkers: [
 		{ checker: 'linearizability', options: { model: 'kv', only: onlyKv } },

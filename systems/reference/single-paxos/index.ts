@@ -12,6 +12,7 @@ export const singlePaxos: System = {
 	nodeCount: 5,
 	createNode: (context) => new PaxosNode(context),
 	createClient: createRpcClient,
+	servesWithMajority: true,
 	workloads: [consensus],
 	defaultWorkload: 'consensus',
 	nemeses: ['partition', 'crash', 'pause'],

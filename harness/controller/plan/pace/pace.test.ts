@@ -164,6 +164,8 @@ describe('a request that a fault has lost', () => {
 it.each([
 	[{ nodeCount: 2 }, 'at least three nodes'],
 	[{ recoveryLoad: 'off' }, 'only clients can show'],
+	[{ system: 'raft', workload: 'membership' }, 'removes members'],
+	[{ system: 'raft', nemeses: ['member-remove'] }, 'removes members'],
 ] as const)('refuses to heal a quorum with %j', async (given, reason) => {
 	await expect(runOf({ system: 'echo', nemeses, heal: 'quorum', ...given })).rejects.toThrow(reason);
 });
