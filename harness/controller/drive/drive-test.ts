@@ -16,6 +16,7 @@ import {
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { AbortedError, RuntimeError } from '../../runtimes/runtime-error.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
+import { minorityName } from '../plan/heal-quorum.ts';
 import type { FaultWorth } from '../plan/pace/fault-turns.ts';
 import type { ClientEvent } from '../plan/pace/progress.ts';
 import type { TestPlan } from '../plan/test-plan.ts';
@@ -210,7 +211,9 @@ class Drive {
 		if (isDeterministic(cluster))
 			pace?.countWork({
 				work: () => cluster.work(),
-				lacksFault: () => this.#missed.wouldFail(this.#nemesisProcess.idle()),
+				// The minority goes down only when the other faults have ended.
+				lacksFault: () =>
+					this.#missed.wouldFail(this.#nemesisProcess.idle().filter(({ name }) => name !== minorityName)),
 			});
 		const moveOn = (invocation: ClientEvent): void => this.#driver.moveOn(invocation.process, invocation);
 		this.#listen(new SteadyLoad(clock, test.options, moveOn));

@@ -8,14 +8,14 @@ import { type Generator, minorityOf, type Nemesis, replicaGroupsOf } from '../..
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { ClientEvent } from './pace/progress.ts';
 
-const name = 'minority';
+export const minorityName = 'minority';
 /** The longest rest between two operations, in nanoseconds. */
 const restMax = 1e9;
 
 /** Stops the largest possible minority of each role, a different one for each seed. */
 export function minority({ program, nodes }: PreparedTest): Nemesis {
 	return {
-		name,
+		name: minorityName,
 		description: 'stops the largest possible minority, while the others must make progress',
 		kinds: ['crash'],
 		choose({ nodes: targets, random }) {
@@ -60,7 +60,11 @@ export class QuorumWait {
 				freeProcesses.includes('nemesis') && this.#isOver(time) ? exhausted : pending(wait, time + restMax),
 			update: () => wait,
 		};
-		return sequence([once({ f: 'inject', value: name }), once({ f: 'heal-others', value: name }), wait]);
+		return sequence([
+			once({ f: 'inject', value: minorityName }),
+			once({ f: 'heal-others', value: minorityName }),
+			wait,
+		]);
 	}
 
 	/** Makes the clients back off during the wait. */

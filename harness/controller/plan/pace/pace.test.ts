@@ -205,6 +205,11 @@ describe('--pace long', () => {
 		expect([...again.history.events()]).toEqual([...run.history.events()]);
 	});
 
+	it('keeps its size if it heals a quorum', async () => {
+		const { faults } = await runOf(long);
+		expect((await runOf({ ...long, heal: 'quorum' })).faults).toHaveLength(faults.length + 2);
+	});
+
 	it('refuses a schedule, and steps', async () => {
 		await expect(runOf({ ...long, steps: 5 })).rejects.toThrow('without `--steps`');
 		await expect(runOf({ ...long, schedule: 'at 1s crash n1' })).rejects.toThrow('without `--schedule`');
