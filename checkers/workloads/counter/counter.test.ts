@@ -38,8 +38,8 @@ describe('counter', () => {
 		);
 		expect(valid).toBe(false);
 		expect(anomalies.map(({ message }) => message)).toEqual([
-			'The final read of n2 returned 6. The acknowledged additions sum to 5, and those with an unknown result can change it by 0 to 3.',
-			'The final read of n3 returned 3. The acknowledged additions sum to 5, and those with an unknown result can change it by 0 to 3.',
+			'The final read of n2 returned 6. The acknowledged additions sum to 5, and no combination of those with an unknown result explains the difference.',
+			'The final read of n3 returned 3. The acknowledged additions sum to 5, and no combination of those with an unknown result explains the difference.',
 		]);
 		expect(anomalies.map(({ kind }) => kind)).toEqual([undefined, 'lost-update']);
 		const lost = await check(shortHistory(add(0, 5), add(0, 1, 'fail'), finalRead('n1', 6)));

@@ -16,7 +16,7 @@ export function wrongFinalReads(
 ): readonly Anomaly[] {
 	const { min, max } = possible;
 	const onlyGrows = additions.every(({ input }) => Number(input) >= 0);
-	const rest = min === max ? '' : `, and those with an unknown result can change it by ${min} to ${max}`;
+	const rest = min === max ? '' : ', and no combination of those with an unknown result explains the difference';
 	return finalReads
 		.filter(({ output }) => !possible.has(Number(output) - total))
 		.map(({ input, output, invoked }) => ({
