@@ -8,7 +8,7 @@ def serve(data, prefix=""):
     return start(f"{prefix} etcd --data-dir={data} --listen-client-urls={client} --advertise-client-urls={client} --listen-peer-urls={peer}")
 
 
-def post(path, **fields):
+def post(path, service="kv", **fields):
     body = json.dumps({name: base64.b64encode(text.encode()).decode() for name, text in fields.items()})
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-    return json.load(opener.open(f"{client}/v3/kv/{path}", body.encode(), 5))
+    return json.load(opener.open(f"{client}/v3/{service}/{path}", body.encode(), 5))
