@@ -190,6 +190,20 @@ describe('a control run', () => {
 		expect(result).toMatchObject({ valid: true, toReview: [{ behavior: 'stale-read in items' }] });
 	});
 
+	it('whose deletions leave the object excuses an old value only after a deletion', async () => {
+		const keeps: Steps = (h) => flawless(h).create(9).delete(9).read(9);
+		const reverted: Steps = (h) => {
+			h.create(1).change(1, { color: 'blue' }).begin('DELETE /items/1')(unavailable);
+			return h.read(1);
+		};
+		expect(await check(reverted, keeps)).toMatchObject({
+			valid: true,
+			toReview: [{ behavior: 'deleted-object in items' }],
+		});
+		expect((await check(reverted)).valid).toBe(false);
+		expect((await check(lostColor, keeps)).valid).toBe(false);
+	});
+
 	it('with stale reads does not excuse a change that succeeds after a deletion', async () => {
 		const changed: Steps = (h) => h.create(1).read(1).delete(1).change(1, { color: 'blue' });
 		expect(await typesOf(changed, (h) => cases['stale-read'].wrong(h).delete(1))).toEqual(['deleted-object']);
