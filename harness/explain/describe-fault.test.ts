@@ -167,7 +167,7 @@ const told: readonly (readonly [Fault, string, string])[] = [
 	[
 		{ kind: 'connection-late-answer', nodes, probability: 0.1 },
 		'for the next request from or to n1, and 10% of the later ones, the answer is held back',
-		'later requests from and to n1 pass again',
+		'the held answers arrive',
 	],
 	[
 		{ kind: 'connection-split', nodes, probability: 0.1 },
@@ -182,7 +182,7 @@ const told: readonly (readonly [Fault, string, string])[] = [
 	[
 		{ kind: 'connection-late-request', nodes, probability: 0.1 },
 		'for the next request from or to n1, and 10% of the later ones, the request is held back',
-		'later requests from and to n1 pass again',
+		'the held requests arrive',
 	],
 	[
 		{ kind: 'connection-truncated-request', nodes, probability: 0.1 },
