@@ -74,13 +74,15 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		});
 	});
 
-	it('gives no verdict on a command whose child outlives it', async () => {
-		const script = '(sleep 1; echo junk >value) & echo >other';
-		expect(await check(script, '--check', 'grep -q old value')).toMatchObject({
-			exitCode: 2,
-			reason: expect.stringContaining('Make it wait for its children'),
-		});
-	});
+	it.each(['(sleep 1; echo junk >value) & echo >other', 'echo >other || { (sleep 1; echo junk >value) & exit 1; }'])(
+		'gives no verdict on a command whose child outlives it: %s',
+		async (script) => {
+			expect(await check(script, '--check', 'grep -q old value')).toMatchObject({
+				exitCode: 2,
+				reason: expect.stringContaining('Make it wait for its children'),
+			});
+		},
+	);
 
 	it('gives no verdict on a command that changes no data', async () => {
 		expect(await check('echo >other', ...isOldOrNew)).toMatchObject({

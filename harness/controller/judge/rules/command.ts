@@ -107,8 +107,8 @@ function lateEnd({ test, baseline, command, state }: RecordedTrial): CommandFind
 	return undefined;
 }
 
-function survivingChildren({ baseline }: RecordedTrial): CommandFinding | undefined {
-	const names = [...new Set(baseline.command.survivors)];
+function survivingChildren({ baseline, command }: RecordedTrial): CommandFinding | undefined {
+	const names = [...new Set([...baseline.command.survivors, ...(command?.survivors ?? [])])];
 	if (names.length === 0) return undefined;
 	return unknown(
 		commandChecker,
