@@ -7,12 +7,9 @@ const overtime = 1.1;
 
 export interface WatchedRun extends Waiting {
 	/** What must work, but fails at the end of the history so far: see `Outage`. */
-	awaitedOutages(homes: ReadonlyMap<number, NodeId>): readonly {
-		readonly scope: string;
-		readonly nodes: readonly NodeId[];
-		readonly from: number;
-		readonly failed: readonly { readonly to: number }[];
-	}[];
+	awaitedOutages(
+		homes: ReadonlyMap<number, NodeId>,
+	): readonly { readonly nodes: readonly NodeId[]; readonly from: number }[];
 }
 
 interface Clients {
@@ -31,21 +28,20 @@ export class QuorumWatch {
 	readonly #run: WatchedRun;
 	readonly #clients: Clients;
 	readonly #all: readonly NodeId[];
-	#up: readonly NodeId[];
 	#wait: { readonly since: number; readonly schedule: Eventually } | undefined;
 
 	constructor(run: WatchedRun, clients: Clients) {
 		this.#run = run;
 		this.#clients = clients;
 		this.#all = [...clients.contacts];
-		this.#up = this.#all;
 	}
 
 	onFault({ type, fault }: FaultEvent): void {
 		if (!('leavesQuorum' in fault)) return;
 		const up = this.#all.filter((node) => type === 'heal' || !fault.nodes.includes(node));
-		if (up.length > 0) this.#up = up;
-		this.#moveClientsTo(this.#up);
+		const { contacts } = this.#clients;
+		if (up.length > 0) contacts.splice(0, contacts.length, ...up);
+		this.#clients.drain();
 	}
 
 	/** Returns the pause before the next look, or undefined if the wait is over. */
@@ -53,20 +49,9 @@ export class QuorumWatch {
 		const deadlineMs = this.#run.test.recoveryLimitMs ?? deadlineMsOf(this.#run);
 		this.#wait ??= { since: now, schedule: new Eventually(overtime * deadlineMs, now) };
 		const { since, schedule } = this.#wait;
-		const outages = this.#run
+		const hasOutage = this.#run
 			.awaitedOutages(this.#clients.homes())
-			.filter(({ from, nodes }) => from <= since && nodes.some((node) => this.#up.includes(node)));
-		if (outages.length === 0) return undefined;
-		// A client that times out moves on, so a silent node would get no further requests.
-		const silent = outages.find(({ failed }) => failed.some(({ to }) => to <= now));
-		const asked = silent && outages.every(({ scope }) => scope === 'node') ? silent.nodes : this.#up;
-		if (asked.join() !== this.#clients.contacts.join()) this.#moveClientsTo(asked);
-		return schedule.afterLook(1, now, now);
-	}
-
-	#moveClientsTo(nodes: readonly NodeId[]): void {
-		const { contacts } = this.#clients;
-		contacts.splice(0, contacts.length, ...nodes);
-		this.#clients.drain();
+			.some(({ from, nodes }) => from <= since && nodes.some((node) => this.#clients.contacts.includes(node)));
+		return hasOutage ? schedule.afterLook(1, now, now) : undefined;
 	}
 }

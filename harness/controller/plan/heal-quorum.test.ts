@@ -73,7 +73,7 @@ describe('healing only a quorum', () => {
 	it('is to review if one node of the majority is silent', async () => {
 		expect((await runOf('partial', undefined)).verdict.valid).toBe(true);
 		const { verdict } = await runOf('partial', 'quorum');
-		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/^`touch` failed at n1 for/);
+		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/^`touch` failed at n1 for [34]\d\d/);
 	});
 
 	it('is not enough for a system that needs every node, which is detected', async () => {

@@ -63,11 +63,8 @@ function outagesOfKind(
 	const inside = attempts.filter(({ from }) => from >= period.from && from < period.to);
 	const mustServe = ([{ node }]: SomeAttempts): boolean =>
 		hasSeenEveryNodeAnswer(node, test, { attempts, faults, exitTimes: [] });
-	// After the recovery time, the run may send all clients to a standby: see `QuorumWatch`.
-	const movedAt = period.from + test.options.recoveryMs * 1e6;
-	const ofMajority = seriesIn(inside, period.from).filter((one) => one.from <= movedAt || hasAskedAll(one, period));
 	return [
-		...ofMajority,
+		...seriesIn(inside, period.from),
 		...groupBy(inside, kindAtNode)
 			.filter(mustServe)
 			.flatMap((atNode) => seriesIn(atNode)),
