@@ -112,8 +112,7 @@ function failingKeys(
 		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
-		const onOtherKey = healed.findLast((one) => one.kind === kind && isServed(one) && !ofKey.includes(one));
-		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary, onOtherKey }];
+		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];
 	};
 	const serving = faults.length > 0 && nodes.length > 1 ? working : new Set<string>();
 	const redirects = new Set(attempts.filter(({ outcome }) => outcome === 'redirected').map(codeOf));

@@ -41,8 +41,6 @@ export interface Outage {
 	readonly isAwaited: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
 	readonly ordinary: readonly string[];
-	/** For a key: a served attempt of this kind on another key. Repeating it shows how the system answers a duplicate. */
-	readonly onOtherKey?: RecoveryAttempt | undefined;
 }
 
 /** @param standby what a run without faults has shown */

@@ -8,7 +8,6 @@ import {
 	type AttemptEnd,
 	betweenAnswers,
 	codeOf,
-	hasNoReply,
 	isAnswered,
 	isServed,
 	isTurnedAway,
@@ -44,6 +43,8 @@ export interface ProbedOutage extends Outage, ProbeResult {
 export interface ProbedErrors extends SuspectErrors, ProbeResult {
 	/** The probes up to the last one that has failed. */
 	readonly probes: ErrorCount;
+	/** The further probes that were sent right after a failed one. */
+	readonly afterErrors: ErrorCount;
 }
 
 /**
@@ -86,8 +87,8 @@ export class OutageProbes {
 		let left = nodes.length;
 		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[], errors: number): void => {
 			if (probe !== undefined && !works && errors < repeatedMax) {
-				this.#send(prober, probe, node, (end, isOrdinary) => {
-					if (!isOrdinary) last = end;
+				prober.send(probe, node, (end) => {
+					if (!this.#isOrdinary(end)) last = end;
 					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
 					else {
 						works = true;
@@ -108,21 +109,6 @@ export class OutageProbes {
 		};
 		for (const node of nodes) ask(node, [...probes], 0);
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
-	}
-
-	/** A request without a reply may have taken effect. A new error is then ordinary if a duplicate on another key gets it too. */
-	#send(
-		prober: Prober,
-		probe: RecoveryAttempt,
-		node: NodeId,
-		done: (end: AttemptEnd, isOrdinary: boolean) => void,
-	): void {
-		const { onOtherKey } = this.result;
-		prober.send(probe, node, (end) => {
-			if (this.#isOrdinary(end)) done(end, true);
-			else if (onOtherKey === undefined || !hasNoReply(probe) || this.#showsFailure(probe, end)) done(end, false);
-			else prober.send(onOtherKey, onOtherKey.node, (other) => done(end, symptomOf(other) === symptomOf(end)));
-		});
 	}
 
 	/** A refusal is ordinary, unless the outage consists of it. */
@@ -153,6 +139,7 @@ export class ErrorProbes {
 	readonly #knownSymptoms: ReadonlySet<string>;
 	#sent = 0;
 	#count: ErrorCount = { errors: 0, attempts: 0 };
+	#afterErrors: ErrorCount = { errors: 0, attempts: 0 };
 	#seenAt: number;
 	#endedAt: number | undefined;
 	/** Whether a duplicate has failed, and was served later. */
@@ -181,25 +168,45 @@ export class ErrorProbes {
 			endedAt: this.#endedAt,
 			isConfirmed,
 			probes: this.#count,
+			afterErrors: this.#afterErrors,
 		};
 	}
 
 	/** Sends probes until one fails, or the errors are shown to be over. */
 	round(prober: Prober, clock: Clock, done: () => void, successes = 0): void {
-		const index = this.#sent++ % this.#probes.length;
-		const probe = this.#probes[index]!;
 		const sentAt = clock.now();
 		const proof = this.#errors.proof!;
-		prober.send(probe, probe.node, (end) => {
-			const isError = this.#hear(probe, end);
-			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
+		this.#send(prober, this.#sent++, (isError) => {
 			if (isError) {
 				this.#seenAt = sentAt;
 				this.#count = { errors: this.#count.errors + 1, attempts: this.#sent };
-			} else if (successes + 1 >= proof.successes) this.#endedAt = clock.now();
-			const pause = Math.max(0, Math.ceil(sentAt + proof.nanos / proof.successes - clock.now()));
-			if (isError || this.#endedAt !== undefined) done();
-			else clock.setTimer(pause, () => this.round(prober, clock, done, successes + 1));
+				this.#sendAfterError(prober, done);
+			} else if (successes + 1 >= proof.successes) {
+				this.#endedAt = clock.now();
+				done();
+			} else {
+				const pause = Math.max(0, Math.ceil(sentAt + proof.nanos / proof.successes - clock.now()));
+				clock.setTimer(pause, () => this.round(prober, clock, done, successes + 1));
+			}
+		});
+	}
+
+	/** Shows whether an error hits one request, or all requests for a while. */
+	#sendAfterError(prober: Prober, done: () => void): void {
+		this.#send(prober, this.#sent, (isError) => {
+			const { errors, attempts } = this.#afterErrors;
+			this.#afterErrors = { errors: errors + Number(isError), attempts: attempts + 1 };
+			done();
+		});
+	}
+
+	#send(prober: Prober, position: number, done: (isError: boolean) => void): void {
+		const index = position % this.#probes.length;
+		const probe = this.#probes[index]!;
+		prober.send(probe, probe.node, (end) => {
+			const isError = this.#hear(probe, end);
+			if (index > 0 && this.#served.has(probe)) this.#probes[index] = this.#spares.pop() ?? probe;
+			done(isError);
 		});
 	}
 

@@ -148,9 +148,17 @@ describe('errors without any fault', () => {
 		expect(new Set(verdicts)).toEqual(new Set([false, 'unknown']));
 	});
 
-	it.each(['status 503', 'busy'])('are to review if they begin late, and may be maintenance: %s', async (error) => {
-		const system = failing(({ now }) => now > 7 && now % 1 > 0.8 && error);
-		expect((await run({ system, seed: 1 })).verdict.valid).toBe('unknown');
+	describe.each(['status 500', 'status 503', 'busy'])('that begin late, with %s', (error) => {
+		const verdictWith = async (fails: (request: Request) => boolean) =>
+			(await run({ system: failing((one) => one.now > 7 && fails(one) && error), seed: 1 })).verdict.valid;
+
+		it.each([0.2, 0.5])('are to review if they are outages of %d s, as in maintenance', async (seconds) => {
+			expect(await verdictWith(({ now }) => now % 1 < seconds)).toBe('unknown');
+		});
+
+		it('are invalid if they hit requests at any time', async () => {
+			expect(await verdictWith(({ chance }) => chance(0.3))).toBe(false);
+		});
 	});
 
 	it('are not valid if they begin early, and a fresh start does not have them', async () => {
@@ -248,8 +256,8 @@ describe('errors that end', () => {
 	});
 
 	it('are to review if they are far more frequent than without faults', async () => {
-		const outcome = await outcomeOf((request) => comesBack(request) || (request.chance(0.004) && 'status 500'));
-		expect(outcome).toEqual(['unknown', 'errors of add: status 500']);
+		const errorOf = (request: Request) => comesBack(request) || (request.chance(0.004) && 'status 500');
+		expect(await outcomeOf(errorOf, { seed: 2 })).toEqual(['unknown', 'errors of add: status 500']);
 	});
 
 	it.each(['8s', '40s'])('are to review if one node is slow to recover, with --recovery %s', async (recovery) => {
@@ -499,12 +507,16 @@ describe('a key that the clients have left behind', () => {
 		expect((await afterwards('status 500: broken'))[0]).toBe('unknown');
 	});
 
-	it('may reject a request that had got no reply, if other keys reject duplicates alike', async () => {
+	it.each([
+		['status 409', true],
+		['status 500', 'unknown'],
+	])('may only refuse the duplicate of a request that had got no reply: %s', async (error, valid) => {
 		const errorOf = (key: number, { value, isRepeated, since = -1 }: Request) => {
-			if (key === 1 && since >= 0 && value > 56) return since < 2 ? 'hangs' : 'status 500: duplicate';
-			return isRepeated && 'status 500: duplicate';
+			if (key === 1 && since >= 0 && value > 56) return since < 2 ? 'hangs' : error;
+			return isRepeated && error;
 		};
-		expect(await outcomeWith(errorOf, { schedule: 'at 100ms crash all for 10ms; at 1s clock-skew' })).toEqual([true]);
+		const [verdict] = await outcomeWith(errorOf, { schedule: 'at 100ms crash all for 10ms; at 1s clock-skew' });
+		expect(verdict).toBe(valid);
 	});
 
 	it('is not hidden by ordinary errors', async () => {

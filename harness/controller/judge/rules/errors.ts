@@ -6,8 +6,8 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { hasNoReply, mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline } from '../../recover/baseline.ts';
+import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
+import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
 import { findSuspectErrors, hasWorkedAtFirst, type SuspectErrors } from '../../recover/suspect-errors.ts';
@@ -21,6 +21,7 @@ import { accusationOf } from './outages.ts';
 const checker = 'recovery';
 /** Errors that the control run has too count only if they are more frequent with this significance. */
 const significance = 0.01;
+const mayBeMaintenance = 'They are short outages that end and come back without any fault, as in periodic maintenance';
 
 /** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
 export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
@@ -73,16 +74,16 @@ function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	const start = new FreshStart(errors, run);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
-		const isDoubtful =
-			errors.endedAt === undefined && (areDeclined(errors) || !hasWorkedAtFirst(errors, start.rate, run.attempts));
-		return isDoubtful ? [itemOf(errors, run)] : findingsOf([errors], run);
+		if (errors.endedAt !== undefined) return findingsOf([errors], run);
+		if (areShortOutages(errors)) return [itemOf(errors, run, mayBeMaintenance)];
+		return hasWorkedAtFirst(errors, start.rate, run.attempts) ? findingsOf([errors], run) : [itemOf(errors, run)];
 	};
 	return { checker, level: 'open', control: start.spec, conclude };
 }
 
-/** A node that serves in between may declare itself unavailable on purpose, for maintenance or to shed load. */
-function areDeclined({ failed }: SuspectErrors): boolean {
-	return failed.every((one) => one.outcome === 'unavailable' && !hasNoReply(one));
+/** Whether they hit periods of time rather than single requests. Each period then ends, so these errors come back and are not endless. */
+function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
+	return isMoreFrequent(afterErrors, probes);
 }
 
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
@@ -143,7 +144,7 @@ function breaksLimit(errors: SuspectErrors, { test }: RecordedRun): boolean {
 	return errors.type !== 'refused' && lastedMs(errors) > (test.options.recoveryLimitMs ?? Number.POSITIVE_INFINITY);
 }
 
-function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
+function itemOf(errors: SuspectErrors, run: RecordedRun, reason?: string): RunFinding {
 	const { type, kind, symptom, failed, causes } = errors;
 	const around = type === 'change' ? ` around ${changeOf(causes.at(-1)!.fault)}` : '';
 	// Allowing errors that end must not allow those that last.
@@ -158,7 +159,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun): RunFinding {
 	return toReview(checker, {
 		behavior: `errors of ${kind}${around}${withoutEnd}: ${symptom}`,
 		anomaly: anomalyOf(errors, run),
-		reason: reasons[type] ?? whyErrorsMayBeIntended(errors),
+		reason: reason ?? reasons[type] ?? whyErrorsMayBeIntended(errors),
 		count: failed.length,
 	});
 }

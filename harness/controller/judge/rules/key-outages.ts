@@ -116,7 +116,9 @@ function sinceFirstFailure(outage: ProbedOutage, { recovery, faults }: Recovered
 	return { ...outage, from: Math.max(recovery.from, outage.failed[0].from) };
 }
 
-function doubtAbout({ isAwaited, lastServed }: ProbedOutage): string {
+function doubtAbout({ isAwaited, isConfirmed, lastServed }: ProbedOutage): string {
+	if (!isConfirmed)
+		return "The system may only have rejected the probes as duplicates. If so, return `outcome: 'refused'` from the client";
 	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
 	return lastServed
 		? 'The key still answers an earlier request, so the failures may depend on the input'
