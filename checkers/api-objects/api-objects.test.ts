@@ -202,6 +202,9 @@ describe('a control run', () => {
 		});
 		expect((await check(reverted)).valid).toBe(false);
 		expect((await check(lostColor, keeps)).valid).toBe(false);
+		const revertedTwice: Steps = (h) =>
+			reverted(h).change(1, { color: 'green' }).read(1).change(1, { color: 'pink' }).read(1);
+		expect((await check(revertedTwice, keeps)).valid).toBe(false);
 	});
 
 	it('with stale reads does not excuse a change that succeeds after a deletion', async () => {

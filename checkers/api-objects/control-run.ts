@@ -4,7 +4,7 @@
  *
  * The runs are compared by rule and not by object: a timer hits other objects in each run.
  */
-import type { ApiBehavior } from '../../harness/model/index.ts';
+import type { ApiBehavior, ApiResource } from '../../harness/model/index.ts';
 import type { JudgedResource } from './judge-resource.ts';
 import { type RuleViolation, restsOnRead } from './violation.ts';
 
@@ -29,16 +29,16 @@ export type Classification =
  * @param control the same resource in the control run; undefined if there is none
  */
 export function classificationsOf(
-	judged: JudgedResource,
+	resource: ApiResource,
 	control: JudgedResource | undefined,
 ): (violation: RuleViolation) => Classification {
-	const { allowed = [], forbidden = [] } = judged.resource.requirements ?? {};
+	const { allowed = [], forbidden = [] } = resource.requirements ?? {};
 	const isForbidden = (behavior: ApiBehavior): boolean => forbidden.some((hint) => names(hint, behavior));
 	const volatile = volatileFieldsOf(control).filter((field) => !isForbidden({ type: 'lost-update', field }));
 	const behaviors = behaviorsOf(control, volatile);
 	return (violation) => {
 		const { type, field } = violation;
-		const explainsIt = (behavior: ApiBehavior): boolean => explains(behavior, violation, judged);
+		const explainsIt = (behavior: ApiBehavior): boolean => explains(behavior, violation, resource);
 		const hint = forbidden.find((one) => names(one, violation));
 		if (hint !== undefined) return { kind: 'confirmed', hint };
 		const intended = allowed.find(explainsIt);
@@ -81,8 +81,7 @@ function names(hint: ApiBehavior, { type, field }: ApiBehavior): boolean {
 }
 
 /** Whether a service with this behavior can cause the violation without a bug. */
-function explains(behavior: ApiBehavior, violation: RuleViolation, { resource, requests }: JudgedResource): boolean {
-	const { put, patch } = resource;
+function explains(behavior: ApiBehavior, violation: RuleViolation, { put, patch }: ApiResource): boolean {
 	const { type, field } = violation;
 	if (behavior.field !== undefined && behavior.field !== field) return false;
 	if (behavior.type === type) return true;
@@ -98,9 +97,8 @@ function explains(behavior: ApiBehavior, violation: RuleViolation, { resource, r
 		case 'lost-object':
 			if (isAboutValue) return put?.whenAbsent === 'creates' || patch?.whenAbsent === 'creates';
 			return ['missing-object', 'duplicated-id', 'duplicated-value', 'impossible-answers'].includes(type);
-		// A `DELETE` that leaves the object may change it instead, for example to an earlier version.
 		case 'deleted-object':
-			if (isAboutValue) return mayFollowDeletion(violation, requests);
+			if (isAboutValue) return violation.mayBeDeletion === true;
 			return field === undefined && (type === 'stale-read' || type === 'impossible-answers');
 		case 'lost-update':
 		case 'oversold':
@@ -110,12 +108,6 @@ function explains(behavior: ApiBehavior, violation: RuleViolation, { resource, r
 		default:
 			return false;
 	}
-}
-
-function mayFollowDeletion({ proof }: RuleViolation, requests: JudgedResource['requests']): boolean {
-	return requests
-		.filter(({ kind, outcome }) => kind === 'delete' && outcome !== 'rejected')
-		.some(({ id, operation }) => proof.some((one) => one.id === id && operation.invoked < one.operation.completed));
 }
 
 /** Whether the control run has checked the rule: it knows the field, and each kind of request in the proof has succeeded there. */

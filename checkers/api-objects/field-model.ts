@@ -12,7 +12,7 @@ export interface FieldStep {
 	readonly output: FieldState;
 }
 
-/** A restart may have given the field a different value. */
+/** The field may have got any value, as in a restart. */
 export const reset: FieldStep = { f: 'reset', input: null, output: null };
 
 /** One field of one object. If no step has a value, the model checks only whether the object exists. */

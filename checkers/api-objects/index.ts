@@ -86,7 +86,7 @@ function classifyViolations(
 	const emptied = resources.filter(hasLostObjects);
 	return resources.map((judged) => {
 		const control = controls.find(({ resource }) => resource.route === judged.resource.route);
-		const ruleOn = classificationsOf(judged, control);
+		const ruleOn = classificationsOf(judged.resource, control);
 		// A creation may need an object of another resource.
 		const lastCreation = emptied.length > 0 ? undefined : judged.lastCreation;
 		return {

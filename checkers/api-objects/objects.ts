@@ -59,13 +59,32 @@ function judgeRule(
 	resets: readonly number[],
 	deadline: number,
 ): readonly (RuleViolation | 'undecided')[] {
-	const proof = search(lifetime, field, resets, deadline);
+	const proof = search(lifetime, (requests) => stepsOf(requests, field), resets, deadline);
 	if (proof === undefined) return [];
 	if (proof === 'undecided') return [proof];
-	const violation = field === undefined ? existenceViolation(lifetime, proof) : fieldViolation(lifetime, field, proof);
+	const violation =
+		field === undefined ? existenceViolation(lifetime, proof) : explainField(lifetime, field, proof, resets, deadline);
+	if (violation === 'undecided') return [violation];
 	if (!restsOnRead(violation)) return [violation];
 	const writes = { ...lifetime, requests: lifetime.requests.filter(({ kind }) => kind !== 'read') };
 	return [violation, ...judgeRule(writes, field, resets, deadline)];
+}
+
+/** Prefers a violation that remains if a `DELETE` may change the field. */
+function explainField(
+	lifetime: ObjectLifetime,
+	field: string,
+	proof: readonly ObjectRequest[],
+	resets: readonly number[],
+	deadline: number,
+): RuleViolation | 'undecided' {
+	const changes = lifetime.requests
+		.filter(({ kind }) => kind === 'delete')
+		.map((request) => ({ request, step: reset }));
+	const withChanges = (requests: readonly ObjectRequest[]) => [...stepsOf(requests, field), ...changes];
+	const remaining = changes.length === 0 ? proof : search(lifetime, withChanges, resets, deadline);
+	if (remaining === 'undecided') return remaining;
+	return { ...fieldViolation(lifetime, field, remaining ?? proof), mayBeDeletion: remaining === undefined };
 }
 
 /**
@@ -74,7 +93,7 @@ function judgeRule(
  */
 function search(
 	{ requests }: ObjectLifetime,
-	field: string | undefined,
+	stepsFor: (requests: readonly ObjectRequest[]) => readonly RequestStep[],
 	resets: readonly number[],
 	deadline: number,
 ): readonly ObjectRequest[] | 'undecided' | undefined {
@@ -83,7 +102,7 @@ function search(
 	for (const attempt of likely.length < requests.length ? [likely, requests] : [requests]) {
 		const timeoutMs = Math.min(fieldTimeoutMs, deadline - nowUnlessInterrupted());
 		if (timeoutMs <= 0) return 'undecided';
-		const { history, origins } = historyOf(stepsOf(attempt, field), resets);
+		const { history, origins } = historyOf(stepsFor(attempt), resets);
 		const { valid, anomalies } = checkHistory(history, { model: fieldModel, timeoutMs });
 		if (valid === true) return undefined;
 		proof =

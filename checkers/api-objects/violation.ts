@@ -16,6 +16,8 @@ export interface RuleViolation extends ApiBehavior {
 	readonly pageSize?: number;
 	/** The field had been read correctly and then changed, or has a value that no request sent. */
 	readonly isSpontaneous?: boolean;
+	/** The field is linearizable if each `DELETE` may have changed it once, for example to an earlier version. */
+	readonly mayBeDeletion?: boolean;
 }
 
 export function restsOnRead({ proof }: RuleViolation): boolean {
