@@ -8,7 +8,7 @@
  * - Each other choice has a deck, which is shuffled again when it runs out. So each value comes early, and the choices are
  *   independent. The first run takes the top card of each deck: it is the system's usual test without faults.
  * - A run with faults has the swarm of its seed, and a few promised kinds of faults that no earlier run had.
- * - Some runs have a few long faults instead of many short ones.
+ * - Half of the runs with timed faults have a few long faults instead of many short ones.
  * - Triggered faults prefer what earlier runs have not tried.
  *
  * Options that the user has set are kept. Every choice ends up in the options of the run, so its replay command needs no campaign.
@@ -68,8 +68,6 @@ const faultModes = ['faultPoints', 'times', 'mixed'] as const;
 /** Runs without faults are rare, because the others have concurrent clients and calm stretches too. */
 const faultDeck: readonly boolean[] = [false, ...Array(7).fill(true)];
 
-const longDeck: readonly boolean[] = [false, false, false, false, true];
-
 const faultPointNemeses: { readonly [Kind in EffectKind]?: string } = {
 	kill: 'fault-point-kill',
 	'power-failure': 'fault-point-power-failure',
@@ -107,6 +105,7 @@ export class RunVariation {
 	/** The position in Luby's sequence. */
 	#position = 0;
 	#longPosition = 0;
+	#firstLongKind = 0;
 	/** The further workloads that have had no run. */
 	#newWorkloads: Workload[] | undefined;
 	#hasHadFaults = false;
@@ -136,9 +135,10 @@ export class RunVariation {
 		this.#firstSeed ??= seed;
 		const { workload, isNew } = this.#nextWorkload(seed);
 		const named = { ...this.#given, seed, workload: workload.name };
-		const long = this.#hasHadFaults && !isNew && this.#deal('is long', longDeck) && this.#asLong(named, experience);
-		if (long) return long;
 		const faults = isNew ? this.#deal('first faults', faultModes) : this.#nextFaults();
+		const isLong = faults === 'times' && !isNew && this.#deal('is long', [false, true]);
+		const long = isLong && this.#asLong(named, experience);
+		if (long) return long;
 		const isSweep = faults === 'faultPoints' && this.#usesFaultPoints && this.#effectsOf(named).includes('kill');
 		// Stalls multiply the cost of each node, and a race needs no further one.
 		const isSmall = isNew || isSweep || (this.#count > 0 && this.#hasStalls(named));
@@ -279,16 +279,24 @@ export class RunVariation {
 		const all = mix.includes(swarmName) ? promised : mix;
 		if (all.length === 0) return undefined;
 		const absent = hasMinority(usual, system) ? all.filter((name) => absences.includes(name)) : [];
-		const nemeses = this.#deal('long faults', [all, all, ...absent.map((name) => [name])]);
+		const only = this.#deal('absence', [undefined, undefined, ...absent]);
 		const length = this.#affordable(named, luby(this.#longPosition++), experience);
 		return {
 			...this.#resolve({ ...this.#withSetup(named), timeMs: Math.max(usual.recoveryMs, 1_000) }),
-			nemeses,
+			nemeses: only === undefined ? this.#inTurn(all) : [only],
 			pace: 'long',
 			size: length * smallestSize,
 			idleNemeses: 'allowed',
 			...triedFaultsFor(usual, experience),
 		};
+	}
+
+	/** A run has time for only a few long faults, so each run begins further into the list. */
+	#inTurn(nemeses: readonly string[]): readonly string[] {
+		const order = createRandom(this.#firstSeed!, 'long faults').shuffle(nemeses);
+		const first = this.#firstLongKind % order.length;
+		this.#firstLongKind += newKindsPerRun;
+		return [...order.slice(first), ...order.slice(0, first)];
 	}
 
 	#withNewKinds(options: TestOptions, system: System): TestOptions {

@@ -35,11 +35,11 @@ async function callWith(timeout: number, settings: Partial<TestDefinition>) {
 
 describe.skipIf(whyNoPython !== undefined)('a program that waits', () => {
 	it.each([
-		['answer', 3, [8, 2.7, 3.3]],
-		['request', 20, [42, 18, 22]],
+		['answer', 3, [8, 2.7, 3.3, 2.7]],
+		['request', 20, [42, 18, 22, 18]],
 	])('gets a late %s around its timeout of %i s', async (message, timeout, expected) => {
 		const { seconds } = await callWith(timeout, { nemesis: `fault-point-late-${message}`, pace: 'long', size: 30_000 });
-		expect(seconds.slice(0, 3)).toEqual(expected);
+		expect(seconds.slice(0, 4)).toEqual(expected);
 	});
 
 	it.each([

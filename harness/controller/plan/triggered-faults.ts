@@ -131,7 +131,7 @@ export class TriggeredFaults {
 		});
 	}
 
-	/** Any node may get the next delay, because the last one may have moved a lease. */
+	/** The delays take turns until the nemesis is healed. Any node may get the next one, because the last one may have moved a lease. */
 	#delayAgain({ name, fault }: Active, [forMs, ...laterMs]: readonly number[]): void {
 		if (forMs === undefined || !isAimed(fault) || !isConnectionFault(fault)) return;
 		const { clock } = this.#cluster;
@@ -139,7 +139,7 @@ export class TriggeredFaults {
 		this.#listen(name, ({ node, at, connectionEffects }) => {
 			const isAlike = at.target === fault.at.target && connectionEffects?.includes(effectOfAction(fault));
 			return isAlike && clock.now() >= from
-				? { name, fault: { ...fault, nodes: [node], at }, forMs, laterMs }
+				? { name, fault: { ...fault, nodes: [node], at }, forMs, laterMs: [...laterMs, forMs] }
 				: undefined;
 		});
 	}

@@ -113,7 +113,7 @@ class LongFaults implements Generator {
 		random: Random,
 		size: () => RunSize,
 	) {
-		this.#nemeses = random.shuffle(nemeses);
+		this.#nemeses = nemeses;
 		this.#minUntil = period.until;
 		this.#scale = scale;
 		this.#progress = progress;
@@ -136,7 +136,8 @@ class LongFaults implements Generator {
 		if (nemesis !== this.#nemesis) return;
 		if (type === 'inject') this.#isUnderLoad = 'underLoad' in fault;
 		// A fault that has healed by itself may come again.
-		this.#until = time + (type === 'inject' ? this.#drawDuration(fault) : this.#armedNanos);
+		const nanos = type === 'inject' ? this.#drawDuration(fault) : this.#armedNanos;
+		this.#until = Math.min(time + nanos, this.#since + longest);
 	}
 
 	next({ time }: GeneratorContext): Next {
