@@ -67,6 +67,7 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 	it.each([
 		['chmod +x value; echo >other; chmod -x value', 'test ! -x value'],
 		['ln -s value link; chmod +x link; echo >other; chmod -x link', 'test ! -x value'],
+		['chmod +x value; chmod -x value; echo >other', 'test ! -x value'],
 		['chmod +t .; echo >other; chmod -t .', 'test ! -k .'],
 	])('sees the mode of a file that is not written: %s', async (script, test) => {
 		expect(await check(script, '--check', test, '--result', 'test -e other')).toMatchObject({
@@ -83,6 +84,11 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 			});
 		},
 	);
+
+	it('says that the check does not get the timestamps that the command sets', async () => {
+		const result = await call('exec', '--check', 'true', '--', 'touch', '-d', '2001-01-01', 'value');
+		expect(stderrOf(result)).toContain('timestamps in the files that a check gets');
+	});
 
 	it('gives no verdict on a command that changes no data', async () => {
 		expect(await check('echo >other', ...isOldOrNew)).toMatchObject({

@@ -14,6 +14,8 @@ const verbs: Readonly<Record<FaultPointCall, string>> = {
 	link: 'links',
 	unlink: 'removes',
 	mkdir: 'creates the directory',
+	chmod: 'changes the mode of',
+	chown: 'changes the owner of',
 	answer: 'answers',
 	request: 'sends',
 };

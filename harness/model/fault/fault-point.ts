@@ -27,6 +27,8 @@ export const faultPointCalls = [
 	'link',
 	'unlink',
 	'mkdir',
+	'chmod',
+	'chown',
 	'answer',
 	'request',
 ] as const;

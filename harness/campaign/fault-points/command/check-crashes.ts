@@ -84,7 +84,8 @@ function planOf(
 }
 
 function whyNothingToTest({ data }: CrashTest, states: readonly FileChanges[]): string | undefined {
-	if (states.some((state) => contentsOf(changesIn(state, data)).size > 0)) return undefined;
+	const ofData = states.map((state) => changesIn(state, data));
+	if (ofData.some((state) => contentsOf(state).size > 0 || state.hash !== ofData[0]!.hash)) return undefined;
 	const nameOf = (path: string): string => relative('.', path) || '.';
 	const [other] = states.flatMap((state) => [...contentsOf(state).keys()].slice(-1));
 	const hint =

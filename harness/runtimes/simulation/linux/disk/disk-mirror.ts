@@ -192,6 +192,11 @@ export class DiskMirror {
 		this.#files.syncAll(then);
 	}
 
+	/** Whether `exec --check` copies the states of its files to other machines. */
+	get isChecked(): boolean {
+		return this.#host !== undefined;
+	}
+
 	/** A state of a command's files includes those of the host whose mode or owner it has changed. */
 	changedAttributes(pathOf: () => string | undefined): void {
 		const path = this.#host && pathOf();

@@ -11,13 +11,14 @@ import type { ProgramState, SyscallInterceptor } from '../program/program-state.
 import { captureStack } from '../stacks/capture-stack.ts';
 import { stackOf } from '../stacks/stack-of.ts';
 import { noSpace } from '../syscalls/files/disk-full.ts';
+import { attributeCalls } from './attribute-calls.ts';
 import type { FileCall, Recognizers } from './file-call.ts';
 import { nameCalls } from './name-calls.ts';
 import { readAndSyncCalls } from './read-sync-calls.ts';
 import { sendsOf } from './sends.ts';
 import { writeCalls } from './write-calls.ts';
 
-const recognizers: Recognizers = { ...nameCalls, ...writeCalls, ...readAndSyncCalls };
+const recognizers: Recognizers = { ...nameCalls, ...writeCalls, ...readAndSyncCalls, ...attributeCalls };
 
 /**
  * A scan reads all mapped files. It precedes this many calls at each fault point, so that the simulated disk has stores and

@@ -45,6 +45,15 @@ const changeOwner =
 		return changeInode(where)(program, thread);
 	};
 
+const changeExtendedAttribute =
+	(where: FileArguments): Handler =>
+	(program, thread) =>
+	(result) => {
+		if (result !== 0) return;
+		noteInodeChange(program, statArgument(program, thread, where));
+		if (program.disk.isChecked) program.ignored(thread, 'extended attributes in the files that a check gets');
+	};
+
 /** Returns the nanoseconds that a syscall gives for the atime and the mtime, which may be `UTIME_NOW` or `UTIME_OMIT`. */
 function requestedNanos({ tracee, call: number }: Thread, at: number): readonly number[] {
 	if (at === 0) return [UTIME_NOW, UTIME_NOW];
@@ -61,6 +70,7 @@ const changeTimes =
 		if (result !== 0 || (atime === UTIME_OMIT && mtime === UTIME_OMIT)) return;
 		const file = statArgument(program, thread, where);
 		if (file === undefined) return;
+		if (program.disk.isChecked) program.ignored(thread, 'timestamps in the files that a check gets');
 		noteInodeChange(program, file, {
 			...(atime !== UTIME_OMIT && { atime: atime === UTIME_NOW ? program.wallNanos : file.atimeNs }),
 			...(mtime !== UTIME_OMIT && { mtime: mtime === UTIME_NOW ? program.wallNanos : file.mtimeNs }),
@@ -77,12 +87,12 @@ export const attributeSyscalls: Handlers = {
 	[call.fchown]: changeOwner({ fd: 0 }, 1),
 	[call.lchown]: changeOwner({ path: 0, noFollow: true }, 1),
 	[call.fchownat]: changeOwner({ fd: 0, path: 1, flags: 4 }, 2),
-	[call.setxattr]: changeInode({ path: 0 }),
-	[call.lsetxattr]: changeInode({ path: 0, noFollow: true }),
-	[call.fsetxattr]: changeInode({ fd: 0 }),
-	[call.removexattr]: changeInode({ path: 0 }),
-	[call.lremovexattr]: changeInode({ path: 0, noFollow: true }),
-	[call.fremovexattr]: changeInode({ fd: 0 }),
+	[call.setxattr]: changeExtendedAttribute({ path: 0 }),
+	[call.lsetxattr]: changeExtendedAttribute({ path: 0, noFollow: true }),
+	[call.fsetxattr]: changeExtendedAttribute({ fd: 0 }),
+	[call.removexattr]: changeExtendedAttribute({ path: 0 }),
+	[call.lremovexattr]: changeExtendedAttribute({ path: 0, noFollow: true }),
+	[call.fremovexattr]: changeExtendedAttribute({ fd: 0 }),
 	[call.utime]: changeTimes({ path: 0 }, 1),
 	[call.utimes]: changeTimes({ path: 0 }, 1),
 	[call.futimesat]: changeTimes({ fd: 0, path: 1 }, 2),

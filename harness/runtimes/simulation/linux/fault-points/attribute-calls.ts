@@ -1,0 +1,25 @@
+import { lstatIn } from '../../../shared/host/paths-in-root.ts';
+import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
+import { type FileArguments, realPathArgument } from '../syscalls/files/path-arguments.ts';
+import { isOwnPath, type Recognizer, type Recognizers } from './file-call.ts';
+
+/** Such a call writes only to the journal, which never fails in the simulation. */
+const change =
+	(kind: 'chmod' | 'chown', where: FileArguments): Recognizer =>
+	(program, thread) => {
+		const path = realPathArgument(program, thread, where);
+		if (!isOwnPath(path) || lstatIn(thread.process.root, path) === undefined) return undefined;
+		return { call: kind, path, errors: [] };
+	};
+
+/** The syscalls that change the mode or the owner of a file. */
+export const attributeCalls: Recognizers = {
+	[call.chmod]: change('chmod', { path: 0 }),
+	[call.fchmod]: change('chmod', { fd: 0 }),
+	[call.fchmodat]: change('chmod', { fd: 0, path: 1 }),
+	[call.fchmodat2]: change('chmod', { fd: 0, path: 1, flags: 3 }),
+	[call.chown]: change('chown', { path: 0 }),
+	[call.fchown]: change('chown', { fd: 0 }),
+	[call.lchown]: change('chown', { path: 0, noFollow: true }),
+	[call.fchownat]: change('chown', { fd: 0, path: 1, flags: 4 }),
+};
