@@ -1,4 +1,5 @@
-import { readFileSync } from 'node:fs';
+import { execSync } from 'node:child_process';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkCrashes } from '../../campaign/fault-points/command/check-crashes.ts';
@@ -88,6 +89,18 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 	it('says that the check does not get the timestamps that the command sets', async () => {
 		const result = await call('exec', '--check', 'true', '--', 'touch', '-d', '2001-01-01', 'value');
 		expect(stderrOf(result)).toContain('timestamps in the files that a check gets');
+	});
+
+	it.each([
+		['mkfifo pipe', 'rm pipe', 'is a FIFO'],
+		['true', 'mkfifo pipe', 'is a FIFO'],
+		['ln value link', 'echo new >value', 'has other hard links'],
+		['ln value link', 'chmod +x value', 'has other hard links'],
+	])('refuses a state that it cannot copy: %s, %s', async (before, script, reason) => {
+		const data = mkdtempSync(join(folder, 'data-'));
+		execSync(`echo old >value; ${before}`, { cwd: data });
+		const result = await call('exec', '--check', 'true', '--', 'sh', '-c', `cd ${data}; ${script}`);
+		expect([result.exitCode, stderrOf(result)]).toEqual([254, expect.stringContaining(reason)]);
 	});
 
 	it('gives no verdict on a command that changes no data', async () => {

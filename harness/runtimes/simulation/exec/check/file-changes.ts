@@ -1,3 +1,4 @@
+import { UsageError } from '../../../../model/index.ts';
 import type { CrashState } from '../../../fault-point-observer.ts';
 import type { HostFile } from '../../linux/disk/host-files.ts';
 import type { Ownership } from '../../linux/disk/ownership.ts';
@@ -25,7 +26,10 @@ export const noChanges: FileChanges = { hash: hashOf([], []), removed: [], writt
 
 const hostContents = new WeakMap<HostFile, string>();
 
-/** Call it at the moment of the state, because the disk gets more files of the host as the command runs. */
+/**
+ * Call it at the moment of the state, because the disk gets more files of the host as the command runs. Throws a `UsageError` if the
+ * state would differ from the one on Linux.
+ */
 export function fileChangesOf({ records, owners = [] }: CrashState, disk: CommandDisk): FileChanges {
 	const entries = entriesOf(records).filter(({ path }) => isPartOfState(path));
 	const ownerships = new Map([
@@ -42,9 +46,23 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 		const hasSameMode = entry.kind !== 'file' || ownership?.mode === host?.ownership.mode;
 		return isSame && hasSameMode && !host?.hasSetAttributes ? [] : { ...entry, ownership, before };
 	});
+	refuseUnsimulated(written, disk);
 	const paths = new Set(entries.map(({ path }) => path));
 	const removed = [...disk.hostFiles.keys()].filter((path) => !paths.has(path) && isPartOfState(path)).sort();
 	return { hash: hashOf(removed, written), removed, written };
+}
+
+function refuseUnsimulated(written: readonly WrittenEntry[], { hostFiles, specialFiles }: CommandDisk): void {
+	const [special] = specialFiles;
+	if (special !== undefined)
+		throw new UsageError(
+			`Cannot check a change of ${special}, which is a FIFO, a socket or a device. Keep it out of --data`,
+		);
+	for (const [path, host] of hostFiles) {
+		const entry = host.hasOtherNames ? written.find(({ id }) => id === host.id) : undefined;
+		if (entry !== undefined && (entry.content !== hostContentOf(host) || host.hasSetAttributes))
+			throw new UsageError(`Cannot check a change of ${path}, which has other hard links. Test a copy of the data`);
+	}
 }
 
 /** The changes at or below these absolute paths. */

@@ -237,6 +237,11 @@ export class DiskMirror {
 		if (resolved !== undefined && resolved.inode === undefined) this.#files.createSymlink(resolved, target);
 	}
 
+	/** A FIFO or a socket has got this name. */
+	madeSpecial(path: string): void {
+		this.#host?.changedSpecial(path);
+	}
+
 	madeFolder(path: string): void {
 		const resolved = this.#find(path, true);
 		if (resolved !== undefined && resolved.inode === undefined) this.#files.create(resolved, 'directory');

@@ -19,6 +19,8 @@ export interface HostFile {
 	/** On the simulated disk. */
 	readonly id: number;
 	readonly ownership: Ownership;
+	/** Whether it is a file of the data that has further hard links. The machine's first change separates it from them. */
+	readonly hasOtherNames: boolean;
 	/** Whether a program has set its mode or owner. */
 	readonly hasSetAttributes?: true;
 	/** The records of a file, or the target of a symlink. */
@@ -40,6 +42,8 @@ export interface HostView {
 export class HostFiles {
 	/** Those that are on the simulated disk, by their path on the host. A directory precedes its entries. */
 	readonly adopted: Map<string, HostFile> = new Map();
+	/** The FIFOs, sockets and devices of the data that programs have created or changed. The simulated disk cannot hold them. */
+	readonly special: Set<string> = new Set();
 	readonly #files: FileSystem;
 	readonly #view: HostView;
 	/** The host's path of each of its directories, and the names that were looked up there. */
@@ -65,6 +69,10 @@ export class HostFiles {
 		this.adopt(path);
 		const file = this.adopted.get(path);
 		if (file !== undefined) this.adopted.set(path, { ...file, hasSetAttributes: true });
+	}
+
+	changedSpecial(path: string): void {
+		if (this.#view.isData(path)) this.special.add(path);
 	}
 
 	/** Call it before a program reads the file. */
@@ -94,7 +102,8 @@ export class HostFiles {
 		if (inode.kind === 'directory') this.#folders.set(inode, { path, seen: new Set() });
 		const content = inode.kind === 'file' ? contentOf(inode) : inode.kind === 'symlink' ? inode.target : '';
 		const ownership = { mode: facts.mode & 0o7777, uid: facts.uid, gid: facts.gid };
-		this.adopted.set(path, { kind: inode.kind, id: inode.id, ownership, content });
+		const hasOtherNames = facts.isFile() && facts.nlink > 1 && this.#view.isData(path);
+		this.adopted.set(path, { kind: inode.kind, id: inode.id, ownership, hasOtherNames, content });
 		return inode;
 	}
 
@@ -102,7 +111,10 @@ export class HostFiles {
 		const add = (make: (id: number) => Inode): Inode => this.#files.addExisting(directory, name, make);
 		if (facts.isDirectory()) return add((id) => new Directory(id));
 		if (facts.isSymbolicLink()) return add((id) => new SymbolicLink(id, readlinkSync(path)));
-		if (!facts.isFile()) return undefined;
+		if (!facts.isFile()) {
+			this.changedSpecial(path);
+			return undefined;
+		}
 		if (facts.blocks * 512 > limitOf('memoryMb') * 2 ** 20)
 			throw memoryExceeded('files, which the simulation keeps in memory');
 		const handle = openForReading(path);

@@ -58,6 +58,11 @@ export class MachineDisk {
 		return this.#host?.adopted ?? new Map();
 	}
 
+	/** See `HostFiles.special`. */
+	get specialFiles(): ReadonlySet<string> {
+		return this.#host?.special ?? new Set();
+	}
+
 	/** Gives the folder, or a copy of it, the files that the simulated disk has. */
 	restoreIn(folder: string, { root }: FileSystem): void {
 		restore(folder, root, { before: this.#files?.root, ownerships: this.#ownerships });

@@ -27,6 +27,7 @@ const create =
 		mirror(program, thread, path);
 		const file = lstatIn(thread.process.root, path);
 		if (file?.isFIFO()) expectFifos(program);
+		if (file?.isFIFO() || file?.isSocket()) program.disk.madeSpecial(path);
 		noteInodeChange(program, file, isNew ? timesOfNewFile(program) : {});
 		noteEntryChange(program, thread, path);
 	};
@@ -72,6 +73,7 @@ const rename =
 			// Linux does nothing if both names are links to the same file.
 			if (result !== 0 || (replaced !== undefined && replaced.ino === moved?.ino && replaced.dev === moved.dev)) return;
 			program.disk.renamed(process, from, to);
+			if (moved?.isFIFO() || moved?.isSocket()) program.disk.madeSpecial(to);
 			for (const file of [moved, replaced]) noteInodeChange(program, file);
 			for (const path of [from, to]) noteEntryChange(program, thread, path);
 		};

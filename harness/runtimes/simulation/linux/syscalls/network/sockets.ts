@@ -181,7 +181,10 @@ function noteSocketFile(program: ProgramState, { tracee, process }: Thread): voi
 	const address = tracee.read(tracee.arg(1), tracee.int(2));
 	if (address.length <= familySize || address.readUInt16LE(0) !== AF_UNIX) return;
 	const [name] = address.toString('utf8', familySize).split('\0');
-	if (name) notePathChange(program, process, dirname(program.disk.resolve(process, AT_FDCWD, name)));
+	if (!name) return;
+	const path = program.disk.resolve(process, AT_FDCWD, name);
+	program.disk.madeSpecial(path);
+	notePathChange(program, process, dirname(path));
 }
 
 /** A `bind` without a name gets five hexadecimal digits in the abstract namespace: see unix(7). The kernel would choose them at random. */
