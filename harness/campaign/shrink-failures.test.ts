@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { run } from '../../index.ts';
 import { registry } from '../../registry.ts';
+import { behaviorsToReview, lateItem } from '../model/index.ts';
 import { Shrinker, shrinkOne } from './shrink-failures.ts';
 import { endedRun } from './testing/runs.ts';
 
@@ -21,4 +22,32 @@ it('pauses at its limit without an error', async () => {
 	const directory = join(out, 'latest');
 	const task = { run: { ...endedRun(1), directory }, directory, budgetMs: 1000, limitMs: 0 };
 	expect(await shrinkOne(task, { registry })).toMatchObject({ isPaused: true });
+});
+
+it('charges the campaign for the time that a confirmation waits', async () => {
+	const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+	onTestFinished(() => now.mockRestore());
+	const tookMs = await new Shrinker({ budgetMs: 1000 }).shrink({ run: endedRun(1) }, 0, async () => {
+		now.mockReturnValue(60_000);
+		return { isPaused: false, usedMs: 5 };
+	});
+	expect(tookMs).toBe(60_000);
+});
+
+it('gets only the longest of several delays of one kind', () => {
+	const anomaly = { type: 'no-progress', message: '', operations: [] };
+	const late = (seed: number, subject: string, ms: number) => ({
+		...endedRun(seed),
+		toReview: [lateItem(subject, ms, anomaly)],
+	});
+	const runs = [
+		late(1, 'recovery', 20_000),
+		late(2, 'recovery', 40_000),
+		late(3, 'jobs', 20_000),
+		late(4, 'recovery', 30_000),
+	];
+	expect(behaviorsToReview(runs).map((one) => [one.item.behavior, one.run.seed, one.runs.length])).toEqual([
+		['recovery within 60s', '2', 3],
+		['jobs within 30s', '3', 1],
+	]);
 });

@@ -41,7 +41,10 @@ export interface ShrinkTask extends FailureOfRun {
 	readonly directory: string;
 	/** See `ShrinkOptions`. */
 	readonly budgetMs: number;
-	/** After this time, shrinking and story end as if they were interrupted. */
+	/**
+	 * After this real time, shrinking and story end as if they were interrupted. A confirmation on Linux uses almost no CPU time, but
+	 * keeps its worker from the search.
+	 */
 	readonly limitMs: number;
 }
 
@@ -84,7 +87,7 @@ export class Shrinker {
 
 	/**
 	 * Writes the repro, the story and the report into the folder of the run. Further behaviors of the same run get subfolders.
-	 * Returns the time that it took, in milliseconds.
+	 * Returns the real time that it took, in milliseconds.
 	 *
 	 * @param waiting the number of failures that may come after it
 	 * @param limitMs the time after which it pauses. `shrinkRest` continues from the repro
@@ -112,7 +115,7 @@ export class Shrinker {
 		if (shrunk) this.#keep({ ...failure, shrunk, file: join(directory, 'repro.json') });
 		this.#leftMs -= usedMs;
 		if (isPaused) this.#paused.add(key);
-		return usedMs;
+		return elapsedMs();
 	}
 
 	/** A continued search replaces its earlier result. */
@@ -184,7 +187,7 @@ export async function shrinkOne(
 	{ registry, signal }: ShrinkEnvironment,
 ): Promise<ShrinkResult> {
 	const usedMs = traitsOf(run.runtime).deterministic ? measureSimulation() : measureTime();
-	using deadline = new Deadline(limitMs, usedMs, signal);
+	using deadline = new Deadline(limitMs, measureTime(), signal);
 	const main = mainAnomaly(run);
 	const options = { budgetMs, directory, anomaly: toReview ?? main?.behavior ?? main?.type };
 	const environment = { registry, versions, signal: deadline.signal };

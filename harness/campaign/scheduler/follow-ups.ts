@@ -18,7 +18,7 @@ import type { SeedSearch } from './seed-search.ts';
 export interface FailureShrinker {
 	/** Whether the failure is of a kind that it has not tried, and its budget has time left. */
 	wants(run: CampaignRun): boolean;
-	/** Pauses after `limitMs` of CPU time. Returns the CPU time, in milliseconds. */
+	/** Pauses after `limitMs` of real time. Returns the time that it took, in milliseconds. */
 	shrink(run: CampaignRun, limitMs: number): Promise<number>;
 }
 
@@ -38,7 +38,7 @@ export class FollowUps implements Search {
 	#leftMs: number;
 	#isShrinking = false;
 
-	/** @param limitMs the CPU time of all follow-ups while the seeds go on */
+	/** @param limitMs the time of all follow-ups while the seeds go on */
 	constructor(
 		state: CampaignState,
 		seeds: Pick<SeedSearch, 'isNeeded' | 'isPast'>,
@@ -124,9 +124,9 @@ export class FollowUps implements Search {
 		this.#isShrinking = true;
 		try {
 			const job = { phase: 'shrinking', planned: run } as const;
-			const cpuMs = await this.#state.during(job, () => this.#shrinker!.shrink(run, this.#leftMs));
-			this.#leftMs -= cpuMs;
-			return cpuMs;
+			const tookMs = await this.#state.during(job, () => this.#shrinker!.shrink(run, this.#leftMs));
+			this.#leftMs -= tookMs;
+			return tookMs;
 		} finally {
 			this.#isShrinking = false;
 		}

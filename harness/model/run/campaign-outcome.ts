@@ -3,6 +3,7 @@ import { countOf } from '../support/words.ts';
 import { countAssertions } from './assertions.ts';
 import type { CampaignResult, CampaignRun, CampaignSummary, Thresholds } from './campaign.ts';
 import { describeCoverage, type FaultPointCoverage, faultPointCoverageOf } from './fault-point-search.ts';
+import { delayOf } from './recovery-limit.ts';
 
 /** The thresholds of a campaign that sets none: no unknown run, no error, at least one run. */
 export const defaultThresholds: Thresholds = { unknownShareMax: 0, errorShareMax: 0, runsMin: 1, okShareMin: 0 };
@@ -30,22 +31,29 @@ export function closingLine(runs: Iterable<CampaignRun>): string {
 export interface BehaviorToReview {
 	/** Its example in `run`. */
 	readonly item: ReviewItem;
-	/** The run with the lowest seed among `runs`. One that has no anomaly comes first. */
+	/** The run with the lowest seed that has this very item. One that has no anomaly comes first. */
 	readonly run: CampaignRun;
 	readonly runs: readonly CampaignRun[];
 }
 
-/** Each behavior once. The result does not depend on the order in which runs with different seeds ended. */
+/**
+ * Each behavior once. The longest delay stands for the shorter ones, because accepting it accepts them too. The result does not depend
+ * on the order in which runs with different seeds ended.
+ */
 export function behaviorsToReview(all: readonly CampaignRun[]): readonly BehaviorToReview[] {
 	const rank = ({ result }: CampaignRun): number => (result === 'invalid' ? 1 : 0);
 	const sorted = all
 		.filter(({ toReview }) => toReview !== undefined)
 		.sort((a, b) => rank(a) - rank(b) || Number(BigInt(a.seed) - BigInt(b.seed)));
+	const secondsOf = ({ behavior }: ReviewItem): number => delayOf(behavior)?.seconds ?? 0;
 	const groups = new Map<string, BehaviorToReview & { readonly runs: CampaignRun[] }>();
 	for (const run of sorted) {
 		for (const item of run.toReview ?? []) {
-			const key = JSON.stringify([run.system, item.behavior]);
-			if (groups.get(key)?.runs.push(run) === undefined) groups.set(key, { item, run, runs: [run] });
+			const key = JSON.stringify([run.system, delayOf(item.behavior)?.subject ?? item.behavior]);
+			const group = groups.get(key);
+			if (group === undefined || secondsOf(item) > secondsOf(group.item))
+				groups.set(key, { item, run, runs: [...new Set([run, ...(group?.runs ?? [])])] });
+			else if (!group.runs.includes(run)) group.runs.push(run);
 		}
 	}
 	return [...groups.values()];

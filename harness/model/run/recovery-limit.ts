@@ -26,11 +26,14 @@ export function lateItem(subject: string, tookMs: number, anomaly: Anomaly): Rev
 
 /** The longest time that the user's entries in `allow` give this subject, in milliseconds. Undefined if none is about it. */
 export function allowedDelayMs(subject: string, allow: readonly string[] = []): number | undefined {
-	const seconds = allow.flatMap((behavior) => {
-		const [, named, time] = /^(.*) within (\d+)s$/.exec(behavior) ?? [];
-		return named === nameOf(subject) ? Number(time) : [];
-	});
-	return seconds.length === 0 ? undefined : 1000 * Math.max(...seconds);
+	const delays = allow.flatMap((behavior) => delayOf(behavior) ?? []).filter((one) => one.subject === nameOf(subject));
+	return delays.length === 0 ? undefined : 1000 * Math.max(...delays.map(({ seconds }) => seconds));
+}
+
+/** The parts of a name such as `recovery within 60s`. Undefined for other behaviors. */
+export function delayOf(behavior: string): { readonly subject: string; readonly seconds: number } | undefined {
+	const [, subject, seconds] = /^(.*) within (\d+)s$/.exec(behavior) ?? [];
+	return subject === undefined ? undefined : { subject, seconds: Number(seconds) };
 }
 
 /** It leaves room for the time. */
