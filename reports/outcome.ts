@@ -75,7 +75,7 @@ function reasonWithoutAnomaly(run: RunRecord): string {
 		...(reason === undefined ? [] : [`${name}: ${reason}`]),
 		...(remark?.split('\n') ?? []),
 	]);
-	const idle = (run.verdict.nemesesWithoutTarget ?? []).map((name) => `${name} found no target.`);
+	const idle = (run.verdict.nemesesWithoutTarget ?? []).map((name) => `${name} injected no fault.`);
 	const toReview = reviewItemsOf(run.verdict).flatMap((item) => reviewLines(item, run));
 	const remarks = [...toReview, ...details, describeUnsimulated(run.verdict.unsimulated) ?? []].flat();
 	return [explainVerdict(run), ...loggedLines(run), ...idle, ...remarks.map((line) => legible(line, reasonMax))].join(

@@ -93,7 +93,7 @@ function checkerLines({ verdict }: RunRecord, chalk: ChalkInstance): string[] {
 	const nameLength = Math.max(...['operations', ...results.map(([name]) => name)].map(({ length }) => length));
 	return [
 		`  ${'operations'.padEnd(nameLength)}  ${ok} ok, ${fail} fail, ${info} info`,
-		...(verdict.nemesesWithoutTarget ?? []).map((name) => chalk.yellow(`  ${name} found no target`)),
+		...(verdict.nemesesWithoutTarget ?? []).map((name) => chalk.yellow(`  ${name} injected no fault`)),
 		...results.map(([name, result]) => `  ${name.padEnd(nameLength)}  ${checkerWords(result, chalk)}`),
 		...(undecided.length === 0 ? [] : [chalk.dim(escapeControl(`  undecided: ${undecided.join(', ')}`))]),
 	];

@@ -59,11 +59,8 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 		...outages.map((one) => (one.scope === 'key' ? Math.max(recovery.from, one.failed[0].from) : one.from)),
 	);
 	const lasted = formatSeconds(Math.max(...outages.map(({ seenAt }) => seenAt)) - from);
-	const before = outages.some(({ lastServed }) => lastServed)
-		? 'had worked, and then'
-		: 'never worked in this run, and';
 	const again = restarted.length > 0 ? `, also after another restart of ${listOf(restarted)}` : '';
-	const symptom = `${kindsOf(outages)} ${before} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.`;
+	const symptom = `${kindsOf(outages)}${earlierOf(outages)} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.`;
 	const suspects = faultsBehind(outages, faults);
 	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
 	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
@@ -136,6 +133,11 @@ function failedIn(outages: readonly ProbedOutage[]): readonly RecoveryAttempt[] 
 
 function kindsOf(outages: readonly ProbedOutage[]): string {
 	return listOf([...new Set(outages.map(({ kind }) => `\`${kind}\``))]);
+}
+
+function earlierOf(outages: readonly ProbedOutage[]): string {
+	if (outages.some(({ lastServed }) => lastServed)) return ' had worked, and then';
+	return outages.some(({ scope }) => scope === 'key') ? '' : ' never worked in this run, and';
 }
 
 function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
