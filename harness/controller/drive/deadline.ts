@@ -16,6 +16,12 @@ import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { Waited } from './eventually.ts';
 
+/**
+ * The steady load after a missed deadline, in operations per second. Some programs recover only with more requests than a client
+ * that backs off sends, as a circuit breaker does. It is never above the rate of the test.
+ */
+export const lastLoad = { rate: 20, forMs: 30_000 } as const;
+
 /** What the waits of a run depend on. */
 export interface Waiting {
 	readonly test: PreparedTest;

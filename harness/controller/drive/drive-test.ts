@@ -222,7 +222,7 @@ class Drive {
 		const replaceClients = (error: string): void => this.#driver.replaceClients(error);
 		const moving = { contacts, homes: () => this.#homes, drain: () => this.#driver.drainClients() };
 		const majority = this.#listen(new QuorumWatch(this.#environment, moving));
-		if (quorum) this.#listen(quorum).lookWith((now) => majority.look(now));
+		if (quorum) this.#listen(quorum).follow(majority);
 		if (steps !== undefined) this.#listen(new Reconnection(contacts, replaceClients));
 		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });
 	}

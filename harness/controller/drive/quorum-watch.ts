@@ -1,5 +1,5 @@
 import type { FaultEvent, NodeId } from '../../model/index.ts';
-import { deadlineMsOf, type Waiting } from './deadline.ts';
+import { deadlineMsOf, lastLoad, type Waiting } from './deadline.ts';
 import { Eventually } from './eventually.ts';
 
 /** The wait is longer than the deadline by this factor, because only an operation that begins after the deadline can miss it. */
@@ -28,7 +28,7 @@ export class QuorumWatch {
 	readonly #run: WatchedRun;
 	readonly #clients: Clients;
 	readonly #all: readonly NodeId[];
-	#wait: { readonly since: number; readonly schedule: Eventually } | undefined;
+	#wait: { readonly since: number; readonly deadline: number; readonly schedule: Eventually } | undefined;
 
 	constructor(run: WatchedRun, clients: Clients) {
 		this.#run = run;
@@ -44,10 +44,19 @@ export class QuorumWatch {
 		this.#clients.drain();
 	}
 
+	/** The longest rest between two operations. */
+	restMax(now: number): number {
+		return now > (this.#wait?.deadline ?? now) ? 1e9 / lastLoad.rate : 1e9;
+	}
+
 	/** Returns the pause before the next look, or undefined if the wait is over. */
 	look(now: number): number | undefined {
 		const deadlineMs = this.#run.test.recoveryLimitMs ?? deadlineMsOf(this.#run);
-		this.#wait ??= { since: now, schedule: new Eventually(overtime * deadlineMs, now) };
+		this.#wait ??= {
+			since: now,
+			deadline: now + deadlineMs * 1e6,
+			schedule: new Eventually(overtime * deadlineMs, now),
+		};
 		const { since, schedule } = this.#wait;
 		const hasOutage = this.#run
 			.awaitedOutages(this.#clients.homes())

@@ -8,7 +8,7 @@ import { runTest } from '../run-test.ts';
 import { versions } from '../store/versions.ts';
 
 /** Answers a request after every other node has confirmed it: correct, but blocked if one node is missing. */
-const unanimous = (name: string, isAlone = (_: NodeContext) => false): System =>
+const unanimous = (name: string, isAlone = (_: NodeContext, _unconfirmed: number) => false): System =>
 	defineSystem({
 		name,
 		createNode(node: NodeContext): NodeProgram {
@@ -22,7 +22,8 @@ const unanimous = (name: string, isAlone = (_: NodeContext) => false): System =>
 					else if (body.type === 'confirmed') {
 						const asked = open.get(body.id!);
 						if (asked !== undefined && --asked.missing === 0) asked.reply();
-					} else if (isAlone(node)) node.reply(message, { type: 'touch_ok' });
+					} else if (isAlone(node, [...open.values()].filter(({ missing }) => missing > 0).length))
+						node.reply(message, { type: 'touch_ok' });
 					else {
 						open.set(++last, { missing: node.peers.length, reply: () => node.reply(message, { type: 'touch_ok' }) });
 						for (const peer of node.peers) node.send(peer, { type: 'confirm', id: last } as never);
@@ -38,6 +39,7 @@ const unanimous = (name: string, isAlone = (_: NodeContext) => false): System =>
 const systems = [
 	unanimous('unanimous'),
 	unanimous('leasing', (node) => node.monotonic() < 3000),
+	unanimous('patient', (_, unconfirmed) => unconfirmed >= 165),
 	unanimous('partial', ({ id }) => id !== 'n1'),
 ];
 
@@ -68,6 +70,12 @@ describe('healing only a quorum', () => {
 		expect((await runOf('leasing', undefined)).verdict.valid).toBe(true);
 		const { verdict } = await runOf('leasing', 'quorum');
 		expect(verdict.checkers['recovery']?.anomalies.map(({ kind }) => kind)).toEqual(['quorum']);
+	});
+
+	it('is to review if the majority serves only under the steady load after the deadline', async () => {
+		const { verdict } = await runOf('patient', 'quorum');
+		expect(verdict.valid).toBe('unknown');
+		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/ for (3[6-9]|4\d)\d/);
 	});
 
 	it('is to review if one node of the majority is silent', async () => {

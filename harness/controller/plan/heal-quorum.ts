@@ -9,8 +9,13 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { ClientEvent } from './pace/progress.ts';
 
 export const minorityName = 'minority';
-/** The longest rest between two operations, in nanoseconds. */
-const restMax = 1e9;
+const pollNanos = 1e9;
+
+/** See `QuorumWatch`. */
+interface Watch {
+	look(now: number): number | undefined;
+	restMax(now: number): number;
+}
 
 /** Stops the largest possible minority of each role, a different one for each seed. */
 export function minority({ program, nodes }: PreparedTest): Nemesis {
@@ -27,22 +32,22 @@ export function minority({ program, nodes }: PreparedTest): Nemesis {
 	};
 }
 
-/** Keeps the minority down for the recovery time, and then for as long as `look` asks for. Times are in nanoseconds. */
+/** Keeps the minority down for the recovery time, and then for as long as the watch asks for. Times are in nanoseconds. */
 export class QuorumWait {
 	readonly #recovery: number;
 	/** Set during the wait. */
 	#since: number | undefined;
 	#looksAt = 0;
 	#invokedAt = 0;
-	#look = (_now: number): number | undefined => undefined;
+	#watch: Watch | undefined;
 
 	constructor(recoveryMs: number) {
 		this.#recovery = Math.round(recoveryMs * 1e6);
 	}
 
-	/** Call it before the run. `look` returns the pause before its next call, or undefined to end the wait. */
-	lookWith(look: (now: number) => number | undefined): void {
-		this.#look = look;
+	/** Call it before the run. */
+	follow(watch: Watch): void {
+		this.#watch = watch;
 	}
 
 	onEvent({ type, time }: ClientEvent): void {
@@ -57,7 +62,7 @@ export class QuorumWait {
 	faults(): Generator {
 		const wait: Generator = {
 			next: ({ time, freeProcesses }) =>
-				freeProcesses.includes('nemesis') && this.#isOver(time) ? exhausted : pending(wait, time + restMax),
+				freeProcesses.includes('nemesis') && this.#isOver(time) ? exhausted : pending(wait, time + pollNanos),
 			update: () => wait,
 		};
 		return sequence([
@@ -72,6 +77,7 @@ export class QuorumWait {
 		const wrap = (rest: Generator): Generator => this.operations(rest);
 		const self: Generator = {
 			next: (context) => {
+				const restMax = this.#watch?.restMax(context.time) ?? 0;
 				const rest = Math.min(restMax, (this.#invokedAt - (this.#since ?? this.#invokedAt)) / 16);
 				const until = Math.ceil(this.#invokedAt + rest);
 				return until > context.time ? pending(self, until) : rewrap(generator.next(context), wrap);
@@ -84,7 +90,7 @@ export class QuorumWait {
 	#isOver(now: number): boolean {
 		this.#since ??= now;
 		if (now < Math.max(this.#since + this.#recovery, this.#looksAt)) return false;
-		const pause = this.#look(now);
+		const pause = this.#watch?.look(now);
 		this.#looksAt = now + (pause ?? 0);
 		return pause === undefined;
 	}

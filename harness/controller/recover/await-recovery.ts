@@ -4,7 +4,7 @@ import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../m
 import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { deadlineMsOf } from '../drive/deadline.ts';
+import { deadlineMsOf, lastLoad } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { StandbyCodes } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
@@ -24,8 +24,6 @@ const startFactor = 20;
 const logLines = 10;
 /** The probes for each failure need a client for each node. */
 const probedAtOnceMax = 30;
-/** The steady load after the deadline, in operations per second. It is never above the rate of the test. */
-const load = { rate: 20, forMs: 30_000 } as const;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
@@ -146,7 +144,6 @@ class RecoveryWait {
 		});
 	}
 
-	/** Some programs recover only with more requests than the probes send, as a circuit breaker does. */
 	async underLoad(): Promise<void> {
 		if (this.#awaited.length === 0 || this.#starting.size > 0 || this.#isFinal) return;
 		const { rate, concurrency } = this.#run.test.options;
@@ -154,7 +151,7 @@ class RecoveryWait {
 		const failing = this.#task.attempts.filter((one) =>
 			awaited.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);
-		await this.#prober.repeat(failing, { rate: Math.min(rate, load.rate), concurrency, forMs: load.forMs });
+		await this.#prober.repeat(failing, { rate: Math.min(rate, lastLoad.rate), concurrency, forMs: lastLoad.forMs });
 		await this.#look();
 	}
 

@@ -32,6 +32,8 @@ interface Series {
 	readonly failed: readonly RecoveryAttempt[];
 	readonly from: number;
 	readonly unmetMs: number;
+	/** Whether an answer has followed while the minority was down. */
+	readonly hasEnded: boolean;
 }
 
 /** A single node that fails is only to review, because the promise is about the majority as a whole. */
@@ -46,7 +48,9 @@ export function quorum(run: RecordedRun): readonly RunFinding[] {
 		.filter(({ unmetMs }) => unmetMs > expectedRecoveryMsOf(earlier))
 		.sort((a, b) => b.unmetMs - a.unmetMs);
 	const deadlineMs = test.recoveryLimitMs ?? deadlineMsOf(earlier);
-	const endless = slow.find((one) => one.unmetMs >= deadlineMs && hasAskedAll(one, period));
+	// The steady load after the deadline may have helped. A limit is never extended.
+	const unmet = slow.filter(({ hasEnded }) => !hasEnded || test.recoveryLimitMs !== undefined);
+	const endless = unmet.find((one) => one.unmetMs >= deadlineMs && hasAskedAll(one, period));
 	if (endless !== undefined) return [invalid(checker, anomalyOf(endless, period, run))];
 	const [longest] = slow;
 	if (longest === undefined) return [];
@@ -64,10 +68,10 @@ function outagesOfKind(
 	const mustServe = ([{ node }]: SomeAttempts): boolean =>
 		hasSeenEveryNodeAnswer(node, test, { attempts, faults, exitTimes: [] });
 	return [
-		...seriesIn(inside, period.from),
+		...seriesIn(inside, period),
 		...groupBy(inside, kindAtNode)
 			.filter(mustServe)
-			.flatMap((atNode) => seriesIn(atNode)),
+			.flatMap((atNode) => seriesIn(atNode, period)),
 	];
 }
 
@@ -86,17 +90,16 @@ function periodOf({ test, faults }: RecordedRun): QuorumPeriod | undefined {
 	return calm && { from: Math.max(inject.time, calm.from), to: heal.time, up, down };
 }
 
-/** The series before the first answer counts from `since`. */
-function seriesIn(attempts: readonly RecoveryAttempt[], since?: number): readonly Series[] {
+function seriesIn(attempts: readonly RecoveryAttempt[], period: QuorumPeriod): readonly Series[] {
 	const series: RecoveryAttempt[][] = [[]];
 	for (const attempt of attempts) {
-		if (isAnswered(attempt)) series.push([]);
-		else series.at(-1)!.push(attempt);
+		if (!isAnswered(attempt)) series.at(-1)!.push(attempt);
+		else if (attempt.to <= period.to) series.push([]);
 	}
 	return series.flatMap((failed, index) => {
 		if (failed.length === 0) return [];
-		const from = index === 0 && since !== undefined ? since : failed[0]!.from;
-		return { failed, from, unmetMs: (failed.at(-1)!.from - from) / 1e6 };
+		const { from } = failed[0]!;
+		return { failed, from, unmetMs: (failed.at(-1)!.from - from) / 1e6, hasEnded: index < series.length - 1 };
 	});
 }
 
