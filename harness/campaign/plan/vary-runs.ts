@@ -148,9 +148,8 @@ export class RunVariation {
 		this.#hasHadFaults ||= faults !== 'none';
 		if (faults === 'none') return this.#resolve({ ...sized, nemeses: [] });
 		const drawn = isSweep ? this.#asSweep(sized) : this.#withFaults(sized);
-		return faults === 'times' || !this.#usesFaultPoints
-			? this.#withHealing(drawn)
-			: this.#atFaultPoints(drawn, sized, experience);
+		if (faults === 'times') return this.#withHealing(drawn);
+		return this.#usesFaultPoints ? this.#atFaultPoints(drawn, sized, experience) : drawn;
 	}
 
 	#nextFaults(): (typeof faultModes)[number] | 'none' {
