@@ -149,14 +149,14 @@ test('a service is learned by its first run, and once for all others', () => {
 });
 
 test('a seventh of the runs have long faults, unless the user has set the time', () => {
-	const long = runsOf('etcd', { seeds: '1..102', workload: 'register' }).filter(({ pace }) => pace === 'long');
-	expect(long).toHaveLength(15);
+	const long = runsOf('etcd', { seeds: '1..192', workload: 'register' }).filter(({ pace }) => pace === 'long');
+	expect(long).toHaveLength(28);
 	expect(long[0]!.nemeses).toEqual(
 		expect.arrayContaining(['partition-reject', 'pause-under-load', 'fault-point-slow', 'fault-point-late-answer']),
 	);
 	expect(long.map(({ nemeses }) => nemeses)).toContainEqual(['crash-one']);
 	const mixes = long.map(({ nemeses }) => nemeses).filter(({ length }) => length > 1);
-	expect(new Set(mixes.flatMap((mix) => mix.slice(0, 2)))).toEqual(new Set(mixes[0]));
+	expect(new Set(mixes.map(([first]) => first))).toEqual(new Set(mixes[0]));
 	expect(valuesOf(runsOf('etcd', { time: '20s' }), ({ pace }) => pace)).toEqual(new Set(['progress']));
 });
 

@@ -292,7 +292,9 @@ export class RunVariation {
 
 	/** A run has time for only a few long faults, so each run begins further into the list. */
 	#inTurn(nemeses: readonly string[]): readonly string[] {
-		const order = createRandom(this.#firstSeed!, 'long faults').shuffle(nemeses);
+		const order = [...createRandom(this.#firstSeed!, 'long faults').shuffle(nemeses)];
+		// Every other pass goes backwards, so that each kind also comes first.
+		if (Math.floor(this.#firstLongKind / order.length) % 2 === 1) order.reverse();
 		const first = this.#firstLongKind % order.length;
 		this.#firstLongKind += newKindsPerRun;
 		return [...order.slice(first), ...order.slice(0, first)];
