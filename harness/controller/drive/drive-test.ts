@@ -23,7 +23,7 @@ import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
 import { SteadyLoad } from './clients/steady-load.ts';
-import { ClientWaits, type EndedClientWait } from './deadline.ts';
+import { ClientWaits, type EndedClientWait, expectedRecoveryMsOf } from './deadline.ts';
 import { Driver, type DriverEnvironment } from './driver.ts';
 import { Failover } from './faults/failover.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
@@ -207,7 +207,7 @@ class Drive {
 			const patience = pace && { clock, refusingNanos: pace.scale.beat, silentNanos: pace.scale.patience };
 			this.#listen(new RefusalWatch(test.workload, restart, patience));
 		}
-		if (pace) this.#listen(pace);
+		if (pace) this.#listen(pace).watchRecovery(() => this.#isRecovering());
 		if (isDeterministic(cluster))
 			pace?.countWork({
 				work: () => cluster.work(),
@@ -225,6 +225,13 @@ class Drive {
 		if (quorum) this.#listen(quorum).follow(majority);
 		if (steps !== undefined) this.#listen(new Reconnection(contacts, replaceClients));
 		if (endsWhenHealed) this.#listen({ onHealed: () => this.#driver.stop() });
+	}
+
+	#isRecovering(): boolean {
+		const run = this.#environment;
+		const healedAt = run.faults.at(-1)?.time;
+		if (healedAt === undefined || run.cluster.clock.now() >= healedAt + expectedRecoveryMsOf(run) * 1e6) return false;
+		return run.awaitedOutages(this.#homes).some(({ answeredAt }) => answeredAt < healedAt);
 	}
 
 	#createNemesisProcess(load: Load): NemesisProcess {

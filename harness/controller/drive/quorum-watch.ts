@@ -9,7 +9,7 @@ export interface WatchedRun extends Waiting {
 	/** What must work, but fails at the end of the history so far: see `Outage`. */
 	awaitedOutages(
 		homes: ReadonlyMap<number, NodeId>,
-	): readonly { readonly nodes: readonly NodeId[]; readonly from: number }[];
+	): readonly { readonly nodes: readonly NodeId[]; readonly from: number; readonly answeredAt: number }[];
 }
 
 interface Clients {

@@ -113,7 +113,8 @@ function mainPhase(
 	const paced = pace?.operations(staggered, schedule === undefined ? timeMs : undefined) ?? staggered;
 	const until = (ms: number): Generator => timeLimitMs(Math.max(0, ms - beganMs), paced);
 	const quiet = (): Generator => sequence([endingAt(() => pace?.faultsEndedAt, until(timeMs)), silenceUntilMs(endMs)]);
-	const shortened = (whole: Generator): Generator => (pace ? endingAt(() => pace.recoveryEndsAt, whole) : whole);
+	const shortened = (whole: Generator): Generator =>
+		pace ? endingAt((now) => pace.recoveryEndsAt(now), whole) : whole;
 	const operations = clients(shortened(isQuiet(options) ? quiet() : until(endMs)));
 	if (schedule === undefined) return operations;
 	const faults = nemesis(sequence([schedule, once({ f: 'heal-all', value: null })]));
@@ -186,7 +187,7 @@ function untilRecovered(durationMs: number, recoveryMs: number, clients: Generat
 			const planned = plannedEnd ?? context.time + Math.round(durationMs * 1e6);
 			const recovered =
 				healedAt === undefined ? Number.POSITIVE_INFINITY : Math.max(planned, healedAt + Math.round(recoveryMs * 1e6));
-			const end = pace?.extended(recovered) ?? recovered;
+			const end = pace?.extended(recovered, context.time) ?? recovered;
 			if (context.time >= end) return exhausted;
 			const next = generator.next(context);
 			const wrap = (rest: Generator): Generator => limited(rest, planned, healedAt);

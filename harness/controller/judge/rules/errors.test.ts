@@ -277,12 +277,14 @@ describe('errors that end', () => {
 	});
 
 	it('may last longer after a long fault, but not for ever', async () => {
-		const until = (end: number) =>
+		const until = (end: number, recovery = '10s') =>
 			outcomeOf(({ since }) => between(0, end, since) && 'status 503', {
 				schedule: 'at 1s crash n1 for 30s',
 				time: '32s',
+				recovery,
 			});
-		expect(await until(30)).toEqual([true]);
+		expect(await until(30, '35s')).toEqual([true]);
+		expect(await until(30)).toEqual(['unknown']);
 		expect(await until(60)).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);
 		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
 	});

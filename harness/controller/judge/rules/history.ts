@@ -62,11 +62,17 @@ export function untestedRecovery({
 		);
 	if (recovery === undefined || test.options.scenario !== undefined) return [];
 	const healed = attempts.filter(({ from }) => from >= recovery.from);
-	const outages = recovery.outages.filter(({ scope }) => scope === 'cluster');
+	const tested = new Set(healed.filter(isAnswered).map(({ node }) => node));
+	// A node that answers its first probe may only have had no request for a while.
+	const outages = recovery.outages
+		.filter(
+			({ scope, isAwaited, isConfirmed }) => scope === 'cluster' || (scope === 'node' && isAwaited && isConfirmed),
+		)
+		.filter(({ nodes }) => !nodes.some((node) => tested.has(node)));
 	const neededMs = (recovery.endedAt - recovery.from) / 1e6;
 	// A slower recovery is to review, and its acceptance makes the run longer.
 	const isSlow = outages.some(({ from, seenAt }) => seenAt - from > expectedRecoveryMsOf({ test, faults }) * 1e6);
-	if (healed.length === 0 || healed.some(isAnswered) || outages.length === 0 || isSlow) return [];
+	if (healed.length === 0 || outages.length === 0 || isSlow) return [];
 	return because(
 		`${describeEnd(outages)}. To test the recovered system, use --recovery ${Math.ceil(neededMs / 1000) + 2}s`,
 	);

@@ -1,11 +1,4 @@
-import {
-	isAnswer,
-	isRequest,
-	outcomeOf,
-	type TestOptions,
-	usualRecoveryMs,
-	type Workload,
-} from '../../../model/index.ts';
+import { isAnswer, isRequest, outcomeOf, type TestOptions, type Workload } from '../../../model/index.ts';
 import type { ClientEvent } from './progress.ts';
 import type { PaceScale } from './scale.ts';
 
@@ -22,6 +15,8 @@ const watchingBursts = 3;
  * the full rate back for good. The time itself is not cut short: replicas converge in it, background work ends, and programs crash late.
  */
 export class RecoveryEvidence {
+	/** In the recovery time, in nanoseconds. */
+	firstAnswerAt: number | undefined;
 	readonly #options: TestOptions;
 	readonly #scale: PaceScale;
 	readonly #workload: Workload;
@@ -35,8 +30,6 @@ export class RecoveryEvidence {
 	#served = 0;
 	#invokedAt = 0;
 	#hasJustSucceeded = false;
-	#firstAskedAt: number | undefined;
-	#firstAnswerAt: number | undefined;
 
 	constructor(options: TestOptions, scale: PaceScale, workload: Workload) {
 		this.#options = options;
@@ -64,16 +57,6 @@ export class RecoveryEvidence {
 		return isWatching && this.#hasJustSucceeded ? this.watchesAt : 0;
 	}
 
-	/**
-	 * Until when the clients must go on, in nanoseconds. They wait for the first answer as long as a usual recovery takes, and then get
-	 * at least half of the recovery time to test the system.
-	 */
-	get neededUntil(): number {
-		if (this.#firstAnswerAt !== undefined)
-			return this.#firstAnswerAt + Math.round((this.#options.recoveryMs * 1e6) / 2);
-		return this.#firstAskedAt === undefined ? 0 : this.#firstAskedAt + usualRecoveryMs * 1e6;
-	}
-
 	/** The time of the next single operation, in nanoseconds. */
 	get watchesAt(): number {
 		return this.#invokedAt + (this.#options.recoveryMs * 1e6) / (watchingBursts * this.#scale.burst);
@@ -85,10 +68,7 @@ export class RecoveryEvidence {
 		const thread = process % this.#options.concurrency;
 		if (type === 'invoke') {
 			this.#invokedAt = time;
-			if (this.hasBegun) {
-				this.#asked.add(process);
-				this.#firstAskedAt ??= time;
-			}
+			if (this.hasBegun) this.#asked.add(process);
 			for (const one of [kind, thread]) if (this.#missing.has(one)) this.#missing.set(one, true);
 			return;
 		}
@@ -101,7 +81,7 @@ export class RecoveryEvidence {
 	}
 
 	#count({ type, f, time }: ClientEvent, kind: string, thread: number): void {
-		this.#firstAnswerAt ??= time;
+		this.firstAnswerAt ??= time;
 		this.#served++;
 		this.#missing.delete(thread);
 		if (type === 'ok' || this.#workload.mayAlwaysFail?.includes(f)) this.#missing.delete(kind);

@@ -68,7 +68,8 @@ export class LongPace extends Pace {
 	faults(nemeses: readonly Nemesis[], fromMs: number): Generator {
 		const period = { from: fromMs * 1e6, until: this.options.timeMs * 1e6 };
 		const random = createRandom(this.options.seed, 'turns');
-		this.#faults = new LongFaults(nemeses, period, this.scale, this.progress, random, () => this.size!);
+		const run = { size: () => this.size!, isRecovering: () => this.isRecovering() };
+		this.#faults = new LongFaults(nemeses, period, this.scale, this.progress, random, run);
 		return this.#faults;
 	}
 
@@ -92,6 +93,7 @@ class LongFaults implements Generator {
 	readonly #progress: ClientProgress;
 	readonly #random: Random;
 	readonly #size: () => RunSize;
+	readonly #isRecovering: () => boolean;
 	/** `ordered`: an injection or a healing is in progress. `active`: the nemesis has a fault, or waits for a call. */
 	#state: 'calm' | 'ordered' | 'active' = 'calm';
 	#turns = 0;
@@ -111,14 +113,15 @@ class LongFaults implements Generator {
 		scale: PaceScale,
 		progress: ClientProgress,
 		random: Random,
-		size: () => RunSize,
+		run: { readonly size: () => RunSize; readonly isRecovering: () => boolean },
 	) {
 		this.#nemeses = nemeses;
 		this.#minUntil = period.until;
 		this.#scale = scale;
 		this.#progress = progress;
 		this.#random = random;
-		this.#size = size;
+		this.#size = run.size;
+		this.#isRecovering = run.isRecovering;
 		this.#since = period.from;
 		this.#until = period.from + scale.patience;
 		this.#successes = progress.successes + calmBurstsMax * scale.burst;
@@ -152,6 +155,11 @@ class LongFaults implements Generator {
 		const givesUpAt = this.#since + (this.#isUnderLoad ? this.#scale.span / 2 : longest);
 		if (hasServed ? time < this.#until : time < givesUpAt) return this.#wait(time);
 		if (hasServed && this.#hasFurtherTurn(time)) return this.#order('inject', time);
+		// A node that backs off may need as long as its fault has lasted.
+		if (time < givesUpAt && this.#isRecovering()) {
+			this.#until = time + Math.max(shortest, backoffShare * (time - this.#since));
+			return this.#wait(time);
+		}
 		this.endedAt = time;
 		return exhausted;
 	}

@@ -27,8 +27,41 @@ function echo(name: string, answers = Number.POSITIVE_INFINITY): System {
 	});
 }
 
+/** After a restart, n1 is unavailable for a while. @param silentMs gets the time since its previous start */
+function warming(name: string, silentMs: (restartMs: number) => number): System {
+	return defineSystem({
+		name,
+		createNode(node) {
+			const [firstStart] = (node.storage.read('start') ?? []) as number[];
+			const isWarming = node.id === 'n1' && firstStart !== undefined;
+			const servesAt = node.now() + (isWarming ? silentMs(node.now() - firstStart) : 0);
+			return {
+				start() {
+					node.storage.replace('start', [node.now()]);
+					node.storage.sync(() => {});
+				},
+				receive(message) {
+					const error = { type: 'error', code: 11, text: 'warming up' };
+					node.reply(message, node.now() >= servesAt ? { type: 'touch_ok' } : error);
+				},
+				inspect: () => ({}),
+			};
+		},
+		operations: () => repeat({ f: 'touch', value: null }),
+		check: [{ checker: 'statistics' }],
+	});
+}
+
+const systems = [
+	echo('echo'),
+	echo('tiring', 12),
+	echo('mute', 0),
+	warming('warming', () => 5_000),
+	warming('backing-off', (ms) => ms / 2),
+];
+
 function runOf(given: PartialTestOptions): Promise<RunRecord> {
-	const own = { ...registry, systems: [echo('echo'), echo('tiring', 12), echo('mute', 0), ...registry.systems] };
+	const own = { ...registry, systems: [...systems, ...registry.systems] };
 	const usual = { pace: 'progress', nodeCount: 3, timeMs: 10_000, recoveryMs: 10_000, rate: 1000, seed: '1' } as const;
 	const options = resolveOptions({ ...usual, ...given }, own, () => '1');
 	return runTest(options, { registry: own, runtime: createSimulation({ keepTrace: false }), versions });
@@ -213,5 +246,32 @@ describe('--pace long', () => {
 	it('refuses a schedule, and steps', async () => {
 		await expect(runOf({ ...long, steps: 5 })).rejects.toThrow('without `--steps`');
 		await expect(runOf({ ...long, schedule: 'at 1s crash n1' })).rejects.toThrow('without `--schedule`');
+	});
+});
+
+describe('a node that recovers in time, but after the recovery time', () => {
+	const endsServing = ({ history, options }: RunRecord): boolean =>
+		[...history.events()].findLast(({ process }) => (process % options.concurrency) % 3 === 0)?.type === 'ok';
+	const short = { rate: 100, timeMs: 2_000, recoveryMs: 2_000 };
+
+	it('is awaited by a pace, and otherwise not tested', async () => {
+		const test = { ...short, system: 'warming', nemeses: [], schedule: 'at 1900ms crash n1 for 10ms' };
+		const paced = await runOf(test);
+		expect([paced.verdict.valid, endsServing(paced)]).toEqual([true, true]);
+		const { verdict } = await runOf({ ...test, pace: undefined });
+		expect(verdict.valid).toBe('unknown');
+		expect(JSON.stringify(verdict.checkers)).toContain('still failed on n1 at the end of the history');
+	});
+
+	it.each(['1', '2', '3', '4'])('is awaited after a long fault (seed %s)', async (seed) => {
+		const run = await runOf({
+			...short,
+			system: 'backing-off',
+			pace: 'long',
+			size: 5_000,
+			nemeses: ['crash:n1'],
+			seed,
+		});
+		expect([run.verdict.valid, endsServing(run)]).toEqual([true, true]);
 	});
 });

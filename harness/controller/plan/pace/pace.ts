@@ -9,6 +9,7 @@ import {
 	type ReachedCall,
 	type System,
 	type TestOptions,
+	usualRecoveryMs,
 	type Workload,
 } from '../../../model/index.ts';
 import { RecoveryEvidence } from './evidence.ts';
@@ -36,7 +37,10 @@ export abstract class Pace {
 	/** When the recovery time is to begin, in a run that has nothing to heal. */
 	protected recoveryFrom: number = never;
 	protected rateFactor = 1;
+	/** See `watchRecovery`. */
+	protected isRecovering = (): boolean => false;
 	#healedAt = never;
+	#waitsUntil = 0;
 
 	/** @param contacts the nodes that clients contact */
 	constructor(options: TestOptions, system: System, workload: Workload, contacts: readonly NodeId[]) {
@@ -68,15 +72,28 @@ export abstract class Pace {
 		this.faultsEndAt = time;
 	}
 
-	/** The end of the recovery time, as soon as it is known. */
-	get recoveryEndsAt(): number {
-		const from = Math.max(this.faultsEndedAt ?? never, this.#healedAt);
-		return this.extended(from + Math.round(this.options.recoveryMs * 1e6));
+	/** Call it before the run. The function tells whether a node is still to answer after the last healing, and may do so in time. */
+	watchRecovery(isRecovering: () => boolean): void {
+		this.isRecovering = isRecovering;
 	}
 
-	/** The planned end of the operations, or a later one if the system has served too late to be tested again. */
-	extended(end: number): number {
-		return Math.max(end, this.evidence.neededUntil);
+	/** The end of the recovery time, as soon as it is known. */
+	recoveryEndsAt(now: number): number {
+		const from = Math.max(this.faultsEndedAt ?? never, this.#healedAt);
+		return this.extended(from + Math.round(this.options.recoveryMs * 1e6), now);
+	}
+
+	/**
+	 * The planned end of the operations, or a later one. The clients wait for each node as long as a usual recovery takes, and get half of
+	 * the recovery time after the first answer.
+	 */
+	extended(planned: number, now: number): number {
+		const half = Math.round((this.options.recoveryMs * 1e6) / 2);
+		const end = Math.max(planned, this.#waitsUntil, (this.evidence.firstAnswerAt ?? -never) + half);
+		const latest = this.#healedAt + usualRecoveryMs * 1e6;
+		if (now < end || now >= latest || !this.isRecovering()) return end;
+		this.#waitsUntil = Math.min(latest, now + Math.max(half, Math.ceil(this.scale.patience)));
+		return this.#waitsUntil;
 	}
 
 	onEvent(event: ClientEvent): void {
@@ -127,11 +144,11 @@ export abstract class Pace {
 }
 
 /** Ends a generator at a time that becomes known during the run, in nanoseconds. */
-export function endingAt(endOf: () => number | undefined, generator: Generator): Generator {
+export function endingAt(endOf: (now: number) => number | undefined, generator: Generator): Generator {
 	const wrap = (rest: Generator): Generator => endingAt(endOf, rest);
 	const self: Generator = {
 		next(context) {
-			const end = endOf() ?? never;
+			const end = endOf(context.time) ?? never;
 			if (context.time >= end) return exhausted;
 			const next = generator.next(context);
 			if (next.type === 'pending' && end !== never) return pending(wrap(next.rest), Math.min(end, next.until ?? end));
