@@ -144,14 +144,22 @@ class RecoveryWait {
 		});
 	}
 
+	/** The load of a large run has as many operations as that run, if its rate permits. */
 	async underLoad(): Promise<void> {
-		if (this.#awaited.length === 0 || this.#starting.size > 0 || this.#isFinal) return;
-		const { rate, concurrency } = this.#run.test.options;
-		const awaited = this.#awaited;
-		const failing = this.#task.attempts.filter((one) =>
-			awaited.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
+		if (this.#starting.size > 0 || this.#isFinal || this.#isOnlyToReview) return;
+		const { attempts } = this.#task;
+		const errors = this.#errors
+			.map(({ result }) => result)
+			.filter((one) => one.endedAt === undefined && one.isConfirmed);
+		const unmet = [...this.#awaited, ...errors.map(({ kind, failed }) => ({ kind, nodes: [failed[0].node] }))];
+		if (unmet.length === 0) return;
+		const failing = attempts.filter((one) =>
+			unmet.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);
-		await this.#prober.repeat(failing, { rate: Math.min(rate, lastLoad.rate), concurrency, forMs: lastLoad.forMs });
+		const { options } = this.#run.test;
+		const { forMs } = lastLoad;
+		const rate = Math.min(options.rate, Math.max(lastLoad.rate, (1000 * attempts.length) / forMs));
+		await this.#prober.repeat(failing, { rate, concurrency: options.concurrency, forMs });
 		await this.#look();
 	}
 

@@ -8,6 +8,7 @@ import {
 	type AttemptEnd,
 	betweenAnswers,
 	codeOf,
+	hasNoReply,
 	isAnswered,
 	isServed,
 	isTurnedAway,
@@ -95,8 +96,10 @@ export class OutageProbes {
 						hasAnswer ||= isAnswered(end);
 					}
 					if (this.#showsFailure(probe, end)) stillFailing.add(node);
+					// A fixed number of probes may stay in step with a node that sheds every other request.
+					const again = !hasNoReply(end) && prober.random.chance(1 / 2) ? [probe] : [];
 					// A node that redirects one key may serve another.
-					ask(node, end.outcome === 'unavailable' ? [] : rest, errors + Number(end.outcome === 'error'));
+					ask(node, end.outcome === 'unavailable' ? again : rest, errors + Number(end.outcome === 'error'));
 				});
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;

@@ -1,4 +1,4 @@
-import { contactsOf, type History, type NodeId, type Workload } from '../../model/index.ts';
+import { contactsOf, type History, type NodeId, type Random, type Workload } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-process.ts';
 import { Load } from '../drive/clients/load.ts';
@@ -20,6 +20,7 @@ interface ClosedLoop {
 export class Prober {
 	/** Whether any probe was served or refused. */
 	hasAnswer = false;
+	readonly random: Random;
 	readonly #workload: Workload;
 	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
 	readonly #history: History;
@@ -36,6 +37,7 @@ export class Prober {
 		const load = new Load(cluster.random('probes'));
 		const failed = (error: Error): void => this.#fail(error);
 		this.#environment = { cluster, create, operationTimeoutMs, concurrency: contacts.length, load, contacts, failed };
+		this.random = cluster.random('repeated probes');
 		this.#history = history;
 		this.#redirects = redirectStatusesIn(attempts);
 		this.#workload = test.workload;

@@ -659,3 +659,21 @@ it('the probes end with a final operation, which finishes what they have left op
 	await run({ system, seed: 1, schedule: 'at 1s crash all for 1s' });
 	expect(seen.slice(-2)).toEqual(['add', 'commit']);
 });
+
+describe.each([1, 2, 3])('a restarted node that sheds every other request (seed %d)', (seed) => {
+	it.each([
+		[800, 'unknown'],
+		[Number.POSITIVE_INFINITY, false],
+	])('for %d requests has the verdict %s', async (requests, valid) => {
+		let count = 0;
+		const [verdict] = await outcomeOf(
+			({ node, since }) => {
+				if (node !== 'n1') return false;
+				count = since === undefined ? 0 : count + 1;
+				return count < requests && count % 2 === 1 && 'busy';
+			},
+			{ seed },
+		);
+		expect(verdict).toBe(valid);
+	});
+});
