@@ -324,7 +324,9 @@ function attemptsInside(
 		if (attempt.from < from) oldClients.add(attempt.process);
 		else {
 			const isStale = oldClients.delete(attempt.process) && mayBeConnection(attempt);
-			if (!isStale && attempt.to <= to) inside.push(attempt);
+			// The next fault may end an attempt in the moment of its injection.
+			const endsInside = attempt.to < to || to === Number.POSITIVE_INFINITY;
+			if (!isStale && endsInside) inside.push(attempt);
 		}
 	}
 	return inside;

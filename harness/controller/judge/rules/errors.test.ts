@@ -677,3 +677,8 @@ describe.each([1, 2, 3])('a restarted node that sheds every other request (seed 
 		expect(verdict).toBe(valid);
 	});
 });
+
+it('does not count the operations that a fault ends in the moment of its injection', async () => {
+	const schedule = 'at 100ms crash n1 for 10ms; at 1500ms client-crash';
+	expect(await outcomeOf(() => false, { schedule, time: '2s', recovery: '1s', rate: 3000 })).toEqual([true]);
+});
