@@ -76,6 +76,11 @@ export class ErrorBaseline {
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
+	/** Whether any attempt of this kind has this symptom. */
+	hasAnyOf(errors: Errors): boolean {
+		return this.#seriesOf(errors).some((flags) => flags.includes(true));
+	}
+
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
 		const samples = [countIn(errors), errors.latest ?? []].flat();

@@ -2,7 +2,7 @@
  * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
  * not the system's ordinary errors.
  */
-import { changeOf, type FaultEvent } from '../../model/index.ts';
+import { changeOf, type FaultEvent, type Workload } from '../../model/index.ts';
 import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
@@ -51,6 +51,8 @@ export interface SuspectErrors {
 	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
+	/** For `refused`: whether they are ordinary at any rate, provided that their kind gets them without faults too. */
+	readonly mayBeConflicts?: boolean;
 	/** For `unfinished`: see `onWorkingKeys`. */
 	readonly hasWorkingKeys?: boolean;
 	/** For `unfinished`: the later half of them, whose rate a few early errors do not dilute. */
@@ -91,7 +93,7 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));
+		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults), test.workload));
 		suspects.push(...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
@@ -146,26 +148,30 @@ function finalRefusals(stream: readonly RecoveryAttempt[], since: number): reado
 	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
 }
 
-/** A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind had never got before. */
-function newRefusals(
+/**
+ * A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind never gets without faults.
+ * Returns those that did not occur before the first fault, each with whether that time was long enough to show that it is new.
+ */
+function unseenRefusals(
 	after: readonly RecoveryAttempt[],
 	before: readonly RecoveryAttempt[],
-): ReadonlySet<RecoveryAttempt> {
-	const isNew = (alike: SomeAttempts): boolean => {
+	{ mayAlwaysFail = [] }: Workload,
+): ReadonlyMap<RecoveryAttempt, 'new' | 'unclear'> {
+	const unseen = new Map<RecoveryAttempt, 'new' | 'unclear'>();
+	const ofData = after.filter((one) => isRefused(one) && !isRefusedRegardlessOfData(one));
+	for (const alike of groupBy(ofData, (one) => `${one.kind} ${symptomOf(one)}`)) {
 		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
 		const earlier = before.filter(isOfKind);
-		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) return false;
-		return isMoreFrequent(
+		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) continue;
+		const isNew = isMoreFrequent(
 			{ errors: alike.length, attempts: after.filter(isOfKind).length },
 			{ errors: 0, attempts: earlier.length },
 			suspicionLevel,
 		);
-	};
-	return new Set(
-		groupBy(after.filter(isRefused), (one) => `${one.kind} ${symptomOf(one)}`)
-			.filter(isNew)
-			.flat(),
-	);
+		if (!isNew && mayAlwaysFail.includes(alike[0].f)) continue;
+		for (const one of alike) unseen.set(one, isNew ? 'new' : 'unclear');
+	}
+	return unseen;
 }
 
 /** The attempts of one calm period. */
@@ -227,28 +233,30 @@ class PeriodView {
 	}
 
 	/** @param faultAt the time of the first fault */
-	refused(faultAt: number): readonly SuspectErrors[] {
+	refused(faultAt: number, workload: Workload): readonly SuspectErrors[] {
 		const worked = new Set(this.#all.filter(isServed).map(({ kind }) => kind));
 		const ofWorkingKinds = this.#all.filter(({ kind }) => worked.has(kind));
 		const since = this.#period.from + recoveredNanos;
 		const settled = this.#inside.filter(({ kind, from }) => from >= since && worked.has(kind));
-		const all = groupBy(ofWorkingKinds, kindAtNode).map((stream) => finalRefusals(stream, since));
-		const unusual = newRefusals(
+		const final = new Set(groupBy(ofWorkingKinds, kindAtNode).flatMap((stream) => finalRefusals(stream, since)));
+		const unseen = unseenRefusals(
 			settled,
 			this.#all.filter(({ to }) => to < faultAt),
+			workload,
 		);
 		const isOdd = (one: RecoveryAttempt): boolean =>
-			mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unusual.has(one);
+			mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
 		const middle = settled[settled.length >> 1]?.from ?? 0;
 		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
 			(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && part.at(-1)!.from >= middle,
 		);
-		const refused = new Set([...all, ...parts].flat());
+		const refused = new Set([...final, ...parts.flat()]);
+		const isUnclear = (one: RecoveryAttempt): boolean => unseen.get(one) === 'unclear' && !final.has(one);
 		return this.#grouped(
 			'refused',
 			settled.filter((one) => refused.has(one)),
 			this.#inside,
-		);
+		).map((errors) => ({ ...errors, mayBeConflicts: errors.failed.every(isUnclear) }));
 	}
 
 	unfinished(): readonly SuspectErrors[] {

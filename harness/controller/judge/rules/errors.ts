@@ -95,7 +95,9 @@ function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): r
 
 function beyond(control: RecordedRun | Error, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
 	const baseline = new ErrorBaseline(control instanceof Error ? [] : control.attempts);
-	return suspects.filter((errors) => !baseline.hasBurstOf(errors, significance));
+	const isOrdinary = (errors: SuspectErrors): boolean =>
+		(errors.mayBeConflicts && baseline.hasAnyOf(errors)) || baseline.hasBurstOf(errors, significance);
+	return suspects.filter((errors) => !isOrdinary(errors));
 }
 
 function isEndlessIn(control: RecordedRun | Error, { kind, symptom }: SuspectErrors): boolean {
