@@ -96,7 +96,7 @@ function isExcused({ f, invoked, outcomes }: AttemptsOfKind, input: AnswersInput
 	return isSilence && invoked.length < affectedMax && (probed.includes(f) || !invoked.some(isHealthy(input)));
 }
 
-/** A client that times out is replaced by a client of another node, so a silent node soon gets no more requests. */
+/** Each request to a silent node blocks its client until the timeout, so such a node gets only a few. */
 const silencesMin = 3;
 
 interface Contacts extends Disturbances {

@@ -63,11 +63,8 @@ export function untestedRecovery({
 	if (recovery === undefined || test.options.scenario !== undefined) return [];
 	const healed = attempts.filter(({ from }) => from >= recovery.from);
 	const tested = new Set(healed.filter(isAnswered).map(({ node }) => node));
-	// A node that answers its first probe may only have had no request for a while.
 	const outages = recovery.outages
-		.filter(
-			({ scope, isAwaited, isConfirmed }) => scope === 'cluster' || (scope === 'node' && isAwaited && isConfirmed),
-		)
+		.filter(({ scope, isAwaited }) => scope === 'cluster' || (scope === 'node' && isAwaited))
 		.filter(({ nodes }) => !nodes.some((node) => tested.has(node)));
 	const neededMs = (recovery.endedAt - recovery.from) / 1e6;
 	// A slower recovery is to review, and its acceptance makes the run longer.

@@ -56,7 +56,7 @@ const systems = [
 	echo('echo'),
 	echo('tiring', 12),
 	echo('mute', 0),
-	warming('warming', () => 7_000),
+	warming('warming', () => 5_000),
 	warming('backing-off', (ms) => ms / 2),
 ];
 
