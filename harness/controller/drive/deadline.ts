@@ -2,11 +2,13 @@
 import {
 	backoffMsOf,
 	type ClientWait,
+	defaultTestOptions,
 	type Fault,
 	type FaultEvent,
 	longFaultPeriodsOf,
 	type NodeId,
 	programTraitsOf,
+	type TestOptions,
 	traitsOf,
 	usualDeadlineMs,
 } from '../../model/index.ts';
@@ -16,11 +18,21 @@ import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { Waited } from './eventually.ts';
 
+/** A load whose clients wait for their answers. */
+export interface ClosedLoop {
+	/** Operations per second, of all clients together. */
+	readonly rate: number;
+	readonly concurrency: number;
+	readonly forMs: number;
+}
+
 /**
- * The steady load after a missed deadline, in operations per second. Some programs recover only with more requests than a client
- * that backs off sends, as a circuit breaker does. It is never above the rate of the test.
+ * The steady load after a missed deadline. Some programs recover only with more requests than a client
+ * that backs off sends, as a circuit breaker does. It has the rate of the test, up to the default rate.
  */
-export const lastLoad = { rate: 20, forMs: 30_000 } as const;
+export function lastLoadOf({ rate, concurrency }: TestOptions): ClosedLoop {
+	return { rate: Math.min(rate, defaultTestOptions.rate), concurrency, forMs: 30_000 };
+}
 
 /** What the waits of a run depend on. */
 export interface Waiting {

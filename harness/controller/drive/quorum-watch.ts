@@ -1,5 +1,5 @@
 import type { FaultEvent, NodeId } from '../../model/index.ts';
-import { deadlineMsOf, lastLoad, type Waiting } from './deadline.ts';
+import { deadlineMsOf, lastLoadOf, type Waiting } from './deadline.ts';
 import { Eventually } from './eventually.ts';
 
 /** The wait is longer than the deadline by this factor, because only an operation that begins after the deadline can miss it. */
@@ -46,7 +46,7 @@ export class QuorumWatch {
 
 	/** The longest rest between two operations. */
 	restMax(now: number): number {
-		return now > (this.#wait?.deadline ?? now) ? 1e9 / lastLoad.rate : 1e9;
+		return now > (this.#wait?.deadline ?? now) ? 1e9 / lastLoadOf(this.#run.test.options).rate : 1e9;
 	}
 
 	/** Returns the pause before the next look, or undefined if the wait is over. */

@@ -4,7 +4,7 @@ import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../m
 import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { deadlineMsOf, lastLoad } from '../drive/deadline.ts';
+import { deadlineMsOf, lastLoadOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { StandbyCodes } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
@@ -144,7 +144,6 @@ class RecoveryWait {
 		});
 	}
 
-	/** The load of a large run has as many operations as that run, if its rate permits. */
 	async underLoad(): Promise<void> {
 		if (this.#starting.size > 0 || this.#isFinal || this.#isOnlyToReview) return;
 		const { attempts } = this.#task;
@@ -156,10 +155,7 @@ class RecoveryWait {
 		const failing = attempts.filter((one) =>
 			unmet.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);
-		const { options } = this.#run.test;
-		const { forMs } = lastLoad;
-		const rate = Math.min(options.rate, Math.max(lastLoad.rate, (1000 * attempts.length) / forMs));
-		await this.#prober.repeat(failing, { rate, concurrency: options.concurrency, forMs });
+		await this.#prober.repeat(failing, lastLoadOf(this.#run.test.options));
 		await this.#look();
 	}
 

@@ -2,16 +2,10 @@ import { contactsOf, type History, type NodeId, type Random, type Workload } fro
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-process.ts';
 import { Load } from '../drive/clients/load.ts';
+import type { ClosedLoop } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
-
-interface ClosedLoop {
-	/** Operations per second, of all clients together. */
-	readonly rate: number;
-	readonly concurrency: number;
-	readonly forMs: number;
-}
 
 /**
  * Repeats operations after the end of the history, without recording them. It has clients of its own, so that a broken

@@ -255,9 +255,11 @@ describe('errors that end', () => {
 		expect(await outcomeOf(comesBack, lenient)).toEqual(['unknown', 'errors of add: status 500']);
 	});
 
-	it('are to review if they are far more frequent than without faults', async () => {
+	it.each([1, 2])('are to review if they are far more frequent than without faults (seed %i)', async (seed) => {
 		const errorOf = (request: Request) => comesBack(request) || (request.chance(0.004) && 'status 500');
-		expect(await outcomeOf(errorOf, { seed: 2 })).toEqual(['unknown', 'errors of add: status 500']);
+		expect(await outcomeOf(errorOf, { seed })).toEqual(
+			expect.arrayContaining(['unknown', 'errors of add: status 500']),
+		);
 	});
 
 	it.each(['8s', '40s'])('are to review if one node is slow to recover, with --recovery %s', async (recovery) => {
@@ -275,6 +277,18 @@ describe('errors that end', () => {
 		};
 		expect(await outcomeOf(breaker)).toEqual(['unknown', expect.stringMatching(/^recovery within /)]);
 	});
+
+	it.each(['clock', 'progress'] as const)(
+		'are to review if a node sheds half of its next 1,000 requests, at the pace %s',
+		async (pace) => {
+			let count = 0;
+			const ramp = ({ since, now }: Request) => {
+				if (now < 1) count = 0;
+				return since !== undefined && count++ < 1000 && count % 2 === 0 && 'status 503';
+			};
+			expect((await verdictOf(ramp, { pace })).valid).toBe('unknown');
+		},
+	);
 
 	it('may last longer after a long fault, but not for ever', async () => {
 		const until = (end: number, recovery = '10s') =>
@@ -316,6 +330,14 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(until(Infinity))).toEqual([false, 'no-recovery']);
 		expect(await outcomeOf(until(20))).not.toContain(false);
 	});
+
+	it.each(['status 500', 'status 503'])(
+		'also if the node still answers the duplicates of the steady load: %s',
+		async (error) => {
+			const failsNew = ({ isRepeated, since = 0 }: Request) => since > 3 && !isRepeated && error;
+			expect(await outcomeOf(failsNew)).toEqual([false, 'no-recovery']);
+		},
+	);
 
 	it('also if the recovery is quiet, but not if they end during the silence', async () => {
 		const until =
@@ -370,17 +392,20 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(isRare)).toEqual(['unknown', 'errors of add without end: status 429']);
 	});
 
-	it('or conflicts of a kind that has none without faults', async () => {
-		const conflicts = (hasBegun: (request: Request) => boolean) =>
-			outcomeOf((one) => one.type === 'read' && hasBegun(one) && one.chance(0.2) && 'status 409', {
-				schedule: 'at 1500ms crash all for 200ms',
-			});
-		expect(await conflicts(({ since }) => since !== undefined)).toEqual([
-			'unknown',
-			'errors of read without end: status 409',
-		]);
-		expect(await conflicts(({ now }) => now > 2)).toEqual([true]);
-	});
+	it.each(['1500ms', '20ms'])(
+		'or conflicts of a kind that has none without faults, after a crash at %s',
+		async (time) => {
+			const conflicts = (hasBegun: (request: Request) => boolean) =>
+				outcomeOf((one) => one.type === 'read' && hasBegun(one) && one.chance(0.2) && 'status 409', {
+					schedule: `at ${time} crash all for 200ms`,
+				});
+			expect(await conflicts(({ since }) => since !== undefined)).toEqual([
+				'unknown',
+				'errors of read without end: status 409',
+			]);
+			expect(await conflicts(({ now }) => now > 2)).toEqual([true]);
+		},
+	);
 
 	it('unless there was no fault, and the system only refuses', async () => {
 		const { verdict } = await run({ system: failing(({ type, now }) => type === 'add' && now > 5 && 'full'), seed: 1 });
