@@ -124,7 +124,7 @@ export interface FaultPointVisit {
 
 /** The disk of a node after a crash. It stays valid after the run. */
 export interface CrashState {
-	/** Equal for states with the same names and contents. */
+	/** Equal for states with the same names, contents, modes and owners. */
 	readonly hash: string;
 	/** The file systems that can leave this state. */
 	readonly fileSystems: readonly FileSystemName[];

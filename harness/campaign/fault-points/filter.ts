@@ -77,15 +77,12 @@ async function collect({ options, visits, crashes }: StatesSpec, environment: Ru
 	const byCall = groupBy([...crashes.entries()], ([, [index]]) => index);
 	const states = new Map<string, Collected>();
 	let count = 0;
-	// The hash of a state does not cover modes and owners.
-	let attributeChanges = 0;
 	await recordVisits(options, { ...environment, checkers: [] }, (visit, moment) => {
-		if (visit.faultPoint.call === 'chmod' || visit.faultPoint.call === 'chown') attributeChanges++;
 		for (const [position, [, effect]] of byCall.get(count++) ?? []) {
 			if (!isCrash(effect) || moment.recording.faults.some(isBackup)) continue;
 			const state = visit.stateAfter(effect);
 			// A workload may demand more after a kill than after a power failure.
-			const key = `${state.hash} ${attributeChanges} ${moment.events} ${effect === 'kill'}`;
+			const key = `${state.hash} ${moment.events} ${effect === 'kill'}`;
 			states.set(key, {
 				crash: { moment, effect, state },
 				positions: [...(states.get(key)?.positions ?? []), position],

@@ -86,14 +86,23 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		},
 	);
 
-	it('says that the check does not get the timestamps that the command sets', async () => {
-		const result = await call('exec', '--check', 'true', '--', 'touch', '-d', '2001-01-01', 'value');
-		expect(stderrOf(result)).toContain('timestamps in the files that a check gets');
+	it.each([
+		['touch -d 2001-01-01 value; touch value', 'test $(date -r value +%Y) != 2001', 1],
+		['touch -d 2002-01-01 value; touch value', 'test $(date -r value +%Y) != 2001', 0],
+		['echo >a; sleep 1; touch value', 'test ! a -nt value', 1],
+		['sleep 5; touch value', 'sleep 1; touch a; test a -nt value', 0],
+		['sleep 5; echo >a', 'test ! -e a -o a -nt value', 0],
+		['sed s/a/b/ value >a; sed -i s/b/c/ a; cp -p value b', 'grep -q old value', 0],
+	])('gives the check the modification times: %s, %s', async (script, test, exitCode) => {
+		expect(await check(`${script}; mkdir done`, '--check', test, '--result', 'test -e done')).toMatchObject({
+			exitCode,
+		});
 	});
 
 	it.each([
 		['mkfifo pipe', 'rm pipe', 'is a FIFO'],
 		['true', 'mkfifo pipe', 'is a FIFO'],
+		['true', `python3 -c "import os; os.setxattr('value', 'user.a', b'1')"`, 'extended attributes'],
 		['ln value link', 'echo new >value', 'has other hard links'],
 		['ln value link', 'chmod +x value', 'has other hard links'],
 	])('refuses a state that it cannot copy: %s, %s', async (before, script, reason) => {

@@ -16,6 +16,7 @@ const verbs: Readonly<Record<FaultPointCall, string>> = {
 	mkdir: 'creates the directory',
 	chmod: 'changes the mode of',
 	chown: 'changes the owner of',
+	utime: 'sets the timestamps of',
 	answer: 'answers',
 	request: 'sends',
 };

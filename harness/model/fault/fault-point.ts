@@ -29,6 +29,7 @@ export const faultPointCalls = [
 	'mkdir',
 	'chmod',
 	'chown',
+	'utime',
 	'answer',
 	'request',
 ] as const;

@@ -3,6 +3,7 @@ import type { FaultPointTrigger, InjectedError, UnsimulatedCall } from '../../..
 import type { SimulationSettings } from '../../deployment.ts';
 import type { FaultPointVisit } from '../../fault-point-observer.ts';
 import type { MachineDisk } from '../linux/disk/machine-disk.ts';
+import type { MachineFiles } from '../linux/machine/linux-machine.ts';
 
 /** One run of a command on a simulated machine. */
 export interface SimulatedCommand {
@@ -21,14 +22,16 @@ export interface SimulatedCommand {
 	readonly signal?: AbortSignal | undefined;
 	/** The CPU time after which the command is killed as at its time limit, in milliseconds. */
 	readonly cpuLimitMs?: number | undefined;
-	/** Changes the machine's files before the command starts. @param root the machine's `/`, as this process sees it */
-	readonly prepare?: ((root: string) => void) | undefined;
+	/** Changes the machine's files before the command starts. */
+	readonly prepare?: MachineFiles['prepare'];
+	/** Its wall clock starts this many whole milliseconds later than that of other commands. The host's files keep their times. */
+	readonly laterMs?: number | undefined;
 	/** @internal */
 	readonly disk?: DiskAccess | undefined;
 }
 
 /** @internal */
-export type CommandDisk = Pick<MachineDisk, 'hostFiles' | 'specialFiles'>;
+export type CommandDisk = Pick<MachineDisk, 'hostFiles' | 'specialFiles' | 'extendedAttributes' | 'modifiedTimes'>;
 
 /** Observes the disk of a command, and injects an error. The disk then also has the host's files that the command changes. @internal */
 export interface DiskAccess extends Pick<SimulationSettings, 'fileSystem' | 'sectorSize'> {

@@ -81,7 +81,7 @@ class CommandRun {
 	}
 
 	#deploy(): Promise<SimulatedCluster> {
-		const { args, seed, prepare, disk } = this.#command;
+		const { args, seed, prepare, laterMs, disk } = this.#command;
 		const nodeOptions = { ...this.#command, streams: this.#streams, ran: (end?: ProgramEnd) => this.#ran(end) };
 		return SimulatedCluster.deploy(
 			{
@@ -106,7 +106,7 @@ class CommandRun {
 						},
 						undefined,
 						new Map(),
-						{ prepare, isData: disk?.isData },
+						{ prepare, ageMs: laterMs, isData: disk?.isData },
 					),
 			},
 		);
@@ -156,10 +156,7 @@ class CommandRun {
 		disk.mirror.mappings.scan();
 		const storage = this.#storage;
 		if (!(storage instanceof SimulatedDisk)) throw new Error('the command has no simulated disk');
-		const stateAfter: FaultPointVisit['stateAfter'] = (crash) => ({
-			...storage.stateAfter(crash),
-			owners: disk.owners(),
-		});
+		const stateAfter: FaultPointVisit['stateAfter'] = (crash) => storage.stateAfter(crash, disk.owners());
 		exited?.({ outcomes: () => storage.outcomes(), stateAfter }, disk);
 		// An error that has been injected in this event is reported in the next one.
 		this.#cluster.clock.setTimer(0, () => this.#finish());

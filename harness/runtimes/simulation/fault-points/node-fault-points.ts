@@ -137,7 +137,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 		observer?.program?.(event, {
 			node: this.#id,
 			time: runTime(),
-			files: () => ({ ...diskOf(this.#id).stateAfter('kill'), owners: ownersOf(this.#id) }),
+			files: () => diskOf(this.#id).stateAfter('kill', ownersOf(this.#id)),
 		});
 	}
 
@@ -329,7 +329,7 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 			outcomes: () => disk().outcomes(),
 			stateAfter: (crash) => {
 				owners ??= ownersOf(this.#id);
-				return { ...disk().stateAfter(crash), owners };
+				return disk().stateAfter(crash, owners);
 			},
 		});
 	}

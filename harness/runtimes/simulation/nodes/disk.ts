@@ -253,16 +253,17 @@ export class SimulatedDisk implements Storage {
 	}
 
 	/** The files of a Linux program after a crash at this moment. The disk stays as it is. */
-	stateAfter(crash: 'kill' | PowerOutcome): CrashState {
+	stateAfter(crash: 'kill' | PowerOutcome, owners?: CrashState['owners']): CrashState {
 		if (!(this.#unsynced instanceof PageCache)) throw new Error('only the disk of a Linux program has crash states');
 		if (crash === 'kill')
 			return crashStateOf(
 				this.#visible,
 				allFileSystems.map(({ name }) => name),
+				owners,
 			);
 		this.#writeBack();
 		const { writes, fileSystems } = this.#unsynced.preview(this.#condition.losesSyncs ? 'lost' : crash, this.#syncs);
-		return crashStateOf(this.#durableAfter(writes), fileSystems);
+		return crashStateOf(this.#durableAfter(writes), fileSystems, owners);
 	}
 
 	/** A copy of the records that a program sees. */

@@ -2,6 +2,7 @@ import { chmodSync, closeSync, ftruncateSync, lchownSync, linkSync, openSync, sy
 import { posix } from 'node:path';
 import { entryAt, makeFolder, removeFolder, withAccess } from '../../../shared/host/access.ts';
 import { realFolderOf } from '../../../shared/host/paths-in-root.ts';
+import type { ModifiedTime } from '../../linux/descriptors/file-times.ts';
 import type { ContentChange } from '../../os/files/changes.ts';
 import { fileOf } from '../../os/files/file-system.ts';
 import type { FileChanges, WrittenEntry } from './file-changes.ts';
@@ -11,7 +12,11 @@ import type { FileChanges, WrittenEntry } from './file-changes.ts';
  *
  * @param root the folder that stands for `/`
  */
-export function applyChanges(root: string, { removed, written }: Pick<FileChanges, 'removed' | 'written'>): void {
+export function applyChanges(
+	root: string,
+	{ removed, written }: Pick<FileChanges, 'removed' | 'written'>,
+	setModified: (file: string, time: ModifiedTime) => void,
+): void {
 	for (const path of removed.toReversed()) {
 		const file = root + realFolderOf(root, path);
 		withAccess(posix.dirname(file), () => removeFolder(file));
@@ -22,6 +27,7 @@ export function applyChanges(root: string, { removed, written }: Pick<FileChange
 		const file = posix.join(folder, posix.basename(entry.path));
 		withAccess(folder, () => write(root, file, entry, firstNames.get(entry.id)));
 		firstNames.set(entry.id, file);
+		if (entry.modified !== undefined) setModified(file, entry.modified);
 	}
 	// A directory may be read-only.
 	for (const { path, kind, ownership } of written.toReversed()) {

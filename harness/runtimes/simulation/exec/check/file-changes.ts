@@ -1,5 +1,6 @@
 import { UsageError } from '../../../../model/index.ts';
 import type { CrashState } from '../../../fault-point-observer.ts';
+import type { ModifiedTime } from '../../linux/descriptors/file-times.ts';
 import type { HostFile } from '../../linux/disk/host-files.ts';
 import type { Ownership } from '../../linux/disk/ownership.ts';
 import { contentHashOf } from '../../nodes/states/content-hash.ts';
@@ -9,6 +10,8 @@ import type { CommandDisk } from '../command.ts';
 /** A file that the host lacks, or has in another form. */
 export interface WrittenEntry extends StateEntry {
 	readonly ownership: Ownership | undefined;
+	/** Undefined if it is no regular file, or has its initial time. */
+	readonly modified: ModifiedTime | undefined;
 	/** The host's file at this path. */
 	readonly before: Pick<StateEntry, 'kind' | 'content'> | undefined;
 }
@@ -36,6 +39,7 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 		...[...disk.hostFiles.values()].map(({ id, ownership }) => [id, ownership] as const),
 		...owners,
 	]);
+	const times = disk.modifiedTimes();
 	const nameCounts = new Map<number, number>();
 	for (const { id } of entries) nameCounts.set(id, (nameCounts.get(id) ?? 0) + 1);
 	const written = entries.flatMap((entry): WrittenEntry | readonly [] => {
@@ -44,7 +48,9 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 		const ownership = ownerships.get(entry.id);
 		const isSame = before?.kind === entry.kind && before.content === entry.content && nameCounts.get(entry.id) === 1;
 		const hasSameMode = entry.kind !== 'file' || ownership?.mode === host?.ownership.mode;
-		return isSame && hasSameMode && !host?.hasSetAttributes ? [] : { ...entry, ownership, before };
+		const modified = times.get(entry.id);
+		const hasSameAttributes = hasSameMode && modified === undefined && !host?.hasSetAttributes;
+		return isSame && hasSameAttributes ? [] : { ...entry, ownership, modified, before };
 	});
 	refuseUnsimulated(written, disk);
 	const paths = new Set(entries.map(({ path }) => path));
@@ -52,7 +58,13 @@ export function fileChangesOf({ records, owners = [] }: CrashState, disk: Comman
 	return { hash: hashOf(removed, written), removed, written };
 }
 
-function refuseUnsimulated(written: readonly WrittenEntry[], { hostFiles, specialFiles }: CommandDisk): void {
+function refuseUnsimulated(
+	written: readonly WrittenEntry[],
+	{ hostFiles, specialFiles, extendedAttributes }: CommandDisk,
+): void {
+	const [extended] = extendedAttributes;
+	if (extended !== undefined)
+		throw new UsageError(`Cannot check a change of the extended attributes of ${extended}. Keep it out of --data`);
 	const [special] = specialFiles;
 	if (special !== undefined)
 		throw new UsageError(
@@ -106,9 +118,13 @@ function hostContentOf(file: HostFile): string {
 	return hostContents.get(file)!;
 }
 
+/** Of the times that come from the clock, only the order counts. Otherwise no two runs would leave the same state. */
 function hashOf(removed: readonly string[], written: readonly WrittenEntry[]): string {
+	const times = new Set(written.flatMap(({ modified }) => modified?.sinceStartMs ?? []).sort((a, b) => a - b));
+	const ranks = new Map<number | undefined, string>([...times].map((time, rank) => [time, `#${rank}`]));
+	const timeOf = ({ modified }: WrittenEntry) => ranks.get(modified?.sinceStartMs) ?? modified?.nanos;
 	return hashOfEntries([
 		...removed.map((path) => ({ path, kind: 'symlink' as const, id: 0, content: '' })),
-		...written.map((entry) => ({ ...entry, content: `${entry.content} ${JSON.stringify(entry.ownership)}` })),
+		...written.map((entry) => ({ ...entry, content: `${entry.content} ${timeOf(entry)}` })),
 	]);
 }

@@ -60,9 +60,13 @@ export class CommandRuns {
 
 	/** Runs a shell command on a state. @param usual its run on a good state */
 	script(script: string, changes: FileChanges, usual?: CommandRun): Promise<CommandRun> {
-		const prepare = (root: string): void => applyChanges(root, changes);
+		const prepare: SimulatedCommand['prepare'] = (root, setModified) =>
+			applyChanges(root, changes, (file, { nanos }) => setModified(file, nanos));
+		const laterMs = Math.ceil(
+			changes.written.reduce((last, { modified }) => Math.max(last, modified?.sinceStartMs ?? 0), 0),
+		);
 		const { seed } = this.#test;
-		return this.#run({ args: ['sh', '-c', script], seed, readInput: async () => undefined, prepare }, usual);
+		return this.#run({ args: ['sh', '-c', script], seed, readInput: async () => undefined, prepare, laterMs }, usual);
 	}
 
 	stateAfter(crash: CommandCrash, moment: Pick<FaultPointVisit, 'stateAfter'>, disk: CommandDisk): State {
@@ -73,13 +77,13 @@ export class CommandRuns {
 	}
 
 	#shared(entry: WrittenEntry): WrittenEntry {
-		const key = `${entry.id} ${entry.kind} ${JSON.stringify(entry.ownership)} ${entry.path}\0${entry.content}`;
+		const key = `${entry.id} ${entry.kind} ${JSON.stringify(entry.ownership)} ${entry.modified?.nanos} ${entry.path}\0${entry.content}`;
 		if (!this.#entries.has(key)) this.#entries.set(key, entry);
 		return this.#entries.get(key)!;
 	}
 
 	async #run(
-		command: Pick<SimulatedCommand, 'args' | 'seed' | 'readInput' | 'disk' | 'prepare'>,
+		command: Pick<SimulatedCommand, 'args' | 'seed' | 'readInput' | 'disk' | 'prepare' | 'laterMs'>,
 		usual?: CommandRun,
 	): Promise<CommandRun> {
 		const { env, signal } = this.#test;

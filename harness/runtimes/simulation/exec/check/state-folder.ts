@@ -1,6 +1,16 @@
-import { chmodSync, copyFileSync, lstatSync, mkdirSync, readdirSync, readlinkSync, symlinkSync } from 'node:fs';
+import {
+	chmodSync,
+	copyFileSync,
+	lstatSync,
+	lutimesSync,
+	mkdirSync,
+	readdirSync,
+	readlinkSync,
+	symlinkSync,
+} from 'node:fs';
 import { posix } from 'node:path';
 import { entryAt, makeFolder } from '../../../shared/host/access.ts';
+import { epochMs } from '../../engine/epoch.ts';
 import { applyChanges } from './apply-changes.ts';
 import { contains, type FileChanges, type WrittenEntry } from './file-changes.ts';
 
@@ -30,7 +40,8 @@ export function writeStateFolder(folder: string, data: readonly string[], { remo
 			gid: process.getgid!(),
 		},
 	});
-	applyChanges(folder, { removed: removed.map(inside).filter((path) => path !== '/'), written: written.map(copyOf) });
+	const changes = { removed: removed.map(inside).filter((path) => path !== '/'), written: written.map(copyOf) };
+	applyChanges(folder, changes, (file, { nanos }) => setTime(file, Number(nanos) / 1e9));
 	return files === undefined;
 }
 
@@ -61,4 +72,9 @@ function copy(source: string, root: string, path: string): void {
 	if (!facts.isFile()) return;
 	copyFileSync(source, root + path);
 	chmodSync(root + path, facts.mode & 0o777);
+	setTime(root + path, epochMs / 1000);
+}
+
+function setTime(file: string, seconds: number): void {
+	lutimesSync(file, seconds, seconds);
 }

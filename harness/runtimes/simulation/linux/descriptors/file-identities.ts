@@ -1,4 +1,4 @@
-import { type ChangedTimes, type FileTimes, timesOf, unchangedTimes } from './file-times.ts';
+import { type ChangedTimes, type FileTimes, type ModifiedTime, timesOf, unchangedTimes } from './file-times.ts';
 
 /** The device and inode that identify a file. */
 export interface FileIdentity {
@@ -78,6 +78,14 @@ export class FileIdentities {
 
 	setTimes(file: FileIdentity, times: Partial<FileTimes>): void {
 		Object.assign(this.#changedTimesOf(file), times);
+	}
+
+	/** Undefined if no program has changed it. */
+	modifiedTimeOf(file: FileIdentity): ModifiedTime | undefined {
+		const { mtime, ctime = this.#start } = this.#times.get(this.#nameOf(file)) ?? {};
+		if (mtime === undefined) return undefined;
+		const isOfRun = mtime >= this.#start && mtime <= ctime;
+		return { nanos: mtime, sinceStartMs: isOfRun ? Number(mtime - this.#start) / 1e6 : undefined };
 	}
 
 	hasChanged(file: FileIdentity): boolean {

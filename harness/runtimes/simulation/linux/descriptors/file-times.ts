@@ -22,3 +22,11 @@ export function timesOf(changed: ChangedTimes | undefined, initial: bigint): Fil
 		btime: changed?.btime ?? initial,
 	};
 }
+
+/** The mtime of a file that a program has changed. */
+export interface ModifiedTime {
+	/** Since 1970. */
+	readonly nanos: bigint;
+	/** Undefined if the program has set a time before the machine's start, or in the future. */
+	readonly sinceStartMs: number | undefined;
+}

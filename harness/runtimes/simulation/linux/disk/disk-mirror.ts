@@ -192,15 +192,17 @@ export class DiskMirror {
 		this.#files.syncAll(then);
 	}
 
-	/** Whether `exec --check` copies the states of its files to other machines. */
-	get isChecked(): boolean {
-		return this.#host !== undefined;
+	/** A state of a command's files includes those of the host whose mode, owner or timestamps it has changed. */
+	changedAttributes(process: Process, pathOf: () => string | undefined): void {
+		const path = this.#host && pathOf();
+		if (!path?.startsWith('/') || isVolatile(path)) return;
+		this.#host?.changedAttributes(path);
+		this.#adoptNamed(process, path);
 	}
 
-	/** A state of a command's files includes those of the host whose mode or owner it has changed. */
-	changedAttributes(pathOf: () => string | undefined): void {
+	changedExtendedAttribute(pathOf: () => string | undefined): void {
 		const path = this.#host && pathOf();
-		if (path?.startsWith('/') && !isVolatile(path)) this.#host?.changedAttributes(path);
+		if (path !== undefined) this.#host?.changedExtendedAttribute(path);
 	}
 
 	/** The kernel is about to remove or to replace what has this name. */
@@ -289,6 +291,7 @@ export class DiskMirror {
 		}
 		if (inode.kind !== 'file') return 'none';
 		this.#known.set(identityKey(file.identity), inode);
+		this.#host?.identities.set(inode.id, file.identity);
 		return inode;
 	}
 

@@ -8,6 +8,8 @@ import type { FileSystem } from '../../os/files/file-system.ts';
 import { Directory, type Inode, RegularFile, SymbolicLink } from '../../os/files/inode.ts';
 import { contentOf } from '../../os/files/page-writes.ts';
 import { limitOf, memoryExceeded } from '../containment/limits.ts';
+import type { FileIdentity } from '../descriptors/file-identities.ts';
+import type { ModifiedTime } from '../descriptors/file-times.ts';
 import type { Ownership } from './ownership.ts';
 
 /** A larger file gets onto the simulated disk only when it changes. */
@@ -21,7 +23,7 @@ export interface HostFile {
 	readonly ownership: Ownership;
 	/** Whether it is a file of the data that has further hard links. The machine's first change separates it from them. */
 	readonly hasOtherNames: boolean;
-	/** Whether a program has set its mode or owner. */
+	/** Whether a program has set its mode, owner or timestamps. */
 	readonly hasSetAttributes?: true;
 	/** The records of a file, or the target of a symlink. */
 	readonly content: readonly ContentChange[] | string;
@@ -33,6 +35,8 @@ export interface HostView {
 	shows(path: string): boolean;
 	/** Whether reads of this file are fault points too. */
 	isData(path: string): boolean;
+	/** See `FileIdentities`. */
+	modifiedTimeOf(file: FileIdentity): ModifiedTime | undefined;
 }
 
 /**
@@ -44,6 +48,10 @@ export class HostFiles {
 	readonly adopted: Map<string, HostFile> = new Map();
 	/** The FIFOs, sockets and devices of the data that programs have created or changed. The simulated disk cannot hold them. */
 	readonly special: Set<string> = new Set();
+	/** The files of the data whose extended attributes programs have changed. It cannot hold those either. */
+	readonly extendedAttributes: Set<string> = new Set();
+	/** The kernel's identity of each file that programs may have changed, by its number on the simulated disk. */
+	readonly identities: Map<number, FileIdentity> = new Map();
 	readonly #files: FileSystem;
 	readonly #view: HostView;
 	/** The host's path of each of its directories, and the names that were looked up there. */
@@ -73,6 +81,15 @@ export class HostFiles {
 
 	changedSpecial(path: string): void {
 		if (this.#view.isData(path)) this.special.add(path);
+	}
+
+	changedExtendedAttribute(path: string): void {
+		if (this.#view.isData(path)) this.extendedAttributes.add(path);
+	}
+
+	/** By the number on the simulated disk. It includes deleted files. */
+	modifiedTimes(): ReadonlyMap<number, ModifiedTime | undefined> {
+		return new Map([...this.identities].map(([id, file]) => [id, this.#view.modifiedTimeOf(file)]));
 	}
 
 	/** Call it before a program reads the file. */

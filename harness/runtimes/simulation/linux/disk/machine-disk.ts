@@ -63,6 +63,16 @@ export class MachineDisk {
 		return this.#host?.special ?? new Set();
 	}
 
+	/** See `HostFiles.extendedAttributes`. */
+	get extendedAttributes(): ReadonlySet<string> {
+		return this.#host?.extendedAttributes ?? new Set();
+	}
+
+	/** See `HostFiles.modifiedTimes`. */
+	modifiedTimes(): ReturnType<HostFiles['modifiedTimes']> {
+		return this.#host?.modifiedTimes() ?? new Map();
+	}
+
 	/** Gives the folder, or a copy of it, the files that the simulated disk has. */
 	restoreIn(folder: string, { root }: FileSystem): void {
 		restore(folder, root, { before: this.#files?.root, ownerships: this.#ownerships });

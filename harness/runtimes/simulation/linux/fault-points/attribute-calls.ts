@@ -5,14 +5,14 @@ import { isOwnPath, type Recognizer, type Recognizers } from './file-call.ts';
 
 /** Such a call writes only to the journal, which never fails in the simulation. */
 const change =
-	(kind: 'chmod' | 'chown', where: FileArguments): Recognizer =>
+	(kind: 'chmod' | 'chown' | 'utime', where: FileArguments): Recognizer =>
 	(program, thread) => {
 		const path = realPathArgument(program, thread, where);
 		if (!isOwnPath(path) || lstatIn(thread.process.root, path) === undefined) return undefined;
 		return { call: kind, path, errors: [] };
 	};
 
-/** The syscalls that change the mode or the owner of a file. */
+/** The syscalls that change the mode, the owner or the timestamps of a file. */
 export const attributeCalls: Recognizers = {
 	[call.chmod]: change('chmod', { path: 0 }),
 	[call.fchmod]: change('chmod', { fd: 0 }),
@@ -22,4 +22,8 @@ export const attributeCalls: Recognizers = {
 	[call.fchown]: change('chown', { fd: 0 }),
 	[call.lchown]: change('chown', { path: 0, noFollow: true }),
 	[call.fchownat]: change('chown', { fd: 0, path: 1, flags: 4 }),
+	[call.utime]: change('utime', { path: 0 }),
+	[call.utimes]: change('utime', { path: 0 }),
+	[call.futimesat]: change('utime', { fd: 0, path: 1 }),
+	[call.utimensat]: change('utime', { fd: 0, path: 1, flags: 3 }),
 };

@@ -6,7 +6,7 @@ import { standardFolders } from '../../../shared/host/search-path.ts';
 import { kill } from '../../../shared/linux-abi/libc.ts';
 import { homeFolder } from '../../os/users.ts';
 import { ClockPage } from '../clock/clock-page.ts';
-import { FileIdentities } from '../descriptors/file-identities.ts';
+import { FileIdentities, type FileIdentity } from '../descriptors/file-identities.ts';
 import type { HostView } from '../disk/host-files.ts';
 import type { InitialFiles } from '../disk/initial-files.ts';
 import { MachineDisk } from '../disk/machine-disk.ts';
@@ -41,7 +41,9 @@ export interface MachineFiles {
 	/** If set, the simulated disk gets the host's files that programs change: see `HostFiles`. */
 	readonly isData?: HostView['isData'] | undefined;
 	/** Changes the files after each boot, without the simulated disk. @param root the machine's `/`, as this process sees it */
-	readonly prepare?: ((root: string) => void) | undefined;
+	readonly prepare?: ((root: string, setModified: (file: string, nanos: bigint) => void) => void) | undefined;
+	/** How old its files are at its first start, in whole milliseconds. */
+	readonly ageMs?: number | undefined;
 }
 
 /**
@@ -84,14 +86,20 @@ export class LinuxMachine {
 	 * @param start nanoseconds since 1970 by the node's clock
 	 */
 	constructor(name: string, filter: Buffer, start: bigint, files: MachineFiles = {}) {
-		const { image, owners, isData, prepare, places = Places.unchanged } = files;
+		const { image, owners, isData, prepare, ageMs = 0, places = Places.unchanged } = files;
 		this.places = places;
 		this.#name = name;
 		this.#image = image;
 		this.#prepare = prepare;
 		this.#filter = filter;
 		for (const layer of ['upper', 'work', 'root']) makeFolder(this.folder, layer);
-		this.disk = new MachineDisk(this.changes, places, owners, isData && { isData, shows: showsHostFile });
+		const modifiedTimeOf = (file: FileIdentity) => this.identities.modifiedTimeOf(file);
+		this.disk = new MachineDisk(
+			this.changes,
+			places,
+			owners,
+			isData && { isData, shows: showsHostFile, modifiedTimeOf },
+		);
 		this.usedFiles = new UsedFiles(this.changes, image !== undefined, places);
 		const clock = join(this.changes, this.clockPath);
 		const fd = openSync(clock, 'w+');
@@ -104,7 +112,7 @@ export class LinuxMachine {
 		if (image === undefined) writePathLinks(this.changes, this.#links, places);
 		this.clock = new ClockPage(fd);
 		this.shared = new SharedState(fd);
-		this.identities = new FileIdentities(start, this.shared.knownFiles);
+		this.identities = new FileIdentities(start - BigInt(ageMs) * 1_000_000n, this.shared.knownFiles);
 		closeSync(fd);
 	}
 
@@ -241,7 +249,10 @@ export class LinuxMachine {
 		this.shared.knownFiles.turnedOn(this.identities.rules, init.hasOneUser);
 		this.usedFiles.mounted(init.mounts);
 		try {
-			this.#prepare?.(`/proc/${init.pid}/root`);
+			this.#prepare?.(`/proc/${init.pid}/root`, (file, nanos) => {
+				const { dev, ino } = lstatSync(file, { bigint: true });
+				this.identities.changed({ device: dev, inode: ino }, nanos);
+			});
 		} catch (error) {
 			init.dispose();
 			throw error;

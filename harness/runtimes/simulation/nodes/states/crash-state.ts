@@ -35,9 +35,12 @@ const recentVersionsMax = 8;
 export function crashStateOf(
 	files: ReadonlyMap<string, readonly JsonValue[]>,
 	fileSystems: readonly FileSystemName[],
+	owners: CrashState['owners'],
 ): CrashState {
 	const records = Object.fromEntries([...files].map(([file, list]) => [file, versionOf(list).records]));
-	return { hash: hashOfEntries(entriesOf(records)), fileSystems, records };
+	const ownerships = new Map(owners);
+	const entries = entriesOf(records).map((entry) => ({ ...entry, ownership: ownerships.get(entry.id) }));
+	return { hash: hashOfEntries(entries), fileSystems, records, owners };
 }
 
 /** The files that a machine with this disk sees, in the order of their paths. */
@@ -64,13 +67,16 @@ export function entriesOf(records: DiskRecords): readonly StateEntry[] {
 	return list(namesIn(records), '');
 }
 
-/** Covers names, kinds, contents and which names are hard links of one file, but no inode numbers. */
-export function hashOfEntries(entries: readonly Omit<StateEntry, 'records'>[]): string {
+/** Covers names, kinds, contents, modes, owners and which names are hard links of one file, but no inode numbers. */
+export function hashOfEntries(
+	entries: readonly (Omit<StateEntry, 'records'> & { readonly ownership?: object | undefined })[],
+): string {
 	const digest = new Digest();
 	const firstNames = new Map<number, number>();
-	for (const [i, { path, kind, id, content }] of entries.entries()) {
+	for (const [i, { path, kind, id, content, ownership }] of entries.entries()) {
 		if (!firstNames.has(id)) firstNames.set(id, i);
 		digest.text(path).text(kind).text(content).word(firstNames.get(id)!);
+		if (ownership !== undefined) digest.text(JSON.stringify(ownership));
 	}
 	return digest.toString();
 }

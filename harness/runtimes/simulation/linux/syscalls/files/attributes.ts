@@ -29,7 +29,7 @@ const changeInode =
 	(result) => {
 		if (result !== 0) return;
 		noteInodeChange(program, statArgument(program, thread, where));
-		program.disk.changedAttributes(() => realPathArgument(program, thread, where));
+		program.disk.changedAttributes(thread.process, () => realPathArgument(program, thread, where));
 	};
 
 /** A user namespace has only one user, and all its files appear to belong to the caller (`stat.ts`). The kernel then changes no owner. */
@@ -45,13 +45,28 @@ const changeOwner =
 		return changeInode(where)(program, thread);
 	};
 
+/** The sizes of the ACLs that say no more than a mode: one with the entries for owner, group and others, and an empty one (acl(5)). */
+const minimalAclBytes = new Map([
+	['system.posix_acl_access', 28],
+	['system.posix_acl_default', 4],
+]);
+const removals: readonly number[] = [call.removexattr, call.lremovexattr, call.fremovexattr];
+
+/** `cp -p` and `sed -i` copy a mode as a minimal ACL, and remove any other ACL. */
+function setsOnlyMode({ tracee, call: number }: Thread): boolean {
+	const bytesMax = minimalAclBytes.get(tracee.readText(tracee.arg(1)));
+	return bytesMax !== undefined && (removals.includes(number) || tracee.arg(3) <= bytesMax);
+}
+
 const changeExtendedAttribute =
 	(where: FileArguments): Handler =>
 	(program, thread) =>
 	(result) => {
 		if (result !== 0) return;
 		noteInodeChange(program, statArgument(program, thread, where));
-		if (program.disk.isChecked) program.ignored(thread, 'extended attributes in the files that a check gets');
+		const pathOf = () => realPathArgument(program, thread, where);
+		if (setsOnlyMode(thread)) program.disk.changedAttributes(thread.process, pathOf);
+		else program.disk.changedExtendedAttribute(pathOf);
 	};
 
 /** Returns the nanoseconds that a syscall gives for the atime and the mtime, which may be `UTIME_NOW` or `UTIME_OMIT`. */
@@ -70,7 +85,7 @@ const changeTimes =
 		if (result !== 0 || (atime === UTIME_OMIT && mtime === UTIME_OMIT)) return;
 		const file = statArgument(program, thread, where);
 		if (file === undefined) return;
-		if (program.disk.isChecked) program.ignored(thread, 'timestamps in the files that a check gets');
+		program.disk.changedAttributes(thread.process, () => realPathArgument(program, thread, where));
 		noteInodeChange(program, file, {
 			...(atime !== UTIME_OMIT && { atime: atime === UTIME_NOW ? program.wallNanos : file.atimeNs }),
 			...(mtime !== UTIME_OMIT && { mtime: mtime === UTIME_NOW ? program.wallNanos : file.mtimeNs }),
