@@ -117,6 +117,11 @@ export function isRefusedRegardlessOfData({ outcome, status = 0 }: AttemptEnd): 
 	return outcome === 'refused' && status >= 300 && !statusesOfData.includes(status);
 }
 
+/** Whether it was refused for another reason than missing data, which the checkers judge. */
+export function mayBeLock({ outcome, status }: AttemptEnd): boolean {
+	return outcome === 'refused' && status !== 404 && status !== 410;
+}
+
 /** Whether the node has not executed the request, so that its failure says nothing about the data. */
 export function isTurnedAway({ outcome }: AttemptEnd): boolean {
 	return outcome === 'unavailable' || outcome === 'redirected';
@@ -168,6 +173,10 @@ export function kindAtNode({ kind, node }: RecoveryAttempt): string {
 /** The same for one kind on one key of the system. */
 export function kindOnKey({ kind, key }: RecoveryAttempt): string {
 	return `${kind} ${JSON.stringify(key)}`;
+}
+
+export function kindOnKeyAtNode(attempt: RecoveryAttempt): string {
+	return `${attempt.node} ${kindOnKey(attempt)}`;
 }
 
 /** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */

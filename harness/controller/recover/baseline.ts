@@ -6,6 +6,8 @@ import {
 	isServed,
 	isTurnedAway,
 	kindAtNode,
+	kindOnKey,
+	kindOnKeyAtNode,
 	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
@@ -76,9 +78,18 @@ export class ErrorBaseline {
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
-	/** Whether any attempt of this kind has this symptom. */
-	hasAnyOf(errors: Errors): boolean {
-		return this.#seriesOf(errors).some((flags) => flags.includes(true));
+	/** The most attempts of this kind on one key that have had this symptom in a row, at all nodes or at one. */
+	longestSeriesOf({ kind, symptom }: Errors): number {
+		const ofKind = this.#attempts.filter((one) => one.kind === kind);
+		let longest = 0;
+		for (const stream of [...groupBy(ofKind, kindOnKey), ...groupBy(ofKind, kindOnKeyAtNode)]) {
+			let length = 0;
+			for (const one of stream) {
+				length = !isServed(one) && symptomOf(one) === symptom ? length + 1 : 0;
+				longest = Math.max(longest, length);
+			}
+		}
+		return longest;
 	}
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */

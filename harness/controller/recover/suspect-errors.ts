@@ -13,6 +13,9 @@ import {
 	isRefusedRegardlessOfData,
 	isServed,
 	kindAtNode,
+	kindOnKey,
+	kindOnKeyAtNode,
+	mayBeLock,
 	mayBeRefusal,
 	onWorkingKeys,
 	type RecoveryAttempt,
@@ -51,8 +54,8 @@ export interface SuspectErrors {
 	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
-	/** For `refused`: whether they are ordinary at any rate, provided that their kind gets them without faults too. */
-	readonly mayBeConflicts?: boolean;
+	/** For `refused`: they are ordinary at any rate if a key gets this many in a row without faults. */
+	readonly ordinarySeries?: number;
 	/** For `unfinished`: see `onWorkingKeys`. */
 	readonly hasWorkingKeys?: boolean;
 	/** For `unfinished`: the later half of them, whose rate a few early errors do not dilute. */
@@ -93,7 +96,8 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults), test.workload));
+		if (faults.length > 0)
+			suspects.push(...view.refused(firstFaultAt(faults), test.workload), ...view.lockedKeys(test.workload));
 		suspects.push(...view.unfinished());
 	}
 	if (suspects.length === 0) return [];
@@ -256,7 +260,28 @@ class PeriodView {
 			'refused',
 			settled.filter((one) => refused.has(one)),
 			this.#inside,
-		).map((errors) => ({ ...errors, mayBeConflicts: errors.failed.every(isUnclear) }));
+		).map((errors) => (errors.failed.every(isUnclear) ? { ...errors, ordinarySeries: 1 } : errors));
+	}
+
+	/** The refusals with which the attempts on one key end, at all nodes or at one, unless other keys get enough of them to explain them. */
+	lockedKeys({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
+		const since = this.#period.from + recoveredNanos;
+		const answered = this.#all.filter(
+			(one) => isAnswered(one) && one.key !== undefined && !mayAlwaysFail.includes(one.f),
+		);
+		const streams = [...groupBy(answered, kindOnKey), ...groupBy(answered, kindOnKeyAtNode)];
+		const locked = new Set<RecoveryAttempt>();
+		return streams.flatMap((stream) => {
+			const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one) || one.from < since) + 1);
+			if (series.length < refusalsInRowMin || series.some((one) => locked.has(one))) return [];
+			const others = answered.filter((one) => one.kind === stream[0].kind && !series.includes(one));
+			if (isOrdinarySeries(series, others)) return [];
+			for (const one of series) locked.add(one);
+			return this.#grouped('refused', series, series).map((errors) => ({
+				...errors,
+				ordinarySeries: errors.among / 2,
+			}));
+		});
 	}
 
 	unfinished(): readonly SuspectErrors[] {

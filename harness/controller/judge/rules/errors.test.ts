@@ -601,6 +601,26 @@ describe('a key that the clients have left behind', () => {
 	});
 });
 
+describe.each([409, 423])('a key among others that get status %i now and then', (status) => {
+	const outcomeWith = (isRefused: (key: number, request: Request) => boolean) => {
+		const system = failing((one) => (one.chance(0.15) || isRefused(one.value % 7, one)) && `status ${status}`);
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 7, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+	};
+
+	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is to review if it stays locked at %j', async (nodes) => {
+		const until = (end: number) =>
+			outcomeWith((key, { node, since }) => key === 3 && nodes.includes(node) && between(0, end, since));
+		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: status ${status}`]);
+		expect(await until(2)).toEqual([true]);
+	});
+
+	it('is valid if it is also used up without faults', async () => {
+		expect(await outcomeWith((key, { now }) => key === 3 && now > 5)).toEqual([true]);
+	});
+});
+
 describe('a key that a node redirects', () => {
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
 	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7, error = 'moved', atMs = 1500) => {

@@ -96,7 +96,8 @@ function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): r
 function beyond(control: RecordedRun | Error, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
 	const baseline = new ErrorBaseline(control instanceof Error ? [] : control.attempts);
 	const isOrdinary = (errors: SuspectErrors): boolean =>
-		(errors.mayBeConflicts && baseline.hasAnyOf(errors)) || baseline.hasBurstOf(errors, significance);
+		(errors.ordinarySeries !== undefined && baseline.longestSeriesOf(errors) >= errors.ordinarySeries) ||
+		baseline.hasBurstOf(errors, significance);
 	return suspects.filter((errors) => !isOrdinary(errors));
 }
 
@@ -177,13 +178,16 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	const { kind, failed, among, causes } = errors;
 	const nodes = [...new Set(failed.map(({ node }) => node))];
 	const where = test.nodes.length > 1 ? ` for the clients of ${listOf(nodes.toSorted())}` : '';
+	const { key } = failed[0];
+	const onKey =
+		errors.type === 'refused' && key !== undefined && failed.every((one) => one.key === key) ? ` on ${key}` : '';
 	const from = failed[0].from;
 	const to = failed.at(-1)!.from;
 	const when =
 		failed.length === 1 ? `at ${formatSeconds(from)}` : `from ${formatSeconds(from)} to ${formatSeconds(to)}`;
 	const share = among > failed.length ? `${failed.length} of ${among} times` : countOf(failed.length, 'time');
 	const limit = breaksLimit(errors, run) ? ` The limit is ${formatSeconds(test.options.recoveryLimitMs! * 1e6)}.` : '';
-	const summary = `\`${kind}\` failed ${share}${where}, ${when}: ${errorsOf(failed, run)}. ${circumstancesOf(errors)}${limit}`;
+	const summary = `\`${kind}\` failed ${share}${onKey}${where}, ${when}: ${errorsOf(failed, run)}. ${circumstancesOf(errors)}${limit}`;
 	const isLimited = limit !== '' || isSlow(errors, run);
 	return {
 		type: isLimited ? 'no-progress' : isEndless(errors) ? 'no-recovery' : 'further-errors',
