@@ -3,6 +3,7 @@ import {
 	codeOf,
 	groupBy,
 	hasFailed,
+	isAnswered,
 	isServed,
 	isTurnedAway,
 	kindAtNode,
@@ -15,6 +16,8 @@ import {
 
 /** Errors with one symptom among the attempts of one kind. */
 interface Errors {
+	/** See `SuspectErrors`. */
+	readonly type?: string;
 	readonly kind: string;
 	readonly symptom: string;
 	readonly failed: readonly RecoveryAttempt[];
@@ -34,6 +37,8 @@ export interface ErrorCount {
 	readonly attempts: number;
 }
 
+/** A system has recovered when it has served for this long without an error. */
+export const recoveredNanos = 1e9;
 /** A series of failures that is less likely than this is no chance. */
 const chanceMin = 0.001;
 
@@ -61,6 +66,7 @@ export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount, level: num
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
+	readonly #afterWarmUp: readonly RecoveryAttempt[];
 	readonly #atServingNodes: readonly RecoveryAttempt[];
 	readonly #onWorkingKeys: ReadonlySet<RecoveryAttempt>;
 
@@ -72,6 +78,8 @@ export class ErrorBaseline {
 	constructor(attempts: readonly RecoveryAttempt[], until: number = Number.POSITIVE_INFINITY) {
 		const broken = new Set(groupBy(attempts, kindAtNode).flatMap(breakdownOf));
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
+		const warmUp = new Set(groupBy(attempts, kindAtNode).flatMap(warmUpOf));
+		this.#afterWarmUp = this.#attempts.filter((one) => !warmUp.has(one));
 		this.#atServingNodes = betweenAnswers(attempts)
 			.filter((one) => one.to < until)
 			.sort((a, b) => a.invoked - b.invoked);
@@ -122,14 +130,39 @@ export class ErrorBaseline {
 	 * For each attempt of the kind, whether it has the symptom: at all nodes, and at each node that has it. After a failover, another
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
-	#seriesOf({ kind, symptom, hasWorkingKeys, isAtServingNode }: Errors): readonly (readonly boolean[])[] {
+	#seriesOf(errors: Errors): readonly (readonly boolean[])[] {
+		const { type, kind, symptom, hasWorkingKeys } = errors;
 		const hasSymptom = (one: RecoveryAttempt): boolean => !isServed(one) && symptomOf(one) === symptom;
-		const comparable = isAtServingNode ? this.#atServingNodes : this.#attempts;
+		const comparable = this.#comparableWith(errors);
 		if (!comparable.some(hasSymptom)) return [];
+		if (type === 'returned' && areOfStart(comparable.filter(hasSymptom), comparable)) return [];
 		const ofKind = comparable.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(hasSymptom));
 	}
+
+	/** A warm-up explains a slow recovery, but no errors of a node that has served since. */
+	#comparableWith({ type, isAtServingNode }: Errors): readonly RecoveryAttempt[] {
+		if (isAtServingNode) return this.#atServingNodes;
+		return type === 'returned' || type === 'unfinished' ? this.#afterWarmUp : this.#attempts;
+	}
+}
+
+/** The attempts of one kind at one node before its first answer. A standby has none. */
+function warmUpOf(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	return stream.slice(0, Math.max(0, stream.findIndex(isAnswered)));
+}
+
+/** Whether these errors never came back after a recovery, and the system then served for longer than they had lasted. */
+function areOfStart(failed: readonly RecoveryAttempt[], all: readonly RecoveryAttempt[]): boolean {
+	const first = all[0]!;
+	const endedAt = failed.at(-1)!.from;
+	return longestPause([first, ...failed]) < recoveredNanos && endedAt - first.from < all.at(-1)!.from - endedAt;
+}
+
+/** In nanoseconds. */
+export function longestPause(failed: readonly RecoveryAttempt[]): number {
+	return failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 }
 
 /** The errors with which the attempts of one kind at one node end, unless the node has come back from an outage as long. */

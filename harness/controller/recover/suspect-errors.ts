@@ -22,11 +22,17 @@ import {
 	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { ErrorBaseline, type ErrorCount, isMoreFrequent, isOrdinarySeries, successesAgainst } from './baseline.ts';
+import {
+	ErrorBaseline,
+	type ErrorCount,
+	isMoreFrequent,
+	isOrdinarySeries,
+	longestPause,
+	recoveredNanos,
+	successesAgainst,
+} from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart, firstFaultAt } from './calm-periods.ts';
 
-/** A system has recovered when it has served for this long without an error. */
-const recoveredNanos = 1e9;
 /** The errors of the start clear the later ones, unless they differ from them with this significance. */
 const suspicionLevel = 0.05;
 /**
@@ -107,7 +113,10 @@ export function findSuspectErrors(
 		const calm = attempts.filter(({ from }) => from >= period.from);
 		return start.isExceededBy(calm.slice(calm.length >> 1), symptom, suspicionLevel);
 	};
-	return suspects.filter((errors) => !start.hasShareOf(errors, suspicionLevel) || hasGrown(errors));
+	// The errors of the start may be those of a warm-up. Only a control run shows whether they come back.
+	return suspects.filter(
+		(errors) => errors.type === 'returned' || !start.hasShareOf(errors, suspicionLevel) || hasGrown(errors),
+	);
 }
 
 /** Whether their node had served for too long before them to have had errors at this rate, or in such bursts, all the time. */
@@ -120,10 +129,6 @@ export function hasWorkedAtFirst(
 	if (first.from - attempts[0]!.from < 2 * longestPause(failed)) return false;
 	const earlier = attempts.filter((one) => one.invoked < first.invoked && kindAtNode(one) === kindAtNode(first));
 	return earlier.filter(isAnswered).length >= successesAgainst(rate);
-}
-
-function longestPause(failed: readonly RecoveryAttempt[]): number {
-	return failed.reduce((longest, { from }, i) => Math.max(longest, from - (failed[i - 1]?.from ?? from)), 0);
 }
 
 /** A cluster may change its leader at any time. */

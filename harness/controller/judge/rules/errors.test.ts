@@ -239,6 +239,16 @@ describe('errors that end', () => {
 		expect(await outcomeOf(comesBack, { forbid: [behavior] })).toEqual([false, 'further-errors']);
 	});
 
+	it.each([1, 0.7])('are not hidden by a warm-up that fails a share of %d', async (share) => {
+		const warmsUp = ({ now, since = now, chance }: Request) => since < 2 && chance(share) && 'status 500';
+		const settings = { time: '4s', schedule: 'at 3s crash n1 for 200ms', successMin: 0 };
+		expect(await outcomeOf((one) => warmsUp(one) || comesBack(one), settings)).toEqual([
+			'unknown',
+			'errors of add: status 500',
+		]);
+		expect(await outcomeOf(warmsUp, settings)).toEqual([true]);
+	});
+
 	it('are to review if they are few and have no outcome', async () => {
 		const outcome = await outcomeOf(({ since, type }) => type === 'add' && between(4, 4.2, since) && 'deadlock');
 		expect(outcome).toEqual(['unknown', 'errors of add: deadlock']);
