@@ -41,6 +41,8 @@ export interface ErrorCount {
 export const recoveredNanos = 1e9;
 /** A series of failures that is less likely than this is no chance. */
 const chanceMin = 0.001;
+/** Hardly any rate differs significantly from that of fewer attempts, so they clear nothing. */
+const sampleMin = 10;
 
 /**
  * Whether a working node may end a history with these failures by chance, such as a few withdrawals from an empty account.
@@ -61,6 +63,22 @@ export function successesAgainst({ errors, attempts }: ErrorCount): number {
 /** Whether chance cannot explain that the sample has the higher rate. */
 export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount, level: number = chanceMin): boolean {
 	return chanceOf(sample, usual) < level;
+}
+
+/** The most attempts of one kind on one key that have failed in a row, at all nodes or at one. */
+export function longestSeries(
+	attempts: readonly RecoveryAttempt[],
+	isFailure: (attempt: RecoveryAttempt) => boolean,
+): number {
+	let longest = 0;
+	for (const stream of [...groupBy(attempts, kindOnKey), ...groupBy(attempts, kindOnKeyAtNode)]) {
+		let length = 0;
+		for (const one of stream) {
+			length = isFailure(one) ? length + 1 : 0;
+			longest = Math.max(longest, length);
+		}
+	}
+	return longest;
 }
 
 /** The errors that a system has in ordinary operation. */
@@ -86,24 +104,16 @@ export class ErrorBaseline {
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
-	/** The most attempts of this kind on one key that have had this symptom in a row, at all nodes or at one. */
+	/** See `longestSeries`. */
 	longestSeriesOf({ kind, symptom }: Errors): number {
-		const ofKind = this.#attempts.filter((one) => one.kind === kind);
-		let longest = 0;
-		for (const stream of [...groupBy(ofKind, kindOnKey), ...groupBy(ofKind, kindOnKeyAtNode)]) {
-			let length = 0;
-			for (const one of stream) {
-				length = !isServed(one) && symptomOf(one) === symptom ? length + 1 : 0;
-				longest = Math.max(longest, length);
-			}
-		}
-		return longest;
+		return longestSeries(this.#attempts, (one) => one.kind === kind && !isServed(one) && symptomOf(one) === symptom);
 	}
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
 		const samples = [countIn(errors), errors.latest ?? []].flat();
 		return this.#seriesOf(errors).some((flags) => {
+			if (flags.length < Math.min(errors.among, sampleMin)) return false;
 			const usual = { errors: flags.filter(Boolean).length, attempts: flags.length };
 			return samples.every((sample) => chanceOf(sample, usual) >= level);
 		});

@@ -114,7 +114,14 @@ function failingKeys(
 		const failed = [first, ...others] as const;
 		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];
 	};
-	const serving = faults.length > 0 && nodes.length > 1 ? working : new Set<string>();
+	// The last attempt at a node that serves other keys may have failed too.
+	const isAtServingNode = ({ failed }: Outage): boolean => {
+		const sinceHealed = failed.filter((one) => one.from >= (healed[0]?.from ?? from));
+		return (
+			working.has(kindAtNode(failed[0])) ||
+			sinceHealed.filter((one) => atWorkingNodes.has(one)).length > sinceHealed.length / 2
+		);
+	};
 	const redirects = new Set(attempts.filter(({ outcome }) => outcome === 'redirected').map(codeOf));
 	// Another node may have taken the key over, so nobody waits for a single node.
 	const atOneNode = (outage: Outage): Outage => ({
@@ -126,9 +133,10 @@ function failingKeys(
 	});
 	return keys.flatMap((ofKey) => [
 		...groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind) => outageAmong(ofKind, ofKey)),
-		...groupBy(ofKey, kindAtNode)
-			.filter(([first]) => serving.has(kindAtNode(first)))
-			.flatMap((atNode) => outageAmong(atNode, ofKey).map(atOneNode)),
+		...groupBy(faults.length > 0 && nodes.length > 1 ? ofKey : [], kindAtNode)
+			.flatMap((atNode) => outageAmong(atNode, ofKey))
+			.filter(isAtServingNode)
+			.map(atOneNode),
 	]);
 }
 

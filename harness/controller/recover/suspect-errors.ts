@@ -2,7 +2,7 @@
  * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
  * not the system's ordinary errors.
  */
-import { changeOf, type FaultEvent, type Workload } from '../../model/index.ts';
+import { changeOf, type FaultEvent, usualRecoveryMs, type Workload } from '../../model/index.ts';
 import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
@@ -319,12 +319,13 @@ class PeriodView {
 	}
 
 	/**
-	 * The time without errors that shows their end, in nanoseconds: twice their longest pause. Errors that need no fault may be
-	 * periodic, so half of the longest time that the system has ever served without them is enough.
+	 * The time without errors that shows their end, in nanoseconds: twice their longest pause, and as long as the recovery took.
+	 * Errors that need no fault may be periodic, so half of the longest time that the system has ever served without them is enough.
 	 */
 	#spanAgainst(failed: readonly RecoveryAttempt[]): number {
 		const pause = longestPause(failed);
-		if (this.#causes.length > 0) return 2 * pause;
+		const recovery = Math.min(usualRecoveryMs * 1e6, failed.at(-1)!.from - this.#period.from);
+		if (this.#causes.length > 0) return Math.max(2 * pause, recovery);
 		return Math.min(2 * pause, Math.max(pause, failed[0]!.from - this.#all[0]!.from) / 2);
 	}
 

@@ -327,6 +327,11 @@ describe('errors that never end are invalid', () => {
 		['without an outcome', ({ since }) => since !== undefined && 'no leader, HTTP 401'],
 		['at a node that redirects what all nodes had served', ({ since }) => since !== undefined && 'moved'],
 		['in every third second', ({ since }) => since !== undefined && since % 3 > 2 && 'status 500'],
+		[
+			'in outages that begin during the recovery',
+			({ since }) =>
+				between(0, 3, since) || ((since ?? 0) % 8 > 3.5 && (since ?? 0) % 8 < 6.5) ? 'status 503' : false,
+		],
 		['of one attempt in five', ({ since, chance }) => since !== undefined && chance(0.2) && 'status 500'],
 	])('%s', async (_, errorOf) => {
 		expect(await outcomeOf(errorOf)).toEqual([false, 'no-recovery']);
@@ -611,12 +616,12 @@ describe('a key that the clients have left behind', () => {
 	});
 });
 
-describe.each([409, 423])('a key among others that get status %i now and then', (status) => {
-	const outcomeWith = (isRefused: (key: number, request: Request) => boolean) => {
+describe.each([409, 423, 503])('a key among others that get status %i now and then', (status) => {
+	const outcomeWith = (isRefused: (key: number, request: Request) => boolean, at = '1s') => {
 		const system = failing((one) => (one.chance(0.15) || isRefused(one.value % 7, one)) && `status ${status}`);
 		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 7, value }));
 		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: `at ${at} crash all for 10ms` });
 	};
 
 	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is to review if it stays locked at %j', async (nodes) => {
@@ -626,8 +631,16 @@ describe.each([409, 423])('a key among others that get status %i now and then', 
 		expect(await until(2)).toEqual([true]);
 	});
 
-	it('is valid if it is also used up without faults', async () => {
-		expect(await outcomeWith((key, { now }) => key === 3 && now > 5)).toEqual([true]);
+	it('is not cleared by the few attempts before an early fault', async () => {
+		const outcome = await outcomeWith(
+			(key, { now, since }) => now < 0.1 || (key === 3 && since !== undefined),
+			'100ms',
+		);
+		expect(outcome).toEqual(['unknown', `errors of put without end: status ${status}`]);
+	});
+
+	it('is valid if it gets nothing else without faults too', async () => {
+		expect(await outcomeWith((key, { now }) => key === 3 && now > (status < 500 ? 5 : 0))).toEqual([true]);
 	});
 });
 

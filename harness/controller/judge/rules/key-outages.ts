@@ -13,6 +13,7 @@ import {
 	onWorkingKeys,
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
+import { longestSeries } from '../../recover/baseline.ts';
 import { endOfStart } from '../../recover/calm-periods.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
@@ -91,13 +92,13 @@ function beyondUsual(
 	// A redirection that another node has answered explains no key that all nodes fail.
 	const failures = usual.filter((one) => one.outcome !== 'redirected' || !working.has(one));
 	const ofWorkingKeys = failures.filter((one) => working.has(one));
-	const isUsual = ({ kind, failed: [first], last, isAwaited }: ProbedOutage): boolean => {
-		// A fault may have swallowed the reply, so that only the probes show how the key fails.
-		const code = codeOf(hasNoReply(first) ? last : first);
-		return (isAwaited ? ofWorkingKeys : failures).some((one) => one.kind === kind && codeOf(one) === code);
-	};
+	const isUsual = (outage: ProbedOutage): boolean =>
+		(outage.isAwaited ? ofWorkingKeys : failures).some(failsLike(outage));
+	// Failures that come and go explain no key that gets nothing else.
+	const isExplained = (outage: ProbedOutage): boolean =>
+		isUsual(outage) && longestSeries(usual, failsLike(outage)) >= outage.failed.length / 2;
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
-	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isUsual(one)));
+	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isExplained(one)));
 	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
 	if (proven.length > 0 && mayAccuse) return accuse(proven, run);
 	// Two usual failures do not show that the key has failed between them.
@@ -105,6 +106,12 @@ function beyondUsual(
 		.filter((one) => !isEndless(one))
 		.map((one) => (isUsual(one) ? one : sinceFirstFailure(one, run)));
 	return [...endless.map((outage) => lasting(outage, doubtAbout(outage), run)), ...findingsOf(ended, run)];
+}
+
+function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
+	// A fault may have swallowed the reply, so that only the probes show how the key fails.
+	const code = codeOf(hasNoReply(first) ? last : first);
+	return (one) => one.kind === kind && codeOf(one) === code;
 }
 
 /**
