@@ -39,6 +39,8 @@ export interface Outage {
 	readonly from: number;
 	/** False if the node may be a standby, or the failures of a key may depend on the request. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
+	/** Whether working nodes fail some requests in the same way. */
+	readonly mayDependOnInput?: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
 	readonly ordinary: readonly string[];
 }
@@ -77,6 +79,7 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 			.flat(),
 	);
 	const refusals = new Set(working.filter(mayBeRefusal).map(symptomOf));
+	const codesWhileWorking = new Set(working.map(codeOf));
 	const outageAmong = (some: readonly RecoveryAttempt[]) => {
 		const works = (one: RecoveryAttempt): boolean => isAnswered(one) || byChance.has(one);
 		const answeredAt = some.filter(works).reduce((last, { to }) => Math.max(last, to), Number.NEGATIVE_INFINITY);
@@ -85,7 +88,16 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 		const failed = [first, ...others] as const;
 		const ordinary = [...refusals].filter((symptom) => !failed.some((one) => symptomOf(one) === symptom));
 		const from = Math.max(healedAt, answeredAt, first.from);
-		return { kind: first.kind, failed, lastServed: some.findLast(isServed) ?? lastServed, answeredAt, from, ordinary };
+		const mayDependOnInput = codesWhileWorking.has(codeOf(failed.at(-1)!));
+		return {
+			kind: first.kind,
+			failed,
+			lastServed: some.findLast(isServed) ?? lastServed,
+			answeredAt,
+			from,
+			ordinary,
+			mayDependOnInput,
+		};
 	};
 
 	const contacts = contactsOf(test.program, test.nodes);

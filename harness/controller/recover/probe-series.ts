@@ -50,7 +50,7 @@ export interface ProbedErrors extends SuspectErrors, ProbeResult {
 
 /**
  * One answer ends an outage. A broken node may still answer a request that it has served before, so that one is repeated only if the
- * failed requests prove too little: they are few, or their failures may be refusals. For a key, its answer ends only the wait.
+ * failed requests prove too little: they are few, or working nodes fail alike. For a key, its answer ends only the wait.
  */
 export class OutageProbes {
 	result: ProbedOutage;
@@ -62,8 +62,8 @@ export class OutageProbes {
 		const { failed, lastServed, from } = outage;
 		const last = failed.at(-1)!;
 		this.#symptoms = new Set(failed.map(symptomOf));
-		// The few failed attempts of a key may all have had an input that the system never accepts.
-		const repeated = outage.scope === 'key' ? failed.slice(1 - repeatedMax) : failed;
+		// The last attempts may all have had an input that the node never accepts.
+		const repeated = outage.scope === 'key' || outage.mayDependOnInput ? failed.slice(1 - repeatedMax) : failed;
 		this.#probes = [...(lastServed ? [lastServed] : []), ...repeated].slice(-repeatedMax);
 		this.result = {
 			...outage,

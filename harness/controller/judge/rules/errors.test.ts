@@ -354,6 +354,12 @@ describe('errors that never end are invalid', () => {
 		},
 	);
 
+	it('also if the node answers duplicates, and has such errors now and then without faults', async () => {
+		const failsNew = ({ isRepeated, since = 0, chance }: Request) =>
+			(chance(0.05) || (since > 3 && !isRepeated)) && 'status 503';
+		expect(await outcomeOf(failsNew)).toEqual([false, 'no-recovery']);
+	});
+
 	it('also if the recovery is quiet, but not if they end during the silence', async () => {
 		const until =
 			(end: number) =>
@@ -750,3 +756,15 @@ it('does not count the operations that a fault ends in the moment of its injecti
 	const schedule = 'at 100ms crash n1 for 10ms; at 1500ms client-crash';
 	expect(await outcomeOf(() => false, { schedule, time: '2s', recovery: '1s', rate: 3000 })).toEqual([true]);
 });
+
+it.each(['busy', 'status 503'])(
+	'does not take a node for down whose last inputs it never accepts: %s',
+	async (error) => {
+		const isForeign = ({ value }: Request): boolean => value % 60 >= 30;
+		for (const seed of [1, 2, 3, 4, 5]) {
+			const settings = { seed, successMin: 0 };
+			expect(await outcomeOf((one) => isForeign(one) && error, settings)).not.toContain(false);
+			expect(await outcomeOf((one) => (isForeign(one) || (one.since ?? 0) > 8) && error, settings)).toContain(false);
+		}
+	},
+);
