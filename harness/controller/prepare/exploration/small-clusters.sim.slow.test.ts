@@ -42,7 +42,8 @@ const plan = (nodeCount: number, seeds: bigint) =>
 			nemeses: [null],
 			mutants: [null],
 			seeds: [{ first: 1n, last: seeds }],
-			common: { nodeCount, timeMs: 2000, recoveryMs: 1000 },
+			// A lost request blocks its client for 5 s. A shorter recovery would leave some nodes untested.
+			common: { nodeCount, timeMs: 2000, recoveryMs: 6000 },
 		},
 		registry,
 		runtime,
@@ -75,7 +76,7 @@ it('a swarm omits exactly the faults that a cluster of this size cannot have', (
 
 it('`run` and a campaign run the same test for the same seed', async () => {
 	const [planned] = plan(3, 1n);
-	const { options } = await run({ system: ids, nodes: 3, time: '2s', recovery: '1s', seed: '1' });
+	const { options } = await run({ system: ids, nodes: 3, time: '2s', recovery: '6s', seed: '1' });
 	expect(options).toEqual(planned);
 	const drawn = run({ system: 'raft', nemesis: ['swarm'], time: '1s', recovery: '1s', seed: '1' });
 	expect((await drawn).options.nemeses.length).toBeGreaterThan(0);
