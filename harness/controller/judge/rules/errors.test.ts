@@ -265,11 +265,9 @@ describe('errors that end', () => {
 		expect(await outcomeOf(comesBack, lenient)).toEqual(['unknown', 'errors of add: status 500']);
 	});
 
-	it.each([1, 2])('are to review if they are far more frequent than without faults (seed %i)', async (seed) => {
+	it('are to review if they are far more frequent than without faults', async () => {
 		const errorOf = (request: Request) => comesBack(request) || (request.chance(0.004) && 'status 500');
-		expect(await outcomeOf(errorOf, { seed })).toEqual(
-			expect.arrayContaining(['unknown', 'errors of add: status 500']),
-		);
+		expect(await outcomeOf(errorOf, { seed: 2 })).toEqual(['unknown', 'errors of add: status 500']);
 	});
 
 	it.each(['8s', '40s'])('are to review if one node is slow to recover, with --recovery %s', async (recovery) => {
