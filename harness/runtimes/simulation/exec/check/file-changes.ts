@@ -118,7 +118,7 @@ function hostContentOf(file: HostFile): string {
 	return hostContents.get(file)!;
 }
 
-/** Of the times that come from the clock, only the order counts. Otherwise no two runs would leave the same state. */
+/** The hash uses the rank of each mtime within the run instead of its value, so that equal states of different runs are deduplicated. */
 function hashOf(removed: readonly string[], written: readonly WrittenEntry[]): string {
 	const times = new Set(written.flatMap(({ modified }) => modified?.sinceStartMs ?? []).sort((a, b) => a - b));
 	const ranks = new Map<number | undefined, string>([...times].map((time, rank) => [time, `#${rank}`]));
