@@ -64,7 +64,7 @@ export async function afterOperations(
 		if (isWanted(environment, name)) facts[name] = await task();
 	};
 	try {
-		await observe('recovery', () => awaitRecovery(run, { attempts, standby: spec.standby, mustBeReady: !isComplete }));
+		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete }));
 		const isWhole = isComplete && facts.recovery?.hasRecovered !== false;
 		if (operator === undefined || !isWhole) return { attempts, ...facts };
 		await observe('replicas', () => readReplicas(run, operator));

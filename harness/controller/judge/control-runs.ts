@@ -1,7 +1,8 @@
 /** The further runs with which the judge settles what one run cannot. */
-import { ControlRunError, type HistoryEvent, type TestOptions, traitsOf } from '../../model/index.ts';
+import { ControlRunError, contactsOf, type HistoryEvent, type TestOptions, traitsOf } from '../../model/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { RecordedRun } from '../execute/execute.ts';
+import { sharedRunOf } from '../execute/learning-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { operationOf } from '../plan/scenario/record-scenario.ts';
 import type { Results } from './check.ts';
@@ -35,6 +36,12 @@ export function withoutFaults({ spec, end }: RecordedRun): RunSpec {
 	return options.pace === 'long'
 		? { options: { ...options, timeMs: Math.ceil(faultsEndAt / 1e6) } }
 		: { options, faultsEndAt };
+}
+
+/** A run without faults that all seeds share. It shows what the system does at all, but not how often. */
+export function sharedControlRun({ test }: RecordedRun, { registry }: RuleContext): RunSpec {
+	const own = { pace: 'progress', concurrency: 2 * contactsOf(test.program, test.nodes).length } as const;
+	return { options: sharedRunOf(test.options, own, registry) };
 }
 
 /** A run that only starts the nodes, and sends these invocations at their times. */

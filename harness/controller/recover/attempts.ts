@@ -175,8 +175,9 @@ export function kindOnKey({ kind, key }: RecoveryAttempt): string {
 	return `${kind} ${JSON.stringify(key)}`;
 }
 
-export function kindOnKeyAtNode(attempt: RecoveryAttempt): string {
-	return `${attempt.node} ${kindOnKey(attempt)}`;
+/** The attempts of each kind on each key: at all nodes together, and again at each node. */
+export function keyStreamsOf(attempts: readonly RecoveryAttempt[]): readonly SomeAttempts[] {
+	return [...groupBy(attempts, kindOnKey), ...groupBy(attempts, (one) => `${one.node} ${kindOnKey(one)}`)];
 }
 
 /** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */

@@ -6,7 +6,7 @@ import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { deadlineMsOf, lastLoadOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
-import type { StandbyCodes } from '../plan/run-spec.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
@@ -15,7 +15,7 @@ import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
 import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
-import { findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
+import { errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
 export const failedStartsMin = 3;
@@ -50,7 +50,7 @@ export interface RecoveryFacts {
 
 export interface RecoveryTask {
 	readonly attempts: readonly RecoveryAttempt[];
-	readonly standby: StandbyCodes | undefined;
+	readonly spec: Pick<RunSpec, 'standby' | 'probesAllErrors'>;
 	/** Whether a node that fails its `isReady` counts as not started. */
 	readonly mustBeReady: boolean;
 }
@@ -101,14 +101,15 @@ class RecoveryWait {
 
 	constructor(run: RecoveringRun, task: RecoveryTask) {
 		const { test, cluster, faults, history } = run;
-		const { attempts, standby } = task;
+		const { attempts, spec } = task;
 		const events = { attempts, faults, exitTimes: cluster.exits().map(({ time }) => time) };
 		const suspects = findSuspectErrors(test, events);
-		const unfinished = suspects.filter(({ type }) => type === 'unfinished');
+		const unprobed = spec.probesAllErrors ? [] : errorsLikeStart(suspects, events);
+		const unfinished = suspects.filter((errors) => errors.type === 'unfinished' && !unprobed.includes(errors));
 		this.#run = run;
 		this.#task = task;
 		this.#prober = new Prober(test, cluster, history, attempts);
-		const outages = [...findOutages(test, events, standby), ...findKeyOutages(test, events)];
+		const outages = [...findOutages(test, events, spec.standby), ...findKeyOutages(test, events)];
 		this.#outages = outages.map((outage) => new OutageProbes(outage));
 		this.#unfinished = unfinished.map((errors) => new ErrorProbes(errors, attempts));
 		this.#from = Math.min(healedAtOf(faults, test.options), cluster.clock.now());

@@ -6,9 +6,8 @@ import {
 	isAnswered,
 	isServed,
 	isTurnedAway,
+	keyStreamsOf,
 	kindAtNode,
-	kindOnKey,
-	kindOnKeyAtNode,
 	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
@@ -41,8 +40,8 @@ export interface ErrorCount {
 export const recoveredNanos = 1e9;
 /** A series of failures that is less likely than this is no chance. */
 const chanceMin = 0.001;
-/** Hardly any rate differs significantly from that of fewer attempts, so they clear nothing. */
-const sampleMin = 10;
+/** A rate that differs from that at the start of the run with this significance is suspect. */
+export const suspicionLevel = 0.05;
 
 /**
  * Whether a working node may end a history with these failures by chance, such as a few withdrawals from an empty account.
@@ -65,26 +64,63 @@ export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount, level: num
 	return chanceOf(sample, usual) < level;
 }
 
-/** The most attempts of one kind on one key that have failed in a row, at all nodes or at one. */
-export function longestSeries(
+/**
+ * Whether a key may fail this often in a row without a fault: keys fail for good there too, or chance explains how much longer this
+ * series is than the longest one there.
+ *
+ * @param usual the attempts of its kind without faults
+ */
+export function isOrdinaryOnKey(
+	length: number,
+	usual: readonly RecoveryAttempt[],
+	isFailure: (attempt: RecoveryAttempt) => boolean,
+): boolean {
+	const { ended, final } = seriesOnKeys(usual, isFailure);
+	const excess = length - longestOf([...ended, ...final]);
+	const rate = usual.filter(isFailure).length / usual.length;
+	if (rate ** excess >= chanceMin) return true;
+	const whileServing = new Set(betweenAnswers(usual));
+	return hasStuckKeys(
+		usual.filter((one) => whileServing.has(one)),
+		isFailure,
+	);
+}
+
+/** Whether the attempts on some keys end with more failures than any key has recovered from, and than chance explains. */
+function hasStuckKeys(attempts: readonly RecoveryAttempt[], isFailure: (attempt: RecoveryAttempt) => boolean): boolean {
+	const { ended, final } = seriesOnKeys(attempts, isFailure);
+	const recoveredFrom = Math.max(1, longestOf(ended));
+	const { size: excess } = new Set(final.flatMap((series) => series.slice(recoveredFrom)));
+	const passing = { errors: new Set(ended.flat()).size, attempts: attempts.length - excess };
+	return isMoreFrequent({ errors: excess, attempts: excess }, passing);
+}
+
+/** The consecutive failures on each key. A series is final if no other attempt has followed it. */
+function seriesOnKeys(
 	attempts: readonly RecoveryAttempt[],
 	isFailure: (attempt: RecoveryAttempt) => boolean,
-): number {
-	let longest = 0;
-	for (const stream of [...groupBy(attempts, kindOnKey), ...groupBy(attempts, kindOnKeyAtNode)]) {
-		let length = 0;
+): Record<'ended' | 'final', readonly (readonly RecoveryAttempt[])[]> {
+	const ended: RecoveryAttempt[][] = [];
+	const final: RecoveryAttempt[][] = [];
+	for (const stream of keyStreamsOf(attempts)) {
+		const series: RecoveryAttempt[] = [];
 		for (const one of stream) {
-			length = isFailure(one) ? length + 1 : 0;
-			longest = Math.max(longest, length);
+			if (isFailure(one)) series.push(one);
+			else if (series.length > 0) ended.push(series.splice(0));
 		}
+		final.push(series);
 	}
-	return longest;
+	return { ended, final };
+}
+
+function longestOf(series: readonly (readonly RecoveryAttempt[])[]): number {
+	return series.reduce((longest, { length }) => Math.max(longest, length), 0);
 }
 
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
-	readonly #afterWarmUp: readonly RecoveryAttempt[];
+	readonly #sinceFirstAnswers: readonly RecoveryAttempt[];
 	readonly #atServingNodes: readonly RecoveryAttempt[];
 	readonly #onWorkingKeys: ReadonlySet<RecoveryAttempt>;
 
@@ -96,24 +132,30 @@ export class ErrorBaseline {
 	constructor(attempts: readonly RecoveryAttempt[], until: number = Number.POSITIVE_INFINITY) {
 		const broken = new Set(groupBy(attempts, kindAtNode).flatMap(breakdownOf));
 		this.#attempts = attempts.filter((one) => one.to < until && !broken.has(one));
-		const warmUp = new Set(groupBy(attempts, kindAtNode).flatMap(warmUpOf));
-		this.#afterWarmUp = this.#attempts.filter((one) => !warmUp.has(one));
+		const starting = new Set(groupBy(attempts, kindAtNode).flatMap(beforeFirstAnswer));
+		this.#sinceFirstAnswers = this.#attempts.filter((one) => !starting.has(one));
 		this.#atServingNodes = betweenAnswers(attempts)
 			.filter((one) => one.to < until)
 			.sort((a, b) => a.invoked - b.invoked);
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
-	/** See `longestSeries`. */
-	longestSeriesOf({ kind, symptom }: Errors): number {
-		return longestSeries(this.#attempts, (one) => one.kind === kind && !isServed(one) && symptomOf(one) === symptom);
+	/** Whether their kind has their symptom at all. */
+	hasAnyOf({ kind, symptom }: Errors): boolean {
+		return this.#attempts.some((one) => one.kind === kind && hasSymptom(one, symptom));
+	}
+
+	/** Whether all nodes together have their symptom at this rate, so that a failover may only have moved the errors. */
+	hasTotalRateOf({ kind, symptom }: Errors, level: number, sample: ErrorCount): boolean {
+		const ofKind = this.#attempts.filter((one) => one.kind === kind);
+		const { length: errors } = ofKind.filter((one) => hasSymptom(one, symptom));
+		return errors > 0 && chanceOf(sample, { errors, attempts: ofKind.length }) >= level;
 	}
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
 		const samples = [countIn(errors), errors.latest ?? []].flat();
 		return this.#seriesOf(errors).some((flags) => {
-			if (flags.length < Math.min(errors.among, sampleMin)) return false;
 			const usual = { errors: flags.filter(Boolean).length, attempts: flags.length };
 			return samples.every((sample) => chanceOf(sample, usual) >= level);
 		});
@@ -122,17 +164,17 @@ export class ErrorBaseline {
 	/** Whether a symptom is significantly more frequent among these attempts. All kinds together can show what one is too rare for. */
 	isExceededBy(later: readonly RecoveryAttempt[], symptom: string, level: number): boolean {
 		const countOf = (attempts: readonly RecoveryAttempt[]): ErrorCount => ({
-			errors: attempts.filter((one) => !isServed(one) && symptomOf(one) === symptom).length,
+			errors: attempts.filter((one) => hasSymptom(one, symptom)).length,
 			attempts: attempts.length,
 		});
 		return chanceOf(countOf(later), countOf(this.#attempts)) < level;
 	}
 
 	/** `hasShareOf` for its worst series of as many attempts, because errors come in bursts. */
-	hasBurstOf(errors: Errors, level: number): boolean {
+	hasBurstOf(errors: Errors, level: number, sample: ErrorCount = countIn(errors)): boolean {
 		return this.#seriesOf(errors).some((flags) => {
-			const length = Math.min(errors.among, flags.length);
-			return chanceOf(countIn(errors), { errors: mostIn(flags, length), attempts: length }) >= level;
+			const length = Math.min(sample.attempts, flags.length);
+			return chanceOf(sample, { errors: mostIn(flags, length), attempts: length }) >= level;
 		});
 	}
 
@@ -141,33 +183,43 @@ export class ErrorBaseline {
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
 	#seriesOf(errors: Errors): readonly (readonly boolean[])[] {
-		const { type, kind, symptom, hasWorkingKeys } = errors;
-		const hasSymptom = (one: RecoveryAttempt): boolean => !isServed(one) && symptomOf(one) === symptom;
+		const { kind, symptom, hasWorkingKeys } = errors;
+		const isAlike = (one: RecoveryAttempt): boolean => hasSymptom(one, symptom);
 		const comparable = this.#comparableWith(errors);
-		if (!comparable.some(hasSymptom)) return [];
-		if (type === 'returned' && areOfStart(comparable.filter(hasSymptom), comparable)) return [];
+		if (!comparable.some(isAlike)) return [];
 		const ofKind = comparable.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
-		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(hasSymptom));
-		return [ofKind, ...byNode].map((attempts) => attempts.map(hasSymptom));
+		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(isAlike));
+		return [ofKind, ...byNode].map((attempts) => attempts.map(isAlike));
 	}
 
 	/** A warm-up explains a slow recovery, but no errors of a node that has served since. */
-	#comparableWith({ type, isAtServingNode }: Errors): readonly RecoveryAttempt[] {
-		if (isAtServingNode) return this.#atServingNodes;
-		return type === 'returned' || type === 'unfinished' ? this.#afterWarmUp : this.#attempts;
+	#comparableWith({ type, symptom, isAtServingNode }: Errors): readonly RecoveryAttempt[] {
+		if (type !== 'returned' && type !== 'unfinished') return this.#attempts;
+		return afterWarmUp(isAtServingNode ? this.#atServingNodes : this.#sinceFirstAnswers, symptom);
 	}
 }
 
+function hasSymptom(attempt: RecoveryAttempt, symptom: string): boolean {
+	return !isServed(attempt) && symptomOf(attempt) === symptom;
+}
+
 /** The attempts of one kind at one node before its first answer. A standby has none. */
-function warmUpOf(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+function beforeFirstAnswer(stream: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
 	return stream.slice(0, Math.max(0, stream.findIndex(isAnswered)));
 }
 
-/** Whether these errors never came back after a recovery, and the system then served for longer than they had lasted. */
-function areOfStart(failed: readonly RecoveryAttempt[], all: readonly RecoveryAttempt[]): boolean {
-	const first = all[0]!;
-	const endedAt = failed.at(-1)!.from;
-	return longestPause([first, ...failed]) < recoveredNanos && endedAt - first.from < all.at(-1)!.from - endedAt;
+/** A warm-up ends as a recovery does: see `recoveredNanos`. Errors that last for most of the run are no warm-up. */
+function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
+	let length = 0;
+	let failedAt = attempts[0]?.from ?? 0;
+	for (const [index, one] of attempts.entries()) {
+		if (one.from - failedAt >= recoveredNanos) return length < attempts.length / 2 ? attempts.slice(length) : attempts;
+		if (hasSymptom(one, symptom)) {
+			length = index + 1;
+			failedAt = one.from;
+		}
+	}
+	return attempts;
 }
 
 /** In nanoseconds. */

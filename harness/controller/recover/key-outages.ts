@@ -16,8 +16,10 @@ import {
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
+import { recoveredNanos } from './baseline.ts';
 import { firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Outage } from './outages.ts';
+import { finalRefusalsOfKeys } from './refusals.ts';
 import type { Events } from './suspect-errors.ts';
 
 export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
@@ -27,7 +29,9 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 	const healed = attempts.filter(({ from }) => from >= healedAt);
 	const redirected = faults.length > 0 && nodes.length > 1 ? redirectedKeys(healed, attempts, nodes) : [];
 	const unowned = faults.length > 0 && nodes.length > 1 ? unownedKeys(healed, attempts, nodes) : [];
-	return [...redirected, ...unowned, ...failingKeys(healed, { attempts, faults }, nodes)];
+	const mustSucceed = attempts.filter(({ f }) => !test.workload.mayAlwaysFail?.includes(f));
+	const locked = new Set(faults.length > 0 ? finalRefusalsOfKeys(mustSucceed, healedAt + recoveredNanos) : []);
+	return [...redirected, ...unowned, ...failingKeys(healed, { attempts, faults }, nodes, locked)];
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -74,11 +78,16 @@ function unownedKeys(
 		}));
 }
 
-/** The wait for these outages begins at the end of the history. A key that is refused in a new way after a fault may have stayed locked. */
+/**
+ * The wait for these outages begins at the end of the history.
+ *
+ * @param locked the refusals that count as failures, in addition to those with a status such as 423 that is new since the faults
+ */
 function failingKeys(
 	healed: readonly RecoveryAttempt[],
 	{ attempts, faults }: Pick<Events, 'attempts' | 'faults'>,
 	nodes: readonly NodeId[],
+	locked: ReadonlySet<RecoveryAttempt>,
 ): readonly Outage[] {
 	const atWorkingNodes = new Set(betweenAnswers(healed));
 	const working = servingAtEnd(healed);
@@ -91,24 +100,27 @@ function failingKeys(
 	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFaultAt(faults)).map(endOf));
 	const isNewRefusal = (one: RecoveryAttempt): boolean =>
 		isRefusedRegardlessOfData(one) && !beforeFaults.has(endOf(one));
+	const isLock = (one: RecoveryAttempt): boolean => isNewRefusal(one) || locked.has(one);
 	const isError = (one: RecoveryAttempt): boolean =>
-		isNewRefusal(one) || (hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
+		isLock(one) || (hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
 	const ordinary = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
 	const keys = groupBy(
 		attempts.filter(({ key }) => key !== undefined),
 		({ key }) => JSON.stringify(key),
-	).filter((ofKey) => ofKey.some(isServed));
+	).filter((ofKey) => ofKey.some((one) => isServed(one) || locked.has(one)));
 	const orders = workingOrders(keys);
 	const from = attempts.at(-1)!.from;
 	const outageAmong = (ofKind: readonly RecoveryAttempt[], ofKey: readonly RecoveryAttempt[]): readonly Outage[] => {
-		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isNewRefusal(one));
+		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isLock(one));
 		const errors = ofKind.slice(answered + 1).filter(isError);
 		const [first, ...others] = errors.filter(errors.some(isOfKey) ? isOfKey : mayHang);
 		if (first === undefined) return [];
 		const { kind } = first;
 		const changes = ofKey.filter((one) => isServed(one) || (one.type === 'info' && one.kind !== kind));
 		if (!changes.every((one) => orders.has(orderOf(one.kind, kind)))) return [];
-		const lastServed = ofKind.findLast(isServed);
+		// An old request may be in conflict with the data for good, so nobody waits for it.
+		const isConflict = errors.every((one) => locked.has(one) && !isNewRefusal(one));
+		const lastServed = isConflict ? undefined : ofKind.findLast(isServed);
 		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;

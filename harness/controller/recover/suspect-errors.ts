@@ -2,7 +2,7 @@
  * Finds the errors of a history that neither a fault nor the recovery from it explains. Only a control run can show that they are
  * not the system's ordinary errors.
  */
-import { changeOf, type FaultEvent, usualRecoveryMs, type Workload } from '../../model/index.ts';
+import { changeOf, type FaultEvent, usualRecoveryMs } from '../../model/index.ts';
 import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
@@ -10,12 +10,8 @@ import {
 	groupBy,
 	hasFailed,
 	isAnswered,
-	isRefusedRegardlessOfData,
 	isServed,
 	kindAtNode,
-	kindOnKey,
-	kindOnKeyAtNode,
-	mayBeLock,
 	mayBeRefusal,
 	onWorkingKeys,
 	type RecoveryAttempt,
@@ -25,23 +21,14 @@ import {
 import {
 	ErrorBaseline,
 	type ErrorCount,
-	isMoreFrequent,
-	isOrdinarySeries,
 	longestPause,
 	recoveredNanos,
 	successesAgainst,
+	suspicionLevel,
 } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart, firstFaultAt } from './calm-periods.ts';
+import { lastingRefusals } from './refusals.ts';
 
-/** The errors of the start clear the later ones, unless they differ from them with this significance. */
-const suspicionLevel = 0.05;
-/**
- * A working system refuses an operation now and then, for example in a deadlock. Fewer refusals may all fall into this run and none
- * into the control run by chance: 0.5⁷ is below 1%.
- */
-const refusalsMin = 7;
-/** The same if a node has done nothing else. */
-const refusalsInRowMin = 3;
 /** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
 
@@ -60,8 +47,10 @@ export interface SuspectErrors {
 	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
-	/** For `refused`: they are ordinary at any rate if a key gets this many in a row without faults. */
-	readonly ordinarySeries?: number;
+	/** For `late`: their rate among the attempts at all nodes. */
+	readonly total?: ErrorCount;
+	/** For `refused`: whether one such refusal without faults clears them. */
+	readonly isOrdinaryAtAnyRate?: boolean;
 	/** For `unfinished`: see `onWorkingKeys`. */
 	readonly hasWorkingKeys?: boolean;
 	/** For `unfinished`: the later half of them, whose rate a few early errors do not dilute. */
@@ -102,21 +91,28 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0)
-			suspects.push(...view.refused(firstFaultAt(faults), test.workload), ...view.lockedKeys(test.workload));
+		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));
 		suspects.push(...view.unfinished());
 	}
-	if (suspects.length === 0) return [];
+	return suspects;
+}
+
+/**
+ * The unfinished errors that the start of the run has at a similar rate. They are probably ordinary, so that probes would last until
+ * the deadline. After a fault, they are probed only if the control run does not have them.
+ */
+export function errorsLikeStart(
+	suspects: readonly SuspectErrors[],
+	{ attempts, faults }: Pick<Events, 'attempts' | 'faults'>,
+): readonly SuspectErrors[] {
+	const unfinished = suspects.filter(({ type }) => type === 'unfinished');
+	if (unfinished.length === 0) return [];
 	const start = new ErrorBaseline(attempts, endOfStart(attempts, faults));
-	const hasGrown = ({ type, symptom, period }: SuspectErrors): boolean => {
-		if (type !== 'unfinished') return false;
+	const hasGrown = ({ symptom, period }: SuspectErrors): boolean => {
 		const calm = attempts.filter(({ from }) => from >= period.from);
 		return start.isExceededBy(calm.slice(calm.length >> 1), symptom, suspicionLevel);
 	};
-	// The errors of the start may be those of a warm-up. Only a control run shows whether they come back.
-	return suspects.filter(
-		(errors) => errors.type === 'returned' || !start.hasShareOf(errors, suspicionLevel) || hasGrown(errors),
-	);
+	return unfinished.filter((errors) => start.hasShareOf(errors, suspicionLevel) && !hasGrown(errors));
 }
 
 /** Whether their node had served for too long before them to have had errors at this rate, or in such bursts, all the time. */
@@ -139,48 +135,6 @@ function isError(attempt: RecoveryAttempt): boolean {
 /** Whether the failure may be that of the client's connection, and no answer of the node. */
 function mayBeConnection({ outcome, status }: RecoveryAttempt): boolean {
 	return status === undefined && (outcome === undefined || outcome === 'unavailable');
-}
-
-function isRefused({ outcome }: RecoveryAttempt): boolean {
-	return outcome === 'refused';
-}
-
-/**
- * The refusals with which the attempts of one kind at one node end, unless the node had refused enough while it served to explain them.
- *
- * @param since earlier refusals are left out, in nanoseconds
- */
-function finalRefusals(stream: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
-	const servedUntil = stream.findLastIndex(isServed) + 1;
-	const refused = stream.slice(servedUntil).filter((one) => isRefused(one) && one.from >= since);
-	const working = stream.slice(0, servedUntil).filter(isAnswered);
-	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
-}
-
-/**
- * A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind never gets without faults.
- * Returns those that did not occur before the first fault, each with whether that time was long enough to show that it is new.
- */
-function unseenRefusals(
-	after: readonly RecoveryAttempt[],
-	before: readonly RecoveryAttempt[],
-	{ mayAlwaysFail = [] }: Workload,
-): ReadonlyMap<RecoveryAttempt, 'new' | 'unclear'> {
-	const unseen = new Map<RecoveryAttempt, 'new' | 'unclear'>();
-	const ofData = after.filter((one) => isRefused(one) && !isRefusedRegardlessOfData(one));
-	for (const alike of groupBy(ofData, (one) => `${one.kind} ${symptomOf(one)}`)) {
-		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
-		const earlier = before.filter(isOfKind);
-		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) continue;
-		const isNew = isMoreFrequent(
-			{ errors: alike.length, attempts: after.filter(isOfKind).length },
-			{ errors: 0, attempts: earlier.length },
-			suspicionLevel,
-		);
-		if (!isNew && mayAlwaysFail.includes(alike[0].f)) continue;
-		for (const one of alike) unseen.set(one, isNew ? 'new' : 'unclear');
-	}
-	return unseen;
 }
 
 /** The attempts of one calm period. */
@@ -225,7 +179,10 @@ class PeriodView {
 	late(expectedNanos: number): readonly SuspectErrors[] {
 		const isLate = (one: RecoveryAttempt): boolean =>
 			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
-		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside);
+		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside).map((errors) => ({
+			...errors,
+			total: { errors: errors.failed.length, attempts: attemptsAmong(errors.failed, this.#inside).length },
+		}));
 	}
 
 	/** That the changed nodes themselves give no answer needs no control run: a restart does the same. */
@@ -242,51 +199,13 @@ class PeriodView {
 	}
 
 	/** @param faultAt the time of the first fault */
-	refused(faultAt: number, workload: Workload): readonly SuspectErrors[] {
-		const worked = new Set(this.#all.filter(isServed).map(({ kind }) => kind));
-		const ofWorkingKinds = this.#all.filter(({ kind }) => worked.has(kind));
+	refused(faultAt: number): readonly SuspectErrors[] {
 		const since = this.#period.from + recoveredNanos;
-		const settled = this.#inside.filter(({ kind, from }) => from >= since && worked.has(kind));
-		const final = new Set(groupBy(ofWorkingKinds, kindAtNode).flatMap((stream) => finalRefusals(stream, since)));
-		const unseen = unseenRefusals(
-			settled,
-			this.#all.filter(({ to }) => to < faultAt),
-			workload,
-		);
-		const isOdd = (one: RecoveryAttempt): boolean =>
-			mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
-		const middle = settled[settled.length >> 1]?.from ?? 0;
-		const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
-			(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && part.at(-1)!.from >= middle,
-		);
-		const refused = new Set([...final, ...parts.flat()]);
-		const isUnclear = (one: RecoveryAttempt): boolean => unseen.get(one) === 'unclear' && !final.has(one);
-		return this.#grouped(
-			'refused',
-			settled.filter((one) => refused.has(one)),
-			this.#inside,
-		).map((errors) => (errors.failed.every(isUnclear) ? { ...errors, ordinarySeries: 1 } : errors));
-	}
-
-	/** The refusals with which the attempts on one key end, at all nodes or at one, unless other keys get enough of them to explain them. */
-	lockedKeys({ mayAlwaysFail = [] }: Workload): readonly SuspectErrors[] {
-		const since = this.#period.from + recoveredNanos;
-		const answered = this.#all.filter(
-			(one) => isAnswered(one) && one.key !== undefined && !mayAlwaysFail.includes(one.f),
-		);
-		const streams = [...groupBy(answered, kindOnKey), ...groupBy(answered, kindOnKeyAtNode)];
-		const locked = new Set<RecoveryAttempt>();
-		return streams.flatMap((stream) => {
-			const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one) || one.from < since) + 1);
-			if (series.length < refusalsInRowMin || series.some((one) => locked.has(one))) return [];
-			const others = answered.filter((one) => one.kind === stream[0].kind && !series.includes(one));
-			if (isOrdinarySeries(series, others)) return [];
-			for (const one of series) locked.add(one);
-			return this.#grouped('refused', series, series).map((errors) => ({
-				...errors,
-				ordinarySeries: errors.among / 2,
-			}));
-		});
+		const { refused, unclear } = lastingRefusals(this.#all, this.#inside, since, faultAt);
+		return this.#grouped('refused', refused, this.#inside).map((errors) => ({
+			...errors,
+			isOrdinaryAtAnyRate: errors.failed.every((one) => unclear.has(one)),
+		}));
 	}
 
 	unfinished(): readonly SuspectErrors[] {
@@ -336,12 +255,8 @@ class PeriodView {
 	): readonly SuspectErrors[] {
 		return groupBy(failed, (one) => `${one.kind} ${symptomOf(one)}`).map((group) => {
 			const first = group[0];
-			const last = group.at(-1)!;
 			const nodes = new Set(group.map(({ node }) => node));
-			const { length: among } = all.filter(
-				({ kind, node, invoked }) =>
-					kind === first.kind && nodes.has(node) && invoked >= first.invoked && invoked <= last.invoked,
-			);
+			const { length: among } = attemptsAmong(group, all).filter(({ node }) => nodes.has(node));
 			const where = { period: this.#period, causes: this.#causes };
 			return { type, kind: first.kind, symptom: symptomOf(first), failed: group, among, ...where };
 		});
@@ -369,6 +284,13 @@ function attemptsInside(
 		}
 	}
 	return inside;
+}
+
+/** The attempts of their kind, from the first of these errors to the last. */
+function attemptsAmong(failed: SomeAttempts, all: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const [first] = failed;
+	const last = failed.at(-1)!;
+	return all.filter(({ kind, invoked }) => kind === first.kind && invoked >= first.invoked && invoked <= last.invoked);
 }
 
 /** It counts one further success, so that the rate is below 1. */

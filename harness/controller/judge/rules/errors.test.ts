@@ -249,6 +249,13 @@ describe('errors that end', () => {
 		expect(await outcomeOf(warmsUp, settings)).toEqual([true]);
 	});
 
+	it.each([1, 2, 3])('are not taken for endless because ordinary errors hit the probes (seed %d)', async (seed) => {
+		const until = (end: number) =>
+			outcomeOf(({ since, chance }) => chance(between(0, end, since) ? 0.8 : 0.12) && 'status 503', { seed });
+		expect(await until(4)).not.toContain(false);
+		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+	});
+
 	it('are to review if they are few and have no outcome', async () => {
 		const outcome = await outcomeOf(({ since, type }) => type === 'add' && between(4, 4.2, since) && 'deadlock');
 		expect(outcome).toEqual(['unknown', 'errors of add: deadlock']);
@@ -267,7 +274,8 @@ describe('errors that end', () => {
 
 	it('are to review if they are far more frequent than without faults', async () => {
 		const errorOf = (request: Request) => comesBack(request) || (request.chance(0.004) && 'status 500');
-		expect(await outcomeOf(errorOf, { seed: 2 })).toEqual(['unknown', 'errors of add: status 500']);
+		for (const seed of [1, 2, 3])
+			expect(await outcomeOf(errorOf, { seed })).toEqual(['unknown', 'errors of add: status 500']);
 	});
 
 	it.each(['8s', '40s'])('are to review if one node is slow to recover, with --recovery %s', async (recovery) => {
@@ -335,6 +343,28 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(errorOf)).toEqual([false, 'no-recovery']);
 	});
 
+	it.each(['100ms', '1s', '3s'])('also if a warm-up has as many before a fault at %s', async (time) => {
+		const until = (end: number) =>
+			outcomeOf(
+				({ now, since, chance }) =>
+					((since ?? now) < 2 ? chance(0.7) : between(0, end, since) && chance(0.2)) && 'status 503',
+				{ time: '4s', schedule: `at ${time} crash n1 for 200ms`, successMin: 0 },
+			);
+		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+		expect(await until(0)).toEqual([true]);
+	});
+
+	it('in periodic outages, as soon as the run differs from that of a warm-up', async () => {
+		const runWith = (period: number, recovery: string) => {
+			const system = failing(({ since }) => since !== undefined && since % period < 4 && 'status 500');
+			return run({ system, seed: 1, schedule: 'at 1s crash n1 for 200ms', recovery });
+		};
+		const historyWith = async (period: number) => [...(await runWith(period, '10s')).history.events()];
+		expect(await historyWith(12)).toEqual(await historyWith(Infinity));
+		expect((await runWith(12, '30s')).verdict.valid).toBe(false);
+		expect((await runWith(Infinity, '30s')).verdict.valid).toBe(true);
+	});
+
 	it('also if a probe can succeed only once, but not if only the repeated probes fail', async () => {
 		const until =
 			(end: number) =>
@@ -398,6 +428,19 @@ describe('errors that never end are invalid', () => {
 		expect(reviewItemsOf(stuck)).toMatchObject([{ behavior: 'errors of add without end: refused' }]);
 		expect((await verdictWith(({ value, chance }) => chance(0.9) && `not ${value}`)).valid).toBe(true);
 		expect((await verdictWith(({ now }) => now > 3 && 'sold out')).valid).toBe(true);
+	});
+
+	it('or some refusals of such a kind after an early fault', async () => {
+		const verdictWith = async (hasBegun: (request: Request) => boolean) => {
+			const system = failing((one) => one.type === 'add' && hasBegun(one) && one.chance(0.2) && 'declined');
+			const workloads = system.workloads.map((workload) => ({ ...workload, mayAlwaysFail: ['add'] }));
+			return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 20ms crash all for 200ms' });
+		};
+		expect(await verdictWith(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			'errors of add without end: refused',
+		]);
+		expect(await verdictWith(({ now }) => now > 2)).toEqual([true]);
 	});
 
 	it('or refusals of a part of the requests', async () => {
@@ -633,6 +676,13 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 			outcomeWith((key, { node, since }) => key === 3 && nodes.includes(node) && between(0, end, since));
 		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: status ${status}`]);
 		expect(await until(2)).toEqual([true]);
+	});
+
+	it('is not cleared by a long lock that ends without faults', async () => {
+		const isHeld = (key: number, { now }: Request) => key === 4 && between(1.5, 7.5, now);
+		const outcome = await outcomeWith((key, one) => isHeld(key, one) || (key === 3 && one.since !== undefined));
+		expect(outcome).toEqual(['unknown', `errors of put without end: status ${status}`]);
+		expect(await outcomeWith(isHeld)).toEqual([true]);
 	});
 
 	it('is not cleared by the few attempts before an early fault', async () => {

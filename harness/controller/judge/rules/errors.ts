@@ -6,13 +6,19 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
+import type { RunSpec } from '../../plan/run-spec.ts';
 import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors } from '../../recover/probe-series.ts';
-import { findSuspectErrors, hasWorkedAtFirst, type SuspectErrors } from '../../recover/suspect-errors.ts';
-import { withoutFaults } from '../control-runs.ts';
-import { type RunFinding, toReview, valid } from '../finding.ts';
+import {
+	errorsLikeStart,
+	findSuspectErrors,
+	hasWorkedAtFirst,
+	type SuspectErrors,
+} from '../../recover/suspect-errors.ts';
+import { isRepeatable, sharedControlRun, withoutFaults } from '../control-runs.ts';
+import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
@@ -24,25 +30,57 @@ const significance = 0.01;
 const mayBeMaintenance = 'They are short outages that end and come back without any fault, as in periodic maintenance';
 
 /** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
-export function furtherErrors(run: RecordedRun): readonly RunFinding[] {
+export function furtherErrors(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	const suspects = suspectsOf(run);
 	if (run.faults.length === 0) return suspects.filter(isProbed).map((errors) => beyondStart(errors, run));
-	const isAroundChange = ({ type }: SuspectErrors): boolean => type === 'change';
+	if (!suspects.some(({ isOrdinaryAtAnyRate }) => isOrdinaryAtAnyRate)) return byControlRun(suspects, run);
+	const conclude = (shared: RecordedRun | Error): readonly RunFinding[] =>
+		byControlRun(withoutKnownRefusals(baselineOf(shared), suspects), run);
+	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
+}
+
+function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	if (suspects.length === 0) return [];
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const baseline = baselineOf(control);
 		// A control run that has broken down in the same way is no standard.
 		const needNoFault = suspects.filter(isProbed).filter((errors) => isEndless(errors) && isEndlessIn(control, errors));
-		const further = beyond(control, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
-		return [
-			...findingsOf(
-				further.filter((errors) => !isAroundChange(errors)),
-				run,
-			),
-			...beyondRestarts(further.filter(isAroundChange), run),
+		const further = beyond(baseline, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
+		const aroundChanges = further.filter(({ type }) => type === 'change');
+		const unproven = further.filter((errors) => isUnprobed(errors) || hasOrdinaryProbes(errors, baseline));
+		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
+		const findings = [
+			...findingsOf(proven, run),
+			...unproven.map((errors) => itemOf(asRecorded(errors), run)),
+			...beyondRestarts(aroundChanges, run),
 			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
 		];
+		return further.some(isUnprobed) && isRepeatable(run) ? [withAllProbes(run, findings)] : findings;
 	};
 	const steps = suspects.some(isEndless) ? [checker] : [];
-	return suspects.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
+	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
+}
+
+/** The run has not probed errors that looked ordinary, so it is repeated with these probes. */
+function withAllProbes(run: RecordedRun, ifItFails: readonly RunFinding[]): RunFinding {
+	const spec: RunSpec = { ...run.spec, probesAllErrors: true };
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		if (control instanceof Error) return ifItFails;
+		// A control run keeps only the options of its spec.
+		const again = { ...control, spec };
+		return byControlRun(suspectsOf(again), again);
+	};
+	return { checker, level: 'open', control: spec, steps: [checker], conclude };
+}
+
+/** Probes that fail no more often than the control run does cannot show how long the further errors have lasted. */
+function hasOrdinaryProbes(errors: SuspectErrors, baseline: ErrorBaseline): boolean {
+	return isProbed(errors) && errors.probes.errors > 0 && baseline.hasBurstOf(errors, significance, errors.probes);
+}
+
+/** The errors as far as the history shows them. */
+function asRecorded({ kind, symptom, failed, among, period, causes }: SuspectErrors): SuspectErrors {
+	return { type: 'late', kind, symptom, failed, among, period, causes };
 }
 
 /** Server errors without any fault are no finding, but the user should see them. */
@@ -55,17 +93,18 @@ export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
 	return [valid(checker, `${countOf(failed.length, 'operation')} failed without any fault: ${errorsOf(failed, run)}.`)];
 }
 
-/** Unfinished errors count only if the probes have seen them for too long. An endless outage has its own rule. */
+/** Unfinished errors count unless the probes have seen them end in time. An endless outage has its own rule. */
 function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	const { test, attempts, faults, exits, recovery } = run;
 	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
 	const probed = recovery?.notStarted.size === 0 ? recovery.errors : [];
+	const unprobed = run.spec.probesAllErrors ? [] : errorsLikeStart(found, run);
 	const endless = recovery?.outages.filter(({ scope, endedAt }) => scope === 'cluster' && endedAt === undefined) ?? [];
 	const endsInOutage = ({ failed }: SuspectErrors): boolean =>
 		endless.some((one) => one.failed.includes(failed.at(-1)!));
 	return [
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
-		...found.filter((errors) => errors.type !== 'unfinished' && !endsInOutage(errors)),
+		...found.filter((errors) => (errors.type !== 'unfinished' || unprobed.includes(errors)) && !endsInOutage(errors)),
 	];
 }
 
@@ -87,18 +126,25 @@ function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
 }
 
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
-	const conclude = (control: RecordedRun | Error) => findingsOf(beyond(control, suspects), run);
+	const conclude = (control: RecordedRun | Error) => findingsOf(beyond(baselineOf(control), suspects), run);
 	return suspects.length === 0
 		? []
 		: [{ checker, level: 'open', control: { ...run.spec, restartsOnly: true }, conclude }];
 }
 
-function beyond(control: RecordedRun | Error, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
-	const baseline = new ErrorBaseline(control instanceof Error ? [] : control.attempts);
+function baselineOf(control: RecordedRun | Error): ErrorBaseline {
+	return new ErrorBaseline(control instanceof Error ? [] : control.attempts);
+}
+
+function beyond(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
 	const isOrdinary = (errors: SuspectErrors): boolean =>
-		(errors.ordinarySeries !== undefined && baseline.longestSeriesOf(errors) >= errors.ordinarySeries) ||
-		baseline.hasBurstOf(errors, significance);
-	return suspects.filter((errors) => !isOrdinary(errors));
+		baseline.hasBurstOf(errors, significance) ||
+		(errors.total !== undefined && baseline.hasTotalRateOf(errors, significance, errors.total));
+	return withoutKnownRefusals(baseline, suspects).filter((errors) => !isOrdinary(errors));
+}
+
+function withoutKnownRefusals(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
+	return suspects.filter((errors) => !errors.isOrdinaryAtAnyRate || !baseline.hasAnyOf(errors));
 }
 
 function isEndlessIn(control: RecordedRun | Error, { kind, symptom }: SuspectErrors): boolean {
@@ -121,6 +167,10 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 
 function isProbed(errors: SuspectErrors): errors is ProbedErrors {
 	return 'seenAt' in errors;
+}
+
+function isUnprobed(errors: SuspectErrors): boolean {
+	return errors.type === 'unfinished' && !isProbed(errors);
 }
 
 function isEndless(errors: SuspectErrors): boolean {

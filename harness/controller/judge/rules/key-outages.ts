@@ -13,7 +13,7 @@ import {
 	onWorkingKeys,
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
-import { longestSeries } from '../../recover/baseline.ts';
+import { isOrdinaryOnKey } from '../../recover/baseline.ts';
 import { endOfStart } from '../../recover/calm-periods.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
@@ -47,12 +47,12 @@ function isAnsweredAfterRedirect(ofKey: readonly RecoveryAttempt[]): boolean {
 	return ofKey.slice(0, answeredUntil).some(({ outcome }) => outcome === 'redirected');
 }
 
-/** The start of the run and a control run show which failures the clients alone cause. */
+/** A control run shows which failures the clients alone cause. A fresh start is short, so the start of the run is added to it. */
 function ofFailingKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
 	const suspects = all.filter((one) => isEndless(one) || findingsOf([sinceFirstFailure(one, run)], run).length > 0);
 	if (suspects.length === 0) return [];
 	const hasFaults = run.faults.length > 0;
-	const startedAt = endOfStart(run.attempts, run.faults);
+	const startedAt = hasFaults ? 0 : endOfStart(run.attempts, run.faults);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		const ofControl = control instanceof Error ? [] : control.attempts;
 		const redirects = redirectStatusesIn(ofControl);
@@ -95,8 +95,10 @@ function beyondUsual(
 	const isUsual = (outage: ProbedOutage): boolean =>
 		(outage.isAwaited ? ofWorkingKeys : failures).some(failsLike(outage));
 	// Failures that come and go explain no key that gets nothing else.
-	const isExplained = (outage: ProbedOutage): boolean =>
-		isUsual(outage) && longestSeries(usual, failsLike(outage)) >= outage.failed.length / 2;
+	const isExplained = (outage: ProbedOutage): boolean => {
+		const ofKind = usual.filter(({ kind }) => kind === outage.kind);
+		return isUsual(outage) && isOrdinaryOnKey(outage.failed.length, ofKind, failsLike(outage));
+	};
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
 	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isExplained(one)));
 	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
@@ -123,9 +125,10 @@ function sinceFirstFailure(outage: ProbedOutage, { recovery, faults }: Recovered
 	return { ...outage, from: Math.max(recovery.from, outage.failed[0].from) };
 }
 
-function doubtAbout({ isAwaited, isConfirmed, lastServed }: ProbedOutage): string {
+function doubtAbout({ isAwaited, isConfirmed, lastServed, last }: ProbedOutage): string {
 	if (!isConfirmed)
 		return "The system may only have rejected the probes as duplicates. If so, return `outcome: 'refused'` from the client";
+	if (isAnswered(last)) return 'The key may have stayed locked, or the system may refuse these requests on purpose';
 	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
 	return lastServed
 		? 'The key still answers an earlier request, so the failures may depend on the input'

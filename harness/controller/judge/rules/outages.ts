@@ -6,7 +6,6 @@ import { type Anomaly, contactsOf, lessonsIn } from '../../../model/index.ts';
 import { listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { sharedRunOf } from '../../execute/learning-run.ts';
 import type { StandbyCodes } from '../../plan/run-spec.ts';
 import {
 	betweenAnswers,
@@ -26,7 +25,7 @@ import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { answersAtEveryNode, attemptsOfRole } from '../../recover/outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { isErrorStatus, redirectStatusesIn } from '../../recover/shards.ts';
-import { isRepeatable, withoutFaults } from '../control-runs.ts';
+import { isRepeatable, sharedControlRun, withoutFaults } from '../control-runs.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
@@ -97,11 +96,9 @@ function ifTooLong(
 }
 
 /** A node may be a standby. One run without faults, which all seeds share, shows whether the system has such nodes. */
-function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly RunFinding[] {
-	const { test, faults } = run;
+function ofSingleNodes(run: RecoveredRun, context: RuleContext): readonly RunFinding[] {
 	const suspects = partialOutagesOf('node', run).filter((outage) => findingsOf([outage], run).length > 0);
-	if (suspects.length === 0 || faults.length === 0) return findingsOf(suspects, run);
-	const own = { pace: 'progress', concurrency: 2 * contactsOf(test.program, test.nodes).length } as const;
+	if (suspects.length === 0 || run.faults.length === 0) return findingsOf(suspects, run);
 	const conclude = (standard: RecordedRun | Error): readonly RunFinding[] => {
 		const standby = standard instanceof Error ? {} : standbyCodesIn(standard, suspects);
 		const left = suspects.filter(({ failed, last }) => !standby[kindAtNode(failed[0])]?.includes(codeOf(last)));
@@ -109,7 +106,7 @@ function ofSingleNodes(run: RecoveredRun, { registry }: RuleContext): readonly R
 			return byStandard(left, standby, run);
 		return [withWait(left, standby, run)];
 	};
-	return [{ checker, level: 'open', control: { options: sharedRunOf(test.options, own, registry) }, conclude }];
+	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
 }
 
 /** An outage of the whole cluster that never ends includes those of its nodes and keys. */

@@ -1,0 +1,108 @@
+/** Finds the refusals that a fault may have caused. A refusal is an answer, so only its frequency can make it suspect. */
+import {
+	betweenAnswers,
+	groupBy,
+	isAnswered,
+	isRefusedRegardlessOfData,
+	isServed,
+	keyStreamsOf,
+	kindAtNode,
+	mayBeLock,
+	mayBeRefusal,
+	type RecoveryAttempt,
+	symptomOf,
+} from './attempts.ts';
+import { isMoreFrequent, isOrdinarySeries, suspicionLevel } from './baseline.ts';
+
+/**
+ * A working system refuses an operation now and then, for example in a deadlock. Fewer refusals may all fall into this run and none
+ * into the control run by chance: 0.5⁷ is below 1%.
+ */
+const refusalsMin = 7;
+/** The same if a node has done nothing else. */
+const refusalsInRowMin = 3;
+
+/**
+ * The refusals of kinds that have worked, if they last until the end of the run. `unclear` has those that the time before the first
+ * fault was too short to compare with. Times are in nanoseconds.
+ *
+ * @param healed the attempts after the last fault
+ * @param since earlier refusals are part of the recovery
+ */
+export function lastingRefusals(
+	all: readonly RecoveryAttempt[],
+	healed: readonly RecoveryAttempt[],
+	since: number,
+	faultAt: number,
+): { readonly refused: readonly RecoveryAttempt[]; readonly unclear: ReadonlySet<RecoveryAttempt> } {
+	const worked = new Set(all.filter(isServed).map(({ kind }) => kind));
+	const ofWorkingKinds = all.filter(({ kind }) => worked.has(kind));
+	const settled = healed.filter(({ kind, from }) => from >= since && worked.has(kind));
+	const beforeFaults = all.filter(({ to }) => to < faultAt);
+	const final = new Set(groupBy(ofWorkingKinds, kindAtNode).flatMap((stream) => finalRefusals(stream, since)));
+	const unseen = unseenRefusals(settled, beforeFaults);
+	const isOdd = (one: RecoveryAttempt): boolean =>
+		mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
+	const middle = settled[settled.length >> 1]?.from ?? 0;
+	const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
+		(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && part.at(-1)!.from >= middle,
+	);
+	const lasting = new Set([...final, ...parts.flat()]);
+	const refused = settled.filter((one) => lasting.has(one));
+	return { refused, unclear: new Set(refused.filter((one) => unseen.get(one) === 'unclear' && !final.has(one))) };
+}
+
+/**
+ * The refusals with which the attempts on a key end, at all nodes or at one, unless the other attempts get enough of them to explain them.
+ *
+ * @param since earlier refusals are part of the recovery, in nanoseconds
+ */
+export function finalRefusalsOfKeys(attempts: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
+	const answered = attempts.filter((one) => isAnswered(one) && one.key !== undefined);
+	return keyStreamsOf(answered).flatMap((stream) => {
+		const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one) || one.from < since) + 1);
+		if (series.length < refusalsInRowMin) return [];
+		const others = answered.filter((one) => one.kind === stream[0].kind && !series.includes(one));
+		return isOrdinarySeries(series, others) ? [] : series;
+	});
+}
+
+function isRefused({ outcome }: RecoveryAttempt): boolean {
+	return outcome === 'refused';
+}
+
+/**
+ * The refusals with which the attempts of one kind at one node end, unless the node had refused enough while it served to explain them.
+ *
+ * @param since earlier refusals are left out, in nanoseconds
+ */
+function finalRefusals(stream: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
+	const servedUntil = stream.findLastIndex(isServed) + 1;
+	const refused = stream.slice(servedUntil).filter((one) => isRefused(one) && one.from >= since);
+	const working = stream.slice(0, servedUntil).filter(isAnswered);
+	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
+}
+
+/**
+ * A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind never gets without faults.
+ * Returns those that did not occur before the first fault, each with whether that time was long enough to show that it is new.
+ */
+function unseenRefusals(
+	after: readonly RecoveryAttempt[],
+	before: readonly RecoveryAttempt[],
+): ReadonlyMap<RecoveryAttempt, 'new' | 'unclear'> {
+	const unseen = new Map<RecoveryAttempt, 'new' | 'unclear'>();
+	const ofData = after.filter((one) => isRefused(one) && !isRefusedRegardlessOfData(one));
+	for (const alike of groupBy(ofData, (one) => `${one.kind} ${symptomOf(one)}`)) {
+		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
+		const earlier = before.filter(isOfKind);
+		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) continue;
+		const isNew = isMoreFrequent(
+			{ errors: alike.length, attempts: after.filter(isOfKind).length },
+			{ errors: 0, attempts: earlier.length },
+			suspicionLevel,
+		);
+		for (const one of alike) unseen.set(one, isNew ? 'new' : 'unclear');
+	}
+	return unseen;
+}
