@@ -2,7 +2,6 @@
 import {
 	backoffMsOf,
 	type ClientWait,
-	defaultTestOptions,
 	type Fault,
 	type FaultEvent,
 	longFaultPeriodsOf,
@@ -18,20 +17,17 @@ import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { Waited } from './eventually.ts';
 
-/** A load whose clients wait for their answers. */
-export interface ClosedLoop {
-	/** Operations per second, of all clients together. */
-	readonly rate: number;
-	readonly concurrency: number;
-	readonly forMs: number;
-}
+/** The load after a missed deadline sends this many operations before it backs off. */
+const operationsAtFullRate = 3000;
 
 /**
- * The steady load after a missed deadline. Some programs recover only with more requests than a client
- * that backs off sends, as a circuit breaker does. It has the rate of the test, up to the default rate.
+ * The time between two operations of the load after a missed deadline, in nanoseconds. Some programs recover only while they get
+ * requests, as a circuit breaker does. The load begins at the rate of the test, and backs off far more slowly than the probes.
+ *
+ * @param elapsed the time since the deadline, in nanoseconds
  */
-export function lastLoadOf({ rate, concurrency }: TestOptions): ClosedLoop {
-	return { rate: Math.min(rate, defaultTestOptions.rate), concurrency, forMs: 30_000 };
+export function loadIntervalOf({ rate }: TestOptions, elapsed: number): number {
+	return Math.max(1e9 / rate, elapsed / operationsAtFullRate);
 }
 
 /** What the waits of a run depend on. */

@@ -1,9 +1,6 @@
 import type { FaultEvent, NodeId } from '../../model/index.ts';
-import { deadlineMsOf, lastLoadOf, type Waiting } from './deadline.ts';
+import { deadlineMsOf, loadIntervalOf, type Waiting } from './deadline.ts';
 import { Eventually } from './eventually.ts';
-
-/** The wait is longer than the deadline by this factor, because only an operation that begins after the deadline can miss it. */
-const overtime = 1.1;
 
 export interface WatchedRun extends Waiting {
 	/** What must work, but fails at the end of the history so far: see `Outage`. */
@@ -46,7 +43,8 @@ export class QuorumWatch {
 
 	/** The longest rest between two operations. */
 	restMax(now: number): number {
-		return now > (this.#wait?.deadline ?? now) ? 1e9 / lastLoadOf(this.#run.test.options).rate : 1e9;
+		const overdue = now - (this.#wait?.deadline ?? now);
+		return overdue > 0 ? loadIntervalOf(this.#run.test.options, overdue) : 1e9;
 	}
 
 	/** Returns the pause before the next look, or undefined if the wait is over. */
@@ -55,7 +53,8 @@ export class QuorumWatch {
 		this.#wait ??= {
 			since: now,
 			deadline: now + deadlineMs * 1e6,
-			schedule: new Eventually(overtime * deadlineMs, now),
+			// After the deadline, the wait is repeated under load.
+			schedule: new Eventually(2 * deadlineMs, now),
 		};
 		const { since, schedule } = this.#wait;
 		const hasOutage = this.#run

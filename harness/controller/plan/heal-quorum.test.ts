@@ -72,7 +72,7 @@ describe('healing only a quorum', () => {
 		expect(verdict.checkers['recovery']?.anomalies.map(({ kind }) => kind)).toEqual(['quorum']);
 	});
 
-	it('is to review if the majority serves only under the steady load after the deadline', async () => {
+	it('is to review if the majority serves only under the load after the deadline', async () => {
 		const { verdict } = await runOf('patient', 'quorum');
 		expect(verdict.valid).toBe('unknown');
 		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/ for (3[6-9]|4\d)\d/);
@@ -81,7 +81,7 @@ describe('healing only a quorum', () => {
 	it('is to review if one node of the majority is silent', async () => {
 		expect((await runOf('partial', undefined)).verdict.valid).toBe(true);
 		const { verdict } = await runOf('partial', 'quorum');
-		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/^`touch` failed at n1 for [34]\d\d/);
+		expect(verdict.checkers['recovery']?.toReview?.[0]?.anomaly.message).toMatch(/^`touch` failed at n1 for 7\d\d/);
 	});
 
 	it('is not enough for a system that needs every node, which is detected', async () => {

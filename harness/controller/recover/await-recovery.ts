@@ -4,7 +4,7 @@ import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../m
 import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { deadlineMsOf, lastLoadOf } from '../drive/deadline.ts';
+import { deadlineMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
@@ -56,8 +56,8 @@ export interface RecoveryTask {
 }
 
 /**
- * Returns undefined if there is nothing to wait for. If the deadline is missed, the system gets a steady load,
- * and then the affected nodes get one more restart.
+ * Returns undefined if there is nothing to wait for. If the deadline is missed, the wait is repeated under load, and then after one
+ * more restart of the affected nodes.
  */
 export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Promise<RecoveryFacts | undefined> {
 	const { cluster } = run;
@@ -156,7 +156,8 @@ class RecoveryWait {
 		const failing = attempts.filter((one) =>
 			unmet.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);
-		await this.#prober.repeat(failing, lastLoadOf(this.#run.test.options));
+		await this.#prober.withLoad(failing, () => this.untilDeadline(this.#run.cluster.clock.now()));
+		// The load itself may have made the probes fail.
 		await this.#look();
 	}
 

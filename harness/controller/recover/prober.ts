@@ -1,11 +1,23 @@
-import { contactsOf, type History, type NodeId, type Random, type Workload } from '../../model/index.ts';
+import {
+	contactsOf,
+	type History,
+	type NodeId,
+	type Random,
+	type TestOptions,
+	type Workload,
+} from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-process.ts';
 import { Load } from '../drive/clients/load.ts';
-import type { ClosedLoop } from '../drive/deadline.ts';
+import { loadIntervalOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
+
+interface ClientPool {
+	readonly busy: Set<ClientProcess>;
+	readonly idle: { readonly client: ClientProcess; readonly home: NodeId }[];
+}
 
 /**
  * Repeats operations after the end of the history, without recording them. It has clients of its own, so that a broken
@@ -19,10 +31,11 @@ export class Prober {
 	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
 	readonly #history: History;
 	readonly #redirects: ReadonlySet<number | undefined>;
-	readonly #busy = new Set<ClientProcess>();
-	#idle: { readonly client: ClientProcess; readonly home: NodeId }[] = [];
+	readonly #options: TestOptions;
+	readonly #clients: ClientPool = { busy: new Set(), idle: [] };
 	#nextProcess: number;
-	#fail: (error: Error) => void = () => {};
+	#finish: ((error: Error) => void) | undefined;
+	#error: Error | undefined;
 
 	constructor(test: PreparedTest, cluster: Cluster, history: History, attempts: readonly RecoveryAttempt[]) {
 		const { options, createClient: create, program, nodes } = test;
@@ -32,6 +45,7 @@ export class Prober {
 		const failed = (error: Error): void => this.#fail(error);
 		this.#environment = { cluster, create, operationTimeoutMs, concurrency: contacts.length, load, contacts, failed };
 		this.random = cluster.random('repeated probes');
+		this.#options = options;
 		this.#history = history;
 		this.#redirects = redirectStatusesIn(attempts);
 		this.#workload = test.workload;
@@ -39,18 +53,17 @@ export class Prober {
 		this.#nextProcess = highest + options.concurrency + 1;
 	}
 
-	/** `Cluster.drive` for code that sends probes. At its end, all clients are closed. */
+	/** `Cluster.drive` for code that sends probes. At its end, their clients are closed. */
 	async drive(begin: (finish: (error?: Error) => void) => void): Promise<void> {
+		if (this.#error !== undefined) throw this.#error;
 		try {
 			await this.#environment.cluster.drive((finish) => {
-				this.#fail = finish;
+				this.#finish = finish;
 				begin(finish);
 			});
 		} finally {
-			for (const client of this.#busy) client.close();
-			this.#busy.clear();
-			for (const { client } of this.#idle) client.close();
-			this.#idle = [];
+			this.#finish = undefined;
+			closeAll(this.#clients);
 		}
 	}
 
@@ -60,15 +73,49 @@ export class Prober {
 	 * @param node the node that the client contacts first. Without one, new clients rotate through the nodes
 	 */
 	send(probe: RecoveryAttempt, node: NodeId | undefined, done: (end: AttemptEnd) => void): void {
-		const index = this.#idle.findIndex(({ home }) => home === (node ?? home));
-		const { client, home } = index === -1 ? this.#open(node) : this.#idle.splice(index, 1)[0]!;
-		this.#busy.add(client);
+		this.#sendWith(this.#clients, probe, node, done);
+	}
+
+	/** Sends these attempts again and again until `wait` ends, each to its node. As in a test, a client waits for its answer. */
+	async withLoad(attempts: readonly RecoveryAttempt[], wait: () => Promise<void>): Promise<void> {
+		const { clock } = this.#environment.cluster;
+		const { concurrency } = this.#options;
+		const clients: ClientPool = { busy: new Set(), idle: [] };
+		const beganAt = clock.now();
+		const interval = (): number => loadIntervalOf(this.#options, clock.now() - beganAt);
+		let sent = 0;
+		const send = (): void => {
+			const dueAt = clock.now() + concurrency * interval();
+			const attempt = attempts[sent++ % attempts.length]!;
+			this.#sendWith(clients, attempt, attempt.node, () => sendAfter(dueAt - clock.now()));
+		};
+		let isOver = false;
+		const sendAfter = (nanos: number): void =>
+			void clock.setTimer(Math.max(0, Math.ceil(nanos)), () => isOver || send());
+		for (let client = 0; client < concurrency; client++) sendAfter(client * interval());
+		try {
+			await wait();
+		} finally {
+			isOver = true;
+			closeAll(clients);
+		}
+	}
+
+	#sendWith(
+		{ busy, idle }: ClientPool,
+		probe: RecoveryAttempt,
+		node: NodeId | undefined,
+		done: (end: AttemptEnd) => void,
+	): void {
+		const index = idle.findIndex(({ home }) => home === (node ?? home));
+		const { client, home } = index === -1 ? this.#open(node) : idle.splice(index, 1)[0]!;
+		busy.add(client);
 		client.invoke(invocationOf(probe, this.#history), (completion) => {
 			// A client may complete inside `invoke`.
 			this.#environment.cluster.clock.setTimer(0, () => {
-				if (!this.#busy.delete(client)) return;
+				if (!busy.delete(client)) return;
 				if (completion.type === 'info') client.close();
-				else this.#idle.push({ client, home });
+				else idle.push({ client, home });
 				const end = withRedirect(endOf({ ...completion, f: probe.f }, this.#workload), this.#redirects);
 				this.hasAnswer ||= isAnswered(end);
 				done(end);
@@ -76,26 +123,10 @@ export class Prober {
 		});
 	}
 
-	/** Sends these attempts again and again, each to its node. As in a test, a client waits for its answer. */
-	repeat(attempts: readonly RecoveryAttempt[], { rate, concurrency, forMs }: ClosedLoop): Promise<void> {
-		const { clock } = this.#environment.cluster;
-		const intervalNanos = 1e9 / rate;
-		let sent = 0;
-		const send = (): void => {
-			const dueAt = clock.now() + concurrency * intervalNanos;
-			const attempt = attempts[sent++ % attempts.length]!;
-			this.send(attempt, attempt.node, () => sendAfter(dueAt - clock.now()));
-		};
-		let isOver = false;
-		const sendAfter = (nanos: number): void =>
-			void clock.setTimer(Math.max(0, Math.ceil(nanos)), () => isOver || send());
-		return this.drive((finish) => {
-			for (let client = 0; client < concurrency; client++) sendAfter(client * intervalNanos);
-			clock.setTimer(forMs * 1e6, () => {
-				isOver = true;
-				finish();
-			});
-		});
+	/** A client of the load may throw between two calls of `drive`. */
+	#fail(error: Error): void {
+		this.#error ??= error;
+		this.#finish?.(error);
 	}
 
 	#open(node: NodeId | undefined): { readonly client: ClientProcess; readonly home: NodeId } {
@@ -104,4 +135,10 @@ export class Prober {
 		const home = node ?? contacts[process % contacts.length]!;
 		return { client: new ClientProcess(process, this.#environment, home), home };
 	}
+}
+
+function closeAll({ busy, idle }: ClientPool): void {
+	for (const client of busy) client.close();
+	busy.clear();
+	for (const { client } of idle.splice(0)) client.close();
 }

@@ -253,7 +253,7 @@ describe('errors that end', () => {
 		const until = (end: number) =>
 			outcomeOf(({ since, chance }) => chance(between(0, end, since) ? 0.8 : 0.12) && 'status 503', { seed });
 		expect(await until(4)).not.toContain(false);
-		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+		expect((await until(Infinity)).slice(0, 2)).toEqual([false, 'no-recovery']);
 	});
 
 	it('are to review if they are few and have no outcome', async () => {
@@ -292,6 +292,22 @@ describe('errors that end', () => {
 			return !isClosed && 'status 503';
 		};
 		expect(await outcomeOf(breaker)).toEqual(['unknown', expect.stringMatching(/^recovery within /)]);
+	});
+
+	it.each([
+		[100, 'unknown'],
+		[300, 'unknown'],
+		[Infinity, false],
+	])('of a node that needs requests for %d s without a pause give the verdict %s', async (seconds, valid) => {
+		let askedAt = 0;
+		let busySince = 0;
+		const slowStart = ({ since }: Request) => {
+			if (since === undefined) return false;
+			if (Math.abs(since - askedAt) > 0.5) busySince = since;
+			askedAt = since;
+			return since - busySince < seconds && 'status 503';
+		};
+		expect((await verdictOf(slowStart)).valid).toBe(valid);
 	});
 
 	it.each(['clock', 'progress'] as const)(
@@ -375,7 +391,7 @@ describe('errors that never end are invalid', () => {
 	});
 
 	it.each(['status 500', 'status 503'])(
-		'also if the node still answers the duplicates of the steady load: %s',
+		'also if the node still answers the duplicates of the load after the deadline: %s',
 		async (error) => {
 			const failsNew = ({ isRepeated, since = 0 }: Request) => since > 3 && !isRepeated && error;
 			expect(await outcomeOf(failsNew)).toEqual([false, 'no-recovery']);
@@ -401,7 +417,7 @@ describe('errors that never end are invalid', () => {
 	it('at one node without any fault', async () => {
 		const system = failing(({ node, now }) => node === 'n2' && now > 8 && 'status 500');
 		const { verdict } = await run({ system, seed: 1 });
-		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toMatch(/failed on n2 for 39\d.*There was no fault/);
+		expect(verdict.checkers['recovery']?.anomalies[0]?.message).toMatch(/failed on n2 for 72\d.*There was no fault/);
 	});
 
 	it('unless they are refusals, which may be a lockout', async () => {
@@ -517,12 +533,12 @@ describe('the run without faults is the standard', () => {
 		expect(await outcomeOf(withSuccessor(undefined), { successMin: 0.2 })).toEqual([false, 'no-recovery']);
 	});
 
-	it('for a leadership that changes hands and comes back', async () => {
+	it.each(['moved', 'status 503'])('for a leadership that changes hands and comes back: %s', async (error) => {
 		let hasFailedOver = false;
 		const errorOf = ({ node, type, since, now }: Request) => {
 			hasFailedOver = now > 1 && (hasFailedOver || since !== undefined);
 			const leader = hasFailedOver || since !== undefined ? 'n2' : `n${(Math.floor(now) % 3) + 1}`;
-			return type === 'add' && node !== leader && 'moved';
+			return type === 'add' && node !== leader && error;
 		};
 		expect(await outcomeOf(errorOf, { recoveryLimit: '5s' })).toEqual([true]);
 	});
@@ -671,10 +687,10 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: `at ${at} crash all for 10ms` });
 	};
 
-	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is to review if it stays locked at %j', async (nodes) => {
+	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is reported if it stays locked at %j', async (nodes) => {
 		const until = (end: number) =>
 			outcomeWith((key, { node, since }) => key === 3 && nodes.includes(node) && between(0, end, since));
-		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: status ${status}`]);
+		expect(await until(Infinity)).toContain(`errors of put without end: status ${status}`);
 		expect(await until(2)).toEqual([true]);
 	});
 

@@ -48,7 +48,7 @@ export function quorum(run: RecordedRun): readonly RunFinding[] {
 		.filter(({ unmetMs }) => unmetMs > expectedRecoveryMsOf(earlier))
 		.sort((a, b) => b.unmetMs - a.unmetMs);
 	const deadlineMs = test.recoveryLimitMs ?? deadlineMsOf(earlier);
-	// The steady load after the deadline may have helped. A limit is never extended.
+	// The load after the deadline may have helped. A limit is never extended.
 	const unmet = slow.filter(({ hasEnded }) => !hasEnded || test.recoveryLimitMs !== undefined);
 	const endless = unmet.find((one) => one.unmetMs >= deadlineMs && hasAskedAll(one, period));
 	if (endless !== undefined) return [invalid(checker, anomalyOf(endless, period, run))];
