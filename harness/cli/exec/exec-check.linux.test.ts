@@ -1,6 +1,7 @@
 import { execSync } from 'node:child_process';
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkCrashes } from '../../campaign/fault-points/command/check-crashes.ts';
 import { parseCheckOptions } from '../../options/exec-check-options.ts';
@@ -97,6 +98,16 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		expect(await check(`${script}; mkdir done`, '--check', test, '--result', 'test -e done')).toMatchObject({
 			exitCode,
 		});
+	});
+
+	it.each([
+		['echo new >target', 1],
+		['echo new >next && sync next && mv next target', 0],
+	])('does not let a check rebuild a target that is newer than its source: %s', async (script, exitCode) => {
+		const rebuild = `test target -nt '${fileURLToPath(import.meta.url)}' || echo new >target`;
+		expect(
+			await check(`${script}; mkdir done`, '--check', `${rebuild}; grep -q new target`, '--result', 'test -e done'),
+		).toMatchObject({ exitCode });
 	});
 
 	it.each([

@@ -8,7 +8,8 @@ import { delayUntil, machineOf } from '../os/program-machine.ts';
 import type { ByteStreams } from '../os/standard-streams.ts';
 import type { SimulatedCommand } from './command.ts';
 
-export interface CommandNodeOptions extends Pick<SimulatedCommand, 'args' | 'env' | 'timeLimitMs' | 'laterMs'> {
+export interface CommandNodeOptions
+	extends Pick<SimulatedCommand, 'args' | 'env' | 'timeLimitMs' | 'dateMs' | 'laterMs'> {
 	readonly streams: ByteStreams;
 	/** Called whenever the program has run. */
 	ran(end: ProgramEnd | undefined): void;
@@ -30,7 +31,7 @@ export class CommandNode implements NodeProgram {
 		context.faultPoints?.ready();
 		const setTimer = (name: string, delayMs: number, then: () => void): void => this.#setTimer(name, delayMs, then);
 		this.#execution = program.start({
-			...machineOf(context, epochMs + (options.laterMs ?? 0)),
+			...machineOf(context, (options.dateMs ?? epochMs) + (options.laterMs ?? 0)),
 			provided: new Map([
 				['/etc/hosts', `127.0.0.1 localhost\n${addressOf(id)} ${id}\n`],
 				['/etc/nsswitch.conf', 'hosts: files dns\n'],

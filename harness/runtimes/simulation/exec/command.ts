@@ -24,7 +24,9 @@ export interface SimulatedCommand {
 	readonly cpuLimitMs?: number | undefined;
 	/** Changes the machine's files before the command starts. */
 	readonly prepare?: MachineFiles['prepare'];
-	/** Its wall clock starts this many whole milliseconds later than that of other commands. The host's files keep their times. */
+	/** The date of its machine, in milliseconds since 1970. Default: that of every run. */
+	readonly dateMs?: number | undefined;
+	/** Its wall clock starts this many whole milliseconds after that date. The host's files keep their times. */
 	readonly laterMs?: number | undefined;
 	/** @internal */
 	readonly disk?: DiskAccess | undefined;

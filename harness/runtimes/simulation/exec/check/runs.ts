@@ -33,6 +33,8 @@ export type CommandHooks = Partial<Pick<DiskAccess, 'visit' | 'error' | 'exited'
 
 /** A run after a fault may do this many times the usual work, apart from its waits. */
 export const slowdownMax = 10;
+/** 1 January 2036. What a command writes must be newer than the existing files, or `make` would rebuild a broken target. */
+const dateMs = 2_082_758_400_000;
 const outputLines = 12;
 const outputBytes = 8192;
 /** Reads below these folders load code, not data. */
@@ -90,7 +92,7 @@ export class CommandRuns {
 		const both = new CapturedOutput(outputBytes);
 		const limits = limitsOf(this.#test.timeLimitMs, usual);
 		const usedMs = measureSimulation();
-		const end = await runCommand({ ...command, ...limits, env, signal, stdout: both, stderr: both }).then(
+		const end = await runCommand({ ...command, ...limits, dateMs, env, signal, stdout: both, stderr: both }).then(
 			(result) => {
 				this.unsimulated = mergeUnsimulated([...this.unsimulated, ...result.unsimulated]);
 				return { ...result, hang: hangOf(result, limits) };
