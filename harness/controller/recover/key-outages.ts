@@ -121,7 +121,7 @@ function failingKeys(
 		// An old request may be in conflict with the data for good, so nobody waits for it.
 		const isConflict = errors.every((one) => locked.has(one) && !isNewRefusal(one));
 		const lastServed = isConflict ? undefined : ofKind.findLast(isServed);
-		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
+		const answeredAt = (isConflict ? ofKind.findLast(isServed) : ofKind[answered])?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
 		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];

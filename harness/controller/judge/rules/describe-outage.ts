@@ -65,8 +65,7 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
 	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
 	const rest = limitOf(recovery) + logsOf(shown, recovery);
-	const causes = suspects.length > 0 ? suspects : lastInjection(faults);
-	const cause = causeOf(needsFault ? causes : [], run);
+	const cause = causeOf(needsFault ? causesOf(outages, faults) : [], run);
 	const [node, otherNode] = nodesOf(outages);
 	return {
 		type: limitMs === undefined ? 'no-recovery' : 'no-progress',
@@ -83,7 +82,7 @@ export function lateRecovery(outages: readonly ProbedOutage[], run: RecoveredRun
 	const symptom = `${describeEnd(outages)}: ${errorsOf(failed, run)}.${limitOf(run.recovery)}`;
 	return {
 		type: 'no-progress',
-		message: `${symptom} ${causeOf(lastInjection(run.faults), run)}`,
+		message: `${symptom} ${causeOf(causesOf(outages, run.faults), run)}`,
 		summary: symptom,
 		...evidenceOf(failed),
 		at: { timeNanos: Math.min(...outages.map(({ from }) => from)) },
@@ -125,6 +124,11 @@ export function causeOf(faults: readonly FaultEvent[], run: RecordedRun): string
 
 export function lastInjection(faults: readonly FaultEvent[]): readonly FaultEvent[] {
 	return faults.filter(({ type }) => type === 'inject').slice(-1);
+}
+
+function causesOf(outages: readonly ProbedOutage[], faults: readonly FaultEvent[]): readonly FaultEvent[] {
+	const behind = faultsBehind(outages, faults);
+	return behind.length > 0 ? behind : lastInjection(faults);
 }
 
 function failedIn(outages: readonly ProbedOutage[]): readonly RecoveryAttempt[] {

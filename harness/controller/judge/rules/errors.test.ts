@@ -775,6 +775,12 @@ it.each([
 	expect((await verdictOf(errorOf, { schedule, time, recovery: '30s', rate: 10 })).valid).toBe(valid);
 });
 
+it('names the fault with which a slow recovery began', async () => {
+	const schedule = 'at 500ms crash n1 for 200ms; at 1500ms pause n2 for 100ms';
+	const verdict = await verdictOf(({ since }) => between(0, 60, since) && 'status 503', { schedule });
+	expect(reviewItemsOf(verdict)[0]?.anomaly.message).toMatch(/It began after [^.]*crash/);
+});
+
 it('a paced run goes on until the system serves again', async () => {
 	const until = async (end: number, pace: 'clock' | 'progress') => {
 		const settings = { schedule: 'at 1s crash all for 1s', recovery: '3s', pace };
