@@ -370,6 +370,15 @@ describe('errors that never end are invalid', () => {
 		expect(await until(0)).toEqual([true]);
 	});
 
+	it('or to review if maintenance has longer bursts than the probes see, also if errors that end are allowed', async () => {
+		const errorOf = ({ now, since, chance }: Request) =>
+			(between(4, 7, now) || (since !== undefined && chance(0.7))) && 'status 503';
+		const allow = ['errors of add: status 503', 'errors of read: status 503'];
+		expect(await outcomeOf(errorOf, { allow, recovery: '30s', successMin: 0 })).toContain(
+			'errors of add without end: status 503',
+		);
+	});
+
 	it('in periodic outages, as soon as the run differs from that of a warm-up', async () => {
 		const runWith = (period: number, recovery: string) => {
 			const system = failing(({ since }) => since !== undefined && since % period < 4 && 'status 500');

@@ -42,6 +42,8 @@ export function furtherErrors(run: RecordedRun, context: RuleContext): readonly 
 function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
 	if (suspects.length === 0) return [];
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		if (control instanceof Error)
+			return suspects.map((errors) => itemOf(errors, run, 'The run without faults has ended with an error'));
 		const baseline = baselineOf(control);
 		// A control run that has broken down in the same way is no standard.
 		const needNoFault = suspects.filter(isProbed).filter((errors) => isEndless(errors) && isEndlessIn(control, errors));
@@ -51,7 +53,7 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
 		const findings = [
 			...findingsOf(proven, run),
-			...unproven.map((errors) => itemOf(asRecorded(errors), run)),
+			...unproven.map((errors) => ofUnknownLength(errors, run)),
 			...beyondRestarts(aroundChanges, run),
 			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
 		];
@@ -78,9 +80,16 @@ function hasOrdinaryProbes(errors: SuspectErrors, baseline: ErrorBaseline): bool
 	return isProbed(errors) && errors.probes.errors > 0 && baseline.hasBurstOf(errors, significance, errors.probes);
 }
 
-/** The errors as far as the history shows them. */
-function asRecorded({ kind, symptom, failed, among, period, causes }: SuspectErrors): SuspectErrors {
-	return { type: 'late', kind, symptom, failed, among, period, causes };
+/** Errors whose end was seen are reported as far as the history has them. */
+function ofUnknownLength(errors: SuspectErrors, run: RecordedRun): RunFinding {
+	if (!isProbed(errors) || errors.endedAt === undefined)
+		return itemOf(
+			errors,
+			run,
+			'The system has such errors without faults too. A longer --recovery shows whether they stay more frequent',
+		);
+	const { kind, symptom, failed, among, period, causes } = errors;
+	return itemOf({ type: 'late', kind, symptom, failed, among, period, causes }, run);
 }
 
 /** Server errors without any fault are no finding, but the user should see them. */
@@ -147,8 +156,8 @@ function withoutKnownRefusals(baseline: ErrorBaseline, suspects: readonly Suspec
 	return suspects.filter((errors) => !errors.isOrdinaryAtAnyRate || !baseline.hasAnyOf(errors));
 }
 
-function isEndlessIn(control: RecordedRun | Error, { kind, symptom }: SuspectErrors): boolean {
-	if (control instanceof Error || control.recovery === undefined) return false;
+function isEndlessIn(control: RecordedRun, { kind, symptom }: SuspectErrors): boolean {
+	if (control.recovery === undefined) return false;
 	const { errors, outages } = control.recovery;
 	return [...errors, ...outages].some(
 		(one) => one.endedAt === undefined && one.kind === kind && symptomOf(one.failed[0]) === symptom,
