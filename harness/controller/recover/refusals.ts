@@ -53,6 +53,22 @@ export function lastingRefusals(
 }
 
 /**
+ * The refusals of kinds that were never served, because a fault may have come before their first success.
+ *
+ * @param since a kind counts only if it is still refused after this time, in nanoseconds
+ */
+export function refusalsOfUnservedKinds(
+	attempts: readonly RecoveryAttempt[],
+	since: number,
+): readonly RecoveryAttempt[] {
+	return groupBy(attempts.filter(isAnswered), ({ kind }) => kind)
+		.filter(
+			(answers) => answers.every(isRefused) && answers.length >= refusalsInRowMin && answers.at(-1)!.from >= since,
+		)
+		.flat();
+}
+
+/**
  * The refusals with which the attempts on a key end, at all nodes or at one, unless the other attempts get enough of them to explain them.
  *
  * @param since earlier refusals are part of the recovery, in nanoseconds

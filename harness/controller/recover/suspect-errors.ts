@@ -27,7 +27,7 @@ import {
 	suspicionLevel,
 } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart, firstFaultAt } from './calm-periods.ts';
-import { lastingRefusals } from './refusals.ts';
+import { lastingRefusals, refusalsOfUnservedKinds } from './refusals.ts';
 
 /** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
@@ -38,7 +38,7 @@ export interface SuspectErrors {
 	 * - `returned`: they came after the system had recovered.
 	 * - `late`: they lasted longer than a recovery may take.
 	 * - `change`: only upgrades or actions came before them.
-	 * - `refused`: after the last fault, a node keeps refusing a kind that it had served, or a part of it.
+	 * - `refused`: after the last fault, a node keeps refusing a kind of operation, or a part of it.
 	 * - `unfinished`: they hit some attempts at one node, and the run ended before it showed that they are over.
 	 */
 	readonly type: 'returned' | 'late' | 'change' | 'refused' | 'unfinished';
@@ -91,7 +91,7 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));
+		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)), ...view.neverServed());
 		suspects.push(...view.unfinished());
 	}
 	return suspects;
@@ -206,6 +206,11 @@ class PeriodView {
 			...errors,
 			isOrdinaryAtAnyRate: errors.failed.every((one) => unclear.has(one)),
 		}));
+	}
+
+	neverServed(): readonly SuspectErrors[] {
+		const refused = refusalsOfUnservedKinds(this.#all, this.#period.from);
+		return this.#grouped('refused', refused, refused);
 	}
 
 	unfinished(): readonly SuspectErrors[] {

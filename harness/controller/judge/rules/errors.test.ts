@@ -524,6 +524,20 @@ it('probes a rare operation whose only attempt has failed during the recovery', 
 });
 
 describe('the run without faults is the standard', () => {
+	it.each([404, 409, 429])('for a rare kind that has got only status %i', async (status) => {
+		const outcomeWith = (isRefused: (request: Request) => boolean) => {
+			const system = failing((one) => one.type === 'drop' && (isRefused(one) || one.chance(0.1)) && `status ${status}`);
+			const operations = () => fromFunction((_, value) => ({ f: value % 40 === 39 ? 'drop' : 'add', value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 100ms crash all for 10ms' });
+		};
+		expect(await outcomeWith(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			`errors of drop without end: status ${status}`,
+		]);
+		expect(await outcomeWith(() => true)).toEqual([true]);
+	});
+
 	it('for a node that a fault hits before it has served', async () => {
 		expect(
 			await outcomeOf(({ since }) => since !== undefined && 'moved', { schedule: 'at 20ms crash n1 for 200ms' }),

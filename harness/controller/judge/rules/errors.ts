@@ -261,7 +261,7 @@ function circumstancesOf(errors: SuspectErrors): string {
 	if (errors.type === 'change') return 'A plain restart of the same nodes does not cause these errors.';
 	const control = errors.causes.length === 0 ? '' : ' A run without faults has fewer or none.';
 	if (errors.type === 'returned') return `No fault was active, and the system had already recovered.${control}`;
-	if (errors.type === 'refused') return `It had worked before, and no fault was active.${control}`;
+	if (errors.type === 'refused') return `The refusals went on without an active fault.${control}`;
 	const lasted = formatSeconds(lastedMs(errors) * 1e6);
-	return `The errors ${isEndless(errors) ? 'had not ended after' : 'lasted for'} ${lasted} without an active fault.${control}`;
+	return `The errors ${isEndless(errors) ? 'had not ended after' : 'lasted for at least'} ${lasted} without an active fault.${control}`;
 }
