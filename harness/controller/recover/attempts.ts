@@ -192,3 +192,14 @@ export function onWorkingKeys(attempts: readonly RecoveryAttempt[]): ReadonlySet
 	const byKey = groupBy(attempts, kindOnKey);
 	return new Set(byKey.filter((ofKey) => ofKey.some(isAnswered)).flat());
 }
+
+/** The attempts on keys that no earlier operation was served on. */
+export function onNewKeys(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const served = new Set<string>();
+	return attempts.filter((one) => {
+		const key = JSON.stringify(one.key);
+		const isNew = one.key !== undefined && !served.has(key);
+		if (isServed(one)) served.add(key);
+		return isNew;
+	});
+}

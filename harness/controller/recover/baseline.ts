@@ -8,6 +8,7 @@ import {
 	isTurnedAway,
 	keyStreamsOf,
 	kindAtNode,
+	onNewKeys,
 	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
@@ -28,6 +29,8 @@ interface Errors {
 	readonly latest?: ErrorCount;
 	/** See `SuspectErrors`. */
 	readonly isAtServingNode?: boolean;
+	/** See `SuspectErrors`. */
+	readonly scope?: 'cluster' | 'new keys';
 }
 
 /** How many of some attempts have failed. */
@@ -183,17 +186,19 @@ export class ErrorBaseline {
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
 	#seriesOf(errors: Errors): readonly (readonly boolean[])[] {
-		const { kind, symptom, hasWorkingKeys } = errors;
+		const { kind, symptom, hasWorkingKeys, scope } = errors;
 		const isAlike = (one: RecoveryAttempt): boolean => hasSymptom(one, symptom);
 		const comparable = this.#comparableWith(errors);
 		if (!comparable.some(isAlike)) return [];
 		const ofKind = comparable.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
+		if (scope !== undefined) return [ofKind.map(isAlike)];
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(isAlike));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(isAlike));
 	}
 
 	/** A warm-up explains a slow recovery, but no errors of a node that has served since. */
-	#comparableWith({ type, symptom, isAtServingNode }: Errors): readonly RecoveryAttempt[] {
+	#comparableWith({ type, symptom, isAtServingNode, scope }: Errors): readonly RecoveryAttempt[] {
+		if (scope === 'new keys') return onNewKeys(this.#attempts);
 		if (type !== 'returned' && type !== 'unfinished') return this.#attempts;
 		return afterWarmUp(isAtServingNode ? this.#atServingNodes : this.#sinceFirstAnswers, symptom);
 	}

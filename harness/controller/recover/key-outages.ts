@@ -95,7 +95,7 @@ function failingKeys(
 	const mayHang = (one: RecoveryAttempt): boolean => one.type === 'info' && working.has(kindAtNode(one));
 	// Any other failure is that of the whole node.
 	const isOfKey = (one: RecoveryAttempt): boolean =>
-		one.outcome === 'error' || one.status !== undefined || atWorkingNodes.has(one);
+		one.outcome === 'error' || one.status !== undefined || isAnswered(one) || atWorkingNodes.has(one);
 	const endOf = (one: RecoveryAttempt): string => `${one.kind} ${codeOf(one)}`;
 	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFaultAt(faults)).map(endOf));
 	const isNewRefusal = (one: RecoveryAttempt): boolean =>
@@ -112,7 +112,9 @@ function failingKeys(
 	const from = attempts.at(-1)!.from;
 	const outageAmong = (ofKind: readonly RecoveryAttempt[], ofKey: readonly RecoveryAttempt[]): readonly Outage[] => {
 		const answered = ofKind.findLastIndex((one) => isAnswered(one) && !isLock(one));
-		const errors = ofKind.slice(answered + 1).filter(isError);
+		const sinceAnswer = ofKind.slice(answered + 1);
+		// Faults may have failed some attempts on a locked key in other ways.
+		const errors = sinceAnswer.filter(locked.has(ofKind.at(-1)!) ? isLock : isError);
 		const [first, ...others] = errors.filter(errors.some(isOfKey) ? isOfKey : mayHang);
 		if (first === undefined) return [];
 		const { kind } = first;
@@ -121,7 +123,7 @@ function failingKeys(
 		// An old request may be in conflict with the data for good, so nobody waits for it.
 		const isConflict = errors.every((one) => locked.has(one) && !isNewRefusal(one));
 		const lastServed = isConflict ? undefined : ofKind.findLast(isServed);
-		const answeredAt = (isConflict ? ofKind.findLast(isServed) : ofKind[answered])?.to ?? Number.NEGATIVE_INFINITY;
+		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
 		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];

@@ -53,31 +53,30 @@ export function lastingRefusals(
 }
 
 /**
- * The refusals of kinds that were never served, because a fault may have come before their first success.
+ * For each kind, the attempts since its last success at any node, unless the earlier ones explain them. A fault may have come before
+ * the first success.
  *
- * @param since a kind counts only if it is still refused after this time, in nanoseconds
+ * @param since a series counts only if it lasts until this time, in nanoseconds
  */
-export function refusalsOfUnservedKinds(
-	attempts: readonly RecoveryAttempt[],
-	since: number,
-): readonly RecoveryAttempt[] {
-	return groupBy(attempts.filter(isAnswered), ({ kind }) => kind)
-		.filter(
-			(answers) => answers.every(isRefused) && answers.length >= refusalsInRowMin && answers.at(-1)!.from >= since,
-		)
-		.flat();
+export function sinceLastSuccess(attempts: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
+	return groupBy(attempts, ({ kind }) => kind).flatMap((ofKind) => {
+		const servedUntil = ofKind.findLastIndex(isServed) + 1;
+		const series = ofKind.slice(servedUntil);
+		if (series.length < refusalsInRowMin || series.at(-1)!.from < since) return [];
+		return isOrdinarySeries(series, ofKind.slice(0, servedUntil)) ? [] : series;
+	});
 }
 
 /**
  * The refusals with which the attempts on a key end, at all nodes or at one, unless the other attempts get enough of them to explain them.
  *
- * @param since earlier refusals are part of the recovery, in nanoseconds
+ * @param since a series counts only if it goes on after this time, in nanoseconds
  */
 export function finalRefusalsOfKeys(attempts: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
 	const answered = attempts.filter((one) => isAnswered(one) && one.key !== undefined);
 	return keyStreamsOf(answered).flatMap((stream) => {
-		const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one) || one.from < since) + 1);
-		if (series.length < refusalsInRowMin) return [];
+		const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one)) + 1);
+		if (series.filter(({ from }) => from >= since).length < refusalsInRowMin) return [];
 		const others = answered.filter((one) => one.kind === stream[0].kind && !series.includes(one));
 		return isOrdinarySeries(series, others) ? [] : series;
 	});

@@ -12,7 +12,9 @@ import {
 	isAnswered,
 	isServed,
 	kindAtNode,
+	mayBeLock,
 	mayBeRefusal,
+	onNewKeys,
 	onWorkingKeys,
 	type RecoveryAttempt,
 	type SomeAttempts,
@@ -27,7 +29,7 @@ import {
 	suspicionLevel,
 } from './baseline.ts';
 import { type CalmPeriod, calmPeriodsOf, delayedUntilOf, endOfStart, firstFaultAt } from './calm-periods.ts';
-import { lastingRefusals, refusalsOfUnservedKinds } from './refusals.ts';
+import { lastingRefusals, sinceLastSuccess } from './refusals.ts';
 
 /** Errors that are too rare for this many probes are not probed. They count as `returned`, so a control run decides. */
 const successesMax = 500;
@@ -49,6 +51,8 @@ export interface SuspectErrors {
 	readonly among: number;
 	/** For `late`: their rate among the attempts at all nodes. */
 	readonly total?: ErrorCount;
+	/** For `refused`: no node serves these attempts, so the errors of a standby do not explain them. */
+	readonly scope?: 'cluster' | 'new keys';
 	/** For `refused`: whether one such refusal without faults clears them. */
 	readonly isOrdinaryAtAnyRate?: boolean;
 	/** For `unfinished`: see `onWorkingKeys`. */
@@ -91,7 +95,7 @@ export function findSuspectErrors(
 		if (faults.length > 0) suspects.push(...view.returned(), ...view.late(expectedNanos));
 		if (test.options.steps === undefined) suspects.push(...view.aroundChanges());
 		if (period.to !== Number.POSITIVE_INFINITY) continue;
-		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)), ...view.neverServed());
+		if (faults.length > 0) suspects.push(...view.refused(firstFaultAt(faults)));
 		suspects.push(...view.unfinished());
 	}
 	return suspects;
@@ -135,6 +139,18 @@ function isError(attempt: RecoveryAttempt): boolean {
 /** Whether the failure may be that of the client's connection, and no answer of the node. */
 function mayBeConnection({ outcome, status }: RecoveryAttempt): boolean {
 	return status === undefined && (outcome === undefined || outcome === 'unavailable');
+}
+
+/** The attempts on new keys. A failure counts only while its kind works on existing keys, because it is otherwise part of an outage. */
+function creationsIn(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	const ofNewKeys = new Set(onNewKeys(attempts));
+	const works = new Map<string, boolean>();
+	const creations: RecoveryAttempt[] = [];
+	for (const one of attempts) {
+		if (!ofNewKeys.has(one)) works.set(one.kind, isServed(one));
+		else if (isServed(one) || (works.get(one.kind) && (isError(one) || mayBeLock(one)))) creations.push(one);
+	}
+	return creations;
 }
 
 /** The attempts of one calm period. */
@@ -201,16 +217,25 @@ class PeriodView {
 	/** @param faultAt the time of the first fault */
 	refused(faultAt: number): readonly SuspectErrors[] {
 		const since = this.#period.from + recoveredNanos;
+		const atAllNodes = sinceLastSuccess(this.#all.filter(isAnswered), this.#period.from);
+		const ofNewKeys = sinceLastSuccess(creationsIn(this.#all), since);
 		const { refused, unclear } = lastingRefusals(this.#all, this.#inside, since, faultAt);
-		return this.#grouped('refused', refused, this.#inside).map((errors) => ({
-			...errors,
-			isOrdinaryAtAnyRate: errors.failed.every((one) => unclear.has(one)),
-		}));
+		return [
+			...this.#grouped('refused', refused, this.#inside).map((errors) => ({
+				...errors,
+				isOrdinaryAtAnyRate: errors.failed.every((one) => unclear.has(one)),
+			})),
+			...this.#ofScope('cluster', atAllNodes),
+			...this.#ofScope('new keys', ofNewKeys),
+		];
 	}
 
-	neverServed(): readonly SuspectErrors[] {
-		const refused = refusalsOfUnservedKinds(this.#all, this.#period.from);
-		return this.#grouped('refused', refused, refused);
+	/** A series ends with its own symptom. Earlier ones may be those of the faults. */
+	#ofScope(scope: 'cluster' | 'new keys', series: readonly RecoveryAttempt[]): readonly SuspectErrors[] {
+		const latest = groupBy(series, ({ kind }) => kind).map((ofKind) => ofKind.at(-1));
+		return this.#grouped('refused', series, series)
+			.filter(({ failed }) => latest.includes(failed.at(-1)))
+			.map((errors) => ({ ...errors, scope }));
 	}
 
 	unfinished(): readonly SuspectErrors[] {

@@ -524,6 +524,32 @@ it('probes a rare operation whose only attempt has failed during the recovery', 
 });
 
 describe('the run without faults is the standard', () => {
+	it('for standbys that refuse what the leader serves', async () => {
+		const withSuccessor = (successor: string | undefined) =>
+			outcomeOf(
+				({ node, type, since }) => type === 'add' && node !== (since === undefined ? 'n1' : successor) && 'status 409',
+				{ schedule: 'at 1s crash all for 10ms' },
+			);
+		expect(await withSuccessor('n2')).toEqual([true]);
+		expect(await withSuccessor(undefined)).toEqual(['unknown', 'errors of add without end: status 409']);
+	});
+
+	it.each([409, 500])('for new keys, among ordinary failures with status %i', async (status) => {
+		const isNew = (value: number): boolean => value % 29 === 0;
+		const outcomeWith = (isFull: (request: Request) => boolean) => {
+			const system = failing((one) => (one.chance(0.1) || (isNew(one.value) && isFull(one))) && `status ${status}`);
+			const operations = () => fromFunction((_, value) => ({ f: 'put', key: isNew(value) ? value : 1, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+		};
+		expect(await outcomeWith(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			`errors of put without end: status ${status}`,
+		]);
+		expect(await outcomeWith(({ since }) => between(0, 3, since))).toEqual([true]);
+		expect(await outcomeWith(({ now }) => now > 1)).toEqual([true]);
+	});
+
 	it.each([404, 409, 429])('for a rare kind that has got only status %i', async (status) => {
 		const outcomeWith = (isRefused: (request: Request) => boolean) => {
 			const system = failing((one) => one.type === 'drop' && (isRefused(one) || one.chance(0.1)) && `status ${status}`);
@@ -735,6 +761,20 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 	it('is valid if it gets nothing else without faults too', async () => {
 		expect(await outcomeWith((key, { now }) => key === 3 && now > (status < 500 ? 5 : 0))).toEqual([true]);
 	});
+});
+
+it('counts the refusals of a locked key from before the last healing', async () => {
+	const until = (end: number) => {
+		const system = failing(
+			({ value, since, chance }) => (chance(0.4) || (value % 20 === 3 && between(0, end, since))) && 'status 409',
+		);
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 20, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		const schedule = 'at 1s crash all for 10ms; at 11s crash n1 for 900ms';
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule, time: '12s', recovery: '3s' });
+	};
+	expect(await until(Infinity)).toEqual(['unknown', 'errors of put without end: status 409']);
+	expect(await until(5)).toEqual([true]);
 });
 
 describe('a key that a node redirects', () => {

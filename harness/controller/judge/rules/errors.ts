@@ -149,7 +149,12 @@ function beyond(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): re
 	const isOrdinary = (errors: SuspectErrors): boolean =>
 		baseline.hasBurstOf(errors, significance) ||
 		(errors.total !== undefined && baseline.hasTotalRateOf(errors, significance, errors.total));
-	return withoutKnownRefusals(baseline, suspects).filter((errors) => !isOrdinary(errors));
+	const further = withoutKnownRefusals(baseline, suspects).filter((errors) => !isOrdinary(errors));
+	// The errors of a scope may already count as those of their nodes.
+	const isCounted = ({ scope, failed }: SuspectErrors, index: number): boolean =>
+		scope !== undefined &&
+		further.slice(0, index).some((one) => one.type === 'refused' && one.failed.includes(failed.at(-1)!));
+	return further.filter((errors, index) => !isCounted(errors, index));
 }
 
 function withoutKnownRefusals(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
@@ -237,16 +242,13 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	const { kind, failed, among, causes } = errors;
 	const nodes = [...new Set(failed.map(({ node }) => node))];
 	const where = test.nodes.length > 1 ? ` for the clients of ${listOf(nodes.toSorted())}` : '';
-	const { key } = failed[0];
-	const onKey =
-		errors.type === 'refused' && key !== undefined && failed.every((one) => one.key === key) ? ` on ${key}` : '';
 	const from = failed[0].from;
 	const to = failed.at(-1)!.from;
 	const when =
 		failed.length === 1 ? `at ${formatSeconds(from)}` : `from ${formatSeconds(from)} to ${formatSeconds(to)}`;
 	const share = among > failed.length ? `${failed.length} of ${among} times` : countOf(failed.length, 'time');
 	const limit = breaksLimit(errors, run) ? ` The limit is ${formatSeconds(test.options.recoveryLimitMs! * 1e6)}.` : '';
-	const summary = `\`${kind}\` failed ${share}${onKey}${where}, ${when}: ${errorsOf(failed, run)}. ${circumstancesOf(errors)}${limit}`;
+	const summary = `\`${kind}\` failed ${share}${keysOf(errors)}${where}, ${when}: ${errorsOf(failed, run)}. ${circumstancesOf(errors)}${limit}`;
 	const isLimited = limit !== '' || isSlow(errors, run);
 	return {
 		type: isLimited ? 'no-progress' : isEndless(errors) ? 'no-recovery' : 'further-errors',
@@ -257,11 +259,17 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	};
 }
 
+function keysOf({ type, scope, failed }: SuspectErrors): string {
+	const { key } = failed[0];
+	if (type === 'refused' && key !== undefined && failed.every((one) => one.key === key)) return ` on ${key}`;
+	return scope === 'new keys' ? ' on new keys' : '';
+}
+
 function circumstancesOf(errors: SuspectErrors): string {
 	if (errors.type === 'change') return 'A plain restart of the same nodes does not cause these errors.';
 	const control = errors.causes.length === 0 ? '' : ' A run without faults has fewer or none.';
 	if (errors.type === 'returned') return `No fault was active, and the system had already recovered.${control}`;
-	if (errors.type === 'refused') return `The refusals went on without an active fault.${control}`;
+	if (errors.type === 'refused') return `This went on without an active fault.${control}`;
 	const lasted = formatSeconds(lastedMs(errors) * 1e6);
 	return `The errors ${isEndless(errors) ? 'had not ended after' : 'lasted for at least'} ${lasted} without an active fault.${control}`;
 }
