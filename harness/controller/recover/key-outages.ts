@@ -13,6 +13,7 @@ import {
 	kindAtNode,
 	kindOnKey,
 	mayBeRefusal,
+	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
@@ -28,10 +29,10 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 	const healedAt = healedAtOf(faults, test.options);
 	const healed = attempts.filter(({ from }) => from >= healedAt);
 	const redirected = faults.length > 0 && nodes.length > 1 ? redirectedKeys(healed, attempts, nodes) : [];
-	const unowned = faults.length > 0 && nodes.length > 1 ? unownedKeys(healed, attempts, nodes) : [];
+	const unusable = faults.length > 0 ? unusableKeys(healed, attempts, nodes) : [];
 	const mustSucceed = attempts.filter(({ f }) => !test.workload.mayAlwaysFail?.includes(f));
 	const locked = new Set(faults.length > 0 ? finalRefusalsOfKeys(mustSucceed, healedAt + recoveredNanos) : []);
-	return [...redirected, ...unowned, ...failingKeys(healed, { attempts, faults }, nodes, locked)];
+	return [...redirected, ...unusable, ...failingKeys(healed, { attempts, faults }, nodes, locked)];
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -53,18 +54,21 @@ function redirectedKeys(
 	return outages.toSorted((a, b) => a.from - b.from);
 }
 
-/** A fault may hit a shard before its first use. Every node then turns its keys away, while it serves others. */
-function unownedKeys(
+/** A fault may hit a key or its shard before their first use. It then fails again and again, while the nodes serve other keys. */
+function unusableKeys(
 	healed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
 	nodes: readonly NodeId[],
 ): readonly Outage[] {
-	const served = new Set(attempts.filter(isServed).map(({ key }) => JSON.stringify(key)));
-	const unserved = betweenAnswers(healed).filter(
-		(one) => one.key !== undefined && isTurnedAway(one) && !served.has(JSON.stringify(one.key)),
-	);
-	return groupBy(unserved, kindOnKey)
-		.filter((failed) => groupBy(failed, ({ node }) => node).length === nodes.length)
+	const served = new Set(attempts.filter(isServed).map(keyOf));
+	const working = onWorkingKeys(attempts);
+	const atWorkingNodes = new Set(betweenAnswers(healed));
+	const failures = attempts.filter((one) => {
+		if (one.key === undefined || working.has(one)) return false;
+		return isTurnedAway(one) ? atWorkingNodes.has(one) : one.outcome === 'error' && !served.has(keyOf(one));
+	});
+	return groupBy(failures, keyOf)
+		.filter((failed) => failed.length > 1 && failed.some((one) => atWorkingNodes.has(one)))
 		.map((failed) => ({
 			scope: 'key',
 			kind: failed[0].kind,
@@ -106,7 +110,7 @@ function failingKeys(
 	const ordinary = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
 	const keys = groupBy(
 		attempts.filter(({ key }) => key !== undefined),
-		({ key }) => JSON.stringify(key),
+		keyOf,
 	).filter((ofKey) => ofKey.some((one) => isServed(one) || locked.has(one)));
 	const orders = workingOrders(keys);
 	const from = attempts.at(-1)!.from;
@@ -175,4 +179,8 @@ function workingOrders(keys: readonly (readonly RecoveryAttempt[])[]): ReadonlyS
 
 function orderOf(earlier: string, later: string): string {
 	return `${earlier}\n${later}`;
+}
+
+function keyOf({ key }: RecoveryAttempt): string {
+	return JSON.stringify(key);
 }

@@ -4,7 +4,7 @@ import { type Anomaly, type FaultEvent, type NodeId, restartedBy } from '../../.
 import { withoutTime } from '../../../model/support/log-excerpt.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { codeOf, groupBy, type RecoveryAttempt } from '../../recover/attempts.ts';
+import { codeOf, groupBy, type RecoveryAttempt, symptomOf } from '../../recover/attempts.ts';
 import { failedStartsMin, faultsBehind, type RecoveryFacts } from '../../recover/await-recovery.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { frequentErrors } from '../answers/frequent-errors.ts';
@@ -60,7 +60,7 @@ export function noRecovery(outages: readonly ProbedOutage[], run: RecoveredRun, 
 	);
 	const lasted = formatSeconds(Math.max(...outages.map(({ seenAt }) => seenAt)) - from);
 	const again = restarted.length > 0 ? `, also after another restart of ${listOf(restarted)}` : '';
-	const symptom = `${kindsOf(outages)}${earlierOf(outages)} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.`;
+	const symptom = `${kindsOf(outages)}${earlierOf(outages)} failed${whereOf(outages)} for ${lasted} without an active fault${again}: ${errorsOf(failed, run)}.${probesOf(outages)}`;
 	const suspects = faultsBehind(outages, faults);
 	const telling = nodesWithTellingLogs({ suspects, healedAt: recovery.from }, logs);
 	const shown = [...new Set([...nodesOf(outages), ...telling])].slice(0, logsMax);
@@ -129,6 +129,12 @@ export function lastInjection(faults: readonly FaultEvent[]): readonly FaultEven
 function causesOf(outages: readonly ProbedOutage[], faults: readonly FaultEvent[]): readonly FaultEvent[] {
 	const behind = faultsBehind(outages, faults);
 	return behind.length > 0 ? behind : lastInjection(faults);
+}
+
+/** The errors in the history may be those of a fault. */
+function probesOf(outages: readonly ProbedOutage[]): string {
+	const other = outages.find(({ failed, last }) => failed.every((one) => codeOf(one) !== codeOf(last)));
+	return other === undefined ? '' : ` The probes then got: ${symptomOf(other.last)}.`;
 }
 
 function failedIn(outages: readonly ProbedOutage[]): readonly RecoveryAttempt[] {

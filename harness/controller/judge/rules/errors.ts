@@ -267,7 +267,7 @@ function keysOf({ type, scope, failed }: SuspectErrors): string {
 
 function circumstancesOf(errors: SuspectErrors): string {
 	if (errors.type === 'change') return 'A plain restart of the same nodes does not cause these errors.';
-	const control = errors.causes.length === 0 ? '' : ' A run without faults has fewer or none.';
+	const control = errors.causes.length === 0 ? '' : ' A run without faults does not explain these errors.';
 	if (errors.type === 'returned') return `No fault was active, and the system had already recovered.${control}`;
 	if (errors.type === 'refused') return `This went on without an active fault.${control}`;
 	const lasted = formatSeconds(lastedMs(errors) * 1e6);

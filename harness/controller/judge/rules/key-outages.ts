@@ -96,7 +96,9 @@ function beyondUsual(
 		(outage.isAwaited ? ofWorkingKeys : failures).some(failsLike(outage));
 	// Failures that come and go explain no key that gets nothing else.
 	const isExplained = (outage: ProbedOutage): boolean => {
-		const ofKind = usual.filter(({ kind }) => kind === outage.kind);
+		// All kinds count as one for a key that has never worked.
+		const kinds = new Set(outage.failed.map(({ kind }) => kind));
+		const ofKind = usual.filter(({ kind }) => kinds.has(kind)).map((one) => ({ ...one, kind: outage.kind }));
 		return isUsual(outage) && isOrdinaryOnKey(outage.failed.length, ofKind, failsLike(outage));
 	};
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
