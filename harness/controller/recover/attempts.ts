@@ -117,9 +117,9 @@ export function isRefusedRegardlessOfData({ outcome, status = 0 }: AttemptEnd): 
 	return outcome === 'refused' && status >= 300 && !statusesOfData.includes(status);
 }
 
-/** Whether it was refused for another reason than missing data, which the checkers judge. */
-export function mayBeLock({ outcome, status }: AttemptEnd): boolean {
-	return outcome === 'refused' && status !== 404 && status !== 410;
+/** Whether it may have been refused for another reason than missing data, which the checkers judge. */
+export function mayBeLock(end: AttemptEnd): boolean {
+	return mayBeRefusal(end) || (end.outcome === 'refused' && end.status !== 404 && end.status !== 410);
 }
 
 /** Whether the node has not executed the request, so that its failure says nothing about the data. */

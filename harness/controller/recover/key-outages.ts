@@ -99,7 +99,7 @@ function failingKeys(
 	const mayHang = (one: RecoveryAttempt): boolean => one.type === 'info' && working.has(kindAtNode(one));
 	// Any other failure is that of the whole node.
 	const isOfKey = (one: RecoveryAttempt): boolean =>
-		one.outcome === 'error' || one.status !== undefined || isAnswered(one) || atWorkingNodes.has(one);
+		one.outcome === 'error' || one.status !== undefined || locked.has(one) || atWorkingNodes.has(one);
 	const endOf = (one: RecoveryAttempt): string => `${one.kind} ${codeOf(one)}`;
 	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFaultAt(faults)).map(endOf));
 	const isNewRefusal = (one: RecoveryAttempt): boolean =>
@@ -107,7 +107,7 @@ function failingKeys(
 	const isLock = (one: RecoveryAttempt): boolean => isNewRefusal(one) || locked.has(one);
 	const isError = (one: RecoveryAttempt): boolean =>
 		isLock(one) || (hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
-	const ordinary = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
+	const refusals = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
 	const keys = groupBy(
 		attempts.filter(({ key }) => key !== undefined),
 		keyOf,
@@ -130,6 +130,7 @@ function failingKeys(
 		const answeredAt = ofKind[answered]?.to ?? Number.NEGATIVE_INFINITY;
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
+		const ordinary = refusals.filter((symptom) => !errors.some((one) => locked.has(one) && symptomOf(one) === symptom));
 		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];
 	};
 	// The last attempt at a node that serves other keys may have failed too.
@@ -147,7 +148,7 @@ function failingKeys(
 		nodes: [outage.failed[0].node],
 		lastServed: undefined,
 		isAwaited: false,
-		ordinary: [...ordinary, ...redirects],
+		ordinary: [...outage.ordinary, ...redirects],
 	});
 	return keys.flatMap((ofKey) => [
 		...groupBy(ofKey, ({ kind }) => kind).flatMap((ofKind) => outageAmong(ofKind, ofKey)),

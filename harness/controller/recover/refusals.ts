@@ -73,7 +73,7 @@ export function sinceLastSuccess(attempts: readonly RecoveryAttempt[], since: nu
  * @param since a series counts only if it goes on after this time, in nanoseconds
  */
 export function finalRefusalsOfKeys(attempts: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
-	const answered = attempts.filter((one) => isAnswered(one) && one.key !== undefined);
+	const answered = attempts.filter((one) => (isAnswered(one) || mayBeRefusal(one)) && one.key !== undefined);
 	return keyStreamsOf(answered).flatMap((stream) => {
 		const series = stream.slice(stream.findLastIndex((one) => !mayBeLock(one)) + 1);
 		if (series.filter(({ from }) => from >= since).length < refusalsInRowMin) return [];

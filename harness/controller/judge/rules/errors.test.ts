@@ -777,25 +777,28 @@ it('counts the refusals of a locked key from before the last healing', async () 
 	expect(await until(5)).toEqual([true]);
 });
 
-describe.each(['status 500', 'status 503', 'moved'])('a rare key that gets `%s` from its first use', (error) => {
-	const outcomeWith = (isBroken: (request: Request) => boolean) => {
-		const system = failing((one) => (one.chance(0.02) || (one.value % 41 === 40 && isBroken(one))) && error);
-		const operations = () => fromFunction((_, value) => ({ f: value % 2 ? 'put' : 'get', key: value % 41, value }));
-		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 100ms crash all for 10ms' });
-	};
+describe.each(['status 500', 'status 503', 'status 409', 'moved', 'declined'])(
+	'a rare key that gets `%s` from its first use',
+	(error) => {
+		const outcomeWith = (isBroken: (request: Request) => boolean) => {
+			const system = failing((one) => (one.chance(0.02) || (one.value % 41 === 40 && isBroken(one))) && error);
+			const operations = () => fromFunction((_, value) => ({ f: value % 2 ? 'put' : 'get', key: value % 41, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 100ms crash all for 10ms' });
+		};
 
-	it('is reported if a fault has broken it, or only its writes', async () => {
-		const item = expect.stringMatching(/^errors of \w+ without end/);
-		expect(await outcomeWith(({ since }) => since !== undefined)).toContainEqual(item);
-		expect(await outcomeWith(({ since, type }) => since !== undefined && type === 'put')).toContainEqual(item);
-	});
+		it('is reported if a fault has broken it, or only its writes', async () => {
+			const item = expect.stringMatching(/^errors of \w+ without end/);
+			expect(await outcomeWith(({ since }) => since !== undefined)).toContainEqual(item);
+			expect(await outcomeWith(({ since, type }) => since !== undefined && type === 'put')).toContainEqual(item);
+		});
 
-	it('is valid if it recovers, or never works without faults either', async () => {
-		expect(await outcomeWith(({ since }) => between(0, 2, since))).toEqual([true]);
-		expect(await outcomeWith(() => true)).toEqual([true]);
-	});
-});
+		it('is valid if it recovers, or never works without faults either', async () => {
+			expect(await outcomeWith(({ since }) => between(0, 2, since))).toEqual([true]);
+			expect(await outcomeWith(() => true)).toEqual([true]);
+		});
+	},
+);
 
 describe('a key that a node redirects', () => {
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
