@@ -8,7 +8,7 @@ import { deadlineMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
-import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
+import { groupBy, hasNoReply, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
 import { findKeyOutages } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
@@ -24,6 +24,8 @@ const startFactor = 20;
 const logLines = 10;
 /** The probes for each failure need a client for each node. */
 const probedAtOnceMax = 30;
+/** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
+const keyRetries = 10;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
@@ -74,6 +76,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 		await restart(cluster, restarted);
 		await wait.untilDeadline(cluster.clock.now());
 	}
+	await wait.retryKeys();
 	const facts = wait.facts(restarted);
 	if (facts.hasRecovered) await wait.repeatFinalOperation();
 	return { ...facts, restartedAt, logs };
@@ -159,6 +162,13 @@ class RecoveryWait {
 		await this.#prober.withLoad(failing, () => this.untilDeadline(this.#run.cluster.clock.now()));
 		// The load itself may have made the probes fail.
 		await this.#look();
+	}
+
+	/** Nobody waits for a key that has never worked. Retries still show whether its errors are chance. */
+	async retryKeys(): Promise<void> {
+		if (!this.#hasRecovered) return;
+		const keys = this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last));
+		for (let retry = 0; retry < keyRetries; retry++) await this.#probe(keys);
 	}
 
 	/** A probe may leave work for the next operation, such as a prepared transaction. That must not block the later checks. */

@@ -54,7 +54,7 @@ function redirectedKeys(
 	return outages.toSorted((a, b) => a.from - b.from);
 }
 
-/** A fault may hit a key or its shard before their first use. It then fails again and again, while the nodes serve other keys. */
+/** A fault may hit a key or its shard before their first use. It then fails while the nodes serve other keys. */
 function unusableKeys(
 	healed: readonly RecoveryAttempt[],
 	attempts: readonly RecoveryAttempt[],
@@ -68,7 +68,7 @@ function unusableKeys(
 		return isTurnedAway(one) ? atWorkingNodes.has(one) : one.outcome === 'error' && !served.has(keyOf(one));
 	});
 	return groupBy(failures, keyOf)
-		.filter((failed) => failed.length > 1 && failed.some((one) => atWorkingNodes.has(one)))
+		.filter((failed) => failed.some((one) => atWorkingNodes.has(one)))
 		.map((failed) => ({
 			scope: 'key',
 			kind: failed[0].kind,
@@ -78,6 +78,7 @@ function unusableKeys(
 			answeredAt: Number.NEGATIVE_INFINITY,
 			from: attempts.at(-1)!.from,
 			isAwaited: false,
+			hasNeverWorked: true,
 			ordinary: [],
 		}));
 }
@@ -131,7 +132,8 @@ function failingKeys(
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
 		const ordinary = refusals.filter((symptom) => !errors.some((one) => locked.has(one) && symptomOf(one) === symptom));
-		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];
+		const hasNeverWorked = !ofKind.some(isAnswered);
+		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, hasNeverWorked, ordinary }];
 	};
 	// The last attempt at a node that serves other keys may have failed too.
 	const isAtServingNode = ({ failed }: Outage): boolean => {
@@ -148,6 +150,7 @@ function failingKeys(
 		nodes: [outage.failed[0].node],
 		lastServed: undefined,
 		isAwaited: false,
+		hasNeverWorked: false,
 		ordinary: [...outage.ordinary, ...redirects],
 	});
 	return keys.flatMap((ofKey) => [

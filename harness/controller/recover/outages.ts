@@ -39,6 +39,8 @@ export interface Outage {
 	readonly from: number;
 	/** False if the node may be a standby, or the failures of a key may depend on the request. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
+	/** For a key: whether no node has ever answered this kind for it. */
+	readonly hasNeverWorked?: boolean;
 	/** Whether working nodes fail some requests in the same way. */
 	readonly mayDependOnInput?: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */

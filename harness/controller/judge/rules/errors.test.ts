@@ -800,6 +800,25 @@ describe.each(['status 500', 'status 503', 'status 409', 'moved', 'declined'])(
 	},
 );
 
+it.each(['status 500', 'status 503'])(
+	'tells a broken key with two attempts from ordinary errors with %s',
+	async (error) => {
+		const isRare = (value: number): boolean => value === 30 || value === 400;
+		const outcomeWith = (fails: (request: Request) => boolean) => {
+			const system = failing((one) => (isRare(one.value) ? fails(one) : one.chance(0.05)) && error);
+			const operations = () =>
+				fromFunction((_, value) => ({ f: 'put', key: isRare(value) ? 'rare' : value % 7, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 100ms crash all for 10ms' });
+		};
+		expect(await outcomeWith(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			`errors of put without end: ${error}`,
+		]);
+		expect(await outcomeWith(({ since, value }) => value === 400 || between(0, 1, since))).toEqual([true]);
+	},
+);
+
 describe('a key that a node redirects', () => {
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
 	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7, error = 'moved', atMs = 1500) => {

@@ -109,7 +109,33 @@ function beyondUsual(
 	const ended = suspects
 		.filter((one) => !isEndless(one))
 		.map((one) => (isUsual(one) ? one : sinceFirstFailure(one, run)));
-	return [...endless.map((outage) => lasting(outage, doubtAbout(outage), run)), ...findingsOf(ended, run)];
+	const served = new Set(usual.filter(isServed).map(kindOnKey));
+	const unusable = suspects
+		.filter((one) => isEndless(one) && one.hasNeverWorked && one.isConfirmed && !endless.includes(one))
+		.filter(({ failed }) => served.has(kindOnKey(failed.at(-1)!)));
+	return [
+		...endless.map((outage) => lasting(outage, doubtAbout(outage), run)),
+		...(mayAccuse ? byFreshStart(unusable, run) : []),
+		...findingsOf(ended, run),
+	];
+}
+
+/** These keys work without faults. Their errors look ordinary but outlast all retries, so only the input of the request can explain them. */
+function byFreshStart(outages: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	if (outages.length === 0) return [];
+	const requests = outages.map(({ failed }) => failed.at(-1)!);
+	// An ordinary error may hit one of the two.
+	const probes = [...requests, ...requests];
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const answers = control instanceof Error ? requests : control.attempts.slice(-probes.length).filter(isServed);
+		const served = new Set(answers.map(kindOnKey));
+		return outages
+			.filter(({ failed }) => served.has(kindOnKey(failed.at(-1)!)))
+			.map((outage) => lasting(outage, doubtAbout(outage), run));
+	};
+	const like =
+		run.attempts.find((one) => isServed(one) && one.kind === requests[0]!.kind) ?? run.attempts.find(isServed)!;
+	return [{ checker: 'recovery', level: 'open', control: freshStartWith(probes, like, run), conclude }];
 }
 
 function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
