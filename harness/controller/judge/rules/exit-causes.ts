@@ -10,6 +10,7 @@ const afterDiskErrorNanos = 2e9;
 export type ExitCause =
 	| 'crash'
 	| 'crash-on-disk'
+	| 'crash-report'
 	| 'no-fault'
 	| 'first-start'
 	| 'after-fault'
@@ -23,7 +24,11 @@ export function causeOfExit(exit: Exit, run: RecordedRun): ExitCause {
 	const onNode = before.filter(({ fault }) => 'nodes' in fault && fault.nodes.includes(exit.node));
 	const hasDiskError = followsDiskError(exit, onNode, run);
 	const isDamaged = onNode.some(({ fault }) => isDamage(fault.kind, run.test.system));
-	if (crashOf(exit) !== undefined) return hasDiskError || isDamaged ? 'crash-on-disk' : 'crash';
+	if (crashOf(exit) !== undefined) {
+		if (exit.code !== 0 || exit.signal !== undefined) return hasDiskError || isDamaged ? 'crash-on-disk' : 'crash';
+		// Only the log says that it has crashed, so that cannot make the exit invalid.
+		if (exit.process !== 'server' || before.length > 0) return 'crash-report';
+	}
 	if (hasDiskError) return 'disk-error';
 	if (isDocumented(exit, run)) return 'documented';
 	if (isFirstStart(exit) && exit.mayLackDependency) return 'dependency';

@@ -65,6 +65,13 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf({ command }, crash)).toMatchObject(invalid(/^api exited .*SIGSEGV.*Its stack: fail /s));
 		});
 
+		it('is to review if a worker only logs it, and exits with 0', async () => {
+			expect(await verdictOf('quote request worker')).toMatchObject(
+				toReview('exit of a child of api by AddressSanitizer'),
+			);
+			expect(await verdictOf('quote request')).toMatchObject(invalid(/code 0/));
+		});
+
 		it('is to review after a disk error', async () => {
 			expect(await verdictOf('segfault disk', fullDisk)).toMatchObject(toReview('exit of api by SIGSEGV'));
 		});

@@ -21,6 +21,7 @@ import { causeOfExit, type ExitCause } from './exit-causes.ts';
 /** Why an exit is only to review. */
 const doubts = {
 	'crash-on-disk': 'The process had just received a disk error, or its files were damaged',
+	'crash-report': 'The process exited with 0, so its log may only quote the report of a crash',
 	'first-start': 'A later start worked. If the node needs another one, name that in its `dependsOn`',
 	'after-fault': 'It happened only after a fault, and a design may give up on purpose',
 } as const;
@@ -61,7 +62,10 @@ export async function programFailures(run: RecordedRun): Promise<readonly RunFin
 	const anomaly = await anomalyOfFailure(failure, run);
 	const proven = [invalid(checker, anomaly)];
 	const last = isServer(run) ? undefined : exitsOf(run).find(({ exit }) => exit.endsRun);
-	if (failure.type !== 'node-crashed' || (last?.cause !== 'after-fault' && last?.cause !== 'crash-on-disk'))
+	if (
+		failure.type !== 'node-crashed' ||
+		(last?.cause !== 'after-fault' && last?.cause !== 'crash-on-disk' && last?.cause !== 'crash-report')
+	)
 		return ifItStartsWithoutFaults(checker, proven, run);
 	const suspect = [
 		unknown(checker, `the run ended early, because a node program is not restarted after an ${last.name}`),
@@ -152,6 +156,7 @@ async function findingsOf(named: NamedExit, count: number, run: RecordedRun): Pr
 		case 'after-fault':
 			return afterFault();
 		case 'crash-on-disk':
+		case 'crash-report':
 		case 'first-start':
 			return suspect(doubts[cause]);
 		case 'damage':
