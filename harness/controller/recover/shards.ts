@@ -1,6 +1,15 @@
 /** A node may answer 503 for the keys of another node. Such a status means what a redirection means. */
 import type { FaultEvent } from '../../model/index.ts';
-import { type AttemptEnd, betweenAnswers, groupBy, isAnswered, kindOnKey, type RecoveryAttempt } from './attempts.ts';
+import {
+	type AttemptEnd,
+	betweenAnswers,
+	codeOf,
+	groupBy,
+	hasFailed,
+	isAnswered,
+	kindOnKey,
+	type RecoveryAttempt,
+} from './attempts.ts';
 import { firstFaultAt } from './calm-periods.ts';
 
 /** Fewer errors may miss all the keys that their nodes serve by chance: 0.5⁷ is below 1%. */
@@ -13,9 +22,9 @@ export function withShardRedirects(
 ): readonly RecoveryAttempt[] {
 	if (!attempts.some(isErrorStatus)) return attempts;
 	const undisturbed = attempts.filter(({ key, to }) => key !== undefined && to < firstFaultAt(faults));
-	const answers = undisturbed.filter(isAnswered);
-	const byStatus = groupBy(betweenAnswers(undisturbed).filter(isErrorStatus), ({ status }) => String(status));
-	const statuses = new Set(byStatus.filter((failed) => followShards(failed, answers)).map(([{ status }]) => status));
+	const codes = shardCodesIn(undisturbed);
+	const redirects = undisturbed.filter((one) => isErrorStatus(one) && codes.has(codeOf(one)));
+	const statuses = new Set(redirects.map(({ status }) => status));
 	return attempts.map((one) => withRedirect(one, statuses));
 }
 
@@ -28,7 +37,19 @@ export function withRedirect<End extends AttemptEnd>(end: End, statuses: Readonl
 	return statuses.has(end.status) ? { ...end, outcome: 'redirected' } : end;
 }
 
-export function isErrorStatus({ outcome, status }: AttemptEnd): boolean {
+/** Whether a node may have failed it because another node has its key. */
+export function mayBeRedirect(end: AttemptEnd): boolean {
+	return isErrorStatus(end) || (end.type === 'fail' && !isAnswered(end) && end.outcome !== 'redirected');
+}
+
+/** The codes of the failures that depend only on the node and the key, in a run without faults. See `codeOf`. */
+export function shardCodesIn(attempts: readonly RecoveryAttempt[]): ReadonlySet<string> {
+	const answers = attempts.filter(isAnswered);
+	const byCode = groupBy(betweenAnswers(attempts).filter(hasFailed), codeOf);
+	return new Set(byCode.filter((failed) => followShards(failed, answers)).map(([first]) => codeOf(first)));
+}
+
+function isErrorStatus({ outcome, status }: AttemptEnd): boolean {
 	return status !== undefined && (outcome === 'unavailable' || outcome === 'error');
 }
 

@@ -856,6 +856,20 @@ describe('a key that a node redirects', () => {
 		expect((await withHeir(undefined, false, 7, error, atMs)).valid).not.toBe(true);
 	});
 
+	it.each(['busy', 'ask another node'])(
+		'accuses no node that has lost most of its keys, and says `%s`',
+		async (error) => {
+			const system = failing(({ node, value, since }) => {
+				const key = value % 13;
+				return node !== (since === undefined || key < 3 ? `n${(key % 3) + 1}` : 'n2') && error;
+			});
+			const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 13, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			const settings = { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms', successMin: 0 };
+			expect(await outcomeOf(() => false, settings)).not.toContain(false);
+		},
+	);
+
 	it('is to review if no redirect has ever named another node', async () => {
 		expect(reviewItemsOf(await withHeir(undefined, true))).toMatchObject([
 			{ behavior: 'errors of put without end: redirected' },

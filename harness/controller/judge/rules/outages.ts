@@ -24,7 +24,7 @@ import type { RecoveryFacts } from '../../recover/await-recovery.ts';
 import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { answersAtEveryNode, attemptsOfRole } from '../../recover/outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
-import { isErrorStatus, redirectStatusesIn } from '../../recover/shards.ts';
+import { mayBeRedirect, shardCodesIn } from '../../recover/shards.ts';
 import { isRepeatable, sharedControlRun, withoutFaults } from '../control-runs.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
@@ -245,18 +245,18 @@ export function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needs
 	return [accusationOf(noRecovery(proven, run, needsFault), latest, run)];
 }
 
-/** After an early fault, only a control run shows whether the status of these failures is how nodes decline the shards of others. */
+/** A control run shows whether these failures are how nodes decline the shards of others. */
 export function accusationOf(anomaly: Anomaly, failed: readonly RecoveryAttempt[], run: RecordedRun): RunFinding {
 	const { test, faults } = run;
 	const accusation = unlessCallsCauseIt(anomaly, run);
 	const mayHaveShards = contactsOf(test.program, test.nodes).length > 1 && failed.every(({ key }) => key !== undefined);
-	if (faults.length === 0 || !mayHaveShards || !failed.every(isErrorStatus)) return accusation;
+	if (faults.length === 0 || !mayHaveShards || !failed.every(mayBeRedirect)) return accusation;
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const redirects = redirectStatusesIn(control instanceof Error ? [] : control.attempts);
-		if (!failed.every(({ status }) => redirects.has(status))) return [accusation];
+		const redirects = shardCodesIn(control instanceof Error ? [] : control.attempts);
+		if (!failed.every((one) => redirects.has(codeOf(one)))) return [accusation];
 		const behavior = `errors of ${failed[0]!.kind} without end: ${symptomOf(failed[0]!)}`;
 		const reason =
-			"Without faults, a node gives this status for the keys of other nodes. Return `outcome: 'redirected'` for it from the client";
+			"Without faults, a node fails in this way for the keys of other nodes. Return `outcome: 'redirected'` for it from the client";
 		return [toReview(checker, { behavior, anomaly, reason })];
 	};
 	return { checker, level: 'open', control: withoutFaults(run), conclude };
