@@ -849,6 +849,10 @@ describe('a key that a node redirects', () => {
 
 	it.each([
 		['moved', 100],
+		['busy', 100],
+		['busy', 1500],
+		['ask another node', 100],
+		['status 409', 100],
 		['status 503', 100],
 		['status 503', 1500],
 	])('is told from a lost one with `%s`, and a fault at %d ms', async (error, atMs) => {

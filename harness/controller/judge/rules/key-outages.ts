@@ -9,9 +9,11 @@ import {
 	hasNoReply,
 	isAnswered,
 	isServed,
+	keyStreamsOf,
 	kindOnKey,
 	onWorkingKeys,
 	type RecoveryAttempt,
+	type SomeAttempts,
 } from '../../recover/attempts.ts';
 import { isOrdinaryOnKey } from '../../recover/baseline.ts';
 import { endOfStart } from '../../recover/calm-periods.ts';
@@ -95,12 +97,8 @@ function beyondUsual(
 	const isUsual = (outage: ProbedOutage): boolean =>
 		(outage.isAwaited ? ofWorkingKeys : failures).some(failsLike(outage));
 	// Failures that come and go explain no key that gets nothing else.
-	const isExplained = (outage: ProbedOutage): boolean => {
-		// All kinds count as one for a key that has never worked.
-		const kinds = new Set(outage.failed.map(({ kind }) => kind));
-		const ofKind = usual.filter(({ kind }) => kinds.has(kind)).map((one) => ({ ...one, kind: outage.kind }));
-		return isUsual(outage) && isOrdinaryOnKey(outage.failed.length, ofKind, failsLike(outage));
-	};
+	const isExplained = (outage: ProbedOutage): boolean =>
+		isUsual(outage) && isOrdinaryOnKey(outage.failed.length, comparableWith(outage, usual), failsLike(outage));
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
 	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isExplained(one)));
 	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
@@ -136,6 +134,20 @@ function byFreshStart(outages: readonly ProbedOutage[], run: RecoveredRun): read
 	const like =
 		run.attempts.find((one) => isServed(one) && one.kind === requests[0]!.kind) ?? run.attempts.find(isServed)!;
 	return [{ checker: 'recovery', level: 'open', control: freshStartWith(probes, like, run), conclude }];
+}
+
+/** The attempts of its kinds, as those of one kind. If all nodes fail the key, the nodes that never serve a working key explain nothing. */
+function comparableWith(
+	{ kind, failed, nodes }: ProbedOutage,
+	usual: readonly RecoveryAttempt[],
+): readonly RecoveryAttempt[] {
+	const kinds = new Set(failed.map((one) => one.kind));
+	const ofKinds = usual.filter((one) => kinds.has(one.kind)).map((one) => ({ ...one, kind }));
+	if (nodes.length === 1) return ofKinds;
+	const served = new Set(ofKinds.filter(isServed).map(kindOnKey));
+	const isOfOtherNode = (stream: SomeAttempts): boolean => served.has(kindOnKey(stream[0])) && !stream.some(isServed);
+	const foreign = new Set(keyStreamsOf(ofKinds).filter(isOfOtherNode).flat());
+	return ofKinds.filter((one) => !foreign.has(one));
 }
 
 function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
