@@ -739,7 +739,9 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is reported if it stays locked at %j', async (nodes) => {
 		const until = (end: number) =>
 			outcomeWith((key, { node, since }) => key === 3 && nodes.includes(node) && between(0, end, since));
-		expect(await until(Infinity)).toContain(`errors of put without end: status ${status}`);
+		// These errors also raise the error rate of their node for good.
+		const verdict = status === 503 && nodes.length === 1 ? [false, 'no-recovery'] : ['unknown'];
+		expect(await until(Infinity)).toEqual([...verdict, `errors of put without end: status ${status}`]);
 		expect(await until(2)).toEqual([true]);
 	});
 
