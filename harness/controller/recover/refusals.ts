@@ -12,7 +12,7 @@ import {
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
-import { isMoreFrequent, isOrdinarySeries, suspicionLevel } from './baseline.ts';
+import { isMoreFrequent, isOrdinarySeries, successesAgainst, suspicionLevel } from './baseline.ts';
 
 /**
  * A working system refuses an operation now and then, for example in a deadlock. Fewer refusals may all fall into this run and none
@@ -99,7 +99,9 @@ function finalRefusals(stream: readonly RecoveryAttempt[], since: number): reado
 }
 
 /**
- * A fault may change the data, and so the share of conflicts. That does not explain a refusal that its kind never gets without faults.
+ * A fault may change the data, and so the share of conflicts. That does not explain a refusal or a redirection that its
+ * kind never gets without faults.
+ *
  * Returns those that did not occur before the first fault, each with whether that time was long enough to show that it is new.
  */
 function unseenRefusals(
@@ -108,7 +110,7 @@ function unseenRefusals(
 ): ReadonlyMap<RecoveryAttempt, 'new' | 'unclear'> {
 	const unseen = new Map<RecoveryAttempt, 'new' | 'unclear'>();
 	const ofData = after.filter((one) => isRefused(one) && !isRefusedRegardlessOfData(one));
-	for (const alike of groupBy(ofData, (one) => `${one.kind} ${symptomOf(one)}`)) {
+	for (const alike of groupBy([...ofData, ...lastingRedirects(after)], (one) => `${one.kind} ${symptomOf(one)}`)) {
 		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
 		const earlier = before.filter(isOfKind);
 		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) continue;
@@ -120,4 +122,15 @@ function unseenRefusals(
 		for (const one of alike) unseen.set(one, isNew ? 'new' : 'unclear');
 	}
 	return unseen;
+}
+
+/** An election causes redirections that end. They go on if a node is broken and the clients choose a node for each request. */
+function lastingRedirects(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	return groupBy(attempts, ({ kind }) => kind).flatMap((ofKind) => {
+		const redirects = ofKind.filter(({ outcome }) => outcome === 'redirected');
+		if (redirects.length === 0) return [];
+		const until = ofKind.indexOf(redirects.at(-1)!) + 1;
+		const rate = { errors: redirects.length, attempts: until - ofKind.indexOf(redirects[0]!) };
+		return ofKind.length - until < successesAgainst(rate) ? redirects : [];
+	});
 }

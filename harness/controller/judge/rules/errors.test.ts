@@ -474,6 +474,22 @@ describe('errors that never end are invalid', () => {
 		expect(await outcomeOf(isThrottled)).toEqual(['unknown', 'errors of add without end: status 429']);
 	});
 
+	it.each(['20ms', '1500ms'])(
+		'or redirections of a kind that has none without faults, after a crash at %s',
+		async (time) => {
+			const redirects = (isActive: (request: Request) => boolean) =>
+				outcomeOf((one) => one.type === 'read' && isActive(one) && one.chance(0.3) && 'moved', {
+					schedule: `at ${time} crash all for 200ms`,
+				});
+			expect(await redirects(({ since }) => since !== undefined)).toEqual([
+				'unknown',
+				'errors of read without end: redirected',
+			]);
+			expect(await redirects(({ since }) => between(3, 6, since))).toEqual([true]);
+			expect(await redirects(() => true)).toEqual([true]);
+		},
+	);
+
 	it('or a few refusals that do not depend on the data', async () => {
 		const isRare = ({ type, since = 0 }: Request) => type === 'add' && since % 4 > 3.8 && 'status 429';
 		expect(await outcomeOf(isRare)).toEqual(['unknown', 'errors of add without end: status 429']);
