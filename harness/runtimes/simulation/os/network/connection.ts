@@ -25,7 +25,7 @@ export interface ConnectionEnvironment {
 	now(): number;
 	send(peer: string, packet: Packet): void;
 	/** Requests a call of `expire` at the connection's `deadline`. */
-	schedule(deadline: number): void;
+	schedule(connection: TcpConnection): void;
 	/** Whether the listener's backlog has room for this connection. */
 	hasRoomFor(connection: TcpConnection): boolean;
 	/** The handshake of an accepted connection is complete. */
@@ -544,7 +544,6 @@ export class TcpConnection implements Socket {
 	}
 
 	#schedule(): void {
-		const { deadline } = this;
-		if (deadline < Number.POSITIVE_INFINITY) this.#environment.schedule(deadline);
+		this.#environment.schedule(this);
 	}
 }

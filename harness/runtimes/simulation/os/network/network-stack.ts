@@ -12,6 +12,7 @@ import {
 } from './addresses.ts';
 import { ClosedConnections } from './closed-connections.ts';
 import { type ConnectionEnvironment, TcpConnection } from './connection.ts';
+import { ConnectionTimers } from './connection-timers.ts';
 import { Listener } from './listener.ts';
 import { type Packet, resetFor } from './packet.ts';
 import { conflicts, type PortHolder, Ports } from './ports.ts';
@@ -61,6 +62,7 @@ export class NetworkStack {
 	readonly #bindings = new Ports<Binding>();
 	readonly #listeners = new Ports<Listener>();
 	readonly #connections = new Map<string, TcpConnection>();
+	readonly #timers = new ConnectionTimers();
 	readonly #closed = new ClosedConnections();
 	readonly #loopback: Packet[] = [];
 	readonly #connectionEnvironment: ConnectionEnvironment;
@@ -80,7 +82,10 @@ export class NetworkStack {
 		this.#connectionEnvironment = {
 			now: () => networkInterface.now(),
 			send: (peer, packet) => this.#send(peer, packet),
-			schedule: (deadline) => this.#schedule(deadline),
+			schedule: (connection) => {
+				this.#timers.update(connection);
+				this.#schedule(connection.deadline);
+			},
 			hasRoomFor: ({ local, remote }) => this.#listenerAt(local, remote)?.hasRoom !== false,
 			established: (connection) => {
 				const listener = this.#listenerAt(connection.local, connection.remote);
@@ -262,6 +267,7 @@ export class NetworkStack {
 		const isLocal = peer === this.#interface.name;
 		const connection = new TcpConnection({ environment, peer, local, remote, isLocal, settings, firstSeq });
 		this.#connections.set(keyOf(local, remote), connection);
+		this.#timers.add(connection);
 		return connection;
 	}
 
@@ -295,13 +301,7 @@ export class NetworkStack {
 
 	#expire(): void {
 		this.#alarm = Number.POSITIVE_INFINITY;
-		const now = this.#interface.now() + toleranceMs;
-		let next = Number.POSITIVE_INFINITY;
-		for (const connection of [...this.#connections.values()]) {
-			if (connection.deadline <= now) connection.expire(now);
-			next = Math.min(next, connection.deadline);
-		}
-		if (next < Number.POSITIVE_INFINITY) this.#schedule(next);
+		this.#schedule(this.#timers.expire(this.#interface.now() + toleranceMs));
 		this.#changed();
 	}
 
