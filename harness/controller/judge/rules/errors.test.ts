@@ -837,6 +837,35 @@ it.each(['status 500', 'status 503'])(
 	},
 );
 
+describe('seven keys', () => {
+	const outcomeWith = (fails: (key: number, request: Request) => boolean, settings: object) => {
+		const system = failing((one) => fails(one.value % 7, one) && 'busy');
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 7, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, ...settings });
+	};
+
+	it('of which a node loses one are to review only if all nodes had served it', async () => {
+		const losing = (lost: number) =>
+			outcomeWith((key, { node, since }) => (node === 'n3' ? key === 0 : key === lost && since !== undefined), {});
+		expect(await losing(0)).toEqual([true]);
+		expect(await losing(1)).toEqual(['unknown', 'errors of put without end: unavailable']);
+	});
+
+	it('with leases that the requests take again and again are not invalid, unlike errors at random', async () => {
+		const leasedUntil = new Map<number, number>();
+		const isLeased = (key: number, { now }: Request) => {
+			if (now < 6) leasedUntil.clear();
+			if (now < (leasedUntil.get(key) ?? 0)) return true;
+			if (now >= 6 && key < 3 && now > (leasedUntil.get(key) ?? -60) + 60) leasedUntil.set(key, now + 100);
+			return false;
+		};
+		const noFault = { schedule: undefined };
+		expect((await outcomeWith(isLeased, noFault))[0]).toBe('unknown');
+		expect((await outcomeWith((_, { now, chance }) => now > 6 && chance(0.4), noFault))[0]).toBe(false);
+	});
+});
+
 describe('a key that a node redirects', () => {
 	/** Each node serves some keys, and n1 gives key 0 to `heir` at its restart. */
 	const withHeir = async (heir: string | undefined, servesAll = false, keys = 7, error = 'moved', atMs = 1500) => {

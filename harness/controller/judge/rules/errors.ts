@@ -10,7 +10,7 @@ import type { RunSpec } from '../../plan/run-spec.ts';
 import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
-import type { ProbedErrors } from '../../recover/probe-series.ts';
+import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
 import {
 	errorsLikeStart,
 	findSuspectErrors,
@@ -28,6 +28,7 @@ const checker = 'recovery';
 /** Errors that the control run has too count only if they are more frequent with this significance. */
 const significance = 0.01;
 const mayBeMaintenance = 'They are short outages that end and come back without any fault, as in periodic maintenance';
+const mayBeLeases = 'They are outages of single keys that end and come back, as with leases';
 
 /** The errors that a run without faults does not have. Around an upgrade or an action, a plain restart must not have them either. */
 export function furtherErrors(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
@@ -134,6 +135,14 @@ function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
 	return isMoreFrequent(afterErrors, probes);
 }
 
+/** Whether most of them hit keys that have failed for long, and have then worked again. */
+function areOutagesOfKeys({ failed }: SuspectErrors, run: RecordedRun): boolean {
+	const isLong = ({ from, seenAt }: ProbedOutage): boolean => seenAt - from > run.test.expectedRecoveryMs * 1e6;
+	const ended = run.recovery!.outages.filter((one) => one.scope === 'key' && one.endedAt !== undefined && isLong(one));
+	const ofKeys = new Set(ended.flatMap((one) => one.failed));
+	return failed.filter((one) => ofKeys.has(one)).length > failed.length / 2;
+}
+
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
 	const conclude = (control: RecordedRun | Error) => findingsOf(beyond(baselineOf(control), suspects), run);
 	return suspects.length === 0
@@ -170,10 +179,15 @@ function isEndlessIn(control: RecordedRun, { kind, symptom }: SuspectErrors): bo
 }
 
 function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
-	const broken = further.filter((errors) => isEndless(errors) || breaksLimit(errors, run));
+	const ofKeys = further.filter((errors) => isEndless(errors) && areOutagesOfKeys(errors, run));
+	const broken = further.filter(
+		(errors) => (isEndless(errors) && !ofKeys.includes(errors)) || breaksLimit(errors, run),
+	);
 	if (broken.length > 0) return broken.map((errors) => accusationOf(anomalyOf(errors, run), errors.failed, run));
 	const [slowest] = further.filter((errors) => isSlow(errors, run)).sort((a, b) => lastedMs(b) - lastedMs(a));
-	const others = further.filter((errors) => !isSlow(errors, run)).map((errors) => itemOf(errors, run));
+	const others = further
+		.filter((errors) => !isSlow(errors, run))
+		.map((errors) => itemOf(errors, run, ofKeys.includes(errors) ? mayBeLeases : undefined));
 	if (slowest === undefined) return others;
 	const tookMs = lastedMs(slowest);
 	return [...others, late(checker, 'recovery', { unmetMs: tookMs, tookMs }, anomalyOf(slowest, run))];

@@ -136,14 +136,19 @@ function byFreshStart(outages: readonly ProbedOutage[], run: RecoveredRun): read
 	return [{ checker: 'recovery', level: 'open', control: freshStartWith(probes, like, run), conclude }];
 }
 
-/** The attempts of its kinds, as those of one kind. If all nodes fail the key, the nodes that never serve a working key explain nothing. */
+/**
+ * The attempts of its kinds, as those of one kind. Nodes that never serve a working key explain only that one node fails a key which
+ * not all nodes serve.
+ */
 function comparableWith(
 	{ kind, failed, nodes }: ProbedOutage,
 	usual: readonly RecoveryAttempt[],
 ): readonly RecoveryAttempt[] {
 	const kinds = new Set(failed.map((one) => one.kind));
 	const ofKinds = usual.filter((one) => kinds.has(one.kind)).map((one) => ({ ...one, kind }));
-	if (nodes.length === 1) return ofKinds;
+	const nodesOf = (attempts: readonly RecoveryAttempt[]): number => groupBy(attempts, ({ node }) => node).length;
+	const ofKey = ofKinds.filter((one) => kindOnKey(one) === kindOnKey(failed[0]));
+	if (nodes.length === 1 && nodesOf(ofKey.filter(isServed)) < nodesOf(ofKinds)) return ofKinds;
 	const served = new Set(ofKinds.filter(isServed).map(kindOnKey));
 	const isOfOtherNode = (stream: SomeAttempts): boolean => served.has(kindOnKey(stream[0])) && !stream.some(isServed);
 	const foreign = new Set(keyStreamsOf(ofKinds).filter(isOfOtherNode).flat());
