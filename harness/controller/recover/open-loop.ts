@@ -61,7 +61,7 @@ async function serves(
 				return;
 			}
 			const probe = probes[count % probes.length]!;
-			prober.send(probe, undefined, (end) => {
+			prober.send(probe, probe.node, (end) => {
 				if (!mayBeOverload(end)) served++;
 			});
 			clock.setTimer(Math.max(0, Math.round(beganAt + ((count + 1) * 1e9) / rate - clock.now())), () =>

@@ -28,7 +28,7 @@ export class Prober {
 	hasAnswer = false;
 	readonly random: Random;
 	readonly #workload: Workload;
-	readonly #environment: ClientEnvironment & { readonly contacts: readonly NodeId[] };
+	readonly #environment: ClientEnvironment;
 	readonly #history: History;
 	readonly #redirects: ReadonlySet<number | undefined>;
 	readonly #options: TestOptions;
@@ -70,9 +70,9 @@ export class Prober {
 	/**
 	 * Sends a probe with an idle client, or with a new one.
 	 *
-	 * @param node the node that the client contacts first. Without one, new clients rotate through the nodes
+	 * @param node the node that the client contacts first
 	 */
-	send(probe: RecoveryAttempt, node: NodeId | undefined, done: (end: AttemptEnd) => void): void {
+	send(probe: RecoveryAttempt, node: NodeId, done: (end: AttemptEnd) => void): void {
 		this.#sendWith(this.#clients, probe, node, done);
 	}
 
@@ -101,13 +101,8 @@ export class Prober {
 		}
 	}
 
-	#sendWith(
-		{ busy, idle }: ClientPool,
-		probe: RecoveryAttempt,
-		node: NodeId | undefined,
-		done: (end: AttemptEnd) => void,
-	): void {
-		const index = idle.findIndex(({ home }) => home === (node ?? home));
+	#sendWith({ busy, idle }: ClientPool, probe: RecoveryAttempt, node: NodeId, done: (end: AttemptEnd) => void): void {
+		const index = idle.findIndex(({ home }) => home === node);
 		const { client, home } = index === -1 ? this.#open(node) : idle.splice(index, 1)[0]!;
 		busy.add(client);
 		client.invoke(invocationOf(probe, this.#history), (completion) => {
@@ -129,11 +124,8 @@ export class Prober {
 		this.#finish?.(error);
 	}
 
-	#open(node: NodeId | undefined): { readonly client: ClientProcess; readonly home: NodeId } {
-		const { contacts } = this.#environment;
-		const process = this.#nextProcess++;
-		const home = node ?? contacts[process % contacts.length]!;
-		return { client: new ClientProcess(process, this.#environment, home), home };
+	#open(home: NodeId): { readonly client: ClientProcess; readonly home: NodeId } {
+		return { client: new ClientProcess(this.#nextProcess++, this.#environment, home), home };
 	}
 }
 

@@ -540,6 +540,15 @@ it('probes a rare operation whose only attempt has failed during the recovery', 
 });
 
 describe('the run without faults is the standard', () => {
+	it.each([3, 4, 5])('for a slow failover, which is no overload, with %d clients', async (concurrency) => {
+		for (const successor of ['n2', 'n3']) {
+			const leaderAt = (since?: number) => (since === undefined ? 'n1' : since > 150 && successor);
+			const settings = { schedule: 'at 1s crash all for 10ms', concurrency, successMin: 0 };
+			const outcome = await outcomeOf(({ node, since }) => node !== leaderAt(since) && 'busy', settings);
+			expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);
+		}
+	});
+
 	it('for standbys that refuse what the leader serves', async () => {
 		const withSuccessor = (successor: string | undefined) =>
 			outcomeOf(
