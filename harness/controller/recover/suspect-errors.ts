@@ -217,7 +217,7 @@ class PeriodView {
 	/** @param faultAt the time of the first fault */
 	refused(faultAt: number): readonly SuspectErrors[] {
 		const since = this.#period.from + recoveredNanos;
-		const atAllNodes = sinceLastSuccess(this.#all.filter(isAnswered), this.#period.from);
+		const atAllNodes = sinceLastSuccess(this.#all.filter(isAnswered), since);
 		const ofNewKeys = sinceLastSuccess(creationsIn(this.#all), since);
 		const { refused, unclear } = lastingRefusals(this.#all, this.#inside, since, faultAt);
 		return [

@@ -69,8 +69,7 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 		const runs: RunRecord[] = [];
 		for (const seed of ['1', '3', '6', '7'])
 			runs.push(await runTest(optionsWith(seed, seed === '7' ? ['pause'] : []), { ...environment, cache }));
-		// One run learns. The run with faults needs a control run, because the service refuses all its orders.
-		expect(deploy).toHaveBeenCalledTimes(runs.length + 2);
+		expect(deploy).toHaveBeenCalledTimes(runs.length + 1);
 		expect(runs.map(({ verdict }) => verdict.valid)).toEqual([true, true, true, true]);
 		const routes = runs.map(({ history }) => learnedRulesIn(history.events()).map(({ resource }) => resource.name));
 		expect(routes.filter(({ length }) => length === 3)).toEqual([]);
