@@ -26,8 +26,9 @@ export function causeOfExit(exit: Exit, run: RecordedRun): ExitCause {
 	const isDamaged = onNode.some(({ fault }) => isDamage(fault.kind, run.test.system));
 	if (crashOf(exit) !== undefined) {
 		if (exit.code !== 0 || exit.signal !== undefined) return hasDiskError || isDamaged ? 'crash-on-disk' : 'crash';
-		// Only the log says that it has crashed, so that cannot make the exit invalid.
-		if (exit.process !== 'server' || before.length > 0) return 'crash-report';
+		// Only the log says that it has crashed, so that cannot make the exit invalid. It rules out every excuse.
+		const isUnprovoked = exit.process === 'server' && before.length === 0;
+		return isUnprovoked && !isFirstStart(exit) && !isDocumented(exit, run) ? 'no-fault' : 'crash-report';
 	}
 	if (hasDiskError) return 'disk-error';
 	if (isDocumented(exit, run)) return 'documented';

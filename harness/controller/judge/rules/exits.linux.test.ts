@@ -72,6 +72,11 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf('quote request')).toMatchObject(invalid(/code 0/));
 		});
 
+		it('is to review if a server logs it before a documented exit', async () => {
+			const documented = { command: server('quote request'), documentedExits: ['AddressSanitizer'] };
+			expect(await verdictOf(documented)).toMatchObject(toReview('exit of api by AddressSanitizer'));
+		});
+
 		it('is to review after a disk error', async () => {
 			expect(await verdictOf('segfault disk', fullDisk)).toMatchObject(toReview('exit of api by SIGSEGV'));
 		});
