@@ -6,7 +6,7 @@ import { sharedRunOf } from '../execute/learning-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { operationOf } from '../plan/scenario/record-scenario.ts';
 import type { Results } from './check.ts';
-import type { RuleContext } from './finding.ts';
+import type { RuleContext, RunFinding } from './finding.ts';
 
 /** What the judge needs beside the recorded run. It never touches a cluster, and equal requests execute only one run. */
 export interface JudgeEnvironment extends RuleContext {
@@ -26,6 +26,11 @@ export async function orError<Result>(run: Promise<Result>): Promise<Result | Er
 		if (error instanceof ControlRunError || (error instanceof RuntimeError && error.reason !== 'defect')) return error;
 		throw error;
 	}
+}
+
+/** A control run that has failed has none. */
+export function attemptsOf(control: RecordedRun | Error): RecordedRun['attempts'] {
+	return control instanceof Error ? [] : control.attempts;
 }
 
 /** The same run without its faults. It lasts as long, although it would use up its size at another time. */
@@ -49,6 +54,20 @@ export function onlyStart({ spec }: RecordedRun, invocations: readonly HistoryEv
 	const operations = invocations.map((event) => operationOf(event, 0, spec.options.concurrency));
 	const scenario = { operations, finalOperations: [], faults: [], endMs: 0 };
 	return { options: optionsWithoutFaults({ ...spec.options, scenario }) };
+}
+
+/** Repeats a run with probes that it has left out, and judges the repetition. */
+export function withFurtherProbes(
+	run: RecordedRun,
+	probes: Pick<RunSpec, 'standby' | 'probesAllErrors'>,
+	findingsOf: (again: RecordedRun) => readonly RunFinding[],
+	ifItFails: readonly RunFinding[],
+): RunFinding {
+	const spec = { ...run.spec, ...probes };
+	// A control run keeps only the options of its spec.
+	const conclude = (again: RecordedRun | Error) =>
+		again instanceof Error ? ifItFails : findingsOf({ ...again, spec });
+	return { checker: 'recovery', level: 'open', control: spec, steps: ['recovery'], conclude };
 }
 
 function optionsWithoutFaults({ schedule: _, heal: __, size: ___, scenario, ...options }: TestOptions): TestOptions {

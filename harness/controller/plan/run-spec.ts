@@ -20,7 +20,7 @@ export interface RunSpec {
 	readonly without?: readonly FaultName[];
 	/** The wait for a recovery then includes these nodes, although the run itself does not show that they must serve. */
 	readonly standby?: StandbyCodes;
-	/** That wait then also includes the errors that the start of the run has too: see `errorsLikeStart`. */
+	/** That wait then also includes the failures that look ordinary: see `errorsLikeStart` and `needsRetries`. */
 	readonly probesAllErrors?: true;
 	/** Runs these actions after the recovery, instead of those that have failed. */
 	readonly finalActions?: readonly ActionFault[];

@@ -4,17 +4,17 @@ import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../m
 import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { deadlineMsOf } from '../drive/deadline.ts';
+import { deadlineMsOf, expectedRecoveryMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, hasNoReply, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
-import { findKeyOutages } from './key-outages.ts';
+import { findKeyOutages, findRefusedKeys, needsRetries } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
-import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
+import { eventually, type RecoveringRun, restart, sleep } from './recovering-run.ts';
 import { errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
@@ -25,13 +25,15 @@ const logLines = 10;
 /** The probes for each failure need a client for each node. */
 const probedAtOnceMax = 30;
 /** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
-const keyRetries = 10;
+export const keyRetries = 10;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
 	/** Whether all nodes have come up, and all awaited outages have ended, except for those of keys. */
 	readonly hasRecovered: boolean;
 	readonly outages: readonly ProbedOutage[];
+	/** See `findRefusedKeys`. They are probed only if the system has recovered. */
+	readonly refusedKeys: readonly ProbedOutage[];
 	/** The errors that hit only some attempts, and were unfinished at the end of the history. */
 	readonly errors: readonly ProbedErrors[];
 	/** The nodes that were starting during the wait, with the last time at which they were. */
@@ -78,8 +80,9 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	}
 	await wait.retryKeys();
 	const facts = wait.facts(restarted);
+	const refusedKeys = facts.hasRecovered ? await wait.retryRefusals() : [];
 	if (facts.hasRecovered) await wait.repeatFinalOperation();
-	return { ...facts, restartedAt, logs };
+	return { ...facts, refusedKeys, restartedAt, logs };
 }
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
@@ -95,6 +98,7 @@ class RecoveryWait {
 	readonly #run: RecoveringRun;
 	readonly #task: RecoveryTask;
 	readonly #outages: readonly OutageProbes[];
+	readonly #refusedKeys: readonly OutageProbes[];
 	readonly #unfinished: readonly ErrorProbes[];
 	readonly #startingUntil = new Map<NodeId, number>();
 	readonly #prober: Prober;
@@ -114,6 +118,7 @@ class RecoveryWait {
 		this.#prober = new Prober(test, cluster, history, attempts);
 		const outages = [...findOutages(test, events, spec.standby), ...findKeyOutages(test, events)];
 		this.#outages = outages.map((outage) => new OutageProbes(outage));
+		this.#refusedKeys = findRefusedKeys(test, events).map((outage) => new OutageProbes(outage));
 		this.#unfinished = unfinished.map((errors) => new ErrorProbes(errors, attempts));
 		this.#from = Math.min(healedAtOf(faults, test.options), cluster.clock.now());
 		// Nothing is known about the time without requests.
@@ -121,7 +126,7 @@ class RecoveryWait {
 	}
 
 	get isNeeded(): boolean {
-		return this.#outages.length + this.#errors.length + this.#starting.size > 0;
+		return this.#outages.length + this.#refusedKeys.length + this.#errors.length + this.#starting.size > 0;
 	}
 
 	/** A node may refuse to work from an injected error until its next start. */
@@ -167,8 +172,19 @@ class RecoveryWait {
 	/** Nobody waits for a key that has never worked. Retries still show whether its errors are chance. */
 	async retryKeys(): Promise<void> {
 		if (!this.#hasRecovered) return;
-		const keys = this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last));
-		for (let retry = 0; retry < keyRetries; retry++) await this.#probe(keys);
+		await this.#retry(this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last)));
+	}
+
+	/** A key may stay locked for as long as a recovery may take. */
+	async retryRefusals(): Promise<readonly ProbedOutage[]> {
+		const { cluster } = this.#run;
+		await this.#probe(this.#refusedKeys);
+		const results = this.#refusedKeys.map(({ result }) => result);
+		const keys = this.#refusedKeys.filter((one) => isOpen(one) && needsRetries(one.result, results, this.#task.spec));
+		const nanosLeft = this.#from + expectedRecoveryMsOf(this.#run) * 1e6 - cluster.clock.now();
+		if (keys.length > 0 && nanosLeft > 0) await sleep(cluster, nanosLeft);
+		await this.#retry(keys);
+		return this.#refusedKeys.map(({ result }) => result);
 	}
 
 	/** A probe may leave work for the next operation, such as a prepared transaction. That must not block the later checks. */
@@ -187,7 +203,7 @@ class RecoveryWait {
 		return [...new Set(faultsBehind(this.#awaited, this.#run.faults).flatMap(restartedBy))];
 	}
 
-	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'restartedAt' | 'logs'> {
+	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'refusedKeys' | 'restartedAt' | 'logs'> {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {
@@ -229,6 +245,10 @@ class RecoveryWait {
 		if (open.every(isOpen)) return;
 		// The awaited ones get further looks anyway.
 		await this.#probeUntilNoneEnds(open.filter(({ result }) => !result.isAwaited));
+	}
+
+	async #retry(keys: readonly OutageProbes[]): Promise<void> {
+		for (let retry = 0; retry < keyRetries; retry++) await this.#probe(keys);
 	}
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {

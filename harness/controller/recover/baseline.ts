@@ -68,29 +68,28 @@ export function isMoreFrequent(sample: ErrorCount, usual: ErrorCount, level: num
 }
 
 /**
- * Whether a key may fail this often in a row without a fault: keys fail for good there too, or chance explains how much longer this
- * series is than the longest one there.
+ * Whether chance explains how much longer a series of failures on a key is than the longest one without faults. Stuck keys do not count.
  *
  * @param usual the attempts of its kind without faults
  */
-export function isOrdinaryOnKey(
+export function isChanceOnKey(
 	length: number,
 	usual: readonly RecoveryAttempt[],
 	isFailure: (attempt: RecoveryAttempt) => boolean,
 ): boolean {
 	const { ended, final } = seriesOnKeys(usual, isFailure);
-	const excess = length - longestOf([...ended, ...final]);
+	const excess = length - longestOf(hasStuckKeys(usual, isFailure) ? ended : [...ended, ...final]);
 	const rate = usual.filter(isFailure).length / usual.length;
-	if (rate ** excess >= chanceMin) return true;
-	const whileServing = new Set(betweenAnswers(usual));
-	return hasStuckKeys(
-		usual.filter((one) => whileServing.has(one)),
-		isFailure,
-	);
+	return rate ** excess >= chanceMin;
 }
 
-/** Whether the attempts on some keys end with more failures than any key has recovered from, and than chance explains. */
-function hasStuckKeys(attempts: readonly RecoveryAttempt[], isFailure: (attempt: RecoveryAttempt) => boolean): boolean {
+/** Whether some keys of serving nodes end with more failures than any key has recovered from, and than chance explains. */
+export function hasStuckKeys(
+	all: readonly RecoveryAttempt[],
+	isFailure: (attempt: RecoveryAttempt) => boolean,
+): boolean {
+	const whileServing = new Set(betweenAnswers(all));
+	const attempts = all.filter((one) => whileServing.has(one));
 	const { ended, final } = seriesOnKeys(attempts, isFailure);
 	const recoveredFrom = Math.max(1, longestOf(ended));
 	const { size: excess } = new Set(final.flatMap((series) => series.slice(recoveredFrom)));
@@ -150,9 +149,11 @@ export class ErrorBaseline {
 
 	/** Whether all nodes together have their symptom at this rate, so that a failover may only have moved the errors. */
 	hasTotalRateOf({ kind, symptom }: Errors, level: number, sample: ErrorCount): boolean {
-		const ofKind = this.#attempts.filter((one) => one.kind === kind);
-		const { length: errors } = ofKind.filter((one) => hasSymptom(one, symptom));
-		return errors > 0 && chanceOf(sample, { errors, attempts: ofKind.length }) >= level;
+		const usual = rateOf(
+			symptom,
+			this.#attempts.filter((one) => one.kind === kind),
+		);
+		return usual.errors > 0 && chanceOf(sample, usual) >= level;
 	}
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
@@ -166,11 +167,7 @@ export class ErrorBaseline {
 
 	/** Whether a symptom is significantly more frequent among these attempts. All kinds together can show what one is too rare for. */
 	isExceededBy(later: readonly RecoveryAttempt[], symptom: string, level: number): boolean {
-		const countOf = (attempts: readonly RecoveryAttempt[]): ErrorCount => ({
-			errors: attempts.filter((one) => hasSymptom(one, symptom)).length,
-			attempts: attempts.length,
-		});
-		return chanceOf(countOf(later), countOf(this.#attempts)) < level;
+		return isMoreFrequent(rateOf(symptom, later), rateOf(symptom, this.#attempts), level);
 	}
 
 	/** `hasShareOf` for its worst series of as many attempts, because errors come in bursts. */
@@ -204,6 +201,10 @@ export class ErrorBaseline {
 	}
 }
 
+export function rateOf(symptom: string, attempts: readonly RecoveryAttempt[]): ErrorCount {
+	return { errors: attempts.filter((one) => hasSymptom(one, symptom)).length, attempts: attempts.length };
+}
+
 function hasSymptom(attempt: RecoveryAttempt, symptom: string): boolean {
 	return !isServed(attempt) && symptomOf(attempt) === symptom;
 }
@@ -213,14 +214,17 @@ function beforeFirstAnswer(stream: readonly RecoveryAttempt[]): readonly Recover
 	return stream.slice(0, Math.max(0, stream.findIndex(isAnswered)));
 }
 
-/** A warm-up ends as a recovery does: see `recoveredNanos`. Errors that last for most of the run are no warm-up. */
+/** A warm-up ends as a recovery does: see `recoveredNanos`. Errors are no warm-up if too few attempts follow to show their end. */
 function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
-	let length = 0;
+	let warmUp: ErrorCount = { errors: 0, attempts: 0 };
 	let failedAt = attempts[0]?.from ?? 0;
 	for (const [index, one] of attempts.entries()) {
-		if (one.from - failedAt >= recoveredNanos) return length < attempts.length / 2 ? attempts.slice(length) : attempts;
+		if (one.from - failedAt >= recoveredNanos) {
+			const later = attempts.slice(warmUp.attempts);
+			return warmUp.errors > 0 && later.length >= successesAgainst(warmUp) ? later : attempts;
+		}
 		if (hasSymptom(one, symptom)) {
-			length = index + 1;
+			warmUp = { errors: warmUp.errors + 1, attempts: index + 1 };
 			failedAt = one.from;
 		}
 	}

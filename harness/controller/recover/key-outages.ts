@@ -1,5 +1,6 @@
 /** Finds the keys whose last attempt has failed. Clients move on to other keys, so only probes can show whether these work again. */
 import { contactsOf, type NodeId } from '../../model/index.ts';
+import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
 	betweenAnswers,
@@ -12,14 +13,16 @@ import {
 	isTurnedAway,
 	kindAtNode,
 	kindOnKey,
+	mayBeLock,
 	mayBeRefusal,
 	onWorkingKeys,
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
-import { recoveredNanos } from './baseline.ts';
+import { isOrdinarySeries, recoveredNanos } from './baseline.ts';
 import { firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Outage } from './outages.ts';
+import type { ProbedOutage } from './probe-series.ts';
 import { finalRefusalsOfKeys } from './refusals.ts';
 import type { Events } from './suspect-errors.ts';
 
@@ -33,6 +36,54 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 	const mustSucceed = attempts.filter(({ f }) => !test.workload.mayAlwaysFail?.includes(f));
 	const locked = new Set(faults.length > 0 ? finalRefusalsOfKeys(mustSucceed, healedAt + recoveredNanos) : []);
 	return [...redirected, ...unusable, ...failingKeys(healed, { attempts, faults }, nodes, locked)];
+}
+
+/** The keys whose last answer is a refusal after a fault. The attempts of a kind without keys count as those of one key. */
+export function findRefusedKeys(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
+	const nodes = contactsOf(test.program, test.nodes);
+	const faultAt = firstFaultAt(faults);
+	const isSuspect = (one: RecoveryAttempt): boolean =>
+		one.to >= faultAt && mayBeLock(one) && !test.workload.mayAlwaysFail?.includes(one.f);
+	if (!attempts.some(isSuspect) || !attempts.some(isServed)) return [];
+	const answers = attempts.filter((one) => isAnswered(one) || mayBeRefusal(one));
+	return groupBy(answers, ({ kind }) => kind).flatMap((ofKind) => {
+		const working = ofKind.slice(0, ofKind.findLastIndex((one) => !isSuspect(one)) + 1);
+		return groupBy(ofKind, keyOf).flatMap((ofKey): readonly Outage[] => {
+			const answered = ofKey.findLastIndex((one) => !isSuspect(one));
+			const [first, ...others] = ofKey.slice(answered + 1);
+			if (first === undefined) return [];
+			const failed = [first, ...others] as const;
+			return [
+				{
+					scope: 'key',
+					kind: first.kind,
+					nodes,
+					failed,
+					lastServed: undefined,
+					answeredAt: ofKey[answered]?.to ?? Number.NEGATIVE_INFINITY,
+					from: attempts.at(-1)!.from,
+					isAwaited: false,
+					mayDependOnInput: isOrdinarySeries(failed, working),
+					ordinary: [],
+				},
+			];
+		});
+	});
+}
+
+/**
+ * Whether retries can show that a refused key is stuck. A refusal because of the data is repeated too, so they cannot if it looks
+ * ordinary and no retry has ended it on another key.
+ */
+export function needsRetries(
+	{ kind, failed, mayDependOnInput }: ProbedOutage,
+	all: readonly ProbedOutage[],
+	{ probesAllErrors }: Pick<RunSpec, 'probesAllErrors'>,
+): boolean {
+	const symptom = symptomOf(failed.at(-1)!);
+	const hasEnded = (one: ProbedOutage): boolean =>
+		one.endedAt !== undefined && one.kind === kind && symptomOf(one.failed.at(-1)!) === symptom;
+	return probesAllErrors || !mayDependOnInput || all.some(hasEnded);
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */

@@ -36,10 +36,12 @@ export function lastingRefusals(
 	faultAt: number,
 ): { readonly refused: readonly RecoveryAttempt[]; readonly unclear: ReadonlySet<RecoveryAttempt> } {
 	const worked = new Set(all.filter(isServed).map(({ kind }) => kind));
-	const ofWorkingKinds = all.filter(({ kind }) => worked.has(kind));
+	const answers = all.filter((one) => isAnswered(one) && worked.has(one.kind));
 	const settled = healed.filter(({ kind, from }) => from >= since && worked.has(kind));
 	const beforeFaults = all.filter(({ to }) => to < faultAt);
-	const final = new Set(groupBy(ofWorkingKinds, kindAtNode).flatMap((stream) => finalRefusals(stream, since)));
+	const final = new Set(
+		groupBy(answers, kindAtNode).flatMap((stream) => finalSeries(stream, ({ from }) => from >= since)),
+	);
 	const unseen = unseenRefusals(settled, beforeFaults);
 	const isOdd = (one: RecoveryAttempt): boolean =>
 		mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
@@ -55,16 +57,9 @@ export function lastingRefusals(
 /**
  * For each kind, the attempts since its last success at any node, unless the earlier ones explain them. A fault may have come before
  * the first success.
- *
- * @param since a series counts only if it lasts until this time, in nanoseconds
  */
-export function sinceLastSuccess(attempts: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
-	return groupBy(attempts, ({ kind }) => kind).flatMap((ofKind) => {
-		const servedUntil = ofKind.findLastIndex(isServed) + 1;
-		const series = ofKind.slice(servedUntil);
-		if (series.length < refusalsInRowMin || series.at(-1)!.from < since) return [];
-		return isOrdinarySeries(series, ofKind.slice(0, servedUntil)) ? [] : series;
-	});
+export function sinceLastSuccess(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
+	return groupBy(attempts, ({ kind }) => kind).flatMap((ofKind) => finalSeries(ofKind, () => true));
 }
 
 /**
@@ -86,16 +81,14 @@ function isRefused({ outcome }: RecoveryAttempt): boolean {
 	return outcome === 'refused';
 }
 
-/**
- * The refusals with which the attempts of one kind at one node end, unless the node had refused enough while it served to explain them.
- *
- * @param since earlier refusals are left out, in nanoseconds
- */
-function finalRefusals(stream: readonly RecoveryAttempt[], since: number): readonly RecoveryAttempt[] {
+/** The attempts since the last success that count, unless the earlier attempts have enough such failures to explain them. */
+function finalSeries(
+	stream: readonly RecoveryAttempt[],
+	counts: (attempt: RecoveryAttempt) => boolean,
+): readonly RecoveryAttempt[] {
 	const servedUntil = stream.findLastIndex(isServed) + 1;
-	const refused = stream.slice(servedUntil).filter((one) => isRefused(one) && one.from >= since);
-	const working = stream.slice(0, servedUntil).filter(isAnswered);
-	return refused.length < refusalsInRowMin || isOrdinarySeries(refused, working) ? [] : refused;
+	const series = stream.slice(servedUntil).filter(counts);
+	return series.length < refusalsInRowMin || isOrdinarySeries(series, stream.slice(0, servedUntil)) ? [] : series;
 }
 
 /**
@@ -130,7 +123,8 @@ function lastingRedirects(attempts: readonly RecoveryAttempt[]): readonly Recove
 		const redirects = ofKind.filter(({ outcome }) => outcome === 'redirected');
 		if (redirects.length === 0) return [];
 		const until = ofKind.indexOf(redirects.at(-1)!) + 1;
-		const rate = { errors: redirects.length, attempts: until - ofKind.indexOf(redirects[0]!) };
+		// One further success keeps the rate below 1.
+		const rate = { errors: redirects.length, attempts: until - ofKind.indexOf(redirects[0]!) + 1 };
 		return ofKind.length - until < successesAgainst(rate) ? redirects : [];
 	});
 }

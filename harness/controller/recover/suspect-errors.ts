@@ -24,6 +24,7 @@ import {
 	ErrorBaseline,
 	type ErrorCount,
 	longestPause,
+	rateOf,
 	recoveredNanos,
 	successesAgainst,
 	suspicionLevel,
@@ -49,7 +50,7 @@ export interface SuspectErrors {
 	readonly failed: SomeAttempts;
 	/** The number of attempts of this kind at their nodes, from the first of them to the last. */
 	readonly among: number;
-	/** For `late`: their rate among the attempts at all nodes. */
+	/** For `late`: the rate of their symptom at all nodes. */
 	readonly total?: ErrorCount;
 	/** For `refused`: no node serves these attempts, so the errors of a standby do not explain them. */
 	readonly scope?: 'cluster' | 'new keys';
@@ -116,7 +117,9 @@ export function errorsLikeStart(
 		const calm = attempts.filter(({ from }) => from >= period.from);
 		return start.isExceededBy(calm.slice(calm.length >> 1), symptom, suspicionLevel);
 	};
-	return unfinished.filter((errors) => start.hasShareOf(errors, suspicionLevel) && !hasGrown(errors));
+	const alike = unfinished.filter((errors) => start.hasShareOf(errors, suspicionLevel) && !hasGrown(errors));
+	// Without faults no control run follows, and a start with few attempts of a kind is similar to any rate.
+	return faults.length > 0 ? alike : alike.filter((errors) => start.hasAnyOf(errors));
 }
 
 /** Whether their node had served for too long before them to have had errors at this rate, or in such bursts, all the time. */
@@ -197,7 +200,7 @@ class PeriodView {
 			one.from > this.#period.from + expectedNanos && !this.#returned.has(one);
 		return this.#grouped('late', this.#inside.filter(hasFailed).filter(isLate), this.#inside).map((errors) => ({
 			...errors,
-			total: { errors: errors.failed.length, attempts: attemptsAmong(errors.failed, this.#inside).length },
+			total: rateOf(errors.symptom, attemptsAmong(errors.failed, this.#inside)),
 		}));
 	}
 
@@ -217,24 +220,26 @@ class PeriodView {
 	/** @param faultAt the time of the first fault */
 	refused(faultAt: number): readonly SuspectErrors[] {
 		const since = this.#period.from + recoveredNanos;
-		const atAllNodes = sinceLastSuccess(this.#all.filter(isAnswered), since);
-		const ofNewKeys = sinceLastSuccess(creationsIn(this.#all), since);
 		const { refused, unclear } = lastingRefusals(this.#all, this.#inside, since, faultAt);
 		return [
 			...this.#grouped('refused', refused, this.#inside).map((errors) => ({
 				...errors,
 				isOrdinaryAtAnyRate: errors.failed.every((one) => unclear.has(one)),
 			})),
-			...this.#ofScope('cluster', atAllNodes),
-			...this.#ofScope('new keys', ofNewKeys),
+			...this.#ofScope('cluster', this.#all.filter(isAnswered), since),
+			...this.#ofScope('new keys', creationsIn(this.#all), since),
 		];
 	}
 
-	/** A series ends with its own symptom. Earlier ones may be those of the faults. */
-	#ofScope(scope: 'cluster' | 'new keys', series: readonly RecoveryAttempt[]): readonly SuspectErrors[] {
-		const latest = groupBy(series, ({ kind }) => kind).map((ofKind) => ofKind.at(-1));
+	/** @param since symptoms that end before this time are those of the faults and the recovery */
+	#ofScope(
+		scope: 'cluster' | 'new keys',
+		attempts: readonly RecoveryAttempt[],
+		since: number,
+	): readonly SuspectErrors[] {
+		const series = sinceLastSuccess(attempts);
 		return this.#grouped('refused', series, series)
-			.filter(({ failed }) => latest.includes(failed.at(-1)))
+			.filter(({ failed }) => failed.at(-1)!.from >= since)
 			.map((errors) => ({ ...errors, scope }));
 	}
 

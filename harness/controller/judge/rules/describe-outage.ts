@@ -155,7 +155,7 @@ function nodesOf(outages: readonly ProbedOutage[]): readonly NodeId[] {
 }
 
 function whereOf(outages: readonly ProbedOutage[]): string {
-	if (outages.every(({ scope }) => scope === 'key')) {
+	if (outages.every(({ scope, failed }) => scope === 'key' && failed[0].key !== undefined)) {
 		const [first, ...others] = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
 		const probed = [...new Set(outages.flatMap(({ nodes }) => nodes))].sort();
 		const where = outages.some(({ nodes }) => nodes.length > 1) ? 'all nodes' : listOf(probed);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defineSystem, type Message, run, type TestDefinition } from '../../../../index.ts';
 import { fromFunction, once } from '../../../generator/index.ts';
-import { type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
+import { type Invocation, type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
 
 interface Request {
 	readonly node: string;
@@ -168,6 +168,19 @@ describe('errors without any fault', () => {
 			);
 		expect(await from(2)).not.toContain(true);
 		expect(await from(0)).toEqual(Array(20).fill(true));
+	});
+
+	it('of a rare kind are not cleared by the errors of other kinds at the start', async () => {
+		const from = async (start: number) => {
+			const system = failing(
+				({ type, now, chance }) => (type === 'drop' ? now > start && chance(0.5) : chance(0.1)) && 'status 500',
+			);
+			const operations = () => fromFunction((_, value) => ({ f: value % 25 === 0 ? 'drop' : 'add', value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return (await run({ system: { ...system, workloads }, seed: 1, successMin: 0 })).verdict.valid;
+		};
+		expect(await from(3)).not.toBe(true);
+		expect(await from(0)).toBe(true);
 	});
 
 	it('are valid if a rare input causes them also after a fresh start', async () => {
@@ -367,6 +380,16 @@ describe('errors that never end are invalid', () => {
 				{ time: '4s', schedule: `at ${time} crash n1 for 200ms`, successMin: 0 },
 			);
 		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+		expect(await until(0)).toEqual([true]);
+	});
+
+	it('also if a warm-up takes most of the run', async () => {
+		const until = (end: number) =>
+			outcomeOf(
+				({ now, since, chance }) => (now < 6 ? chance(0.7) : between(0, end, since) && chance(0.3)) && 'status 503',
+				{ successMin: 0 },
+			);
+		expect((await until(Infinity))[0]).toBe(false);
 		expect(await until(0)).toEqual([true]);
 	});
 
@@ -777,6 +800,11 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 		expect(await outcomeWith(isHeld)).toEqual([true]);
 	});
 
+	it('is not cleared by another key that never works', async () => {
+		const outcome = await outcomeWith((key, { since }) => key === 4 || (key === 3 && since !== undefined));
+		expect(outcome).toContain(`errors of put without end: status ${status}`);
+	});
+
 	it('is not cleared by the few attempts before an early fault', async () => {
 		const outcome = await outcomeWith(
 			(key, { now, since }) => now < 0.1 || (key === 3 && since !== undefined),
@@ -845,6 +873,39 @@ it.each(['status 500', 'status 503'])(
 		expect(await outcomeWith(({ since, value }) => value === 400 || between(0, 1, since))).toEqual([true]);
 	},
 );
+
+describe.each([0, 0.2])('a few refusals among a share of %d at random', (share) => {
+	const locked = ['unknown', 'errors of put without end: status 409'];
+	const outcomeWith = (operationOf: (value: number) => Invocation, isRefused: (request: Request) => boolean) => {
+		const system = failing((one) => (one.chance(share) || isRefused(one)) && 'status 409');
+		const operations = () => fromFunction((_, value) => operationOf(value));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+	};
+	const isRare = (value: number): boolean => value === 100 || value === 400;
+	const rareKey = (value: number) => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value });
+
+	it.each<[string, (value: number) => Invocation]>([
+		['a rare key', rareKey],
+		['keys with one attempt', (value) => ({ f: 'put', key: isRare(value) ? value : value % 50, value })],
+		['a rare kind', (value) => ({ f: isRare(value) ? 'put' : 'get', value })],
+	])('of %s are to review only if they need the fault and outlast the recovery', async (_, operationOf) => {
+		const until = (end: number) =>
+			outcomeWith(operationOf, ({ value, since }) => isRare(value) && between(0, end, since));
+		expect(await until(Infinity)).toEqual(locked);
+		expect(await until(9.5)).toEqual([true]);
+		expect(await outcomeWith(operationOf, ({ value }) => value === 400)).toEqual([true]);
+	});
+
+	it('are valid if an earlier request on the key causes them', async () => {
+		let isTaken = false;
+		const outcome = await outcomeWith(rareKey, ({ value }) => {
+			isTaken = value > 0 && (isTaken || value === 100);
+			return value === 400 && isTaken;
+		});
+		expect(outcome).toEqual([true]);
+	});
+});
 
 describe('seven keys', () => {
 	const outcomeWith = (fails: (key: number, request: Request) => boolean, settings: object) => {

@@ -6,7 +6,6 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import type { RunSpec } from '../../plan/run-spec.ts';
 import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
@@ -17,7 +16,7 @@ import {
 	hasWorkedAtFirst,
 	type SuspectErrors,
 } from '../../recover/suspect-errors.ts';
-import { isRepeatable, sharedControlRun, withoutFaults } from '../control-runs.ts';
+import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { FreshStart } from './fresh-start.ts';
@@ -58,22 +57,12 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 			...beyondRestarts(aroundChanges, run),
 			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
 		];
-		return further.some(isUnprobed) && isRepeatable(run) ? [withAllProbes(run, findings)] : findings;
+		if (!further.some(isUnprobed) || !isRepeatable(run)) return findings;
+		const afterProbes = (again: RecordedRun) => byControlRun(suspectsOf(again), again);
+		return [withFurtherProbes(run, { probesAllErrors: true }, afterProbes, findings)];
 	};
 	const steps = suspects.some(isEndless) ? [checker] : [];
 	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
-}
-
-/** The run has not probed errors that looked ordinary, so it is repeated with these probes. */
-function withAllProbes(run: RecordedRun, ifItFails: readonly RunFinding[]): RunFinding {
-	const spec: RunSpec = { ...run.spec, probesAllErrors: true };
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		if (control instanceof Error) return ifItFails;
-		// A control run keeps only the options of its spec.
-		const again = { ...control, spec };
-		return byControlRun(suspectsOf(again), again);
-	};
-	return { checker, level: 'open', control: spec, steps: [checker], conclude };
 }
 
 /** Probes that fail no more often than the control run does cannot show how long the further errors have lasted. */
@@ -135,12 +124,12 @@ function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
 	return isMoreFrequent(afterErrors, probes);
 }
 
-/** Whether most of them hit keys that have failed for long, and have then worked again. */
+/** Whether their probes may have hit keys that fail for long and then work again. Such probes do not show that errors are endless. */
 function areOutagesOfKeys({ failed }: SuspectErrors, run: RecordedRun): boolean {
 	const isLong = ({ from, seenAt }: ProbedOutage): boolean => seenAt - from > run.test.expectedRecoveryMs * 1e6;
 	const ended = run.recovery!.outages.filter((one) => one.scope === 'key' && one.endedAt !== undefined && isLong(one));
 	const ofKeys = new Set(ended.flatMap((one) => one.failed));
-	return failed.filter((one) => ofKeys.has(one)).length > failed.length / 2;
+	return failed.some((one) => ofKeys.has(one));
 }
 
 function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
@@ -151,7 +140,7 @@ function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): r
 }
 
 function baselineOf(control: RecordedRun | Error): ErrorBaseline {
-	return new ErrorBaseline(control instanceof Error ? [] : control.attempts);
+	return new ErrorBaseline(attemptsOf(control));
 }
 
 function beyond(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {

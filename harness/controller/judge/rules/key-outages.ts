@@ -1,37 +1,40 @@
 /** After the healing, each key works again, also one that the clients have left behind. */
-import { contactsOf } from '../../../model/index.ts';
+import { contactsOf, type NodeId } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import type { RunSpec } from '../../plan/run-spec.ts';
 import {
 	codeOf,
 	groupBy,
 	hasFailed,
-	hasNoReply,
 	isAnswered,
 	isServed,
-	keyStreamsOf,
 	kindOnKey,
-	onWorkingKeys,
 	type RecoveryAttempt,
-	type SomeAttempts,
 } from '../../recover/attempts.ts';
-import { isOrdinaryOnKey } from '../../recover/baseline.ts';
-import { endOfStart } from '../../recover/calm-periods.ts';
+import { keyRetries } from '../../recover/await-recovery.ts';
+import { endOfStart, firstFaultAt } from '../../recover/calm-periods.ts';
+import { needsRetries } from '../../recover/key-outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
-import { withoutFaults } from '../control-runs.ts';
-import type { RunFinding } from '../finding.ts';
+import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
+import type { RuleContext, RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
 import { freshStartWith } from './fresh-start.ts';
+import { failsLike, KeyBaseline } from './key-baseline.ts';
 import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
 
-export function keyOutages(run: RecordedRun): readonly RunFinding[] {
+const checker = 'recovery';
+
+export function keyOutages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const all = partialOutagesOf('key', run);
 	const isRedirect = ({ failed, lastServed }: ProbedOutage): boolean =>
 		lastServed !== undefined && failed[0].outcome === 'redirected';
 	const failing = all.filter((outage) => !isRedirect(outage));
-	return [...ofRedirectedKeys(all.filter(isRedirect), run), ...ofFailingKeys(failing, run)];
+	return [
+		...ofRedirectedKeys(all.filter(isRedirect), run),
+		...ofFailingKeys(failing, run),
+		...ofRefusedKeys(run, context),
+	];
 }
 
 /** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
@@ -56,109 +59,117 @@ function ofFailingKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonl
 	const hasFaults = run.faults.length > 0;
 	const startedAt = hasFaults ? 0 : endOfStart(run.attempts, run.faults);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const ofControl = control instanceof Error ? [] : control.attempts;
+		const ofControl = attemptsOf(control);
 		const redirects = redirectStatusesIn(ofControl);
 		const ofStart = run.attempts.filter(({ to }) => to < startedAt).map((one) => withRedirect(one, redirects));
-		const usual = [...ofStart, ...ofControl];
+		const baseline = new KeyBaseline([...ofStart, ...ofControl]);
 		const isOfOtherNode = ({ nodes, last }: ProbedOutage): boolean =>
 			nodes.length < contactsOf(run.test.program, run.test.nodes).length && redirects.has(last.status);
 		const left = suspects.filter((outage) => !isOfOtherNode(outage));
 		// A fresh start has little data and one client, so it cannot accuse.
-		return beyondUsual(left, usual, hasFaults && !(control instanceof Error), run);
+		return beyondUsual(left, baseline, hasFaults && !(control instanceof Error), run);
 	};
-	return [
-		{
-			checker: 'recovery',
-			level: 'open',
-			control: hasFaults ? withoutFaults(run) : freshStartOf(suspects, run),
-			conclude,
-		},
-	];
-}
-
-/** It gets all operations on these keys. */
-function freshStartOf(outages: readonly ProbedOutage[], run: RecordedRun): RunSpec {
-	const keys = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
 	const first = run.attempts.find(isServed)!;
-	const ofKeys = run.attempts.filter(({ key, invoked }) => invoked > first.invoked && keys.has(JSON.stringify(key)));
-	return freshStartWith(ofKeys, first, run);
+	const control = hasFaults ? withoutFaults(run) : freshStartWith(attemptsOnKeys(suspects, first, run), first, run);
+	return [{ checker, level: 'open', control, conclude }];
 }
 
 function beyondUsual(
 	suspects: readonly ProbedOutage[],
-	usual: readonly RecoveryAttempt[],
+	baseline: KeyBaseline,
 	mayAccuse: boolean,
 	run: RecoveredRun,
 ): readonly RunFinding[] {
-	const working = onWorkingKeys(usual);
-	// A redirection that another node has answered explains no key that all nodes fail.
-	const failures = usual.filter((one) => one.outcome !== 'redirected' || !working.has(one));
-	const ofWorkingKeys = failures.filter((one) => working.has(one));
-	const isUsual = (outage: ProbedOutage): boolean =>
-		(outage.isAwaited ? ofWorkingKeys : failures).some(failsLike(outage));
-	// Failures that come and go explain no key that gets nothing else.
-	const isExplained = (outage: ProbedOutage): boolean =>
-		isUsual(outage) && isOrdinaryOnKey(outage.failed.length, comparableWith(outage, usual), failsLike(outage));
 	const isDead = ({ isAwaited, last }: ProbedOutage): boolean => isAwaited && hasFailed(last);
-	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !isExplained(one)));
-	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !isUsual(one));
+	const endless = suspects.filter((one) => isEndless(one) && (isDead(one) || !baseline.explains(one)));
+	const proven = endless.filter((one) => isDead(one) && one.isConfirmed && !baseline.hasFailureOf(one));
 	if (proven.length > 0 && mayAccuse) return accuse(proven, run);
 	// Two usual failures do not show that the key has failed between them.
 	const ended = suspects
 		.filter((one) => !isEndless(one))
-		.map((one) => (isUsual(one) ? one : sinceFirstFailure(one, run)));
-	const served = new Set(usual.filter(isServed).map(kindOnKey));
-	const unusable = suspects
-		.filter((one) => isEndless(one) && one.hasNeverWorked && one.isConfirmed && !endless.includes(one))
-		.filter(({ failed }) => served.has(kindOnKey(failed.at(-1)!)));
+		.map((one) => (baseline.hasFailureOf(one) ? one : sinceFirstFailure(one, run)));
+	const stuck = suspects
+		.filter((one) => isEndless(one) && one.isConfirmed && !endless.includes(one))
+		.filter((one) => one.hasNeverWorked || !baseline.isChance(one));
 	return [
 		...endless.map((outage) => lasting(outage, doubtAbout(outage), run)),
-		...(mayAccuse ? byFreshStart(unusable, run) : []),
+		...(mayAccuse ? ofStuckKeys(stuck, baseline, run) : []),
 		...findingsOf(ended, run),
 	];
 }
 
-/** These keys work without faults. Their errors look ordinary but outlast all retries, so only the input of the request can explain them. */
-function byFreshStart(outages: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
-	if (outages.length === 0) return [];
-	const requests = outages.map(({ failed }) => failed.at(-1)!);
-	// An ordinary error may hit one of the two.
-	const probes = [...requests, ...requests];
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const answers = control instanceof Error ? requests : control.attempts.slice(-probes.length).filter(isServed);
-		const served = new Set(answers.map(kindOnKey));
-		return outages
-			.filter(({ failed }) => served.has(kindOnKey(failed.at(-1)!)))
-			.map((outage) => lasting(outage, doubtAbout(outage), run));
+/** Keys that still refuse a retry. If that may depend on their data, it is enough that their kind gets the refusal without faults. */
+function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFinding[] {
+	const { refusedKeys } = run.recovery;
+	const wasRetried = (one: ProbedOutage): boolean => needsRetries(one, refusedKeys, run.spec);
+	const unexplainedBy = (usual: readonly RecoveryAttempt[], keys: readonly ProbedOutage[]) =>
+		keys.filter((one) => wasRetried(one) || !usual.some(failsLike(one)));
+	const suspects = unexplainedBy(
+		run.attempts.filter(({ to }) => to < firstFaultAt(run.faults)),
+		refusedKeys.filter((one) => isEndless(one) && one.isConfirmed),
+	);
+	const byControlRun = (keys: readonly ProbedOutage[]): readonly RunFinding[] => {
+		const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+			const left = unexplainedBy(attemptsOf(control), keys);
+			const findings = ofStuckKeys(left, new KeyBaseline(attemptsOf(control)), run);
+			if (left.every(wasRetried) || !isRepeatable(run)) return findings;
+			const afterRetries = (again: RecordedRun) => (hasWaited(again) ? ofRefusedKeys(again, context) : findings);
+			return [withFurtherProbes(run, { probesAllErrors: true }, afterRetries, findings)];
+		};
+		return keys.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
 	};
-	const like =
-		run.attempts.find((one) => isServed(one) && one.kind === requests[0]!.kind) ?? run.attempts.find(isServed)!;
-	return [{ checker: 'recovery', level: 'open', control: freshStartWith(probes, like, run), conclude }];
+	if (suspects.every(wasRetried)) return byControlRun(suspects);
+	const conclude = (shared: RecordedRun | Error) => byControlRun(unexplainedBy(attemptsOf(shared), suspects));
+	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
 }
 
-/**
- * The attempts of its kinds, as those of one kind. Nodes that never serve a working key explain only that one node fails a key which
- * not all nodes serve.
- */
-function comparableWith(
-	{ kind, failed, nodes }: ProbedOutage,
-	usual: readonly RecoveryAttempt[],
+/** Chance does not explain the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
+function ofStuckKeys(all: readonly ProbedOutage[], baseline: KeyBaseline, run: RecoveredRun): readonly RunFinding[] {
+	const left = all.filter((outage) => !baseline.hasOnSameKey(outage));
+	const nodes = left.map((outage) => baseline.servingNodeOf(outage));
+	return [...new Set(nodes)].map((node) =>
+		byFreshStart(
+			left.filter((_, i) => nodes[i] === node),
+			node,
+			baseline,
+			run,
+		),
+	);
+}
+
+/** Sends a fresh start what may have changed these keys, and then their failed requests. */
+function byFreshStart(
+	outages: readonly ProbedOutage[],
+	node: NodeId,
+	baseline: KeyBaseline,
+	run: RecoveredRun,
+): RunFinding {
+	const requests = outages.map(({ failed }) => failed.at(-1)!);
+	const probes = Array.from({ length: keyRetries }, () => requests).flat();
+	const failed = new Set(outages.flatMap((outage) => outage.failed));
+	const served = run.attempts.filter((one) => isServed(one) && one.node === node);
+	const first = served.find(({ kind }) => kind === requests[0]!.kind) ?? served[0] ?? run.attempts.find(isServed)!;
+	const changes = attemptsOnKeys(outages, first, run).filter((one) => one.type !== 'fail' && !failed.has(one));
+	const isCleared = (outage: ProbedOutage, answers: readonly RecoveryAttempt[]): boolean => {
+		const ofKey = answers.filter((one) => kindOnKey(one) === kindOnKey(outage.failed.at(-1)!));
+		if (ofKey.some(isServed)) return false;
+		// Any other failure, as for missing data, shows nothing.
+		return ofKey.some((one) => codeOf(one) === codeOf(outage.failed.at(-1)!)) || baseline.hasStuckKeys(outage);
+	};
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] =>
+		outages
+			.filter((outage) => !isCleared(outage, attemptsOf(control).slice(-probes.length)))
+			.map((outage) => lasting(outage, doubtAbout(outage), run));
+	return { checker, level: 'open', control: freshStartWith([...changes, ...probes], first, run), conclude };
+}
+
+function attemptsOnKeys(
+	outages: readonly ProbedOutage[],
+	after: RecoveryAttempt,
+	run: RecordedRun,
 ): readonly RecoveryAttempt[] {
-	const kinds = new Set(failed.map((one) => one.kind));
-	const ofKinds = usual.filter((one) => kinds.has(one.kind)).map((one) => ({ ...one, kind }));
-	const nodesOf = (attempts: readonly RecoveryAttempt[]): number => groupBy(attempts, ({ node }) => node).length;
-	const ofKey = ofKinds.filter((one) => kindOnKey(one) === kindOnKey(failed[0]));
-	if (nodes.length === 1 && nodesOf(ofKey.filter(isServed)) < nodesOf(ofKinds)) return ofKinds;
-	const served = new Set(ofKinds.filter(isServed).map(kindOnKey));
-	const isOfOtherNode = (stream: SomeAttempts): boolean => served.has(kindOnKey(stream[0])) && !stream.some(isServed);
-	const foreign = new Set(keyStreamsOf(ofKinds).filter(isOfOtherNode).flat());
-	return ofKinds.filter((one) => !foreign.has(one));
-}
-
-function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
-	// A fault may have swallowed the reply, so that only the probes show how the key fails.
-	const code = codeOf(hasNoReply(first) ? last : first);
-	return (one) => one.kind === kind && codeOf(one) === code;
+	const keys = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
+	return run.attempts.filter(({ key, invoked }) => invoked > after.invoked && keys.has(JSON.stringify(key)));
 }
 
 /**

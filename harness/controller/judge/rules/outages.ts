@@ -25,7 +25,7 @@ import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { answersAtEveryNode, attemptsOfRole } from '../../recover/outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { mayBeRedirect, shardCodesIn } from '../../recover/shards.ts';
-import { isRepeatable, sharedControlRun, withoutFaults } from '../control-runs.ts';
+import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
@@ -102,9 +102,11 @@ function ofSingleNodes(run: RecoveredRun, context: RuleContext): readonly RunFin
 	const conclude = (standard: RecordedRun | Error): readonly RunFinding[] => {
 		const standby = standard instanceof Error ? {} : standbyCodesIn(standard, suspects);
 		const left = suspects.filter(({ failed, last }) => !standby[kindAtNode(failed[0])]?.includes(codeOf(last)));
-		if (left.every((outage) => outage.isAwaited || !isEndless(outage)) || !isRepeatable(run))
-			return byStandard(left, standby, run);
-		return [withWait(left, standby, run)];
+		const findings = byStandard(left, standby, run);
+		if (left.every((outage) => outage.isAwaited || !isEndless(outage)) || !isRepeatable(run)) return findings;
+		const afterWait = (again: RecordedRun) =>
+			hasWaited(again) ? byStandard(partialOutagesOf('node', again), standby, again) : findings;
+		return [withFurtherProbes(run, { standby }, afterWait, findings)];
 	};
 	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
 }
@@ -125,20 +127,6 @@ function standbyCodesIn({ attempts, test }: RecordedRun, suspects: readonly Prob
 		return [[kindAtNode(first), codes] as const];
 	});
 	return Object.fromEntries(entries);
-}
-
-/** The run has not waited for these nodes, so it is repeated with that wait. */
-function withWait(suspects: readonly ProbedOutage[], standby: StandbyCodes, run: RecoveredRun): RunFinding {
-	return {
-		checker,
-		level: 'open',
-		control: { ...run.spec, standby },
-		steps: [checker],
-		conclude: (again) =>
-			again instanceof Error || !hasWaited(again)
-				? byStandard(suspects, standby, run)
-				: byStandard(partialOutagesOf('node', again), standby, again),
-	};
 }
 
 function byStandard(
@@ -252,7 +240,7 @@ export function accusationOf(anomaly: Anomaly, failed: readonly RecoveryAttempt[
 	const mayHaveShards = contactsOf(test.program, test.nodes).length > 1 && failed.every(({ key }) => key !== undefined);
 	if (faults.length === 0 || !mayHaveShards || !failed.every(mayBeRedirect)) return accusation;
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const redirects = shardCodesIn(control instanceof Error ? [] : control.attempts);
+		const redirects = shardCodesIn(attemptsOf(control));
 		if (!failed.every((one) => redirects.has(codeOf(one)))) return [accusation];
 		const behavior = `errors of ${failed[0]!.kind} without end: ${symptomOf(failed[0]!)}`;
 		const reason =

@@ -24,11 +24,11 @@ export function overload(run: RecordedRun): readonly RunFinding[] {
 		.filter(({ endedAt }) => endedAt === undefined)
 		.map(({ failed }) => kindAtNode(failed[0]));
 	const counted = attempts.filter(
-		(one) => !failingWithoutLoad.includes(kindAtNode(one)) && (recovery !== undefined || !mayBeRefusal(one)),
+		(one) => !failingWithoutLoad.includes(kindAtNode(one)) && (probed.length > 0 || !mayBeRefusal(one)),
 	);
 	const failed = failedUntilEnd(counted, healedAt, test.options.recoveryMs * 1e6);
 	if (failed.length === 0) return [];
-	const withoutLoadMs = (Math.max(recovery?.endedAt ?? 0, failed.at(-1)!.to) - healedAt) / 1e6;
+	const withoutLoadMs = (Math.max(probed.length > 0 ? recovery!.endedAt : 0, failed.at(-1)!.to) - healedAt) / 1e6;
 	const openLoop = openLoopFor(attempts, run);
 	// A longer wait than without load rules out a timer as the reason.
 	if (openLoop.forMs < withoutLoadMs + usualRecoveryMs) return [];
