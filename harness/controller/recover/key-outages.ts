@@ -44,7 +44,7 @@ export function findRefusedKeys(test: PreparedTest, { attempts, faults }: Events
 	const faultAt = firstFaultAt(faults);
 	const isSuspect = (one: RecoveryAttempt): boolean =>
 		one.to >= faultAt && mayBeLock(one) && !test.workload.mayAlwaysFail?.includes(one.f);
-	if (!attempts.some(isSuspect) || !attempts.some(isServed)) return [];
+	if (!attempts.some(isSuspect)) return [];
 	const answers = attempts.filter((one) => isAnswered(one) || mayBeRefusal(one));
 	return groupBy(answers, ({ kind }) => kind).flatMap((ofKind) => {
 		const working = ofKind.slice(0, ofKind.findLastIndex((one) => !isSuspect(one)) + 1);

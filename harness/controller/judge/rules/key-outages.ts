@@ -126,6 +126,8 @@ function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFin
 /** Chance does not explain the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
 function ofStuckKeys(all: readonly ProbedOutage[], baseline: KeyBaseline, run: RecoveredRun): readonly RunFinding[] {
 	const left = all.filter((outage) => !baseline.hasOnSameKey(outage));
+	// A fresh start repeats the run until its first success.
+	if (!run.attempts.some(isServed)) return left.map((outage) => lasting(outage, doubtAbout(outage), run));
 	const nodes = left.map((outage) => baseline.servingNodeOf(outage));
 	return [...new Set(nodes)].map((node) =>
 		byFreshStart(
@@ -158,7 +160,7 @@ function byFreshStart(
 	};
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] =>
 		outages
-			.filter((outage) => !isCleared(outage, attemptsOf(control).slice(-probes.length)))
+			.filter((outage) => control instanceof Error || !isCleared(outage, control.attempts.slice(-probes.length)))
 			.map((outage) => lasting(outage, doubtAbout(outage), run));
 	return { checker, level: 'open', control: freshStartWith([...changes, ...probes], first, run), conclude };
 }
