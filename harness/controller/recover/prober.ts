@@ -11,7 +11,7 @@ import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-p
 import { Load } from '../drive/clients/load.ts';
 import { loadIntervalOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { type AttemptEnd, endOf, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
+import { type AttemptEnd, endOf, groupBy, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
 
 interface ClientPool {
@@ -83,10 +83,13 @@ export class Prober {
 		const clients: ClientPool = { busy: new Set(), idle: [] };
 		const beganAt = clock.now();
 		const interval = (): number => loadIntervalOf(this.#options, clock.now() - beganAt);
+		// The nodes take turns, because the history has no attempts at a node while a fault blocks its clients.
+		const byNode = groupBy(attempts, ({ node }) => node);
 		let sent = 0;
 		const send = (): void => {
 			const dueAt = clock.now() + concurrency * interval();
-			const attempt = attempts[sent++ % attempts.length]!;
+			const ofNode = byNode[sent % byNode.length]!;
+			const attempt = ofNode[Math.floor(sent++ / byNode.length) % ofNode.length]!;
 			this.#sendWith(clients, attempt, attempt.node, () => sendAfter(dueAt - clock.now()));
 		};
 		let isOver = false;

@@ -323,6 +323,19 @@ describe('errors that end', () => {
 		expect((await verdictOf(slowStart)).valid).toBe(valid);
 	});
 
+	it('of such nodes are to review also if a pause has left a gap in the attempts at one of them', async () => {
+		const askedAt = new Map<string, number>();
+		const busySince = new Map<string, number>();
+		const slowStart = ({ node, since }: Request) => {
+			if (since === undefined) return false;
+			if (Math.abs(since - (askedAt.get(node) ?? -1)) > 0.5) busySince.set(node, since);
+			askedAt.set(node, since);
+			return since - busySince.get(node)! < 100 && 'status 503';
+		};
+		const schedule = 'at 1s pause n2 for 2s; at 3500ms crash n1,n2 for 200ms';
+		expect((await verdictOf(slowStart, { schedule, time: '4s', operationTimeout: '5s' })).valid).toBe('unknown');
+	});
+
 	it.each(['clock', 'progress'] as const)(
 		'are to review if a node sheds half of its next 1,000 requests, at the pace %s',
 		async (pace) => {
