@@ -910,6 +910,11 @@ describe.each([0, 0.2])('a few refusals among a share of %d at random', (share) 
 		expect(await outcomeWith(operationOf, ({ value }) => value === 400)).toEqual([true]);
 	});
 
+	it('are not cleared by the locks of other keys that expire', async () => {
+		const isLocked = ({ value, since }: Request) => between(0, isRare(value) ? Infinity : 0.8, since);
+		expect(await outcomeWith(rareKey, isLocked)).toEqual(locked);
+	});
+
 	it('are valid if an earlier request on the key causes them', async () => {
 		let isTaken = false;
 		const outcome = await outcomeWith(rareKey, ({ value }) => {

@@ -98,14 +98,15 @@ function beyondUsual(
 	];
 }
 
-/** Keys that still refuse a retry. If that may depend on their data, it is enough that their kind gets the refusal without faults. */
+/** Keys that still refuse a retry. If that may depend on their data, it is enough that undisturbed attempts get the refusal too. */
 function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFinding[] {
 	const { refusedKeys } = run.recovery;
+	if (refusedKeys.length === 0) return [];
 	const wasRetried = (one: ProbedOutage): boolean => needsRetries(one, refusedKeys, run.spec);
 	const unexplainedBy = (usual: readonly RecoveryAttempt[], keys: readonly ProbedOutage[]) =>
 		keys.filter((one) => wasRetried(one) || !usual.some(failsLike(one)));
 	const suspects = unexplainedBy(
-		run.attempts.filter(({ to }) => to < firstFaultAt(run.faults)),
+		undisturbedIn(run),
 		refusedKeys.filter((one) => isEndless(one) && one.isConfirmed),
 	);
 	const byControlRun = (keys: readonly ProbedOutage[]): readonly RunFinding[] => {
@@ -118,9 +119,19 @@ function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFin
 		};
 		return keys.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
 	};
-	if (suspects.every(wasRetried)) return byControlRun(suspects);
+	// Runs in real time share no control run.
+	if (suspects.every(wasRetried) || !isRepeatable(run)) return byControlRun(suspects);
 	const conclude = (shared: RecordedRun | Error) => byControlRun(unexplainedBy(attemptsOf(shared), suspects));
 	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
+}
+
+/** The attempts that no fault can have locked out: before the first one, and between two successes on their key after the last. */
+function undisturbedIn({ attempts, faults, recovery }: RecoveredRun): readonly RecoveryAttempt[] {
+	const healed = attempts.filter(({ from }) => from >= recovery.from);
+	const betweenSuccesses = groupBy(healed, kindOnKey).flatMap((ofKey) =>
+		ofKey.slice(ofKey.findIndex(isServed), ofKey.findLastIndex(isServed) + 1),
+	);
+	return [...attempts.filter(({ to }) => to < firstFaultAt(faults)), ...betweenSuccesses];
 }
 
 /** Chance does not explain the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
