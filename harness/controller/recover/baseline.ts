@@ -142,9 +142,9 @@ export class ErrorBaseline {
 		this.#onWorkingKeys = onWorkingKeys(attempts);
 	}
 
-	/** Whether their kind has their symptom at all. */
-	hasAnyOf({ kind, symptom }: Errors): boolean {
-		return this.#attempts.some((one) => one.kind === kind && hasSymptom(one, symptom));
+	/** Whether their kind has their symptom at all, on keys like theirs. */
+	hasAnyOf(errors: Errors): boolean {
+		return this.#ofKind(this.#attempts, errors).some((one) => hasSymptom(one, errors.symptom));
 	}
 
 	/** Whether all nodes together have their symptom at this rate, so that a failover may only have moved the errors. */
@@ -183,14 +183,18 @@ export class ErrorBaseline {
 	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
 	 */
 	#seriesOf(errors: Errors): readonly (readonly boolean[])[] {
-		const { kind, symptom, hasWorkingKeys, scope } = errors;
+		const { symptom, scope } = errors;
 		const isAlike = (one: RecoveryAttempt): boolean => hasSymptom(one, symptom);
 		const comparable = this.#comparableWith(errors);
 		if (!comparable.some(isAlike)) return [];
-		const ofKind = comparable.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
+		const ofKind = this.#ofKind(comparable, errors);
 		if (scope !== undefined) return [ofKind.map(isAlike)];
 		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(isAlike));
 		return [ofKind, ...byNode].map((attempts) => attempts.map(isAlike));
+	}
+
+	#ofKind(attempts: readonly RecoveryAttempt[], { kind, hasWorkingKeys }: Errors): readonly RecoveryAttempt[] {
+		return attempts.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
 	}
 
 	/** A warm-up explains a slow recovery, but no errors of a node that has served since. */

@@ -6,7 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { mayBeRefusal, symptomOf } from '../../recover/attempts.ts';
+import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
@@ -159,12 +159,14 @@ function withoutKnownRefusals(baseline: ErrorBaseline, suspects: readonly Suspec
 	return suspects.filter((errors) => !errors.isOrdinaryAtAnyRate || !baseline.hasAnyOf(errors));
 }
 
-function isEndlessIn(control: RecordedRun, { kind, symptom }: SuspectErrors): boolean {
+/** A key that never works says nothing about errors on working keys. */
+function isEndlessIn(control: RecordedRun, { kind, symptom, hasWorkingKeys }: SuspectErrors): boolean {
 	if (control.recovery === undefined) return false;
 	const { errors, outages } = control.recovery;
-	return [...errors, ...outages].some(
-		(one) => one.endedAt === undefined && one.kind === kind && symptomOf(one.failed[0]) === symptom,
-	);
+	const working = onWorkingKeys(control.attempts);
+	return [...errors, ...outages]
+		.filter((one) => one.endedAt === undefined && one.kind === kind && symptomOf(one.failed[0]) === symptom)
+		.some(({ failed }) => !hasWorkingKeys || failed.some((one) => working.has(one)));
 }
 
 function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {

@@ -27,7 +27,7 @@ export function sinceFirstServed(like: RecoveryAttempt, { attempts }: RecordedRu
 export class FreshStart {
 	readonly #errors: ProbedErrors;
 	readonly #run: RecordedRun;
-	/** The attempts before the first error. */
+	/** The answers before the first error. A request that always fails would make any fresh start look alike. */
 	readonly #clean: readonly RecoveryAttempt[];
 	readonly rate: ErrorCount;
 
@@ -39,7 +39,7 @@ export class FreshStart {
 		const latest = errors.latest!;
 		this.#errors = errors;
 		this.#run = run;
-		this.#clean = sinceFirstServed(first, run).filter(({ invoked }) => invoked < first.invoked);
+		this.#clean = sinceFirstServed(first, run).filter((one) => one.invoked < first.invoked && !hasFailed(one));
 		// The history may overstate the rate by a burst, and the probes by their duplicates. So the lower rate counts.
 		this.rate = probes.errors > 0 && successesAgainst(probes) > successesAgainst(latest) ? probes : latest;
 	}
