@@ -925,9 +925,30 @@ describe.each([0, 0.2])('a few refusals among a share of %d at random', (share) 
 	});
 });
 
+describe.each([0, 70])('a key that never works, and is used from operation %d on', (firstUse) => {
+	const keyOf = (value: number): number => value % (value < firstUse ? 6 : 7);
+	const verdictWith = async (hasBegun: (request: Request) => boolean, settings: object = {}) => {
+		const fails = (key: number, one: Request) => key === 6 || (key === 3 && hasBegun(one) && one.chance(0.4));
+		const system = failing((one) => fails(keyOf(one.value), one) && 'status 500');
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: keyOf(value), value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return (await verdictOf(() => false, { system: { ...system, workloads }, nodes: 1, ...settings })).valid;
+	};
+
+	it('does not hide the errors of another key after a fault', async () => {
+		expect(await verdictWith(({ since = 0 }) => since > 2)).toBe(false);
+		expect(await verdictWith(() => true)).toBe(true);
+	});
+
+	it('does not hide them without a fault', async () => {
+		expect(await verdictWith(({ now }) => now > 6, { schedule: undefined })).not.toBe(true);
+		expect(await verdictWith(() => true, { schedule: undefined })).toBe(true);
+	});
+});
+
 describe('seven keys', () => {
-	const outcomeWith = (fails: (key: number, request: Request) => boolean, settings: object, error = 'busy') => {
-		const system = failing((one) => fails(one.value % 7, one) && error);
+	const outcomeWith = (fails: (key: number, request: Request) => boolean, settings: object) => {
+		const system = failing((one) => fails(one.value % 7, one) && 'busy');
 		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 7, value }));
 		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
 		return outcomeOf(() => false, { system: { ...system, workloads }, ...settings });
@@ -938,18 +959,6 @@ describe('seven keys', () => {
 			outcomeWith((key, { node, since }) => (node === 'n3' ? key === 0 : key === lost && since !== undefined), {});
 		expect(await losing(0)).toEqual([true]);
 		expect(await losing(1)).toEqual(['unknown', 'errors of put without end: unavailable']);
-	});
-
-	it.each([1, 2, 3])('of which one never works do not hide errors of another one (seed %d)', async (seed) => {
-		const verdictWith = async (hasBegun: (request: Request) => boolean, schedule?: string) => {
-			const fails = (key: number, one: Request) => key === 6 || (key === 3 && hasBegun(one) && one.chance(0.7));
-			return (await outcomeWith(fails, { seed, schedule, nodes: 1 }, 'status 500'))[0];
-		};
-		const crash = 'at 1s crash n1 for 10ms';
-		expect(await verdictWith(({ since }) => since !== undefined, crash)).toBe(false);
-		expect(await verdictWith(({ now }) => now > 6)).not.toBe(true);
-		expect(await verdictWith(() => true, crash)).toBe(true);
-		expect(await verdictWith(() => true)).toBe(true);
 	});
 
 	it('with leases that the requests take again and again are not invalid, unlike errors at random', async () => {
