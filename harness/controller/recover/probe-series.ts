@@ -39,6 +39,8 @@ export interface ProbedOutage extends Outage, ProbeResult {
 	readonly last: AttemptEnd;
 	/** Whether an answer has ended it, and not an ordinary failure. */
 	readonly hasAnswer: boolean;
+	/** When the first round began in which a probe worked, even if that has not ended the outage. */
+	readonly workedAt?: number;
 }
 
 export interface ProbedErrors extends SuspectErrors, ProbeResult {
@@ -106,7 +108,8 @@ export class OutageProbes {
 				const news = works
 					? { endedAt: clock.now(), hasAnswer }
 					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
-				this.result = { ...this.result, ...news };
+				const worked = (works || this.#answersOldRequest) && { workedAt: this.result.workedAt ?? beganAt };
+				this.result = { ...this.result, ...news, ...worked };
 				done();
 			}
 		};

@@ -961,6 +961,19 @@ describe('seven keys', () => {
 		expect(await losing(1)).toEqual(['unknown', 'errors of put without end: unavailable']);
 	});
 
+	it('with leases that a repeated request takes again are not invalid', async () => {
+		const leasedUntil = new Map<number, number>();
+		const isLeased = (key: number, { now, value }: Request) => {
+			if (now < 6) leasedUntil.clear();
+			if (now < (leasedUntil.get(key) ?? 0)) return true;
+			if (now >= 6 && value % 20 === 0) leasedUntil.set(key, now + 180);
+			return false;
+		};
+		expect((await outcomeWith(isLeased, { nodes: 1 }))[0]).toBe('unknown');
+		const failsNew = (key: number, { since = 0, isRepeated }: Request) => since > 5 && key < 3 && !isRepeated;
+		expect((await outcomeWith(failsNew, { nodes: 1 }))[0]).toBe(false);
+	});
+
 	it('with leases that the requests take again and again are not invalid, unlike errors at random', async () => {
 		const leasedUntil = new Map<number, number>();
 		const isLeased = (key: number, { now }: Request) => {

@@ -126,9 +126,10 @@ function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
 
 /** Whether their probes may have hit keys that fail for long and then work again. Such probes do not show that errors are endless. */
 function areOutagesOfKeys({ failed }: SuspectErrors, run: RecordedRun): boolean {
-	const isLong = ({ from, seenAt }: ProbedOutage): boolean => seenAt - from > run.test.expectedRecoveryMs * 1e6;
-	const ended = run.recovery!.outages.filter((one) => one.scope === 'key' && one.endedAt !== undefined && isLong(one));
-	const ofKeys = new Set(ended.flatMap((one) => one.failed));
+	const workedLate = ({ from, workedAt = from }: ProbedOutage): boolean =>
+		workedAt - from > run.test.expectedRecoveryMs * 1e6;
+	const outages = run.recovery!.outages.filter((one) => one.scope === 'key' && workedLate(one));
+	const ofKeys = new Set(outages.flatMap((one) => one.failed));
 	return failed.some((one) => ofKeys.has(one));
 }
 
