@@ -94,10 +94,12 @@ export async function execute(
 export function withoutCluster(run: RecordedRun): RecordedRun {
 	const { spec, test, history, end, assertions } = run;
 	const logs = run.logs();
+	const homes = 'homes' in end ? end.homes : undefined;
 	return {
 		...run,
 		spec: { options: spec.options },
-		attempts: withShardRedirects(attemptsIn(history, test, 'homes' in end ? end.homes : undefined), run.faults),
+		// The facts of a recovery refer to the run's own attempts.
+		attempts: run.recovery ? run.attempts : withShardRedirects(attemptsIn(history, test, homes), run.faults),
 		assertions: { failed: assertions.failed, reached: assertions.reached },
 		logs: () => logs,
 		trace: () => [],
