@@ -155,11 +155,11 @@ export function invocationOf({ invoked }: RecoveryAttempt, history: History): In
 /** Groups attempts, and keeps their order. */
 export function groupBy(
 	attempts: readonly RecoveryAttempt[],
-	keyOf: (attempt: RecoveryAttempt) => string,
+	groupOf: (attempt: RecoveryAttempt) => string,
 ): readonly SomeAttempts[] {
 	const groups = new Map<string, [RecoveryAttempt, ...RecoveryAttempt[]]>();
 	for (const attempt of attempts) {
-		const key = keyOf(attempt);
+		const key = groupOf(attempt);
 		if (groups.get(key)?.push(attempt) === undefined) groups.set(key, [attempt]);
 	}
 	return [...groups.values()];
@@ -175,6 +175,11 @@ export function kindOnKey({ kind, key }: RecoveryAttempt): string {
 	return `${kind} ${JSON.stringify(key)}`;
 }
 
+/** The same for all kinds on one key. */
+export function keyOf({ key }: RecoveryAttempt): string {
+	return JSON.stringify(key);
+}
+
 /** The attempts of each kind on each key: at all nodes together, and again at each node. */
 export function keyStreamsOf(attempts: readonly RecoveryAttempt[]): readonly SomeAttempts[] {
 	return [...groupBy(attempts, kindOnKey), ...groupBy(attempts, (one) => `${one.node} ${kindOnKey(one)}`)];
@@ -182,9 +187,15 @@ export function keyStreamsOf(attempts: readonly RecoveryAttempt[]): readonly Som
 
 /** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */
 export function betweenAnswers(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
-	return groupBy(attempts, kindAtNode).flatMap((stream) =>
-		stream.slice(stream.findIndex(isAnswered), stream.findLastIndex(isAnswered) + 1),
-	);
+	return groupBy(attempts, kindAtNode).flatMap((stream) => fromFirstToLast(stream, isAnswered));
+}
+
+/** The attempts from the first that matches to the last, with all others between them. */
+export function fromFirstToLast(
+	attempts: readonly RecoveryAttempt[],
+	matches: (attempt: RecoveryAttempt) => boolean,
+): readonly RecoveryAttempt[] {
+	return attempts.slice(attempts.findIndex(matches), attempts.findLastIndex(matches) + 1);
 }
 
 /** The attempts whose key has got an answer for their kind at some time. A key that always fails says nothing about these. */
@@ -197,7 +208,7 @@ export function onWorkingKeys(attempts: readonly RecoveryAttempt[]): ReadonlySet
 export function onNewKeys(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
 	const served = new Set<string>();
 	return attempts.filter((one) => {
-		const key = JSON.stringify(one.key);
+		const key = keyOf(one);
 		const isNew = one.key !== undefined && !served.has(key);
 		if (isServed(one)) served.add(key);
 		return isNew;

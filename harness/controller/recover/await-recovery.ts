@@ -10,11 +10,11 @@ import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, hasNoReply, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
-import { findKeyOutages, findRefusedKeys, needsRetries } from './key-outages.ts';
+import { findKeyOutages, findRefusedKeys, needsRetries, wasRetried } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
-import { eventually, type RecoveringRun, restart, sleep } from './recovering-run.ts';
+import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
 import { errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
@@ -24,8 +24,6 @@ const startFactor = 20;
 const logLines = 10;
 /** The probes for each failure need a client for each node. */
 const probedAtOnceMax = 30;
-/** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
-export const keyRetries = 10;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
@@ -78,11 +76,11 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 		await restart(cluster, restarted);
 		await wait.untilDeadline(cluster.clock.now());
 	}
-	await wait.retryKeys();
+	const endedAt = cluster.clock.now();
+	await wait.untilKeysAreRetried();
 	const facts = wait.facts(restarted);
-	const refusedKeys = facts.hasRecovered ? await wait.retryRefusals() : [];
 	if (facts.hasRecovered) await wait.repeatFinalOperation();
-	return { ...facts, refusedKeys, restartedAt, logs };
+	return { ...facts, endedAt, restartedAt, logs };
 }
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
@@ -169,22 +167,14 @@ class RecoveryWait {
 		await this.#look();
 	}
 
-	/** Nobody waits for a key that has never worked. Retries still show whether its errors are chance. */
-	async retryKeys(): Promise<void> {
-		if (!this.#hasRecovered) return;
-		await this.#retry(this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last)));
-	}
-
-	/** A key may stay locked for as long as a recovery may take. */
-	async retryRefusals(): Promise<readonly ProbedOutage[]> {
-		const { cluster } = this.#run;
-		await this.#probe(this.#refusedKeys);
-		const results = this.#refusedKeys.map(({ result }) => result);
-		const keys = this.#refusedKeys.filter((one) => isOpen(one) && needsRetries(one.result, results, this.#task.spec));
-		const nanosLeft = this.#from + expectedRecoveryMsOf(this.#run) * 1e6 - cluster.clock.now();
-		if (keys.length > 0 && nanosLeft > 0) await sleep(cluster, nanosLeft);
-		await this.#retry(keys);
-		return this.#refusedKeys.map(({ result }) => result);
+	/** A key that is refused or has never worked may be meant to fail, so nobody waits until the deadline for it. */
+	async untilKeysAreRetried(): Promise<void> {
+		await eventually(this.#run, {
+			what: 'keys to work again',
+			since: this.#from,
+			deadlineMs: expectedRecoveryMsOf(this.#run),
+			look: () => this.#lookAtKeys(),
+		});
 	}
 
 	/** A probe may leave work for the next operation, such as a prepared transaction. That must not block the later checks. */
@@ -203,19 +193,19 @@ class RecoveryWait {
 		return [...new Set(faultsBehind(this.#awaited, this.#run.faults).flatMap(restartedBy))];
 	}
 
-	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'refusedKeys' | 'restartedAt' | 'logs'> {
+	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'endedAt' | 'restartedAt' | 'logs'> {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {
-			hasRecovered: this.#starting.size === 0 && this.#awaited.every(({ scope }) => scope === 'key'),
+			hasRecovered: this.#servesAgain,
 			outages: this.#outages.map(({ result }) => result),
+			refusedKeys: this.#refusedKeys.map(({ result }) => result).filter(({ rounds }) => rounds > 0),
 			errors: this.#errors.map(({ result }) => result),
 			startingUntil: new Map([...this.#startingUntil, ...stillStarting]),
 			notStarted: new Map([...this.#starting].map(([node, failed]) => [node, Math.max(failed, starts(node))])),
 			restarted,
 			limitMs: this.#limitMs,
 			from: this.#from,
-			endedAt: this.#run.cluster.clock.now(),
 		};
 	}
 
@@ -229,7 +219,21 @@ class RecoveryWait {
 		const down = ofCluster.filter(isOpen).map(({ result }) => result.kind);
 		await this.#probeUntilNoneEnds(this.#outages.filter(({ result }) => !down.includes(result.kind)));
 		await this.#probe(this.#errors);
-		return this.#hasRecovered && !this.#errors.some(isOpen) ? 0 : 1;
+		if (this.#hasRecovered && !this.#errors.some(isOpen)) return 0;
+		// A long wait for other failures must not give locks more time.
+		if (this.#lookedAt >= this.#expectedAt) await this.#lookAtKeys();
+		return 1;
+	}
+
+	/** Retries show whether the failures of a key are chance. They are sent when the recovery should be over. */
+	async #lookAtKeys(): Promise<number> {
+		if (!this.#servesAgain) return 0;
+		await this.#probe(this.#refusedKeys.filter(({ result }) => result.rounds === 0));
+		while (this.#keysToRetry.length > 0) {
+			if (this.#run.cluster.clock.now() < this.#expectedAt) return 1;
+			await this.#probe(this.#keysToRetry);
+		}
+		return 0;
 	}
 
 	/** After a failed start, a node counts as starting until it has stayed up. If it does, it was up since that start. */
@@ -245,10 +249,6 @@ class RecoveryWait {
 		if (open.every(isOpen)) return;
 		// The awaited ones get further looks anyway.
 		await this.#probeUntilNoneEnds(open.filter(({ result }) => !result.isAwaited));
-	}
-
-	async #retry(keys: readonly OutageProbes[]): Promise<void> {
-		for (let retry = 0; retry < keyRetries; retry++) await this.#probe(keys);
 	}
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
@@ -316,6 +316,23 @@ class RecoveryWait {
 		if (faults.length === 0) return new Map();
 		const unready = this.#task.mustBeReady && isDeterministic(cluster) ? cluster.unreadyNodes() : [];
 		return new Map([...unready.map((node) => [node, 0] as const), ...cluster.startingNodes()]);
+	}
+
+	get #keysToRetry(): readonly OutageProbes[] {
+		const refused = this.#refusedKeys.map(({ result }) => result);
+		return [
+			...this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last)),
+			...this.#refusedKeys.filter(({ result }) => needsRetries(result, refused, this.#task.spec)),
+		].filter((one) => isOpen(one) && !wasRetried(one.result));
+	}
+
+	get #expectedAt(): number {
+		return this.#from + expectedRecoveryMsOf(this.#run) * 1e6;
+	}
+
+	/** Whether the system has recovered, except for some keys. */
+	get #servesAgain(): boolean {
+		return this.#starting.size === 0 && this.#awaited.every(({ scope }) => scope === 'key');
 	}
 
 	get #hasRecovered(): boolean {

@@ -78,8 +78,10 @@ export function isChanceOnKey(
 	isFailure: (attempt: RecoveryAttempt) => boolean,
 ): boolean {
 	const { ended, final } = seriesOnKeys(usual, isFailure);
-	const excess = length - longestOf(hasStuckKeys(usual, isFailure) ? ended : [...ended, ...final]);
-	const rate = usual.filter(isFailure).length / usual.length;
+	const passing = hasStuckKeys(usual, isFailure) ? ended : [...ended, ...final];
+	const excess = length - longestOf(passing);
+	const { size: failures } = new Set(passing.flat());
+	const rate = failures / (failures + usual.filter((one) => !isFailure(one)).length);
 	return rate ** excess >= chanceMin;
 }
 

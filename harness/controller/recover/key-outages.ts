@@ -11,6 +11,7 @@ import {
 	isRefusedRegardlessOfData,
 	isServed,
 	isTurnedAway,
+	keyOf,
 	kindAtNode,
 	kindOnKey,
 	mayBeLock,
@@ -25,6 +26,9 @@ import type { Outage } from './outages.ts';
 import type { ProbedOutage } from './probe-series.ts';
 import { finalRefusalsOfKeys } from './refusals.ts';
 import type { Events } from './suspect-errors.ts';
+
+/** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
+export const keyRetries = 10;
 
 export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
 	if (attempts.every(isServed)) return [];
@@ -84,6 +88,10 @@ export function needsRetries(
 	const hasEnded = (one: ProbedOutage): boolean =>
 		one.endedAt !== undefined && one.kind === kind && symptomOf(one.failed.at(-1)!) === symptom;
 	return probesAllErrors || !mayDependOnInput || all.some(hasEnded);
+}
+
+export function wasRetried({ rounds }: ProbedOutage): boolean {
+	return rounds > keyRetries;
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -234,8 +242,4 @@ function workingOrders(keys: readonly (readonly RecoveryAttempt[])[]): ReadonlyS
 
 function orderOf(earlier: string, later: string): string {
 	return `${earlier}\n${later}`;
-}
-
-function keyOf({ key }: RecoveryAttempt): string {
-	return JSON.stringify(key);
 }

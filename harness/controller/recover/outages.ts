@@ -7,6 +7,7 @@ import {
 	attemptsIn,
 	betweenAnswers,
 	codeOf,
+	fromFirstToLast,
 	groupBy,
 	isAnswered,
 	isServed,
@@ -127,7 +128,7 @@ function sinceLastAnswer(
 
 /** The codes with which nodes have redirected clients while another node served them. */
 function redirectsIn(attempts: readonly RecoveryAttempt[]): readonly string[] {
-	const served = attempts.slice(attempts.findIndex(isServed), attempts.findLastIndex(isServed) + 1);
+	const served = fromFirstToLast(attempts, isServed);
 	const codes = groupBy(served, kindAtNode).filter((stream) => stream.every(({ outcome }) => outcome === 'redirected'));
 	return codes.map(([first]) => codeOf(first));
 }

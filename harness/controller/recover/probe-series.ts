@@ -10,6 +10,7 @@ import {
 	codeOf,
 	hasNoReply,
 	isAnswered,
+	isRefusedRegardlessOfData,
 	isServed,
 	isTurnedAway,
 	kindAtNode,
@@ -39,6 +40,8 @@ export interface ProbedOutage extends Outage, ProbeResult {
 	readonly last: AttemptEnd;
 	/** Whether an answer has ended it, and not an ordinary failure. */
 	readonly hasAnswer: boolean;
+	/** How many rounds of probes it has got. */
+	readonly rounds: number;
 	/** When the first round began in which a probe worked, even if that has not ended the outage. */
 	readonly workedAt?: number;
 }
@@ -74,13 +77,14 @@ export class OutageProbes {
 			endedAt: undefined,
 			isConfirmed: false,
 			hasAnswer: false,
+			rounds: 0,
 		};
 	}
 
 	/** Asks all its nodes at once. Each round begins with another probe. */
 	round(prober: Prober, clock: Clock, done: () => void): void {
 		const beganAt = clock.now();
-		const { scope, nodes, lastServed } = this.result;
+		const { scope, nodes, lastServed, rounds } = this.result;
 		const probes = new Set([...this.#probes, ...(lastServed ? [lastServed] : [])]);
 		const stillFailing = new Set<NodeId>();
 		let { last, isAwaited, hasAnswer } = this.result;
@@ -109,7 +113,7 @@ export class OutageProbes {
 					? { endedAt: clock.now(), hasAnswer }
 					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
 				const worked = (works || this.#answersOldRequest) && { workedAt: this.result.workedAt ?? beganAt };
-				this.result = { ...this.result, ...news, ...worked };
+				this.result = { ...this.result, ...news, ...worked, rounds: rounds + 1 };
 				done();
 			}
 		};
@@ -117,9 +121,10 @@ export class OutageProbes {
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
 	}
 
-	/** A refusal is ordinary, unless the outage consists of it. */
+	/** A refusal is ordinary, unless the outage consists of it. A rate limit does not show that a lock has ended. */
 	#isOrdinary(end: AttemptEnd): boolean {
-		const { ordinary } = this.result;
+		const { ordinary, failed } = this.result;
+		if (isRefusedRegardlessOfData(end) && isAnswered(failed.at(-1)!)) return false;
 		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
 		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 	}

@@ -823,7 +823,9 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 			(key, { now, since }) => now < 0.1 || (key === 3 && since !== undefined),
 			'100ms',
 		);
-		expect(outcome).toEqual(['unknown', `errors of put without end: status ${status}`]);
+		// These errors also raise the error rate of the cluster for good.
+		const verdict = status === 503 ? [false, 'no-recovery'] : ['unknown'];
+		expect(outcome).toEqual([...verdict, `errors of put without end: status ${status}`]);
 	});
 
 	it('is valid if it gets nothing else without faults too', async () => {
@@ -924,6 +926,72 @@ describe.each([0, 0.2])('a few refusals among a share of %d at random', (share) 
 		expect(outcome).toEqual([true]);
 	});
 });
+
+describe('a rare key that a crash has locked', () => {
+	const isRare = (value: number): boolean => value === 100 || value === 400;
+	const verdictWith = async (errorOf: (request: Request) => string | false, rareKey = () => 'rare') => {
+		const system = failing(errorOf);
+		const operations = () =>
+			fromFunction((_, value) => ({ f: 'put', key: isRare(value) ? rareKey() : value % 50, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return (await run({ system: { ...system, workloads }, seed: 1, schedule: 'at 1s crash all for 10ms' })).verdict
+			.valid;
+	};
+	const lock = (end: number, { value, since }: Request) => isRare(value) && between(0, end, since) && 'status 409';
+
+	it.each(['status 429', 'oops'])('is not hidden by retries that get `%s`', async (error) => {
+		const until = (end: number) =>
+			verdictWith((one) => (isRare(one.value) && one.now > 9 && one.chance(0.8) ? error : lock(end, one)));
+		expect(await until(Infinity)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+
+	it('gets no more time from a wait for ordinary errors', async () => {
+		const until = (end: number) =>
+			verdictWith((one) =>
+				isRare(one.value)
+					? lock(end, one)
+					: one.now > 1 && between(8, 9.9, one.now % 10) && one.value % 2 === 1 && 'status 503',
+			);
+		expect(await until(60)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+
+	it('is not cleared by a control run that uses other keys', async () => {
+		let hasCrashed = false;
+		const errorOf = (end: number) => (one: Request) => {
+			hasCrashed = one.since !== undefined;
+			return lock(end, one) || (one.chance(0.2) && 'status 409');
+		};
+		const rareKey = () => (hasCrashed ? 'one id' : 'another id');
+		expect(await verdictWith(errorOf(Infinity), rareKey)).toBe('unknown');
+		expect(await verdictWith(errorOf(9), rareKey)).toBe(true);
+	});
+
+	it('is not cleared by a fresh start that lacks its data', async () => {
+		let exists = false;
+		const until = (end: number) =>
+			verdictWith((one) => {
+				exists = one.value > 0 && (exists || one.value === 20);
+				return exists ? one.value === 400 && lock(end, one) : isRare(one.value) && 'status 409';
+			});
+		expect(await until(Infinity)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+});
+
+it.each([1, 2, 3])(
+	'sees a rise of errors that only all nodes together have enough attempts for (seed %d)',
+	async (seed) => {
+		const withShare = async (share: number) => {
+			const errorOf = ({ type, since, chance }: Request) =>
+				type === 'add' && chance(since === undefined ? 0.2 : share) && 'busy';
+			return (await verdictOf(errorOf, { seed, rate: 20, schedule: 'at 1s crash all for 10ms', successMin: 0 })).valid;
+		};
+		expect(await withShare(0.6)).not.toBe(true);
+		expect(await withShare(0.2)).toBe(true);
+	},
+);
 
 describe.each([0, 70])('a key that never works, and is used from operation %d on', (firstUse) => {
 	const keyOf = (value: number): number => value % (value < firstUse ? 6 : 7);

@@ -124,7 +124,10 @@ function areShortOutages({ afterErrors, probes }: ProbedErrors): boolean {
 	return isMoreFrequent(afterErrors, probes);
 }
 
-/** Whether their probes may have hit keys that fail for long and then work again. Such probes do not show that errors are endless. */
+/**
+ * Whether their probes may have hit keys that fail for long and then work again. Such probes do not show that errors are endless.
+ * An outage of the whole cluster counts too, because all keys may be leased at once.
+ */
 function areOutagesOfKeys({ failed }: SuspectErrors, run: RecordedRun): boolean {
 	const workedLate = ({ from, workedAt = from }: ProbedOutage): boolean =>
 		workedAt - from > run.test.expectedRecoveryMs * 1e6;
@@ -145,8 +148,11 @@ function baselineOf(control: RecordedRun | Error): ErrorBaseline {
 }
 
 function beyond(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
+	const hasRisen = (errors: SuspectErrors): boolean =>
+		errors.atServingNodes !== undefined &&
+		!baseline.hasBurstOf({ ...errors, scope: 'cluster' }, significance, errors.atServingNodes);
 	const isOrdinary = (errors: SuspectErrors): boolean =>
-		baseline.hasBurstOf(errors, significance) ||
+		(baseline.hasBurstOf(errors, significance) && !hasRisen(errors)) ||
 		(errors.total !== undefined && baseline.hasTotalRateOf(errors, significance, errors.total));
 	const further = withoutKnownRefusals(baseline, suspects).filter((errors) => !isOrdinary(errors));
 	// The errors of a scope may already count as those of their nodes.

@@ -46,10 +46,10 @@ export class KeyBaseline {
 		return hasStuckKeys(this.#comparableWith(outage), failsLike(outage));
 	}
 
-	/** Whether the control run has the failure, and does not show that this key must work until its end. */
+	/** Whether the control run has the failure and uses this key, but does not show that the key must work until its end. */
 	hasOnSameKey(outage: ProbedOutage): boolean {
-		if (!this.hasFailureOf(outage)) return false;
 		const ofKey = this.#onKeyOf(outage);
+		if (ofKey.length === 0 || !this.hasFailureOf(outage)) return false;
 		if (!ofKey.some(isServed) || this.#mayBeOfOtherNode(outage)) return true;
 		return failsLike(outage)(ofKey.at(-1)!) && this.hasStuckKeys(outage);
 	}
@@ -82,7 +82,7 @@ export class KeyBaseline {
 	}
 }
 
-export function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
+function failsLike({ kind, failed: [first], last }: ProbedOutage): (attempt: RecoveryAttempt) => boolean {
 	// A fault may have swallowed the reply, so that only the probes show how the key fails.
 	const code = codeOf(hasNoReply(first) ? last : first);
 	return (one) => one.kind === kind && codeOf(one) === code;

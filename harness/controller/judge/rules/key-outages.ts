@@ -3,23 +3,25 @@ import { contactsOf, type NodeId } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
 	codeOf,
+	fromFirstToLast,
 	groupBy,
 	hasFailed,
 	isAnswered,
 	isServed,
+	keyOf,
 	kindOnKey,
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
-import { keyRetries } from '../../recover/await-recovery.ts';
+import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { endOfStart, firstFaultAt } from '../../recover/calm-periods.ts';
-import { needsRetries } from '../../recover/key-outages.ts';
+import { keyRetries, wasRetried } from '../../recover/key-outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
 import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import type { RuleContext, RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
 import { freshStartWith } from './fresh-start.ts';
-import { failsLike, KeyBaseline } from './key-baseline.ts';
+import { KeyBaseline } from './key-baseline.ts';
 import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
 
 const checker = 'recovery';
@@ -89,7 +91,7 @@ function beyondUsual(
 		.filter((one) => !isEndless(one))
 		.map((one) => (baseline.hasFailureOf(one) ? one : sinceFirstFailure(one, run)));
 	const stuck = suspects
-		.filter((one) => isEndless(one) && one.isConfirmed && !endless.includes(one))
+		.filter((one) => isEndless(one) && !endless.includes(one))
 		.filter((one) => one.hasNeverWorked || !baseline.isChance(one));
 	return [
 		...endless.map((outage) => lasting(outage, doubtAbout(outage), run)),
@@ -98,39 +100,43 @@ function beyondUsual(
 	];
 }
 
-/** Keys that still refuse a retry. If that may depend on their data, it is enough that undisturbed attempts get the refusal too. */
+/** Keys that still refuse a probe. If that may depend on their data, it is enough that undisturbed attempts are refused as often. */
 function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFinding[] {
-	const { refusedKeys } = run.recovery;
-	if (refusedKeys.length === 0) return [];
-	const wasRetried = (one: ProbedOutage): boolean => needsRetries(one, refusedKeys, run.spec);
-	const unexplainedBy = (usual: readonly RecoveryAttempt[], keys: readonly ProbedOutage[]) =>
-		keys.filter((one) => wasRetried(one) || !usual.some(failsLike(one)));
-	const suspects = unexplainedBy(
-		undisturbedIn(run),
-		refusedKeys.filter((one) => isEndless(one) && one.isConfirmed),
-	);
-	const byControlRun = (keys: readonly ProbedOutage[]): readonly RunFinding[] => {
-		const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-			const left = unexplainedBy(attemptsOf(control), keys);
-			const findings = ofStuckKeys(left, new KeyBaseline(attemptsOf(control)), run);
-			if (left.every(wasRetried) || !isRepeatable(run)) return findings;
-			const afterRetries = (again: RecordedRun) => (hasWaited(again) ? ofRefusedKeys(again, context) : findings);
-			return [withFurtherProbes(run, { probesAllErrors: true }, afterRetries, findings)];
-		};
-		return keys.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
-	};
+	const refused = run.recovery.refusedKeys.filter(isEndless);
+	if (refused.length === 0) return [];
+	const suspects = unexplainedBy(undisturbedIn(run), refused);
 	// Runs in real time share no control run.
-	if (suspects.every(wasRetried) || !isRepeatable(run)) return byControlRun(suspects);
-	const conclude = (shared: RecordedRun | Error) => byControlRun(unexplainedBy(attemptsOf(shared), suspects));
+	if (suspects.every(wasRetried) || !isRepeatable(run)) return byControlRun(suspects, run);
+	const conclude = (shared: RecordedRun | Error) => byControlRun(unexplainedBy(attemptsOf(shared), suspects), run);
 	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
+}
+
+function byControlRun(refused: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const baseline = new KeyBaseline(attemptsOf(control));
+		const left = unexplainedBy(attemptsOf(control), refused);
+		const findings = ofStuckKeys(left, baseline, run);
+		if (findings.length === 0 || left.every(wasRetried) || !isRepeatable(run)) return findings;
+		const keys = new Set(left.map(({ failed }) => kindOnKey(failed[0])));
+		const isLeft = (one: ProbedOutage): boolean => isEndless(one) && keys.has(kindOnKey(one.failed[0]));
+		const afterRetries = (again: RecordedRun) =>
+			hasWaited(again) ? ofStuckKeys(again.recovery.refusedKeys.filter(isLeft), baseline, again) : findings;
+		return [withFurtherProbes(run, { probesAllErrors: true }, afterRetries, findings)];
+	};
+	return refused.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
+}
+
+function unexplainedBy(usual: readonly RecoveryAttempt[], refused: readonly ProbedOutage[]): readonly ProbedOutage[] {
+	return refused.filter((outage) => {
+		const ofKind = usual.filter(({ kind }) => kind === outage.kind);
+		return wasRetried(outage) || !isOrdinarySeries(outage.failed, ofKind);
+	});
 }
 
 /** The attempts that no fault can have locked out: before the first one, and between two successes on their key after the last. */
 function undisturbedIn({ attempts, faults, recovery }: RecoveredRun): readonly RecoveryAttempt[] {
 	const healed = attempts.filter(({ from }) => from >= recovery.from);
-	const betweenSuccesses = groupBy(healed, kindOnKey).flatMap((ofKey) =>
-		ofKey.slice(ofKey.findIndex(isServed), ofKey.findLastIndex(isServed) + 1),
-	);
+	const betweenSuccesses = groupBy(healed, kindOnKey).flatMap((ofKey) => fromFirstToLast(ofKey, isServed));
 	return [...attempts.filter(({ to }) => to < firstFaultAt(faults)), ...betweenSuccesses];
 }
 
@@ -163,15 +169,19 @@ function byFreshStart(
 	const served = run.attempts.filter((one) => isServed(one) && one.node === node);
 	const first = served.find(({ kind }) => kind === requests[0]!.kind) ?? served[0] ?? run.attempts.find(isServed)!;
 	const changes = attemptsOnKeys(outages, first, run).filter((one) => one.type !== 'fail' && !failed.has(one));
-	const isCleared = (outage: ProbedOutage, answers: readonly RecoveryAttempt[]): boolean => {
-		const ofKey = answers.filter((one) => kindOnKey(one) === kindOnKey(outage.failed.at(-1)!));
-		if (ofKey.some(isServed)) return false;
-		// Any other failure, as for missing data, shows nothing.
-		return ofKey.some((one) => codeOf(one) === codeOf(outage.failed.at(-1)!)) || baseline.hasStuckKeys(outage);
+	const isCleared = (outage: ProbedOutage, { attempts }: RecordedRun): boolean => {
+		const request = outage.failed.at(-1)!;
+		const answers = attempts.slice(-probes.length).filter((one) => kindOnKey(one) === kindOnKey(request));
+		if (answers.some(isServed)) return false;
+		const servesKey = (one: RecoveryAttempt): boolean => isServed(one) && keyOf(one) === keyOf(request);
+		const lacksData = changes.some(servesKey) && !attempts.some(servesKey);
+		const failsAlike = !lacksData && answers.some((one) => codeOf(one) === codeOf(request));
+		// Any other failure shows nothing, so the control run decides.
+		return failsAlike || baseline.hasStuckKeys(outage);
 	};
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] =>
 		outages
-			.filter((outage) => control instanceof Error || !isCleared(outage, control.attempts.slice(-probes.length)))
+			.filter((outage) => control instanceof Error || !isCleared(outage, control))
 			.map((outage) => lasting(outage, doubtAbout(outage), run));
 	return { checker, level: 'open', control: freshStartWith([...changes, ...probes], first, run), conclude };
 }
@@ -181,8 +191,8 @@ function attemptsOnKeys(
 	after: RecoveryAttempt,
 	run: RecordedRun,
 ): readonly RecoveryAttempt[] {
-	const keys = new Set(outages.map(({ failed }) => JSON.stringify(failed[0].key)));
-	return run.attempts.filter(({ key, invoked }) => invoked > after.invoked && keys.has(JSON.stringify(key)));
+	const keys = new Set(outages.map(({ failed }) => keyOf(failed[0])));
+	return run.attempts.filter((one) => one.invoked > after.invoked && keys.has(keyOf(one)));
 }
 
 /**
@@ -195,9 +205,9 @@ function sinceFirstFailure(outage: ProbedOutage, { recovery, faults }: Recovered
 }
 
 function doubtAbout({ isAwaited, isConfirmed, lastServed, last }: ProbedOutage): string {
+	if (isAnswered(last)) return 'The key may have stayed locked, or the system may refuse these requests on purpose';
 	if (!isConfirmed)
 		return "The system may only have rejected the probes as duplicates. If so, return `outcome: 'refused'` from the client";
-	if (isAnswered(last)) return 'The key may have stayed locked, or the system may refuse these requests on purpose';
 	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
 	return lastServed
 		? 'The key still answers an earlier request, so the failures may depend on the input'
