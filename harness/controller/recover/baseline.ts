@@ -174,10 +174,7 @@ export class ErrorBaseline {
 
 	/** `hasShareOf` for its worst series of as many attempts, because errors come in bursts. */
 	hasBurstOf(errors: Errors, level: number, sample: ErrorCount = countIn(errors)): boolean {
-		return this.#seriesOf(errors).some((flags) => {
-			const length = Math.min(sample.attempts, flags.length);
-			return chanceOf(sample, { errors: mostIn(flags, length), attempts: length }) >= level;
-		});
+		return this.#seriesOf(errors).some((flags) => chanceOf(sample, worstBurstOf(flags, sample.attempts)) >= level);
 	}
 
 	/**
@@ -211,7 +208,7 @@ export function rateOf(symptom: string, attempts: readonly RecoveryAttempt[]): E
 	return { errors: attempts.filter((one) => hasSymptom(one, symptom)).length, attempts: attempts.length };
 }
 
-function hasSymptom(attempt: RecoveryAttempt, symptom: string): boolean {
+export function hasSymptom(attempt: RecoveryAttempt, symptom: string): boolean {
 	return !isServed(attempt) && symptomOf(attempt) === symptom;
 }
 
@@ -260,15 +257,15 @@ function countIn({ failed, among }: Errors): ErrorCount {
 	return { errors: failed.length, attempts: among };
 }
 
-/** The greatest number of `true` among this many consecutive flags. */
-function mostIn(flags: readonly boolean[], length: number): number {
+/** The highest rate of `true` among this many consecutive flags, or among all if they are fewer. */
+export function worstBurstOf(flags: readonly boolean[], length: number): ErrorCount {
 	let count = 0;
 	let most = 0;
 	for (const [end, flag] of flags.entries()) {
 		count += Number(flag) - Number(flags[end - length] ?? false);
 		most = Math.max(most, count);
 	}
-	return most;
+	return { errors: most, attempts: Math.min(length, flags.length) };
 }
 
 /**

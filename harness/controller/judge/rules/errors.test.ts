@@ -988,8 +988,30 @@ it.each([1, 2, 3])(
 				type === 'add' && chance(since === undefined ? 0.2 : share) && 'busy';
 			return (await verdictOf(errorOf, { seed, rate: 20, schedule: 'at 1s crash all for 10ms', successMin: 0 })).valid;
 		};
-		expect(await withShare(0.6)).not.toBe(true);
+		expect(await withShare(0.5)).not.toBe(true);
 		expect(await withShare(0.2)).toBe(true);
+	},
+);
+
+describe.each(['busy', 'status 500', 'status 423', 'declined'])(
+	'a key that often gets `%s`, as all others do now and then',
+	(error) => {
+		const verdictWith = async (isFlaky: (key: number, request: Request) => boolean) => {
+			const system = failing((one) => one.chance(isFlaky(one.value % 19, one) ? 0.75 : 0.1) && error);
+			const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 19, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return (await verdictOf(() => false, { system: { ...system, workloads }, nodes: 1, rate: 100 })).valid;
+		};
+
+		it('is reported only if that needs the fault and outlasts the recovery', async () => {
+			expect(await verdictWith((key, { since }) => key === 3 && since !== undefined)).not.toBe(true);
+			expect(await verdictWith((key, { since }) => key === 3 && between(0, 3, since))).toBe(true);
+			expect(await verdictWith((key) => key === 3)).toBe(true);
+		});
+
+		it('is not cleared by another key that is always like that', async () => {
+			expect(await verdictWith((key, { since }) => key === 4 || (key === 3 && since !== undefined))).not.toBe(true);
+		});
 	},
 );
 

@@ -20,6 +20,7 @@ import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutF
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { FreshStart } from './fresh-start.ts';
+import { riseOnKey } from './key-errors.ts';
 import { late } from './late.ts';
 import { accusationOf } from './outages.ts';
 
@@ -47,15 +48,18 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		const baseline = baselineOf(control);
 		// A control run that has broken down in the same way is no standard.
 		const needNoFault = suspects.filter(isProbed).filter((errors) => isEndless(errors) && isEndlessIn(control, errors));
-		const further = beyond(baseline, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
+		const unusual = beyond(baseline, suspects);
+		const further = unusual.filter((errors) => !needNoFault.some((one) => one === errors));
 		const aroundChanges = further.filter(({ type }) => type === 'change');
 		const unproven = further.filter((errors) => isUnprobed(errors) || hasOrdinaryProbes(errors, baseline));
 		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
+		const ofKeys = risesOnKeys(suspects, further, run, control);
+		const ifOrdinary = (errors: SuspectErrors) => (unusual.includes(errors) ? [ofUnknownLength(errors, run)] : []);
 		const findings = [
 			...findingsOf(proven, run),
-			...unproven.map((errors) => ofUnknownLength(errors, run)),
+			...[...unproven, ...ofKeys].map((errors) => ofUnknownLength(errors, run)),
 			...beyondRestarts(aroundChanges, run),
-			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
+			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run, ifOrdinary(errors))),
 		];
 		if (!further.some(isUnprobed) || !isRepeatable(run)) return findings;
 		const afterProbes = (again: RecordedRun) => byControlRun(suspectsOf(again), again);
@@ -63,6 +67,21 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 	};
 	const steps = suspects.some(isEndless) ? [checker] : [];
 	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
+}
+
+/** Returns at most one for each kind and symptom that is not reported anyway. */
+function risesOnKeys(
+	suspects: readonly SuspectErrors[],
+	reported: readonly SuspectErrors[],
+	run: RecordedRun,
+	control: RecordedRun,
+): readonly SuspectErrors[] {
+	const idOf = ({ kind, symptom, period }: SuspectErrors): string => `${kind} ${symptom} ${period.from}`;
+	const cleared = new Map(suspects.map((errors) => [idOf(errors), errors]));
+	for (const errors of reported.filter(lastUntilEnd)) cleared.delete(idOf(errors));
+	return [...cleared.values()].flatMap(
+		(errors) => riseOnKey(errors, run.attempts, attemptsOf(control), significance) ?? [],
+	);
 }
 
 /** Probes that fail no more often than the control run does cannot show how long the further errors have lasted. */
@@ -107,11 +126,15 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	];
 }
 
-/** Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone. */
-function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
+/**
+ * Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone.
+ *
+ * @param ifOrdinary the findings that remain if the fresh start has such errors too
+ */
+function beyondStart(errors: ProbedErrors, run: RecordedRun, ifOrdinary: readonly RunFinding[] = []): RunFinding {
 	const start = new FreshStart(errors, run);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
+		if (!(control instanceof Error) && start.hasErrorsIn(control)) return ifOrdinary;
 		if (errors.endedAt !== undefined) return findingsOf([errors], run);
 		if (areShortOutages(errors)) return [itemOf(errors, run, mayBeMaintenance)];
 		return hasWorkedAtFirst(errors, start.rate, run.attempts) ? findingsOf([errors], run) : [itemOf(errors, run)];
@@ -199,6 +222,10 @@ function isUnprobed(errors: SuspectErrors): boolean {
 	return errors.type === 'unfinished' && !isProbed(errors);
 }
 
+function lastUntilEnd({ type }: SuspectErrors): boolean {
+	return type === 'refused' || type === 'unfinished';
+}
+
 function isEndless(errors: SuspectErrors): boolean {
 	return isProbed(errors) && errors.endedAt === undefined && errors.isConfirmed;
 }
@@ -227,7 +254,7 @@ function itemOf(errors: SuspectErrors, run: RecordedRun, reason?: string): RunFi
 	const { type, kind, symptom, failed, causes } = errors;
 	const around = type === 'change' ? ` around ${changeOf(causes.at(-1)!.fault)}` : '';
 	// Allowing errors that end must not allow those that last.
-	const withoutEnd = type === 'refused' || type === 'unfinished' ? ' without end' : '';
+	const withoutEnd = lastUntilEnd(errors) ? ' without end' : '';
 	const reasons: Partial<Record<typeof type, string>> = {
 		refused:
 			'A system may refuse requests on purpose, for example after a lockout. A longer --recovery shows whether the refusals end',
@@ -271,9 +298,10 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	};
 }
 
-function keysOf({ type, scope, failed }: SuspectErrors): string {
+function keysOf(errors: SuspectErrors): string {
+	const { scope, failed } = errors;
 	const { key } = failed[0];
-	if (type === 'refused' && key !== undefined && failed.every((one) => one.key === key)) return ` on ${key}`;
+	if (lastUntilEnd(errors) && key !== undefined && failed.every((one) => one.key === key)) return ` on ${key}`;
 	return scope === 'new keys' ? ' on new keys' : '';
 }
 
