@@ -5,6 +5,7 @@ import type { RecordedRun } from '../execute/execute.ts';
 import { sharedRunOf } from '../execute/learning-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { operationOf } from '../plan/scenario/record-scenario.ts';
+import { isQuiet } from '../prepare/recovery-limit.ts';
 import type { Results } from './check.ts';
 import type { RuleContext, RunFinding } from './finding.ts';
 
@@ -68,6 +69,14 @@ export function withFurtherProbes(
 	const conclude = (again: RecordedRun | Error) =>
 		again instanceof Error ? ifItFails : findingsOf({ ...again, spec });
 	return { checker: 'recovery', level: 'open', control: spec, steps: ['recovery'], conclude };
+}
+
+/** The `furtherLoadMs` that doubles the length of a run. Undefined if it cannot be repeated, or its clients would send nothing more. */
+export function furtherLoadMsOf(run: RecordedRun): number | undefined {
+	const { options } = run.test;
+	if (!isRepeatable(run) || isQuiet(options) || options.scenario !== undefined || options.steps !== undefined)
+		return undefined;
+	return Math.min(options.timeMs + options.recoveryMs, Math.ceil(run.attempts.at(-1)!.from / 1e6));
 }
 
 function optionsWithoutFaults({ schedule: _, heal: __, size: ___, scenario, ...options }: TestOptions): TestOptions {

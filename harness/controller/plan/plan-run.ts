@@ -61,7 +61,12 @@ function planOperations(spec: RunSpec, test: PreparedTest, patience: Patience | 
 	// Stalls would distort the figures of a benchmark.
 	const settings = schedule && { settings: { withoutStalls: true } };
 	const silence = silenceOf(spec, test);
-	return { test, ...planTest(test, { schedule, patience, beforeFinal: silence?.generator }), silence, ...settings };
+	return {
+		test,
+		...planTest(test, { schedule, patience, beforeFinal: silence?.generator, furtherLoadMs: spec.furtherLoadMs }),
+		silence,
+		...settings,
+	};
 }
 
 function planLearning({ learnsWith: crashes = [], learningTask }: RunSpec, test: PreparedTest): RunPlan {

@@ -30,6 +30,8 @@ export interface RunSpec {
 	readonly openLoop?: OpenLoop;
 	/** How much longer a quiet run stays without requests, in milliseconds. */
 	readonly furtherSilenceMs?: number;
+	/** How much longer the clients go on, in milliseconds. Unlike a longer `recoveryMs`, it does not change the pace. */
+	readonly furtherLoadMs?: number;
 	/** In a run without faults, the recovery time begins at this time, in nanoseconds: see `Verdict.faultsEndedAt`. */
 	readonly faultsEndAt?: number;
 	readonly change?: RunChange;

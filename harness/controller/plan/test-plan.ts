@@ -60,10 +60,15 @@ interface PlanOptions {
 	readonly patience: Patience | undefined;
 	/** Runs after the recovery time, before the final operations. */
 	readonly beforeFinal: Generator | undefined;
+	/** See `RunSpec`. */
+	readonly furtherLoadMs?: number | undefined;
 }
 
 /** Creates the operations and faults of a run, from its scenario or from its workload and nemeses. */
-export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }: PlanOptions): TestPlan {
+export function planTest(
+	test: PreparedTest,
+	{ schedule, patience, beforeFinal, furtherLoadMs = 0 }: PlanOptions,
+): TestPlan {
 	const { options, workload, nemeses, program, schedule: planned } = test;
 	const { scenario, recoveryMs } = options;
 	if (scenario !== undefined) {
@@ -82,10 +87,12 @@ export function planTest(test: PreparedTest, { schedule, patience, beforeFinal }
 	const areWaiting = !programTraitsOf(program).startsAtOnce && schedule === undefined && !workload.hasNoClients;
 	const ChosenPace = options.pace === 'long' ? LongPace : ProgressPace;
 	const pace = options.pace && new ChosenPace(options, test.system, workload, contactsOf(program, test.nodes));
+	pace?.prolong(furtherLoadMs);
+	const prolonged = { ...options, recoveryMs: recoveryMs + furtherLoadMs };
 	const quorum = options.heal && new QuorumWait(options.recoveryMs);
 	return {
 		nemeses: [...chosen, ...(quorum ? [minority(test)] : []), ...idleCrashesOf(workload, chosen)],
-		generator: testGenerator(options, workload, nemeses, planned, schedule, beforeFinal, pace, quorum),
+		generator: testGenerator(prolonged, workload, nemeses, planned, schedule, beforeFinal, pace, quorum),
 		pace,
 		quorum,
 		triggers: planned?.triggers ?? [],

@@ -42,7 +42,9 @@ export interface ErrorCount {
 /** A system has recovered when it has served for this long without an error. */
 export const recoveredNanos = 1e9;
 /** A series of failures that is less likely than this is no chance. */
-const chanceMin = 0.001;
+export const chanceMin = 0.001;
+/** Errors that the control run has too count only if they are more frequent with this significance. */
+export const significance = 0.01;
 /** A rate that differs from that at the start of the run with this significance is suspect. */
 export const suspicionLevel = 0.05;
 
@@ -218,7 +220,7 @@ function beforeFirstAnswer(stream: readonly RecoveryAttempt[]): readonly Recover
 }
 
 /** A warm-up ends as a recovery does: see `recoveredNanos`. Errors are no warm-up if too few attempts follow to show their end. */
-function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
+export function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
 	let warmUp: ErrorCount = { errors: 0, attempts: 0 };
 	let failedAt = attempts[0]?.from ?? 0;
 	for (const [index, one] of attempts.entries()) {

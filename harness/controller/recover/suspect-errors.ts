@@ -64,8 +64,6 @@ export interface SuspectErrors {
 	readonly mayBeOutage?: boolean;
 	/** For `unfinished`: whether an answer has followed most of them. The errors of a standby then do not explain them. */
 	readonly isAtServingNode?: boolean;
-	/** For those at a serving node: the rate of their symptom at all such nodes, which have more attempts to show a rise. */
-	readonly atServingNodes?: ErrorCount;
 	readonly period: CalmPeriod;
 	/** The injections since the system last worked. */
 	readonly causes: readonly FaultEvent[];
@@ -250,7 +248,6 @@ class PeriodView {
 		const streams = groupBy(this.#inside, kindAtNode).filter(([first]) => worked.has(kindAtNode(first)));
 		const isProbed = (one: RecoveryAttempt): boolean => isError(one) && !mayBeRefusal(one);
 		const working = onWorkingKeys(this.#all);
-		const serving = betweenAnswers(this.#inside);
 		return streams.flatMap((stream) => {
 			// The errors before the first answer are part of the recovery.
 			if (!stream.some(isAnswered)) return [];
@@ -263,14 +260,11 @@ class PeriodView {
 				const proof = missingProof(related, sinceServed, this.#spanAgainst(related));
 				if (proof === undefined) return [];
 				const hasWorkingKeys = working.has(alike[0]);
-				const isAtServingNode = whileServing.length > failed.length / 2;
-				const comparable = attemptsAmong(alike, serving).filter((one) => !hasWorkingKeys || working.has(one));
 				return this.#grouped('unfinished', alike, stream).map((errors) => ({
 					...errors,
 					proof,
 					mayBeOutage: whileServing.length === 0,
-					isAtServingNode,
-					...(isAtServingNode && { atServingNodes: rateOf(errors.symptom, comparable) }),
+					isAtServingNode: whileServing.length > failed.length / 2,
 					hasWorkingKeys,
 					latest: laterHalf(alike, stream),
 				}));

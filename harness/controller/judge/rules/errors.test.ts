@@ -823,9 +823,7 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 			(key, { now, since }) => now < 0.1 || (key === 3 && since !== undefined),
 			'100ms',
 		);
-		// These errors also raise the error rate of the cluster for good.
-		const verdict = status === 503 ? [false, 'no-recovery'] : ['unknown'];
-		expect(outcome).toEqual([...verdict, `errors of put without end: status ${status}`]);
+		expect(outcome).toEqual(['unknown', `errors of put without end: status ${status}`]);
 	});
 
 	it('is valid if it gets nothing else without faults too', async () => {
@@ -1014,6 +1012,33 @@ describe.each(['busy', 'status 500', 'status 423', 'declined'])(
 		});
 	},
 );
+
+it('sees rare errors on all other keys beside a flaky one', async () => {
+	const from = async (hasBegun: (request: Request) => boolean) => {
+		const system = failing(
+			(one) => (one.value % 4 === 0 ? one.chance(0.5) : hasBegun(one) && one.chance(0.03)) && 'status 500',
+		);
+		const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % 4, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return (await verdictOf(() => false, { system: { ...system, workloads }, nodes: 1, rate: 100 })).valid;
+	};
+	expect(await from(({ since }) => since !== undefined)).toBe('unknown');
+	expect(await from(() => true)).toBe(true);
+});
+
+it.each<[string, (request: Request) => boolean]>([
+	['frequent outages', ({ since = 0 }) => since % 3 > 2],
+	['rare errors', ({ chance }) => chance(0.03)],
+])('sees %s beside a maintenance window only if they outlast the recovery', async (_, fails) => {
+	const until = async (end: number) => {
+		const errorOf = (one: Request) =>
+			(between(4, 8, one.now % 30) || (between(0, end, one.since) && fails(one))) && 'busy';
+		return (await verdictOf(errorOf, { nodes: 1, time: '50s', schedule: 'at 49s crash n1 for 200ms', successMin: 0 }))
+			.valid;
+	};
+	expect(await until(Infinity)).toBe('unknown');
+	expect(await until(9)).toBe(true);
+});
 
 describe.each([0, 70])('a key that never works, and is used from operation %d on', (firstUse) => {
 	const keyOf = (value: number): number => value % (value < firstUse ? 6 : 7);

@@ -7,7 +7,7 @@ import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts'
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline, isMoreFrequent } from '../../recover/baseline.ts';
+import { ErrorBaseline, isMoreFrequent, significance } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
 import {
@@ -19,14 +19,12 @@ import {
 import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
+import { ifRateHasRisen } from './error-rates.ts';
 import { FreshStart } from './fresh-start.ts';
-import { riseOnKey } from './key-errors.ts';
 import { late } from './late.ts';
 import { accusationOf } from './outages.ts';
 
 const checker = 'recovery';
-/** Errors that the control run has too count only if they are more frequent with this significance. */
-const significance = 0.01;
 const mayBeMaintenance = 'They are short outages that end and come back without any fault, as in periodic maintenance';
 const mayBeLeases = 'They are outages of single keys that end and come back, as with leases';
 
@@ -48,18 +46,18 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		const baseline = baselineOf(control);
 		// A control run that has broken down in the same way is no standard.
 		const needNoFault = suspects.filter(isProbed).filter((errors) => isEndless(errors) && isEndlessIn(control, errors));
-		const unusual = beyond(baseline, suspects);
-		const further = unusual.filter((errors) => !needNoFault.some((one) => one === errors));
+		const further = beyond(baseline, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
 		const aroundChanges = further.filter(({ type }) => type === 'change');
 		const unproven = further.filter((errors) => isUnprobed(errors) || hasOrdinaryProbes(errors, baseline));
 		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
-		const ofKeys = risesOnKeys(suspects, further, run, control);
-		const ifOrdinary = (errors: SuspectErrors) => (unusual.includes(errors) ? [ofUnknownLength(errors, run)] : []);
 		const findings = [
 			...findingsOf(proven, run),
-			...[...unproven, ...ofKeys].map((errors) => ofUnknownLength(errors, run)),
+			...unproven.map((errors) => ofUnknownLength(errors, run)),
+			...unreported(suspects, further).flatMap((errors) =>
+				ifRateHasRisen(errors, run, control, (risen, reason) => itemOf(risen, run, reason)),
+			),
 			...beyondRestarts(aroundChanges, run),
-			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run, ifOrdinary(errors))),
+			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
 		];
 		if (!further.some(isUnprobed) || !isRepeatable(run)) return findings;
 		const afterProbes = (again: RecordedRun) => byControlRun(suspectsOf(again), again);
@@ -69,19 +67,12 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
 }
 
-/** Returns at most one for each kind and symptom that is not reported anyway. */
-function risesOnKeys(
-	suspects: readonly SuspectErrors[],
-	reported: readonly SuspectErrors[],
-	run: RecordedRun,
-	control: RecordedRun,
-): readonly SuspectErrors[] {
-	const idOf = ({ kind, symptom, period }: SuspectErrors): string => `${kind} ${symptom} ${period.from}`;
-	const cleared = new Map(suspects.map((errors) => [idOf(errors), errors]));
-	for (const errors of reported.filter(lastUntilEnd)) cleared.delete(idOf(errors));
-	return [...cleared.values()].flatMap(
-		(errors) => riseOnKey(errors, run.attempts, attemptsOf(control), significance) ?? [],
-	);
+/** One suspect for each other kind and symptom that lasts until the end. */
+function unreported(suspects: readonly SuspectErrors[], reported: readonly SuspectErrors[]): readonly SuspectErrors[] {
+	const idOf = ({ kind, symptom }: SuspectErrors): string => `${kind} ${symptom}`;
+	const others = new Map(suspects.filter(lastUntilEnd).map((errors) => [idOf(errors), errors]));
+	for (const errors of reported.filter(lastUntilEnd)) others.delete(idOf(errors));
+	return [...others.values()];
 }
 
 /** Probes that fail no more often than the control run does cannot show how long the further errors have lasted. */
@@ -126,15 +117,11 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	];
 }
 
-/**
- * Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone.
- *
- * @param ifOrdinary the findings that remain if the fresh start has such errors too
- */
-function beyondStart(errors: ProbedErrors, run: RecordedRun, ifOrdinary: readonly RunFinding[] = []): RunFinding {
+/** Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone. */
+function beyondStart(errors: ProbedErrors, run: RecordedRun): RunFinding {
 	const start = new FreshStart(errors, run);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		if (!(control instanceof Error) && start.hasErrorsIn(control)) return ifOrdinary;
+		if (!(control instanceof Error) && start.hasErrorsIn(control)) return [];
 		if (errors.endedAt !== undefined) return findingsOf([errors], run);
 		if (areShortOutages(errors)) return [itemOf(errors, run, mayBeMaintenance)];
 		return hasWorkedAtFirst(errors, start.rate, run.attempts) ? findingsOf([errors], run) : [itemOf(errors, run)];
@@ -171,11 +158,8 @@ function baselineOf(control: RecordedRun | Error): ErrorBaseline {
 }
 
 function beyond(baseline: ErrorBaseline, suspects: readonly SuspectErrors[]): readonly SuspectErrors[] {
-	const hasRisen = (errors: SuspectErrors): boolean =>
-		errors.atServingNodes !== undefined &&
-		!baseline.hasBurstOf({ ...errors, scope: 'cluster' }, significance, errors.atServingNodes);
 	const isOrdinary = (errors: SuspectErrors): boolean =>
-		(baseline.hasBurstOf(errors, significance) && !hasRisen(errors)) ||
+		baseline.hasBurstOf(errors, significance) ||
 		(errors.total !== undefined && baseline.hasTotalRateOf(errors, significance, errors.total));
 	const further = withoutKnownRefusals(baseline, suspects).filter((errors) => !isOrdinary(errors));
 	// The errors of a scope may already count as those of their nodes.
@@ -301,7 +285,8 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 function keysOf(errors: SuspectErrors): string {
 	const { scope, failed } = errors;
 	const { key } = failed[0];
-	if (lastUntilEnd(errors) && key !== undefined && failed.every((one) => one.key === key)) return ` on ${key}`;
+	if (lastUntilEnd(errors) && !isProbed(errors) && key !== undefined && failed.every((one) => one.key === key))
+		return ` on ${key}`;
 	return scope === 'new keys' ? ' on new keys' : '';
 }
 

@@ -41,6 +41,7 @@ export abstract class Pace {
 	protected isRecovering = (): boolean => false;
 	#healedAt = never;
 	#waitsUntil = 0;
+	#furtherLoadMs = 0;
 
 	/** @param contacts the nodes that clients contact */
 	constructor(options: TestOptions, system: System, workload: Workload, contacts: readonly NodeId[]) {
@@ -72,6 +73,11 @@ export abstract class Pace {
 		this.faultsEndAt = time;
 	}
 
+	/** See `RunSpec.furtherLoadMs`. */
+	prolong(furtherLoadMs: number): void {
+		this.#furtherLoadMs = furtherLoadMs;
+	}
+
 	/** Call it before the run. The function tells whether a node is still to answer after the last healing, and may do so in time. */
 	watchRecovery(isRecovering: () => boolean): void {
 		this.isRecovering = isRecovering;
@@ -80,7 +86,7 @@ export abstract class Pace {
 	/** The end of the recovery time, as soon as it is known. */
 	recoveryEndsAt(now: number): number {
 		const from = Math.max(this.faultsEndedAt ?? never, this.#healedAt);
-		return this.extended(from + Math.round(this.options.recoveryMs * 1e6), now);
+		return this.extended(from + Math.round((this.options.recoveryMs + this.#furtherLoadMs) * 1e6), now);
 	}
 
 	/**
