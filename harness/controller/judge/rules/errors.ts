@@ -282,11 +282,10 @@ function anomalyOf(errors: SuspectErrors, run: RecordedRun): Anomaly {
 	};
 }
 
-function keysOf(errors: SuspectErrors): string {
-	const { scope, failed } = errors;
-	const { key } = failed[0];
-	if (lastUntilEnd(errors) && !isProbed(errors) && key !== undefined && failed.every((one) => one.key === key))
-		return ` on ${key}`;
+function keysOf({ kind, scope, failed }: SuspectErrors): string {
+	const { f, key } = failed[0];
+	const namesKey = key !== undefined && kind !== `${f} ${key}`;
+	if (namesKey && failed.every((one) => one.key === key)) return ` (only on ${key})`;
 	return scope === 'new keys' ? ' on new keys' : '';
 }
 
