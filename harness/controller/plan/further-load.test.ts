@@ -3,6 +3,7 @@ import { registry } from '../../../registry.ts';
 import { simulation } from '../../runtimes/index.ts';
 import { resolveOptions } from '../prepare/resolve-options.ts';
 import { runTest } from '../run-test.ts';
+import { versions } from '../store/versions.ts';
 
 it.each([{}, { pace: 'progress' }, { pace: 'long' }] as const)(
 	'a further load continues the same run with %j',
@@ -10,7 +11,7 @@ it.each([{}, { pace: 'progress' }, { pace: 'long' }] as const)(
 		const given = { system: 'raft', nemeses: ['crash'], timeMs: 4000, recoveryMs: 2000, ...pace };
 		const options = resolveOptions(given, registry, () => '1');
 		const eventsWith = async (furtherLoadMs: number) => {
-			const { history } = await runTest({ options, furtherLoadMs }, { registry, runtime: simulation });
+			const { history } = await runTest({ options, furtherLoadMs }, { registry, runtime: simulation, versions });
 			return [...history.events()];
 		};
 		const usual = await eventsWith(0);
