@@ -73,6 +73,14 @@ it('translates ids in paths and bodies', () => {
 	expect(translated('GET /items/77')).toEqual([]);
 });
 
+it('translates an order although only the items are tested', () => {
+	const items = rulesWith(1).filter(({ resource }) => resource.collection === '/items');
+	const ids = new IdMapping(items, items);
+	create(ids, '/items', 2, 200);
+	expect(ids.translate(operation('POST /orders', { item_id: 2 }))?.value).toEqual({ item_id: 200 });
+	expect(ids.translate(operation('GET /orders'))).toBeUndefined();
+});
+
 it('follows an id that is assigned again, and the winner of a race', () => {
 	const ids = new IdMapping(rulesWith(1), rulesWith(1));
 	create(ids, '/items', 2, 200);

@@ -47,6 +47,13 @@ export class IdMapping {
 			if (path === null) return undefined;
 			if (path !== undefined) return { f, key: path, value: this.#bodyOf(f, String(key), input, pair) };
 		}
+		// An order may name a book although the orders themselves are not tested.
+		for (const pair of this.#pairs) {
+			const { reference, envelope } = pair.from.effects.find(({ method, path }) => method === f && path === key) ?? {};
+			if (reference === undefined) continue;
+			const fields = this.#fieldsOf(fieldsIn(input, envelope), new Map([[reference, pair]]));
+			return { f, key: String(key), value: enclose(fields, envelope) };
+		}
 		return undefined;
 	}
 
