@@ -25,6 +25,8 @@ export interface NodeExit extends ProcessEnd {
 	readonly process: 'server' | 'child';
 	/** The name of a child's executable. */
 	readonly program?: string;
+	/** Set for a child that may be a worker that has failed, or a helper that answers with its exit code. */
+	readonly mayBeHelper?: true;
 	/** Set if it had not come up yet: the nanoseconds since its start. */
 	readonly failedStartAfter?: number | undefined;
 	/** Set if the node depends on another one whose readiness nobody checks, so that it may have started too early. */

@@ -14,6 +14,7 @@ export type ExitCause =
 	| 'no-fault'
 	| 'first-start'
 	| 'after-fault'
+	| 'helper'
 	| 'disk-error'
 	| 'damage'
 	| 'dependency'
@@ -33,10 +34,12 @@ export function causeOfExit(exit: Exit, run: RecordedRun): ExitCause {
 	if (hasDiskError) return 'disk-error';
 	if (isDocumented(exit, run)) return 'documented';
 	if (isFirstStart(exit) && exit.mayLackDependency) return 'dependency';
-	if (isFirstStart(exit) && before.length === 0) return 'first-start';
+	const mayBeHelper = exit.process === 'child' && exit.mayBeHelper;
+	if (isFirstStart(exit) && before.length === 0 && !mayBeHelper) return 'first-start';
 	if (awaitsDependency(exit, before, run)) return 'dependency';
-	if (before.length === 0) return 'no-fault';
-	return isDamaged ? 'damage' : 'after-fault';
+	if (isDamaged) return 'damage';
+	if (mayBeHelper) return 'helper';
+	return before.length === 0 ? 'no-fault' : 'after-fault';
 }
 
 /** In real time, nobody sees the results of a server's syscalls. An error is assumed while its disk is faulty. */

@@ -102,6 +102,11 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf(words, crash)).toMatchObject(toReview(behavior));
 		});
 
+		it.each([2, 25])('is to review if a worker gives up silently after %i jobs', async (jobs) => {
+			expect(await verdictOf(`silent jobs ${jobs}`)).toMatchObject(toReview('exit of a child of api with code 3'));
+			expectNone(await verdictOf(`zero jobs ${jobs}`));
+		});
+
 		it('can be allowed, forbidden or documented', async () => {
 			expect(await verdictOf('panic restart', crash, { allow: [panic] })).toMatchObject(
 				listed(/^Allowed: exit of api/),
@@ -150,6 +155,7 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 		['a worker that exits with 0', 'zero request worker', undefined],
 		['a worker that stops itself', 'terminate request worker', undefined],
 		['a worker that its parent stops', 'recycle never worker', undefined],
+		['a forked check at the start', 'silent jobs 0', undefined],
 		['backends and helpers that exit with 1', 'backends never', crash],
 		['a server that exits with 1 in a clean stop', 'none never', 'at 1s stop api for 100ms'],
 	])('is not recorded for %s', async (_, words, schedule) => expectNone(await verdictOf(words, schedule)));

@@ -24,6 +24,7 @@ const doubts = {
 	'crash-report': 'The process exited with 0, so its log may only quote the report of a crash',
 	'first-start': 'A later start worked. If the node needs another one, name that in its `dependsOn`',
 	'after-fault': 'It happened only after a fault, and a design may give up on purpose',
+	helper: 'It may be a worker that has failed, or a helper that answers with its exit code',
 } as const;
 
 /** Why an exit is only listed. */
@@ -158,6 +159,7 @@ async function findingsOf(named: NamedExit, count: number, run: RecordedRun): Pr
 		case 'crash-on-disk':
 		case 'crash-report':
 		case 'first-start':
+		case 'helper':
 			return suspect(doubts[cause]);
 		case 'damage':
 			if (exit.failedStartAfter !== undefined) return listed(excuses.damage);

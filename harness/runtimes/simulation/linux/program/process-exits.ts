@@ -22,6 +22,11 @@ import { captureStack } from '../stacks/capture-stack.ts';
 const stopSignals: readonly number[] = [SIGINT, SIGQUIT, SIGTERM];
 /** A helper ends like this in a pipeline, at its own time limit, or when its terminal closes. */
 const helperSignals: readonly number[] = [SIGPIPE, SIGALRM, SIGHUP];
+/** The syscalls in which a worker waits for its next job. */
+const idleCalls: ReadonlySet<number> = new Set([
+	...[call.read, call.readv, call.recvfrom, call.recvmsg, call.futex, call.nanosleep, call.clock_nanosleep],
+	...[call.poll, call.ppoll, call.select, call.pselect6, call.epoll_wait, call.epoll_pwait],
+]);
 /** A process that exits this soon after a descendant has failed only passes that on, as a shell or `npm start` does. */
 const passOnNanos = 1e9;
 
@@ -33,6 +38,7 @@ interface Conduct {
 	readonly isPerRequest: boolean;
 	hasAccepted?: true;
 	hasForked?: true;
+	wasIdle?: true;
 	/** The signals that other processes have sent to it. */
 	readonly received: Set<number>;
 	/** The last crash signal that it has handled. */
@@ -76,6 +82,11 @@ export class ProcessExits {
 		const { call: number, process } = thread;
 		if (number === call.exit_group) this.#noteHandler(thread);
 		if (number === call.accept || number === call.accept4) this.#of(process).hasAccepted = true;
+	}
+
+	/** Call it when the syscall of a thread blocks. */
+	waits(thread: Thread): void {
+		if (idleCalls.has(thread.call)) this.#of(thread.process).wasIdle = true;
 	}
 
 	wrote(process: Process, line: string): void {
@@ -122,11 +133,18 @@ export class ProcessExits {
 		}
 		// A shell exits because its child could not write.
 		if (end.code !== 0 && conduct.diskErrorAt !== undefined) this.#of(parent).diskErrorAt = conduct.diskErrorAt;
-		if (cause !== undefined || !this.#isFailure(process, end, status & 0x7f)) return;
+		const isFailure = cause === undefined && this.#isFailure(process, end, status & 0x7f);
+		if (isFailure === false) return;
 		const age = now - process.startedAt;
 		const isStart = age < portlessStartMs * 1e6 && !conduct.hasAccepted && !conduct.isPerRequest;
 		const program = basename(conduct.executable);
-		const exit = { ...end, process: 'child', program, failedStartAfter: isStart ? age : undefined } as const;
+		const exit: NodeExit = {
+			...end,
+			process: 'child',
+			program,
+			failedStartAfter: isStart ? age : undefined,
+			...(isFailure === 'unknown' && { mayBeHelper: true }),
+		};
 		const recorded = host.childFailed?.(exit) ?? exit;
 		this.#lastFailure = { process, time: now, exit: recorded };
 	}
@@ -176,8 +194,8 @@ export class ProcessExits {
 	}
 
 	/** @param killer the signal that killed the child, or 0 */
-	#isFailure(child: Process, end: ProcessEnd, killer: number): boolean {
-		const { received, hasAccepted, executable, isPerRequest, hasForked } = this.#of(child);
+	#isFailure(child: Process, end: ProcessEnd, killer: number): boolean | 'unknown' {
+		const { received, hasAccepted, executable, isPerRequest, hasForked, wasIdle } = this.#of(child);
 		if (crashOf(end) !== undefined) return true;
 		// A supervisor such as gunicorn aborts a worker that hangs.
 		if (received.has(SIGABRT)) return hasAccepted === true;
@@ -190,7 +208,7 @@ export class ProcessExits {
 		const hasStayed = this.#program.now - child.startedAt >= portlessStartMs * 1e6;
 		if (hasStackTrace(end.lastLines)) return isCopy || hasStayed;
 		// A subshell has forked, and passes on the code of a command.
-		return isCopy && hasStayed && !isPerRequest && !hasForked;
+		return isCopy && (wasIdle || hasStayed) && !isPerRequest && !hasForked ? 'unknown' : false;
 	}
 }
 

@@ -303,6 +303,7 @@ function perform(program: ProgramState, thread: Thread): number {
 	if (thread.call === call.futex) program.machine.shared.setWaiters(program.futexes.addressesIn(thread.process));
 	if (outcome === blocked) {
 		program.trace?.blocked(thread);
+		program.exits.waits(thread);
 		program.scheduler.makeWait(thread);
 		return 0;
 	}
@@ -373,6 +374,7 @@ function finish(program: ProgramState, thread: Thread): number {
 	if (typeof other === 'number' || changed !== undefined) tracee.store();
 	if (other !== blocked) return PTRACE_CONT;
 	thread.isAfterCall = true;
+	program.exits.waits(thread);
 	program.scheduler.makeWait(thread);
 	return 0;
 }
