@@ -123,6 +123,34 @@ function longestOf(series: readonly (readonly RecoveryAttempt[])[]): number {
 	return series.reduce((longest, { length }) => Math.max(longest, length), 0);
 }
 
+/** How often ordinary attempts have one symptom. A sample is ordinary if it is not significantly worse than one of their series. */
+export class UsualRate {
+	readonly #series: readonly (readonly boolean[])[];
+
+	constructor(symptom: string, series: readonly (readonly RecoveryAttempt[])[]) {
+		this.#series = series.map((attempts) => attempts.map((one) => hasSymptom(one, symptom)));
+	}
+
+	/** Compares with the average. */
+	hasShareOf(samples: readonly ErrorCount[], level: number): boolean {
+		return this.#series.some((flags) => {
+			const usual = { errors: flags.filter(Boolean).length, attempts: flags.length };
+			return samples.every((sample) => chanceOf(sample, usual) >= level);
+		});
+	}
+
+	/** Compares with the worst stretch of as many attempts, because errors come in bursts. */
+	hasBurstOf(sample: ErrorCount, level: number): boolean {
+		return this.#series.some((flags) => chanceOf(sample, worstBurstOf(flags, sample.attempts)) >= level);
+	}
+}
+
+/** The usual rate of one node. After a failover, it may have the errors of any other. */
+export function rateOfAnyNode(symptom: string, usual: readonly RecoveryAttempt[]): UsualRate {
+	const byNode = groupBy(usual, ({ node }) => node).filter((atNode) => atNode.some((one) => hasSymptom(one, symptom)));
+	return new UsualRate(symptom, [usual, ...byNode]);
+}
+
 /** The errors that a system has in ordinary operation. */
 export class ErrorBaseline {
 	readonly #attempts: readonly RecoveryAttempt[];
@@ -162,11 +190,7 @@ export class ErrorBaseline {
 
 	/** Whether it has this symptom, and its share of the attempts of some node is not significantly lower. */
 	hasShareOf(errors: Errors, level: number): boolean {
-		const samples = [countIn(errors), errors.latest ?? []].flat();
-		return this.#seriesOf(errors).some((flags) => {
-			const usual = { errors: flags.filter(Boolean).length, attempts: flags.length };
-			return samples.every((sample) => chanceOf(sample, usual) >= level);
-		});
+		return this.#usualRateOf(errors).hasShareOf([countIn(errors), errors.latest ?? []].flat(), level);
 	}
 
 	/** Whether a symptom is significantly more frequent among these attempts. All kinds together can show what one is too rare for. */
@@ -174,24 +198,23 @@ export class ErrorBaseline {
 		return isMoreFrequent(rateOf(symptom, later), rateOf(symptom, this.#attempts), level);
 	}
 
-	/** `hasShareOf` for its worst series of as many attempts, because errors come in bursts. */
+	/** `hasShareOf` for its worst burst. */
 	hasBurstOf(errors: Errors, level: number, sample: ErrorCount = countIn(errors)): boolean {
-		return this.#seriesOf(errors).some((flags) => chanceOf(sample, worstBurstOf(flags, sample.attempts)) >= level);
+		return this.#usualRateOf(errors).hasBurstOf(sample, level);
 	}
 
-	/**
-	 * For each attempt of the kind, whether it has the symptom: at all nodes, and at each node that has it. After a failover, another
-	 * node has the errors of a standby. Empty if no attempt of any kind has the symptom.
-	 */
-	#seriesOf(errors: Errors): readonly (readonly boolean[])[] {
+	/** Its attempts at serving nodes, after a warm-up with this symptom. */
+	whileServing(symptom: string): readonly RecoveryAttempt[] {
+		return afterWarmUp(this.#atServingNodes, symptom);
+	}
+
+	/** No rate is ordinary if no attempt of any kind has the symptom. */
+	#usualRateOf(errors: Errors): UsualRate {
 		const { symptom, scope } = errors;
-		const isAlike = (one: RecoveryAttempt): boolean => hasSymptom(one, symptom);
 		const comparable = this.#comparableWith(errors);
-		if (!comparable.some(isAlike)) return [];
+		if (!comparable.some((one) => hasSymptom(one, symptom))) return new UsualRate(symptom, []);
 		const ofKind = this.#ofKind(comparable, errors);
-		if (scope !== undefined) return [ofKind.map(isAlike)];
-		const byNode = groupBy(ofKind, ({ node }) => node).filter((attempts) => attempts.some(isAlike));
-		return [ofKind, ...byNode].map((attempts) => attempts.map(isAlike));
+		return scope === undefined ? rateOfAnyNode(symptom, ofKind) : new UsualRate(symptom, [ofKind]);
 	}
 
 	#ofKind(attempts: readonly RecoveryAttempt[], { kind, hasWorkingKeys }: Errors): readonly RecoveryAttempt[] {
@@ -202,7 +225,7 @@ export class ErrorBaseline {
 	#comparableWith({ type, symptom, isAtServingNode, scope }: Errors): readonly RecoveryAttempt[] {
 		if (scope === 'new keys') return onNewKeys(this.#attempts);
 		if (type !== 'returned' && type !== 'unfinished') return this.#attempts;
-		return afterWarmUp(isAtServingNode ? this.#atServingNodes : this.#sinceFirstAnswers, symptom);
+		return isAtServingNode ? this.whileServing(symptom) : afterWarmUp(this.#sinceFirstAnswers, symptom);
 	}
 }
 
@@ -220,7 +243,7 @@ function beforeFirstAnswer(stream: readonly RecoveryAttempt[]): readonly Recover
 }
 
 /** A warm-up ends as a recovery does: see `recoveredNanos`. Errors are no warm-up if too few attempts follow to show their end. */
-export function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
+function afterWarmUp(attempts: readonly RecoveryAttempt[], symptom: string): readonly RecoveryAttempt[] {
 	let warmUp: ErrorCount = { errors: 0, attempts: 0 };
 	let failedAt = attempts[0]?.from ?? 0;
 	for (const [index, one] of attempts.entries()) {
@@ -260,7 +283,7 @@ function countIn({ failed, among }: Errors): ErrorCount {
 }
 
 /** The highest rate of `true` among this many consecutive flags, or among all if they are fewer. */
-export function worstBurstOf(flags: readonly boolean[], length: number): ErrorCount {
+function worstBurstOf(flags: readonly boolean[], length: number): ErrorCount {
 	let count = 0;
 	let most = 0;
 	for (const [end, flag] of flags.entries()) {

@@ -121,10 +121,10 @@ export class OutageProbes {
 		this.#probes = [...this.#probes.slice(1), ...this.#probes.slice(0, 1)];
 	}
 
-	/** A refusal is ordinary, unless the outage consists of it. A rate limit does not show that a lock has ended. */
+	/** A refusal is ordinary, unless the outage consists of it. A rate limit does not show that a key works again. */
 	#isOrdinary(end: AttemptEnd): boolean {
-		const { ordinary, failed } = this.result;
-		if (isRefusedRegardlessOfData(end) && isAnswered(failed.at(-1)!)) return false;
+		const { scope, ordinary } = this.result;
+		if (scope === 'key' && isRefusedRegardlessOfData(end)) return false;
 		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
 		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));
 	}

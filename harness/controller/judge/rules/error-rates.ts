@@ -13,128 +13,197 @@ import {
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
 import {
-	afterWarmUp,
 	chanceMin,
+	ErrorBaseline,
 	type ErrorCount,
 	hasSymptom,
-	isMoreFrequent,
 	rateOf,
+	rateOfAnyNode,
 	significance,
 	suspicionLevel,
-	worstBurstOf,
+	UsualRate,
 } from '../../recover/baseline.ts';
 import type { SuspectErrors } from '../../recover/suspect-errors.ts';
 import { furtherLoadMsOf, withoutFaults } from '../control-runs.ts';
 import type { RunFinding } from '../finding.ts';
 
 const checker = 'recovery';
+const reasons = {
+	risen: 'The system has such errors without faults too, but far fewer',
+	lasting: 'The system has such errors without faults too, but they stay more frequent in a longer run',
+	untested: 'The system has fewer such errors without faults. They may be a burst, but no longer run could show that',
+} as const;
 
 type Attempts = readonly RecoveryAttempt[];
 
-/** A part of the attempts of a run, such as those on one key, and the attempts of the control run that are its standard. */
-interface Comparison {
+/** A part of a system, such as a node or a key. */
+interface Part {
+	readonly has: (attempt: RecoveryAttempt) => boolean;
+	/** The attempts on it that are compared. */
 	readonly sample: Attempts;
-	readonly usual: Attempts;
+	readonly usual: UsualRate;
 }
 
 /**
  * A rate above the worst burst of the control run has risen. One that only exceeds its average may be a burst, so both runs are
- * repeated with a longer load.
+ * repeated with a longer load. It stays suspect where that load does not reach.
  *
  * @param errors errors that last until the end of the run
  */
 export function ifRateHasRisen(
 	errors: SuspectErrors,
 	run: RecordedRun,
-	control: RecordedRun,
+	baseline: ErrorBaseline,
 	report: (errors: SuspectErrors, reason: string) => RunFinding,
 ): readonly RunFinding[] {
 	// A fault may change the leader and the data, and so the shares of redirections and conflicts.
 	const [example] = errors.failed;
 	if (example.outcome === 'redirected' || !(hasFailed(example) || isRefusedRegardlessOfData(example))) return [];
-	const rates = new ErrorRates(errors, attemptsFrom(errors.period.from, run), control.attempts);
-	const rise = rates.rise();
-	if (rise !== undefined) return [report(rise, 'The system has such errors without faults too, but far fewer')];
+	const healed = betweenAnswers(attemptsFrom(errors.period.from, errors.kind, run));
+	const rates = new ErrorRates(errors, healed, baseline);
+	const [risen] = rates.aboveBursts();
+	if (risen !== undefined) return [report(rates.errorsOf(risen), reasons.risen)];
+	if (!rates.areSuspect()) return [];
+	const untestedBy = (further: Attempts): readonly RunFinding[] => {
+		const part = rates.aboveAverage().find((one) => !rates.isRetested(one, further));
+		return part === undefined ? [] : [report(rates.errorsOf(part), reasons.untested)];
+	};
 	const furtherLoadMs = furtherLoadMsOf(run);
-	if (furtherLoadMs === undefined || !rates.exceedAverage()) return [];
+	if (furtherLoadMs === undefined) return untestedBy([]);
 	const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
 		if (longer instanceof Error) return [report(errors, 'A longer run has ended with an error')];
-		const further = attemptsFrom(run.attempts.at(-1)!.from, longer);
-		if (!new ErrorRates(errors, further, control.attempts).exceedAverage()) return [];
-		const byLongerControl = (longerControl: RecordedRun | Error): readonly RunFinding[] => {
-			const hasRisen = longerControl instanceof Error || new ErrorRates(errors, further, longerControl.attempts).rise();
-			const reason = 'The system has such errors without faults too, but they stay more frequent in a longer run';
-			return hasRisen ? [report(errors, reason)] : [];
+		// No other rule sees an outage in the longer run, so its last failures count too.
+		const further = attemptsFrom(run.attempts.at(-1)!.from, errors.kind, longer).filter((one) => rates.isServing(one));
+		if (!new ErrorRates(errors, further, baseline).areSuspect()) return untestedBy(further);
+		const byLongerControl = (control: RecordedRun | Error): readonly RunFinding[] => {
+			if (control instanceof Error) return [report(errors, 'A longer run without faults has ended with an error')];
+			const lasting = new ErrorRates(errors, further, new ErrorBaseline(control.attempts)).aboveBursts();
+			return lasting.length > 0 ? [report(errors, reasons.lasting)] : untestedBy(further);
 		};
 		return [{ checker, level: 'open', control: { ...withoutFaults(run), furtherLoadMs }, conclude: byLongerControl }];
 	};
 	return [{ checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude }];
 }
 
-function attemptsFrom(time: number, { attempts }: RecordedRun): Attempts {
-	return attempts.filter(({ from }) => from >= time);
+function attemptsFrom(time: number, kind: string, { attempts }: RecordedRun): Attempts {
+	return attempts.filter((one) => one.kind === kind && one.from >= time);
 }
 
-/** The rates of one symptom of one kind at serving nodes: on each key, at each node, and in the cluster. */
+function inOrder(attempts: Attempts): Attempts {
+	return attempts.toSorted((a, b) => a.invoked - b.invoked);
+}
+
+/** Splits the attempts of one kind into parts, because the ordinary errors of one part can hide the new errors of another. */
 class ErrorRates {
 	readonly #errors: SuspectErrors;
-	/** The comparisons of one family share their significance level (Bonferroni correction). */
-	readonly #families: readonly (readonly Comparison[])[];
+	readonly #attempts: Attempts;
+	/** The parts of one partition share their significance level (Bonferroni correction). */
+	readonly #partitions: readonly (readonly Part[])[];
+	/** Earlier errors may be those of the recovery. */
 	readonly #laterHalf: ReadonlySet<RecoveryAttempt>;
+	readonly #servingNodes: ReadonlySet<string>;
 
-	constructor(errors: SuspectErrors, attempts: Attempts, control: Attempts) {
+	constructor(errors: SuspectErrors, attempts: Attempts, baseline: ErrorBaseline) {
 		const { kind, symptom } = errors;
-		const all = { sample: atServingNodes(kind, attempts), usual: afterWarmUp(atServingNodes(kind, control), symptom) };
+		const sample = inOrder(attempts);
+		const usual = baseline.whileServing(symptom).filter((one) => one.kind === kind);
 		this.#errors = errors;
-		this.#families = [byKey(all), withoutFlakyKeys(all, symptom), [all], byNode(all), [onsets(all, symptom)]];
-		this.#laterHalf = new Set(all.sample.slice(all.sample.length >> 1));
+		this.#attempts = sample;
+		this.#partitions = [
+			...[byKey, asWhole, byRateOfKey].map((split) => split(onsets(sample, symptom), onsets(usual, symptom), symptom)),
+			...[asWhole, byNode].map((split) => split(sample, usual, symptom)),
+		];
+		this.#laterHalf = new Set(sample.slice(sample.length >> 1));
+		this.#servingNodes = new Set([...this.#laterHalf].map(({ node }) => node));
 	}
 
-	exceedAverage(): boolean {
-		return this.#above((one) => rateOf(this.#errors.symptom, one.usual), significance).length > 0;
+	/** Whether a part is worth a longer run. */
+	areSuspect(): boolean {
+		return this.#beyond(significance, (usual, rate, level) => usual.hasShareOf([rate], level)).length > 0;
 	}
 
-	/** The errors of a part that exceeds the worst burst of the control run, and not only during the recovery. */
-	rise(): SuspectErrors | undefined {
+	/** The parts that exceed their usual average, and not only during the recovery. */
+	aboveAverage(): readonly Part[] {
+		const parts = this.#beyond(chanceMin, (usual, rate, level) => usual.hasShareOf([rate], level));
+		return parts.filter((part) => this.#lasts(part));
+	}
+
+	/** The same for their worst usual burst. */
+	aboveBursts(): readonly Part[] {
+		const parts = this.#beyond(chanceMin, (usual, rate, level) => usual.hasBurstOf(rate, level));
+		return parts.filter((part) => this.#lasts(part));
+	}
+
+	/** Whether the node of an attempt has served the kind after the recovery. */
+	isServing({ node }: RecoveryAttempt): boolean {
+		return this.#servingNodes.has(node);
+	}
+
+	/** Whether a part works during as many further attempts as have made it suspect. */
+	isRetested(part: Part, further: Attempts): boolean {
+		return fromFirstToLast(further.filter(part.has), isServed).length >= this.#laterOf(part).length;
+	}
+
+	errorsOf(part: Part): SuspectErrors {
 		const { type, kind, symptom, period, causes } = this.#errors;
 		const isError = (one: RecoveryAttempt): boolean => hasSymptom(one, symptom);
-		const lasts = ({ sample, usual }: Comparison): boolean => {
-			const later = sample.filter((one) => this.#laterHalf.has(one));
-			return isMoreFrequent(rateOf(symptom, later), rateOf(symptom, usual), suspicionLevel);
-		};
-		const risen = this.#above(({ sample, usual }) => worstBurstOf(usual.map(isError), sample.length), chanceMin);
-		const among = fromFirstToLast(risen.find(lasts)?.sample ?? [], isError);
+		const among = fromFirstToLast(this.#attempts.filter(part.has), isError);
 		const [first, ...others] = among.filter(isError);
-		return first && { type, kind, symptom, failed: [first, ...others], among: among.length, period, causes };
+		return { type, kind, symptom, failed: [first!, ...others], among: among.length, period, causes };
 	}
 
-	#above(standardOf: (comparison: Comparison) => ErrorCount, level: number): readonly Comparison[] {
-		return this.#families.flatMap((family) =>
-			family.filter((one) => {
-				const rate = rateOf(this.#errors.symptom, one.sample);
-				return rate.errors > 0 && isMoreFrequent(rate, standardOf(one), level / family.length);
+	#beyond(level: number, explains: (usual: UsualRate, rate: ErrorCount, level: number) => boolean): readonly Part[] {
+		return this.#partitions.flatMap((parts) =>
+			parts.filter(({ sample, usual }) => {
+				const rate = rateOf(this.#errors.symptom, sample);
+				return rate.errors > 0 && !explains(usual, rate, level / parts.length);
 			}),
 		);
 	}
+
+	#lasts(part: Part): boolean {
+		return !part.usual.hasShareOf([rateOf(this.#errors.symptom, this.#laterOf(part))], suspicionLevel);
+	}
+
+	#laterOf({ sample }: Part): Attempts {
+		return sample.filter((one) => this.#laterHalf.has(one));
+	}
 }
 
-function atServingNodes(kind: string, attempts: Attempts): Attempts {
-	return betweenAnswers(attempts.filter((one) => one.kind === kind)).toSorted((a, b) => a.invoked - b.invoked);
+/** An outage of a node then counts as one error. Otherwise it would hide errors at other times, and look like errors of the keys in use. */
+function onsets(attempts: Attempts, symptom: string): Attempts {
+	const withoutRepeats = (atNode: Attempts): Attempts =>
+		atNode.filter((_, i) => i === 0 || !hasSymptom(atNode[i - 1]!, symptom));
+	return inOrder(groupBy(attempts, kindAtNode).flatMap(withoutRepeats));
 }
 
-/** After a failover, a node may have the errors of any other. */
-function byNode({ sample, usual }: Comparison): readonly Comparison[] {
-	const nodeByNode = groupBy(usual, kindAtNode).flat();
-	return groupBy(sample, kindAtNode).map((atNode) => ({ sample: atNode, usual: nodeByNode }));
+function asWhole(sample: Attempts, usual: Attempts, symptom: string): readonly Part[] {
+	return [{ has: () => true, sample, usual: new UsualRate(symptom, [usual]) }];
+}
+
+function byNode(sample: Attempts, usual: Attempts, symptom: string): readonly Part[] {
+	const ofAnyNode = rateOfAnyNode(symptom, usual);
+	return groupBy(sample, kindAtNode).map((atNode) => ({
+		has: ({ node }) => node === atNode[0].node,
+		sample: atNode,
+		usual: ofAnyNode,
+	}));
 }
 
 /** The standard of a key is the same key, or any key if the control run has used it too little. */
-function byKey({ sample, usual }: Comparison): readonly Comparison[] {
+function byKey(sample: Attempts, usual: Attempts, symptom: string): readonly Part[] {
 	const keyByKey = whileKeysWork(usual).flat();
+	const ofAnyKey = new UsualRate(symptom, [keyByKey]);
 	const onKeys = new Map(groupBy(keyByKey, keyOf).map((ofKey) => [keyOf(ofKey[0]), ofKey]));
 	return whileKeysWork(sample).map((stream) => {
-		const onSameKey = onKeys.get(keyOf(stream[0]!)) ?? [];
-		return { sample: stream, usual: new Set(onSameKey).size >= stream.length ? onSameKey : keyByKey };
+		const key = keyOf(stream[0]!);
+		const nodes = new Set(stream.map(({ node }) => node));
+		const onSameKey = onKeys.get(key) ?? [];
+		return {
+			has: (one) => keyOf(one) === key && nodes.has(one.node),
+			sample: stream,
+			usual: new Set(onSameKey).size >= stream.length ? new UsualRate(symptom, [onSameKey]) : ofAnyKey,
+		};
 	});
 }
 
@@ -144,25 +213,18 @@ function whileKeysWork(attempts: Attempts): readonly Attempts[] {
 	return streams.filter((stream) => stream.some(isServed)).map((stream) => fromFirstToLast(stream, isServed));
 }
 
-/** Keys that stand out in both runs would hide a small rise on all others. */
-function withoutFlakyKeys({ sample, usual }: Comparison, symptom: string): readonly Comparison[] {
-	const average = rateOf(symptom, usual);
-	const flaky = groupBy(usual, keyOf).filter((ofKey) => {
-		const rate = rateOf(symptom, ofKey);
-		return rate.errors > 0 && isMoreFrequent(rate, average);
+/**
+ * Two strata: the keys that fail more often than the average, and the others. They show a rise on many keys, such as those of a shard,
+ * that is too small on each. Both runs together decide the stratum of a key, so that the choice favors neither.
+ */
+function byRateOfKey(all: Attempts, usual: Attempts, symptom: string): readonly Part[] {
+	const sample = groupBy(all, kindAtNode).flatMap((atNode) => [...new Set(whileKeysWork(atNode).flat())]);
+	const shareIn = (attempts: Attempts): number => rateOf(symptom, attempts).errors / attempts.length;
+	const pooled = [...sample, ...usual];
+	const average = shareIn(pooled);
+	const isAbove = new Map(groupBy(pooled, keyOf).map((ofKey) => [keyOf(ofKey[0]), shareIn(ofKey) > average]));
+	return [true, false].map((stratum) => {
+		const has = (one: RecoveryAttempt): boolean => isAbove.get(keyOf(one)) === stratum;
+		return { has, sample: sample.filter(has), usual: new UsualRate(symptom, [usual.filter(has)]) };
 	});
-	const keys = new Set(flaky.map(([first]) => keyOf(first)));
-	const isSteady = (one: RecoveryAttempt): boolean => !keys.has(keyOf(one));
-	const steady = { sample: sample.filter(isSteady), usual: usual.filter(isSteady) };
-	const onFlakyKeys = sample.filter((one) => !isSteady(one));
-	return isMoreFrequent(rateOf(symptom, onFlakyKeys), rateOf(symptom, steady.sample), significance) ? [steady] : [];
-}
-
-/** An outage then counts as one error. Otherwise a maintenance window would hide errors at all other times. */
-function onsets({ sample, usual }: Comparison, symptom: string): Comparison {
-	const withoutRepeats = (attempts: Attempts): Attempts =>
-		groupBy(attempts, kindAtNode)
-			.flatMap((stream) => stream.filter((_, i) => i === 0 || !hasSymptom(stream[i - 1]!, symptom)))
-			.sort((a, b) => a.invoked - b.invoked);
-	return { sample: withoutRepeats(sample), usual: withoutRepeats(usual) };
 }

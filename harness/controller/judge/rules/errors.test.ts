@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defineSystem, type Message, run, type TestDefinition } from '../../../../index.ts';
-import { fromFunction, once } from '../../../generator/index.ts';
+import { fromFunction, limit, once } from '../../../generator/index.ts';
 import { type Invocation, type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
 
 interface Request {
@@ -944,6 +944,19 @@ describe('a rare key that a crash has locked', () => {
 		expect(await until(9)).toBe(true);
 	});
 
+	it.each(['declined', 'status 500'])('with `%s` is not hidden by a rate limit', async (error) => {
+		const until = (end: number) =>
+			verdictWith((one) =>
+				isRare(one.value) && one.now > 9 && one.chance(0.8)
+					? 'status 429'
+					: lock(end, one)
+						? error
+						: one.chance(0.05) && error,
+			);
+		expect(await until(Infinity)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+
 	it('gets no more time from a wait for ordinary errors', async () => {
 		const until = (end: number) =>
 			verdictWith((one) =>
@@ -975,6 +988,29 @@ describe('a rare key that a crash has locked', () => {
 			});
 		expect(await until(Infinity)).toBe('unknown');
 		expect(await until(9)).toBe(true);
+	});
+
+	it('is not cleared by a sold-out key either if a fresh start lacks its data', async () => {
+		let exists = false;
+		const until = (end: number) =>
+			verdictWith((one) => {
+				exists = one.value > 0 && (exists || one.value === 20);
+				if (one.value % 50 === 7 && one.value > 50) return 'status 409';
+				return exists ? lock(end, one) : isRare(one.value) && 'status 404';
+			});
+		expect(await until(Infinity)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+
+	it('is valid if it is sold out like another key, because its restock got lost', async () => {
+		let stock = 0;
+		const valid = await verdictWith(({ value, since }) => {
+			if (value % 50 !== 7) return value % 50 === 8 && value > 50 && 'status 409';
+			if (value === 107 && since !== undefined) return 'hangs';
+			stock = value === 7 ? 3 : value === 107 ? 100 : stock - 1;
+			return stock < 0 && 'status 409';
+		});
+		expect(valid).toBe(true);
 	});
 });
 
@@ -1038,6 +1074,48 @@ it.each<[string, (request: Request) => boolean]>([
 	};
 	expect(await until(Infinity)).toBe('unknown');
 	expect(await until(9)).toBe(true);
+});
+
+describe('errors above the usual average, but below the worst burst,', () => {
+	const inBurst = ({ now, chance }: Request) => chance(between(4, 14, now) ? 0.4 : 0.02);
+	const testWith = (fails: (request: Request) => boolean, operationsMax = Infinity) => {
+		const system = failing((one) => (inBurst(one) || fails(one)) && 'busy');
+		const operations = () =>
+			limit(
+				operationsMax,
+				fromFunction((_, value) => ({ f: 'put', value })),
+			);
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		const schedule = 'at 49s crash n1 for 200ms';
+		return { system: { ...system, workloads }, seed: 1, nodes: 1, rate: 30, time: '50s', schedule };
+	};
+	const until =
+		(end: number) =>
+		({ since, chance }: Request) =>
+			between(0, end, since) && chance(0.25);
+	const reasonsOf = async (test: TestDefinition) =>
+		reviewItemsOf((await run(test)).verdict).map(({ reason }) => reason);
+	const untested = [expect.stringContaining('no longer run could show that')];
+
+	it('are cleared by a longer run in which they end', async () => {
+		expect((await run(testWith(until(9)))).verdict.valid).toBe(true);
+	});
+
+	it('are to review if the workload has no further operations', async () => {
+		expect(await reasonsOf(testWith(until(Infinity), 1730))).toEqual(untested);
+		expect(await reasonsOf(testWith(until(3), 1730))).toEqual([]);
+	});
+
+	it('are to review if the run cannot be made longer', async () => {
+		const quiet = { time: '58s', recoveryLoad: 'off' } as const;
+		expect(await reasonsOf({ ...testWith(until(Infinity)), ...quiet })).toEqual(untested);
+		expect(await reasonsOf({ ...testWith(until(3)), ...quiet })).toEqual([]);
+	});
+
+	it('are to review if the node then fails everything', async () => {
+		const breaksDown = (one: Request) => until(9)(one) || between(10, Infinity, one.since);
+		expect(await reasonsOf(testWith(breaksDown))).toEqual([expect.stringContaining('stay more frequent')]);
+	});
 });
 
 describe.each([0, 70])('a key that never works, and is used from operation %d on', (firstUse) => {

@@ -54,7 +54,7 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 			...findingsOf(proven, run),
 			...unproven.map((errors) => ofUnknownLength(errors, run)),
 			...unreported(suspects, further).flatMap((errors) =>
-				ifRateHasRisen(errors, run, control, (risen, reason) => itemOf(risen, run, reason)),
+				ifRateHasRisen(errors, run, baseline, (risen, reason) => itemOf(risen, run, reason)),
 			),
 			...beyondRestarts(aroundChanges, run),
 			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),

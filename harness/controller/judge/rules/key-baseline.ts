@@ -34,7 +34,7 @@ export class KeyBaseline {
 
 	/** Whether a key may fail this often in a row without a fault. */
 	explains(outage: ProbedOutage): boolean {
-		return this.hasFailureOf(outage) && (this.isChance(outage) || this.hasStuckKeys(outage));
+		return this.hasFailureOf(outage) && (this.isChance(outage) || this.#hasStuckKeys(outage));
 	}
 
 	isChance(outage: ProbedOutage): boolean {
@@ -42,7 +42,7 @@ export class KeyBaseline {
 	}
 
 	/** Whether any keys fail for good in the same way. */
-	hasStuckKeys(outage: ProbedOutage): boolean {
+	#hasStuckKeys(outage: ProbedOutage): boolean {
 		return hasStuckKeys(this.#comparableWith(outage), failsLike(outage));
 	}
 
@@ -51,7 +51,7 @@ export class KeyBaseline {
 		const ofKey = this.#onKeyOf(outage);
 		if (ofKey.length === 0 || !this.hasFailureOf(outage)) return false;
 		if (!ofKey.some(isServed) || this.#mayBeOfOtherNode(outage)) return true;
-		return failsLike(outage)(ofKey.at(-1)!) && this.hasStuckKeys(outage);
+		return failsLike(outage)(ofKey.at(-1)!) && this.#hasStuckKeys(outage);
 	}
 
 	/** A node that serves its key after a start. */

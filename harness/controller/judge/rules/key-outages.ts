@@ -2,7 +2,6 @@
 import { contactsOf, type NodeId } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
-	codeOf,
 	fromFirstToLast,
 	groupBy,
 	hasFailed,
@@ -14,7 +13,7 @@ import {
 } from '../../recover/attempts.ts';
 import { isOrdinarySeries } from '../../recover/baseline.ts';
 import { endOfStart, firstFaultAt } from '../../recover/calm-periods.ts';
-import { keyRetries, wasRetried } from '../../recover/key-outages.ts';
+import { wasRetried } from '../../recover/key-outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
 import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
@@ -22,6 +21,7 @@ import type { RuleContext, RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
 import { freshStartWith } from './fresh-start.ts';
 import { KeyBaseline } from './key-baseline.ts';
+import { KeyReplay } from './key-replay.ts';
 import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
 
 const checker = 'recovery';
@@ -146,44 +146,32 @@ function ofStuckKeys(all: readonly ProbedOutage[], baseline: KeyBaseline, run: R
 	// A fresh start repeats the run until its first success.
 	if (!run.attempts.some(isServed)) return left.map((outage) => lasting(outage, doubtAbout(outage), run));
 	const nodes = left.map((outage) => baseline.servingNodeOf(outage));
-	return [...new Set(nodes)].map((node) =>
-		byFreshStart(
-			left.filter((_, i) => nodes[i] === node),
+	return [...new Set(nodes)].map((node) => {
+		const atNode = left.filter((_, i) => nodes[i] === node);
+		return byReplay(
+			atNode,
 			node,
-			baseline,
+			run.attempts.filter(({ type }) => type !== 'fail'),
 			run,
-		),
-	);
+		);
+	});
 }
 
-/** Sends a fresh start what may have changed these keys, and then their failed requests. */
-function byFreshStart(
+/** An operation that ended in `info` may not have taken effect, so a second replay leaves those out. */
+function byReplay(
 	outages: readonly ProbedOutage[],
 	node: NodeId,
-	baseline: KeyBaseline,
+	effective: readonly RecoveryAttempt[],
 	run: RecoveredRun,
 ): RunFinding {
-	const requests = outages.map(({ failed }) => failed.at(-1)!);
-	const probes = Array.from({ length: keyRetries }, () => requests).flat();
-	const failed = new Set(outages.flatMap((outage) => outage.failed));
-	const served = run.attempts.filter((one) => isServed(one) && one.node === node);
-	const first = served.find(({ kind }) => kind === requests[0]!.kind) ?? served[0] ?? run.attempts.find(isServed)!;
-	const changes = attemptsOnKeys(outages, first, run).filter((one) => one.type !== 'fail' && !failed.has(one));
-	const isCleared = (outage: ProbedOutage, { attempts }: RecordedRun): boolean => {
-		const request = outage.failed.at(-1)!;
-		const answers = attempts.slice(-probes.length).filter((one) => kindOnKey(one) === kindOnKey(request));
-		if (answers.some(isServed)) return false;
-		const servesKey = (one: RecoveryAttempt): boolean => isServed(one) && keyOf(one) === keyOf(request);
-		const lacksData = changes.some(servesKey) && !attempts.some(servesKey);
-		const failsAlike = !lacksData && answers.some((one) => codeOf(one) === codeOf(request));
-		// Any other failure shows nothing, so the control run decides.
-		return failsAlike || baseline.hasStuckKeys(outage);
+	const replay = new KeyReplay(outages, node, effective, run);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const left = outages.filter((outage) => control instanceof Error || !replay.failsAlike(outage, control));
+		const certain = replay.changes.filter(({ type }) => type === 'ok');
+		if (left.length > 0 && certain.length < replay.changes.length) return [byReplay(left, node, certain, run)];
+		return left.map((outage) => lasting(outage, doubtAbout(outage), run));
 	};
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] =>
-		outages
-			.filter((outage) => control instanceof Error || !isCleared(outage, control))
-			.map((outage) => lasting(outage, doubtAbout(outage), run));
-	return { checker, level: 'open', control: freshStartWith([...changes, ...probes], first, run), conclude };
+	return { checker, level: 'open', control: replay.spec, conclude };
 }
 
 function attemptsOnKeys(
