@@ -1002,6 +1002,25 @@ describe('a rare key that a crash has locked', () => {
 		expect(await until(9)).toBe(true);
 	});
 
+	describe.each<[string, (value: number) => boolean]>([
+		['a key that sells out before the crash', (value) => value % 50 === 7 && value > 7],
+		['a key that sells out after the crash', (value) => value % 50 === 7 && value > 200],
+		['a key that is always refused', (value) => value % 50 === 7],
+		['many keys that sell out', (value) => value % 5 === 2 && value > 400],
+	])('with one refusal, beside %s', (_, isSoldOut) => {
+		it.each([true, false])('is to review only if it stays locked (a fresh start has its data: %s)', async (hasData) => {
+			let exists = false;
+			const until = (end: number) =>
+				verdictWith((one) => {
+					exists = one.value > 0 && (exists || one.value === 20);
+					if (isSoldOut(one.value)) return 'status 409';
+					return exists || hasData ? one.value === 400 && lock(end, one) : isRare(one.value) && 'status 409';
+				});
+			expect(await until(Infinity)).toBe('unknown');
+			expect(await until(9)).toBe(true);
+		});
+	});
+
 	it('is valid if it is sold out like another key, because its restock got lost', async () => {
 		let stock = 0;
 		const valid = await verdictWith(({ value, since }) => {

@@ -126,9 +126,13 @@ function byControlRun(refused: readonly ProbedOutage[], run: RecoveredRun): read
 	return refused.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
 }
 
+/** Only refusals that a success on their key follows count as usual. A key that is sold out says nothing about another one. */
 function unexplainedBy(usual: readonly RecoveryAttempt[], refused: readonly ProbedOutage[]): readonly ProbedOutage[] {
+	const untilLastSuccess = groupBy(usual, kindOnKey).flatMap((ofKey) =>
+		ofKey.slice(0, ofKey.findLastIndex(isServed) + 1),
+	);
 	return refused.filter((outage) => {
-		const ofKind = usual.filter(({ kind }) => kind === outage.kind);
+		const ofKind = untilLastSuccess.filter(({ kind }) => kind === outage.kind);
 		return wasRetried(outage) || !isOrdinarySeries(outage.failed, ofKind);
 	});
 }
