@@ -167,7 +167,7 @@ class RecoveryWait {
 		await this.#look();
 	}
 
-	/** A key that is refused or has never worked may be meant to fail, so nobody waits until the deadline for it. */
+	/** A key that may be meant to fail gets some retries instead of a wait until the deadline. */
 	async untilKeysAreRetried(): Promise<void> {
 		await eventually(this.#run, {
 			what: 'keys to work again',
@@ -321,7 +321,7 @@ class RecoveryWait {
 	get #keysToRetry(): readonly OutageProbes[] {
 		const refused = this.#refusedKeys.map(({ result }) => result);
 		return [
-			...this.#outages.filter(({ result }) => result.hasNeverWorked && !hasNoReply(result.last)),
+			...this.#outages.filter(({ result }) => result.scope === 'key' && !result.isAwaited && !hasNoReply(result.last)),
 			...this.#refusedKeys.filter(({ result }) => needsRetries(result, refused, this.#task.spec)),
 		].filter((one) => isOpen(one) && !wasRetried(one.result));
 	}

@@ -137,7 +137,6 @@ function unusableKeys(
 			answeredAt: Number.NEGATIVE_INFINITY,
 			from: attempts.at(-1)!.from,
 			isAwaited: false,
-			hasNeverWorked: true,
 			ordinary: [],
 		}));
 }
@@ -191,8 +190,7 @@ function failingKeys(
 		const isAwaited = lastServed !== undefined;
 		const failed = [first, ...others] as const;
 		const ordinary = refusals.filter((symptom) => !errors.some((one) => locked.has(one) && symptomOf(one) === symptom));
-		const hasNeverWorked = !ofKind.some(isAnswered);
-		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, hasNeverWorked, ordinary }];
+		return [{ scope: 'key', kind, nodes, failed, lastServed, answeredAt, from, isAwaited, ordinary }];
 	};
 	// The last attempt at a node that serves other keys may have failed too.
 	const isAtServingNode = ({ failed }: Outage): boolean => {
@@ -209,7 +207,6 @@ function failingKeys(
 		nodes: [outage.failed[0].node],
 		lastServed: undefined,
 		isAwaited: false,
-		hasNeverWorked: false,
 		ordinary: [...outage.ordinary, ...redirects],
 	});
 	return keys.flatMap((ofKey) => [

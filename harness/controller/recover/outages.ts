@@ -25,7 +25,7 @@ import type { Events } from './suspect-errors.ts';
 
 /** A kind of operation that has failed since its last answer. */
 export interface Outage {
-	/** Whether it fails at all nodes, for the clients of one, or for one key. */
+	/** Whether it fails at all nodes, for the clients of one, or for one key. Operations without keys count as those of one key. */
 	readonly scope: 'cluster' | 'node' | 'key';
 	readonly kind: string;
 	/** An answer of any of these nodes ends it. */
@@ -40,8 +40,6 @@ export interface Outage {
 	readonly from: number;
 	/** False if the node may be a standby, or the failures of a key may depend on the request. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
-	/** For a key: whether no node has ever answered this kind for it. */
-	readonly hasNeverWorked?: boolean;
 	/** Whether working nodes fail some requests in the same way. */
 	readonly mayDependOnInput?: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */
@@ -106,6 +104,13 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 	const contacts = contactsOf(test.program, test.nodes);
 	const whole = outageAmong(attempts);
 	const outages: Outage[] = whole ? [{ ...whole, scope: 'cluster', nodes: contacts, isAwaited: true }] : [];
+	outages.push(
+		...errorsToRetry(
+			healed.filter((one) => byChance.has(one)),
+			attempts,
+			[...refusals],
+		),
+	);
 	if (contacts.length === 1) return outages;
 	for (const stream of streams) {
 		const outage = outageAmong(stream);
@@ -117,6 +122,31 @@ function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes
 		if (isAwaited || faults.length > 0) outages.push({ ...outage, scope: 'node', nodes: [node], isAwaited, ordinary });
 	}
 	return outages;
+}
+
+/** Only retries show that the last errors of a node were chance. `findKeyOutages` has those with a key, and `findRefusedKeys` the refusals. */
+function errorsToRetry(
+	latest: readonly RecoveryAttempt[],
+	attempts: readonly RecoveryAttempt[],
+	ordinary: readonly string[],
+): readonly Outage[] {
+	const errors = latest.filter((one) => one.key === undefined && !mayBeRefusal(one));
+	return groupBy(errors, kindAtNode).map((failed) => {
+		const { kind, node } = failed[0];
+		const answeredAt = attempts.findLast((one) => one.node === node && isAnswered(one))?.to ?? Number.NEGATIVE_INFINITY;
+		const { from } = failed.at(-1)!;
+		return {
+			scope: 'key',
+			kind,
+			nodes: [node],
+			failed,
+			lastServed: undefined,
+			answeredAt,
+			from,
+			isAwaited: false,
+			ordinary,
+		};
+	});
 }
 
 function sinceLastAnswer(

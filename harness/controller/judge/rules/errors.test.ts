@@ -1068,6 +1068,67 @@ describe.each(['busy', 'status 500', 'status 423', 'declined'])(
 	},
 );
 
+describe.each(['busy', 'status 500', 'status 503'])('one `%s` that looks like the usual ones', (error) => {
+	const verdictWith = async (operationOf: (value: number) => Invocation, fails: (request: Request) => boolean) => {
+		const system = failing((one) => fails(one) && error);
+		const operations = () => fromFunction((_, value) => operationOf(value));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		const schedule = 'at 1s crash all for 10ms';
+		return (await run({ system: { ...system, workloads }, seed: 1, schedule })).verdict.valid;
+	};
+	const isRare = (value: number): boolean => value < 60 || (value >= 400 && value < 406);
+	const rareKey = (value: number): Invocation => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value });
+	const rareKind = (value: number): Invocation => ({ f: value < 200 || value === 400 ? 'put' : 'get', value });
+
+	it('is reported if one node fails its key for good', async () => {
+		const until = (end: number) =>
+			verdictWith(
+				rareKey,
+				(one) => one.chance(0.2) || (one.node === 'n2' && isRare(one.value) && between(0, end, one.since)),
+			);
+		expect(await until(Infinity)).not.toBe(true);
+		expect(await until(8)).toBe(true);
+	});
+
+	it('is reported if its request fails for good, unless it also does so without faults', async () => {
+		expect(
+			await verdictWith(rareKey, (one) =>
+				one.value === 405 ? one.since !== undefined : !isRare(one.value) && one.chance(0.2),
+			),
+		).not.toBe(true);
+		expect(await verdictWith(rareKey, (one) => one.value === 405 || (!isRare(one.value) && one.chance(0.2)))).toBe(
+			true,
+		);
+	});
+
+	it('is not invalid if only early inputs get it, but is if a warm-up never ends', async () => {
+		const isHit = ({ value, chance }: Request) => value === 400 || (value < 180 && chance(0.2));
+		expect(await verdictWith(rareKind, isHit)).not.toBe(false);
+		const warmsUp = ({ now, since, chance }: Request) => (now < 3 || since !== undefined) && chance(0.2);
+		expect(await verdictWith((value) => ({ f: 'put', value }), warmsUp)).toBe(false);
+	});
+
+	describe.each<[string, (request: Request) => boolean]>([
+		['the run', ({ chance }) => chance(0.2)],
+		[
+			'only the control run',
+			({ now, since, value }) => since === undefined && now > 1 && value < 200 && value % 3 === 0,
+		],
+	])('of %s', (_, isUsual) => {
+		const withLast = (fails: (request: Request) => boolean) =>
+			verdictWith(rareKind, (one) => (one.type === 'put' && fails(one)) || isUsual(one));
+
+		it('is reported if its kind fails for good', async () => {
+			expect(await withLast(({ since }) => between(4, Infinity, since))).not.toBe(true);
+			expect(await withLast(({ since }) => between(4, 7, since))).toBe(true);
+		});
+
+		it('is valid if its input causes it', async () => {
+			expect(await withLast(({ value }) => value === 400)).toBe(true);
+		});
+	});
+});
+
 it('sees rare errors on all other keys beside a flaky one', async () => {
 	const from = async (hasBegun: (request: Request) => boolean) => {
 		const system = failing(

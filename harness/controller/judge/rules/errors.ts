@@ -20,6 +20,7 @@ import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutF
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { ifRateHasRisen } from './error-rates.ts';
+import { ErrorReplay } from './error-replay.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
 import { accusationOf } from './outages.ts';
@@ -51,7 +52,7 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		const unproven = further.filter((errors) => isUnprobed(errors) || hasOrdinaryProbes(errors, baseline));
 		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
 		const findings = [
-			...findingsOf(proven, run),
+			...unlessInputsCauseThem(proven, baseline, run),
 			...unproven.map((errors) => ofUnknownLength(errors, run)),
 			...unreported(suspects, further).flatMap((errors) =>
 				ifRateHasRisen(errors, run, baseline, (risen, reason) => itemOf(risen, run, reason)),
@@ -65,6 +66,24 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 	};
 	const steps = suspects.some(isEndless) ? [checker] : [];
 	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
+}
+
+/** Errors that the control run has too count as endless only if their probes need the fault to fail. */
+function unlessInputsCauseThem(
+	proven: readonly SuspectErrors[],
+	baseline: ErrorBaseline,
+	run: RecordedRun,
+): readonly RunFinding[] {
+	const doubtful = proven.filter(isProbed).filter((errors) => isEndless(errors) && baseline.hasAnyOf(errors));
+	if (doubtful.length === 0) return findingsOf(proven, run);
+	const replay = new ErrorReplay(doubtful, run);
+	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+		const ofInputs = doubtful.filter((errors) => control instanceof Error || replay.failsAlike(errors, control));
+		const others = proven.filter((errors) => !ofInputs.some((one) => one === errors));
+		const reason = 'The probes have repeated requests that may fail without faults too';
+		return [...findingsOf(others, run), ...ofInputs.map((errors) => itemOf(errors, run, reason))];
+	};
+	return [{ checker, level: 'open', control: replay.spec, conclude }];
 }
 
 /** One suspect for each other kind and symptom that lasts until the end. */

@@ -34,10 +34,10 @@ export class KeyBaseline {
 
 	/** Whether a key may fail this often in a row without a fault. */
 	explains(outage: ProbedOutage): boolean {
-		return this.hasFailureOf(outage) && (this.isChance(outage) || this.#hasStuckKeys(outage));
+		return this.hasFailureOf(outage) && (this.#isChance(outage) || this.#hasStuckKeys(outage));
 	}
 
-	isChance(outage: ProbedOutage): boolean {
+	#isChance(outage: ProbedOutage): boolean {
 		return isChanceOnKey(outage.failed.length, this.#comparableWith(outage), failsLike(outage));
 	}
 

@@ -1,5 +1,5 @@
 /** After the healing, each key works again, also one that the clients have left behind. */
-import { contactsOf, type NodeId } from '../../../model/index.ts';
+import { contactsOf } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
 	fromFirstToLast,
@@ -21,7 +21,7 @@ import type { RuleContext, RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
 import { freshStartWith } from './fresh-start.ts';
 import { KeyBaseline } from './key-baseline.ts';
-import { KeyReplay } from './key-replay.ts';
+import { unlessReplayFails } from './key-replay.ts';
 import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
 
 const checker = 'recovery';
@@ -90,9 +90,7 @@ function beyondUsual(
 	const ended = suspects
 		.filter((one) => !isEndless(one))
 		.map((one) => (baseline.hasFailureOf(one) ? one : sinceFirstFailure(one, run)));
-	const stuck = suspects
-		.filter((one) => isEndless(one) && !endless.includes(one))
-		.filter((one) => one.hasNeverWorked || !baseline.isChance(one));
+	const stuck = suspects.filter((one) => isEndless(one) && !endless.includes(one));
 	return [
 		...endless.map((outage) => lasting(outage, doubtAbout(outage), run)),
 		...(mayAccuse ? ofStuckKeys(stuck, baseline, run) : []),
@@ -144,38 +142,14 @@ function undisturbedIn({ attempts, faults, recovery }: RecoveredRun): readonly R
 	return [...attempts.filter(({ to }) => to < firstFaultAt(faults)), ...betweenSuccesses];
 }
 
-/** Chance does not explain the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
+/** Probes have not ended the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
 function ofStuckKeys(all: readonly ProbedOutage[], baseline: KeyBaseline, run: RecoveredRun): readonly RunFinding[] {
 	const left = all.filter((outage) => !baseline.hasOnSameKey(outage));
-	// A fresh start repeats the run until its first success.
-	if (!run.attempts.some(isServed)) return left.map((outage) => lasting(outage, doubtAbout(outage), run));
 	const nodes = left.map((outage) => baseline.servingNodeOf(outage));
-	return [...new Set(nodes)].map((node) => {
+	return [...new Set(nodes)].flatMap((node) => {
 		const atNode = left.filter((_, i) => nodes[i] === node);
-		return byReplay(
-			atNode,
-			node,
-			run.attempts.filter(({ type }) => type !== 'fail'),
-			run,
-		);
+		return unlessReplayFails(atNode, node, (outage) => lasting(outage, doubtAbout(outage), run), run);
 	});
-}
-
-/** An operation that ended in `info` may not have taken effect, so a second replay leaves those out. */
-function byReplay(
-	outages: readonly ProbedOutage[],
-	node: NodeId,
-	effective: readonly RecoveryAttempt[],
-	run: RecoveredRun,
-): RunFinding {
-	const replay = new KeyReplay(outages, node, effective, run);
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const left = outages.filter((outage) => control instanceof Error || !replay.failsAlike(outage, control));
-		const certain = replay.changes.filter(({ type }) => type === 'ok');
-		if (left.length > 0 && certain.length < replay.changes.length) return [byReplay(left, node, certain, run)];
-		return left.map((outage) => lasting(outage, doubtAbout(outage), run));
-	};
-	return { checker, level: 'open', control: replay.spec, conclude };
 }
 
 function attemptsOnKeys(
@@ -196,10 +170,12 @@ function sinceFirstFailure(outage: ProbedOutage, { recovery, faults }: Recovered
 	return { ...outage, from: Math.max(recovery.from, outage.failed[0].from) };
 }
 
-function doubtAbout({ isAwaited, isConfirmed, lastServed, last }: ProbedOutage): string {
+function doubtAbout({ failed, isAwaited, isConfirmed, lastServed, last }: ProbedOutage): string {
 	if (isAnswered(last)) return 'The key may have stayed locked, or the system may refuse these requests on purpose';
 	if (!isConfirmed)
 		return "The system may only have rejected the probes as duplicates. If so, return `outcome: 'refused'` from the client";
+	if (failed[0].key === undefined)
+		return 'Some requests fail in this way without faults too, but retries have not helped these';
 	if (isAwaited) return 'Other keys work, and the system may fail these requests on purpose';
 	return lastServed
 		? 'The key still answers an earlier request, so the failures may depend on the input'

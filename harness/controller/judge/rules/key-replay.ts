@@ -6,10 +6,38 @@ import { codeOf, invocationOf, isServed, keyOf, type RecoveryAttempt } from '../
 import { keyRetries } from '../../recover/key-outages.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { onlyStartWithObjects } from '../control-runs.ts';
+import type { RunFinding } from '../finding.ts';
 import { startAndProbes } from './fresh-start.ts';
 
+/**
+ * Reports the outages that a fresh start with the same data does not have. An operation that ended in `info` may not have taken
+ * effect, so a second replay leaves those out.
+ *
+ * @param node serves their requests after a start
+ */
+export function unlessReplayFails(
+	all: readonly ProbedOutage[],
+	node: NodeId,
+	findingOf: (outage: ProbedOutage) => RunFinding,
+	run: RecordedRun,
+): readonly RunFinding[] {
+	// A fresh start repeats the run until its first success.
+	if (!run.attempts.some(isServed)) return all.map(findingOf);
+	const byReplay = (outages: readonly ProbedOutage[], effective: readonly RecoveryAttempt[]): readonly RunFinding[] => {
+		const replay = new KeyReplay(outages, node, effective, run);
+		const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
+			const left = outages.filter((outage) => control instanceof Error || !replay.failsAlike(outage, control));
+			const certain = replay.changes.filter(({ type }) => type === 'ok');
+			return left.length > 0 && certain.length < replay.changes.length ? byReplay(left, certain) : left.map(findingOf);
+		};
+		return [{ checker: 'recovery', level: 'open', control: replay.spec, conclude }];
+	};
+	const effective = run.attempts.filter(({ type }) => type !== 'fail');
+	return byReplay(all, effective);
+}
+
 /** Sends a fresh start what may have changed some keys, and then their failed requests. */
-export class KeyReplay {
+class KeyReplay {
 	readonly spec: RunSpec;
 	readonly changes: readonly RecoveryAttempt[];
 	readonly #probes: readonly RecoveryAttempt[];
