@@ -102,7 +102,7 @@ function failureOfNode({ at, type, message, exit }: Anomaly): readonly StoryStep
 	const texts: Readonly<Record<string, string>> = {
 		'failed-start': `${node} does not come up`,
 		'node-crashed': exit?.process === 'child' ? `a child process of ${node} exits` : `${node} exits`,
-		'no-recovery': 'no fault is active from now on, but the errors never end',
+		'no-recovery': 'no fault is active, but the errors never end',
 	};
 	const text = texts[type];
 	if (text !== undefined) return [{ time, kind: 'anomaly', subject: node, text }];
