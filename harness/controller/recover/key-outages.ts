@@ -24,7 +24,7 @@ import { isOrdinarySeries, recoveredNanos } from './baseline.ts';
 import { firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Outage } from './outages.ts';
 import type { ProbedOutage } from './probe-series.ts';
-import { finalRefusalsOfKeys } from './refusals.ts';
+import { finalRefusalsOfKeys, rareRefusalsAtNodes } from './refusals.ts';
 import type { Events } from './suspect-errors.ts';
 
 /** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
@@ -43,7 +43,35 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 }
 
 /** The keys whose last answer is a refusal after a fault. The attempts of a kind without keys count as those of one key. */
-export function findRefusedKeys(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
+export function findRefusedKeys(test: PreparedTest, events: Events): readonly Outage[] {
+	return [...refusedByCluster(test, events), ...refusedByOneNode(test, events)];
+}
+
+function refusedByOneNode(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
+	if (faults.length === 0 || contactsOf(test.program, test.nodes).length === 1 || attempts.every(isServed)) return [];
+	const mustSucceed = attempts.filter(({ f }) => !test.workload.mayAlwaysFail?.includes(f));
+	const since = healedAtOf(faults, test.options) + recoveredNanos;
+	return rareRefusalsAtNodes(mustSucceed, since, firstFaultAt(faults)).map((failed) => {
+		const [first] = failed;
+		const served = attempts.findLast(
+			(one) => isServed(one) && one.node === first.node && kindOnKey(one) === kindOnKey(first),
+		);
+		return {
+			scope: 'key',
+			kind: first.kind,
+			nodes: [first.node],
+			failed,
+			lastServed: undefined,
+			answeredAt: served?.to ?? Number.NEGATIVE_INFINITY,
+			from: attempts.at(-1)!.from,
+			isAwaited: false,
+			mayDependOnInput: true,
+			ordinary: [],
+		};
+	});
+}
+
+function refusedByCluster(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
 	const nodes = contactsOf(test.program, test.nodes);
 	const faultAt = firstFaultAt(faults);
 	const isSuspect = (one: RecoveryAttempt): boolean =>

@@ -1129,6 +1129,32 @@ describe.each(['busy', 'status 500', 'status 503'])('one `%s` that looks like th
 	});
 });
 
+describe.each(['moved', 'status 409'])('a rare key that gets `%s` at only one node', (error) => {
+	const isRare = (value: number): boolean => value >= 400 && value < 406;
+	const outcomeWith = (fails: (request: Request) => boolean) => {
+		const system = failing((one) => one.node === 'n2' && isRare(one.value) && fails(one) && error);
+		const operations = () =>
+			fromFunction((_, value) => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value }));
+		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+	};
+
+	it('is to review if that needs the fault and lasts', async () => {
+		expect(await outcomeWith(({ since }) => since !== undefined)).toEqual([
+			'unknown',
+			expect.stringMatching(/^errors of put without end/),
+		]);
+	});
+
+	it('is valid if it works again in time', async () => {
+		expect(await outcomeWith(({ since }) => between(0, 8, since))).toEqual([true]);
+	});
+
+	it('is valid if that needs no fault', async () => {
+		expect(await outcomeWith(() => true)).toEqual([true]);
+	});
+});
+
 it('sees rare errors on all other keys beside a flaky one', async () => {
 	const from = async (hasBegun: (request: Request) => boolean) => {
 		const system = failing(

@@ -32,6 +32,11 @@ export class KeyBaseline {
 			.some((one) => (this.#onWorkingKeys.has(one) ? one.outcome !== 'redirected' : !outage.isAwaited));
 	}
 
+	/** Whether it consists of redirections, and some node redirects its kind too. */
+	hasRedirectOf(outage: ProbedOutage): boolean {
+		return outage.failed[0].outcome === 'redirected' && this.#attempts.some(failsLike(outage));
+	}
+
 	/** Whether a key may fail this often in a row without a fault. */
 	explains(outage: ProbedOutage): boolean {
 		return this.hasFailureOf(outage) && (this.#isChance(outage) || this.#hasStuckKeys(outage));

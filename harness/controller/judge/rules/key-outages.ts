@@ -112,7 +112,7 @@ function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFin
 function byControlRun(refused: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
 		const baseline = new KeyBaseline(attemptsOf(control));
-		const left = unexplainedBy(attemptsOf(control), refused);
+		const left = unexplainedBy(attemptsOf(control), refused).filter((outage) => !baseline.hasRedirectOf(outage));
 		const findings = ofStuckKeys(left, baseline, run);
 		if (findings.length === 0 || left.every(wasRetried) || !isRepeatable(run)) return findings;
 		const keys = new Set(left.map(({ failed }) => kindOnKey(failed[0])));
@@ -139,7 +139,12 @@ function unexplainedBy(usual: readonly RecoveryAttempt[], refused: readonly Prob
 function undisturbedIn({ attempts, faults, recovery }: RecoveredRun): readonly RecoveryAttempt[] {
 	const healed = attempts.filter(({ from }) => from >= recovery.from);
 	const betweenSuccesses = groupBy(healed, kindOnKey).flatMap((ofKey) => fromFirstToLast(ofKey, isServed));
-	return [...attempts.filter(({ to }) => to < firstFaultAt(faults)), ...betweenSuccesses];
+	// Other nodes may have served a key that one node refuses.
+	const suspect = new Set(recovery.refusedKeys.flatMap(({ failed }) => failed));
+	return [
+		...attempts.filter(({ to }) => to < firstFaultAt(faults)),
+		...betweenSuccesses.filter((one) => !suspect.has(one)),
+	];
 }
 
 /** Probes have not ended the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
