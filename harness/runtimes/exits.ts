@@ -61,13 +61,19 @@ export function signalOfCode(code: number): string | undefined {
 
 /** What Go and the JVM print for a fatal signal. Go then exits with code 2, and the JVM aborts. */
 const signalReport = /^(?:\[signal |# {2})(SIG(?:SEGV|BUS|ILL|FPE))\b|^(SIG(?:SEGV|BUS|ILL|FPE)): /;
-const sanitizerReport = /(?:ERROR|WARNING|SUMMARY): (\w+Sanitizer)\b/;
+const sanitizerReport = /^(?:==\S+== ?)?(?:ERROR|WARNING|SUMMARY): (\w+Sanitizer)\b/;
 
 /** The cause of a crash, which no program intends: `SIGSEGV`, `AddressSanitizer`. Undefined for any other exit. */
 export function crashOf({ signal, log }: Pick<ProcessEnd, 'signal' | 'log'>): string | undefined {
 	const reported = (report: RegExp): string | undefined =>
 		log.map((line) => report.exec(line)?.slice(1).find(Boolean)).findLast(Boolean);
 	return reported(sanitizerReport) ?? (isCrashSignal(signal) ? signal : reported(signalReport));
+}
+
+/** A log may only quote a report. A runtime that prints one aborts right after it, or exits with an error. */
+export function endsInCrash({ code, signal, lastLines }: ProcessEnd): boolean {
+	const hasGivenUp = signal === undefined ? code !== 0 : signal === 'SIGABRT';
+	return isCrashSignal(signal) || (hasGivenUp && crashOf({ log: lastLines }) !== undefined);
 }
 
 /** Whether a process that was asked to stop has failed instead. It may exit with any code. */

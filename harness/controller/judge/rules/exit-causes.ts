@@ -1,6 +1,6 @@
 /** What came before an exit that no fault has ordered. */
 import { type FaultEvent, isConnectionFault, isDamage, isDiskError, serverOf, traitsOf } from '../../../model/index.ts';
-import { crashOf, type Exit } from '../../../runtimes/exits.ts';
+import { crashOf, type Exit, endsInCrash } from '../../../runtimes/exits.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 
 /** A process that exits later than this after a disk error, while the disk works again, has survived that error. */
@@ -26,7 +26,7 @@ export function causeOfExit(exit: Exit, run: RecordedRun): ExitCause {
 	const hasDiskError = followsDiskError(exit, onNode, run);
 	const isDamaged = onNode.some(({ fault }) => isDamage(fault.kind, run.test.system));
 	if (crashOf(exit) !== undefined) {
-		if (exit.code !== 0 || exit.signal !== undefined) return hasDiskError || isDamaged ? 'crash-on-disk' : 'crash';
+		if (endsInCrash(exit)) return hasDiskError || isDamaged ? 'crash-on-disk' : 'crash';
 		// Only the log says that it has crashed, so that cannot make the exit invalid. It rules out every excuse.
 		const isUnprovoked = exit.process === 'server' && before.length === 0;
 		return isUnprovoked && !isFirstStart(exit) && !isDocumented(exit, run) ? 'no-fault' : 'crash-report';

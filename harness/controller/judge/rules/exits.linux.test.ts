@@ -72,6 +72,22 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf('quote request')).toMatchObject(invalid(/code 0/));
 		});
 
+		describe.each(['kill -9 $$', 'sleep 2; exit 1'])('that a helper logs before `%s`', (end) => {
+			const report = '==7==ERROR: AddressSanitizer: heap-use-after-free';
+			const verdictWith = (line: string) => {
+				const script = `sh -c 'echo "${line}"; ${end}' & exec "$@"`;
+				return verdictOf({ command: ['sh', '-c', script, 'sh', ...server('zero never')] });
+			};
+
+			it('is to review', async () => {
+				expect(await verdictWith(report)).toMatchObject(toReview('exit of a child of api by AddressSanitizer'));
+			});
+
+			it('is no report in the middle of a line', async () => {
+				expect((await verdictWith(`ticket 7: ${report}`)).valid).toBe((await verdictWith('ticket 7')).valid);
+			});
+		});
+
 		it('is to review if a server logs it before a documented exit', async () => {
 			const documented = { command: server('quote request'), documentedExits: ['AddressSanitizer'] };
 			expect(await verdictOf(documented)).toMatchObject(toReview('exit of api by AddressSanitizer'));
