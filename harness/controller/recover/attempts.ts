@@ -175,6 +175,16 @@ export function kindOnKey({ kind, key }: RecoveryAttempt): string {
 	return `${kind} ${JSON.stringify(key)}`;
 }
 
+/** The same for one kind on one key at one node. */
+export function kindOnKeyAtNode(attempt: RecoveryAttempt): string {
+	return `${attempt.node} ${kindOnKey(attempt)}`;
+}
+
+/** The same for one kind with one symptom. */
+export function kindWithSymptom(attempt: RecoveryAttempt): string {
+	return `${attempt.kind} ${symptomOf(attempt)}`;
+}
+
 /** The same for all kinds on one key. */
 export function keyOf({ key }: RecoveryAttempt): string {
 	return JSON.stringify(key);
@@ -182,7 +192,7 @@ export function keyOf({ key }: RecoveryAttempt): string {
 
 /** The attempts of each kind on each key: at all nodes together, and again at each node. */
 export function keyStreamsOf(attempts: readonly RecoveryAttempt[]): readonly SomeAttempts[] {
-	return [...groupBy(attempts, kindOnKey), ...groupBy(attempts, (one) => `${one.node} ${kindOnKey(one)}`)];
+	return [...groupBy(attempts, kindOnKey), ...groupBy(attempts, kindOnKeyAtNode)];
 }
 
 /** The attempts of each kind at each node, from its first answer to its last. The node worked during the failures among them. */

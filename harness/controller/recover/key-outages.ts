@@ -14,6 +14,7 @@ import {
 	keyOf,
 	kindAtNode,
 	kindOnKey,
+	kindOnKeyAtNode,
 	mayBeLock,
 	mayBeRefusal,
 	onWorkingKeys,
@@ -53,9 +54,7 @@ function refusedByOneNode(test: PreparedTest, { attempts, faults }: Events): rea
 	const since = healedAtOf(faults, test.options) + recoveredNanos;
 	return rareRefusalsAtNodes(mustSucceed, since, firstFaultAt(faults)).map((failed) => {
 		const [first] = failed;
-		const served = attempts.findLast(
-			(one) => isServed(one) && one.node === first.node && kindOnKey(one) === kindOnKey(first),
-		);
+		const served = attempts.findLast((one) => isServed(one) && kindOnKeyAtNode(one) === kindOnKeyAtNode(first));
 		return {
 			scope: 'key',
 			kind: first.kind,

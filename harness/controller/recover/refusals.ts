@@ -7,7 +7,8 @@ import {
 	isServed,
 	keyStreamsOf,
 	kindAtNode,
-	kindOnKey,
+	kindOnKeyAtNode,
+	kindWithSymptom,
 	mayBeLock,
 	mayBeRefusal,
 	type RecoveryAttempt,
@@ -88,20 +89,18 @@ export function rareRefusalsAtNodes(
 	since: number,
 	faultAt: number,
 ): readonly SomeAttempts[] {
-	const idOf = (one: RecoveryAttempt): string => `${one.kind} ${symptomOf(one)}`;
-	const placeOf = (one: RecoveryAttempt): string => `${one.node} ${kindOnKey(one)}`;
 	const settled = all.filter(({ from }) => from >= since);
 	const { refused } = lastingRefusals(all, settled, since, faultAt);
-	const known = new Set([...all.filter(({ to }) => to < faultAt), ...refused].map(idOf));
+	const known = new Set([...all.filter(({ to }) => to < faultAt), ...refused].map(kindWithSymptom));
 	const answering = new Set(settled.filter(isAnswered).map(kindAtNode));
 	const isDeclined = (one: RecoveryAttempt): boolean =>
 		mayBeLock(one) || (one.outcome === 'redirected' && one.key !== undefined);
-	const final = groupBy(settled, placeOf).flatMap((stream) =>
+	const final = groupBy(settled, kindOnKeyAtNode).flatMap((stream) =>
 		stream.slice(stream.findLastIndex((one) => isAnswered(one) && !isDeclined(one)) + 1),
 	);
 	return groupBy(
-		final.filter((one) => isDeclined(one) && !known.has(idOf(one)) && answering.has(kindAtNode(one))),
-		placeOf,
+		final.filter((one) => isDeclined(one) && !known.has(kindWithSymptom(one)) && answering.has(kindAtNode(one))),
+		kindOnKeyAtNode,
 	);
 }
 
@@ -131,7 +130,7 @@ function unseenRefusals(
 ): ReadonlyMap<RecoveryAttempt, 'new' | 'unclear'> {
 	const unseen = new Map<RecoveryAttempt, 'new' | 'unclear'>();
 	const ofData = after.filter((one) => isRefused(one) && !isRefusedRegardlessOfData(one));
-	for (const alike of groupBy([...ofData, ...lastingRedirects(after)], (one) => `${one.kind} ${symptomOf(one)}`)) {
+	for (const alike of groupBy([...ofData, ...lastingRedirects(after)], kindWithSymptom)) {
 		const isOfKind = ({ kind }: RecoveryAttempt): boolean => kind === alike[0].kind;
 		const earlier = before.filter(isOfKind);
 		if (earlier.some((one) => symptomOf(one) === symptomOf(alike[0]))) continue;

@@ -8,6 +8,7 @@ import {
 	hasFailed,
 	isAnswered,
 	kindOnKey,
+	kindOnKeyAtNode,
 	type RecoveryAttempt,
 } from './attempts.ts';
 import { firstFaultAt } from './calm-periods.ts';
@@ -55,10 +56,9 @@ function isErrorStatus({ outcome, status }: AttemptEnd): boolean {
 
 /** Whether several nodes fail keys that another one answers, and none fails a key that it has answered. */
 function followShards(failed: readonly RecoveryAttempt[], answers: readonly RecoveryAttempt[]): boolean {
-	const placeOf = (one: RecoveryAttempt): string => `${one.node} ${kindOnKey(one)}`;
-	const answeredAt = new Map(answers.toReversed().map((one) => [placeOf(one), one.to]));
-	if (failed.some((one) => (answeredAt.get(placeOf(one)) ?? Number.POSITIVE_INFINITY) < one.from)) return false;
+	const answeredAt = new Map(answers.toReversed().map((one) => [kindOnKeyAtNode(one), one.to]));
+	if (failed.some((one) => (answeredAt.get(kindOnKeyAtNode(one)) ?? Number.POSITIVE_INFINITY) < one.from)) return false;
 	const working = new Set(answers.map(kindOnKey));
-	const foreign = failed.filter((one) => working.has(kindOnKey(one)) && !answeredAt.has(placeOf(one)));
+	const foreign = failed.filter((one) => working.has(kindOnKey(one)) && !answeredAt.has(kindOnKeyAtNode(one)));
 	return foreign.length >= errorsMin && groupBy(foreign, ({ node }) => node).length > 1;
 }

@@ -12,6 +12,7 @@ import {
 	isAnswered,
 	isServed,
 	kindAtNode,
+	kindWithSymptom,
 	mayBeLock,
 	mayBeRefusal,
 	onNewKeys,
@@ -288,7 +289,7 @@ class PeriodView {
 		failed: readonly RecoveryAttempt[],
 		all: readonly RecoveryAttempt[],
 	): readonly SuspectErrors[] {
-		return groupBy(failed, (one) => `${one.kind} ${symptomOf(one)}`).map((group) => {
+		return groupBy(failed, kindWithSymptom).map((group) => {
 			const first = group[0];
 			const nodes = new Set(group.map(({ node }) => node));
 			const { length: among } = attemptsAmong(group, all).filter(({ node }) => nodes.has(node));
