@@ -61,7 +61,9 @@ export function signalOfCode(code: number): string | undefined {
 
 /** What Go and the JVM print for a fatal signal. Go then exits with code 2, and the JVM aborts. */
 const signalReport = /^(?:\[signal |# {2})(SIG(?:SEGV|BUS|ILL|FPE))\b|^(SIG(?:SEGV|BUS|ILL|FPE)): /;
-const sanitizerReport = /^(?:==\S+== ?)?(?:ERROR|WARNING|SUMMARY): (\w+Sanitizer)\b/;
+/** A program goes on after a report of ThreadSanitizer, which prints the number of its reports at the exit. */
+const sanitizerReport =
+	/(?:==\S+== ?)?(?:ERROR|WARNING|SUMMARY): (\w+Sanitizer)\b|(ThreadSanitizer): reported \d+ warnings/;
 
 /** The cause of a crash, which no program intends: `SIGSEGV`, `AddressSanitizer`. Undefined for any other exit. */
 export function crashOf({ signal, log }: Pick<ProcessEnd, 'signal' | 'log'>): string | undefined {
@@ -70,10 +72,11 @@ export function crashOf({ signal, log }: Pick<ProcessEnd, 'signal' | 'log'>): st
 	return reported(sanitizerReport) ?? (isCrashSignal(signal) ? signal : reported(signalReport));
 }
 
-/** A log may only quote a report. A runtime that prints one aborts right after it, or exits with an error. */
+/** A log may only quote a report. A runtime begins a line with it, and then aborts or exits with an error. */
 export function endsInCrash({ code, signal, lastLines }: ProcessEnd): boolean {
 	const hasGivenUp = signal === undefined ? code !== 0 : signal === 'SIGABRT';
-	return isCrashSignal(signal) || (hasGivenUp && crashOf({ log: lastLines }) !== undefined);
+	const beginsWithReport = (line: string): boolean => signalReport.test(line) || line.search(sanitizerReport) === 0;
+	return isCrashSignal(signal) || (hasGivenUp && lastLines.some(beginsWithReport));
 }
 
 /** Whether a process that was asked to stop has failed instead. It may exit with any code. */

@@ -72,19 +72,25 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf('quote request')).toMatchObject(invalid(/code 0/));
 		});
 
-		describe.each(['kill -9 $$', 'sleep 2; exit 1'])('that a helper logs before `%s`', (end) => {
+		describe('that a helper logs', () => {
 			const report = '==7==ERROR: AddressSanitizer: heap-use-after-free';
-			const verdictWith = (line: string) => {
-				const script = `sh -c 'echo "${line}"; ${end}' & exec "$@"`;
-				return verdictOf({ command: ['sh', '-c', script, 'sh', ...server('zero never')] });
-			};
+			const verdictWith = (helper: string) =>
+				verdictOf({ command: ['sh', '-c', `sh -c '${helper}' & exec "$@"`, 'sh', ...server('zero never')] });
 
-			it('is to review', async () => {
-				expect(await verdictWith(report)).toMatchObject(toReview('exit of a child of api by AddressSanitizer'));
+			it.each([
+				`echo "${report}"; kill -9 $$`,
+				`echo "${report}"; sleep 2; exit 1`,
+				`echo "worker 7: ${report}"; kill -9 $$`,
+				`echo "worker 7: ${report}"; exit 1`,
+			])('is to review if it may be a quotation: %s', async (helper) => {
+				expect(await verdictWith(helper)).toMatchObject(toReview('exit of a child of api by AddressSanitizer'));
 			});
 
-			it('is no report in the middle of a line', async () => {
-				expect((await verdictWith(`ticket 7: ${report}`)).valid).toBe((await verdictWith('ticket 7')).valid);
+			it.each([
+				`echo "${report}"; exit 1`,
+				'echo "WARNING: ThreadSanitizer: data race"; sleep 2; echo "ThreadSanitizer: reported 1 warnings"; exit 66',
+			])('is invalid if it ends as a sanitizer does: %s', async (helper) => {
+				expect(await verdictWith(helper)).toMatchObject(invalid(/Sanitizer/));
 			});
 		});
 

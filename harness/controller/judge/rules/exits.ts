@@ -21,7 +21,8 @@ import { causeOfExit, type ExitCause } from './exit-causes.ts';
 /** Why an exit is only to review. */
 const doubts = {
 	'crash-on-disk': 'The process had just received a disk error, or its files were damaged',
-	'crash-report': 'The process did not fail right after the report of a crash, so its log may only quote it',
+	'crash-report':
+		'The log may only quote the report of a crash: it does not begin its line, or the process did not fail right after it',
 	'first-start': 'A later start worked. If the node needs another one, name that in its `dependsOn`',
 	'after-fault': 'It happened only after a fault, and a design may give up on purpose',
 	helper: 'It may be a worker that has failed, or a helper that answers with its exit code',
