@@ -1,3 +1,4 @@
+import type { OperationScript } from '../../../harness/generator/scripted.ts';
 import {
 	type Fields,
 	type GeneratorEvent,
@@ -18,7 +19,6 @@ import {
 	pick,
 } from './learned.ts';
 import { makeValues } from './recipe.ts';
-import type { ApiScript } from './script.ts';
 
 /** The key of `learn` operations that learn every resource, and not only as many as one run tests. */
 export const wholeApi = 'all';
@@ -26,7 +26,7 @@ export const wholeApi = 'all';
 /** The key of `learn` operations that learn how to call each operation. The first has a `CallsTask` as its value. */
 export const allCalls = 'calls';
 
-export function* learningCalls(task: JsonValue): ApiScript {
+export function* learningCalls(task: JsonValue): OperationScript {
 	let completion = yield { invocation: { f: learn, key: allCalls, value: task } };
 	while (completion.type === 'ok' && completion.value !== null)
 		completion = yield { invocation: { f: learn, key: allCalls, value: null } };
@@ -36,7 +36,7 @@ export function* learningCalls(task: JsonValue): ApiScript {
 export function* learning(
 	key?: Invocation['key'],
 	stepsMax: number = Number.POSITIVE_INFINITY,
-): ApiScript<readonly GeneratorEvent[]> {
+): OperationScript<readonly GeneratorEvent[]> {
 	const completions: GeneratorEvent[] = [];
 	while (completions.length < stepsMax) {
 		const completion = yield { invocation: { f: learn, ...(key === wholeApi && { key }), value: null } };

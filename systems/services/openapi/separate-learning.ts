@@ -1,5 +1,6 @@
 /** Decides whether a run tests objects or calls operations, and what it recalls for that from the learning runs. */
 
+import { type OperationScript, scripted } from '../../../harness/generator/scripted.ts';
 import {
 	asJson,
 	type History,
@@ -14,7 +15,6 @@ import { learning, learningCalls, wholeApi } from './invocations.ts';
 import type { LearnedLesson } from './learned.ts';
 import { learnedLessonsIn, learnedRulesIn } from './read-lessons.ts';
 import { recallingSome } from './scenario/index.ts';
-import { type ApiScript, scripted } from './script.ts';
 
 /** @param calls whether a run calls operations. By default its seed decides, unless the model has all operations or none */
 export function separateLearning(calls?: boolean): SeparateLearning {
@@ -71,6 +71,6 @@ function hasFurtherOperations(history: History): boolean {
 	return lessons.some((one) => 'operations' in one && one.operations > modelled.length + logins.length);
 }
 
-function* sendEach(invocations: readonly Invocation[]): ApiScript {
+function* sendEach(invocations: readonly Invocation[]): OperationScript {
 	for (const invocation of invocations) yield { invocation };
 }

@@ -1,3 +1,4 @@
+import { type OperationScript, scripted } from '../../../harness/generator/scripted.ts';
 import {
 	type Generator,
 	type GeneratorEvent,
@@ -15,7 +16,7 @@ import { learnedCallsIn, learnedRulesIn } from './read-lessons.ts';
 import { makeValues } from './recipe.ts';
 import { rounds } from './rounds.ts';
 import { scenarioObjects } from './scenario/index.ts';
-import { type ApiScript, isUnavailable, retried, scripted } from './script.ts';
+import { isUnavailable, retried } from './script.ts';
 import { separateLearning } from './separate-learning.ts';
 
 /**
@@ -74,13 +75,13 @@ const firstFinalNumber = 900_001;
 const numbersPerRound = 1000;
 
 /** A script that returns false if the service has stayed unavailable. */
-type Requests = ApiScript<boolean>;
+type Requests = OperationScript<boolean>;
 
 function forEachResource(
 	events: readonly GeneratorEvent[],
 	requests: (resource: LearnedResource) => Requests,
 ): Generator {
-	function* all(): ApiScript {
+	function* all(): OperationScript {
 		for (const { resource } of learnedRulesIn(events)) if (!(yield* requests(resource))) return;
 	}
 	return scripted(all());

@@ -1,3 +1,4 @@
+import type { OperationScript } from '../../../../harness/generator/scripted.ts';
 import {
 	ControlRunError,
 	type FaultEvent,
@@ -8,7 +9,7 @@ import {
 } from '../../../../harness/model/index.ts';
 import { learning, read } from '../invocations.ts';
 import { learnedCallsIn, learnedRulesIn } from '../read-lessons.ts';
-import { type ApiScript, isUnavailable, retried } from '../script.ts';
+import { isUnavailable, retried } from '../script.ts';
 import { IdMapping } from './id-mapping.ts';
 
 /**
@@ -16,7 +17,7 @@ import { IdMapping } from './id-mapping.ts';
  * is repeated, because it may assign other ids. At the end each object is read once more, so that timers of the service show their
  * effect.
  */
-export function* controlRun({ history, faults }: SuspectedRun): ApiScript {
+export function* controlRun({ history, faults }: SuspectedRun): OperationScript {
 	const operations = [...history.operations()];
 	const lessons = yield* learningAgain(operations.filter(({ f }) => f === learn));
 	if (learnedCallsIn(lessons) !== undefined) return yield* callsAgain(operations.filter(({ f }) => f !== learn));
@@ -36,13 +37,13 @@ export function* controlRun({ history, faults }: SuspectedRun): ApiScript {
 }
 
 /** A call creates its own objects, so it needs no ids. */
-function* callsAgain(operations: readonly Operation[]): ApiScript {
+function* callsAgain(operations: readonly Operation[]): OperationScript {
 	for (const { f, key, input, invokedAt } of operations)
 		yield { invocation: { f, key: String(key), value: input }, notBefore: invokedAt };
 }
 
 /** Learns as much as the suspected run did, or recalls the same lessons. */
-function* learningAgain(steps: readonly Operation[]): ApiScript<readonly GeneratorEvent[]> {
+function* learningAgain(steps: readonly Operation[]): OperationScript<readonly GeneratorEvent[]> {
 	if (steps.every(({ input }) => input === null)) {
 		const isComplete = steps.some(({ type, output }) => type === 'ok' && output === null);
 		return yield* learning(steps[0]?.key, isComplete ? Number.POSITIVE_INFINITY : steps.length);
