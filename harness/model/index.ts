@@ -215,7 +215,7 @@ export type { Completion, EventType, HistoryEvent, Invocation, Operation, Versio
 export { isFinalRead, type OperationOutcome, type OutcomeFields, operationOutcomes } from './history/operation.ts';
 export type { MapFunction, MappedOperation, OperationMap, UnmappedOperation } from './history/operation-map.ts';
 export type { LoggedOperation, OperationReader, Reading } from './history/operation-reader.ts';
-export { isAnswer, outcomeOf } from './history/outcome-of.ts';
+export { hasNoReply, isAnswer, outcomeOf } from './history/outcome-of.ts';
 export { type Assertions, noAssertions, type ReachedAssertions } from './node/assertions.ts';
 export type { ClientId, ErrorBody, Message, MessageBody, NodeId } from './node/message.ts';
 export { errorCodes, homeOf, isDefinite, isError, nodeNames } from './node/message.ts';

@@ -1,12 +1,5 @@
 /** The further runs with which the judge settles what one run cannot. */
-import {
-	ControlRunError,
-	contactsOf,
-	type HistoryEvent,
-	learn,
-	type TestOptions,
-	traitsOf,
-} from '../../model/index.ts';
+import { ControlRunError, contactsOf, type HistoryEvent, type TestOptions, traitsOf } from '../../model/index.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import { sharedRunOf } from '../execute/learning-run.ts';
@@ -62,21 +55,6 @@ export function onlyStart({ spec }: RecordedRun, invocations: readonly HistoryEv
 	const operations = invocations.map((event) => operationOf(event, 0, spec.options.concurrency));
 	const scenario = { operations, finalOperations: [], faults: [], endMs: 0 };
 	return { options: optionsWithoutFaults({ ...spec.options, scenario }) };
-}
-
-/** `onlyStart` that follows the ids which the system assigns. The invocations must include those that create their objects. */
-export function onlyStartWithObjects(run: RecordedRun, invocations: readonly HistoryEvent[]): RunSpec {
-	const recorded = run.test.workload.objects?.record(run.history, {});
-	if (recorded === undefined) return onlyStart(run, invocations);
-	const { options } = run.spec;
-	const operations = invocations
-		.filter(({ f }) => f !== learn)
-		.map((event) => {
-			const creates = recorded.createdBy(run.history.operation(event.index));
-			return { ...operationOf(event, 0, options.concurrency), ...(creates !== undefined && { creates }) };
-		});
-	const scenario = { preparation: recorded.learning, operations, finalOperations: [], faults: [], endMs: 0 };
-	return { options: optionsWithoutFaults({ ...options, scenario }) };
 }
 
 /** Repeats a run with probes that it has left out, and judges the repetition. */

@@ -1,6 +1,7 @@
 /** Turns the plain data of a spec into the generators, nemeses and settings of one run. */
 
 import { clients, nothing, timetable } from '../../generator/index.ts';
+import { scripted } from '../../generator/scripted.ts';
 import {
 	changeOf,
 	type Fault,
@@ -8,6 +9,7 @@ import {
 	type FaultName,
 	faultTraits,
 	finalChecksOf,
+	type Generator,
 	type HistoryEvent,
 	isAimed,
 	mapServers,
@@ -22,6 +24,7 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { idleKill, idlePowerFailure } from './idle-crashes.ts';
 import { historyUntil, type RecordedCrash } from './recorded-crash.ts';
+import { replayScript } from './replay-script.ts';
 import type { RunSpec } from './run-spec.ts';
 import { Silence } from './silence.ts';
 import { RecordingRun } from './steps/recording-run.ts';
@@ -52,10 +55,8 @@ export function planRun(spec: RunSpec, test: PreparedTest, patience: Patience | 
 
 function planOperations(spec: RunSpec, test: PreparedTest, patience: Patience | undefined): RunPlan {
 	if (spec.from !== undefined) return planRecovery(spec.from, test, patience);
-	if (spec.controlOf !== undefined) {
-		const generator = clients(test.workload.controlRun?.(spec.controlOf) ?? nothing);
-		return { test, nemeses: [], generator, triggers: [], waiting: [] };
-	}
+	if (spec.controlOf !== undefined) return planOnly(test.workload.controlRun?.(spec.controlOf) ?? nothing, test);
+	if (spec.replay !== undefined) return planOnly(scripted(replayScript(spec.replay, test.workload.objects)), test);
 	if (spec.learnsWith !== undefined) return planLearning(spec, test);
 	const schedule = spec.timetable && timetable(spec.timetable);
 	// Stalls would distort the figures of a benchmark.
@@ -67,6 +68,10 @@ function planOperations(spec: RunSpec, test: PreparedTest, patience: Patience | 
 		silence,
 		...settings,
 	};
+}
+
+function planOnly(operations: Generator, test: PreparedTest): RunPlan {
+	return { test, nemeses: [], generator: clients(operations), triggers: [], waiting: [] };
 }
 
 function planLearning({ learnsWith: crashes = [], learningTask }: RunSpec, test: PreparedTest): RunPlan {

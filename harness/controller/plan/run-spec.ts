@@ -2,6 +2,7 @@ import type { TimetableEntry } from '../../generator/index.ts';
 import type { ActionFault, FaultName, JsonValue, SuspectedRun, TestOptions } from '../../model/index.ts';
 import type { RunChange } from '../../runtimes/run-change.ts';
 import type { RecordedCrash } from './recorded-crash.ts';
+import type { ReplayStep } from './replay-script.ts';
 
 /** Everything that determines a run. In the simulation, equal specs give equal runs. */
 export interface RunSpec {
@@ -10,6 +11,8 @@ export interface RunSpec {
 	readonly timetable?: readonly TimetableEntry[];
 	/** Replaces the operations and faults by the workload's `controlRun` for this run. */
 	readonly controlOf?: SuspectedRun;
+	/** Replaces the operations and faults by these steps. */
+	readonly replay?: readonly ReplayStep[];
 	/** Runs only the workload's preparation as a learning run, with these crashes of the idle system, by the names of their nemeses. */
 	readonly learnsWith?: readonly string[];
 	/** What that learning run is to learn: see `Learn`. */
@@ -20,7 +23,7 @@ export interface RunSpec {
 	readonly without?: readonly FaultName[];
 	/** The wait for a recovery then includes these nodes, although the run itself does not show that they must serve. */
 	readonly standby?: StandbyCodes;
-	/** That wait then also includes the failures that look ordinary: see `errorsLikeStart` and `needsRetries`. */
+	/** That wait then also includes the failures that look ordinary: see `errorsLikeStart`. */
 	readonly probesAllErrors?: true;
 	/** Runs these actions after the recovery, instead of those that have failed. */
 	readonly finalActions?: readonly ActionFault[];

@@ -122,14 +122,14 @@ export function mayBeLock(end: AttemptEnd): boolean {
 	return mayBeRefusal(end) || (end.outcome === 'refused' && end.status !== 404 && end.status !== 410);
 }
 
+/** Whether it may have been refused or redirected on purpose. Unlike an error, that may begin at any time without a fault. */
+export function isDeclined(end: AttemptEnd): boolean {
+	return mayBeLock(end) || end.outcome === 'redirected';
+}
+
 /** Whether the node has not executed the request, so that its failure says nothing about the data. */
 export function isTurnedAway({ outcome }: AttemptEnd): boolean {
 	return outcome === 'unavailable' || outcome === 'redirected';
-}
-
-/** Whether the request may have reached the node, and no reply came. */
-export function hasNoReply({ type, outcome, status }: AttemptEnd): boolean {
-	return type === 'info' && outcome === 'unavailable' && status === undefined;
 }
 
 /** How it has ended, without any text of the program: `status 500`, `redirected`, `fail`. */

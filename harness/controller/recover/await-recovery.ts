@@ -1,6 +1,6 @@
 /** Waits for a system that does not work at the end of its history. The probes are not part of the history. */
 
-import { type FaultEvent, type NodeId, namesOfFault, restartedBy } from '../../model/index.ts';
+import { type FaultEvent, hasNoReply, type NodeId, namesOfFault, restartedBy } from '../../model/index.ts';
 import { logExcerpt, logLinesRead } from '../../model/support/log-excerpt.ts';
 import { listOf } from '../../model/support/words.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
@@ -8,9 +8,9 @@ import { deadlineMsOf, expectedRecoveryMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
-import { groupBy, hasNoReply, isServed, type RecoveryAttempt } from './attempts.ts';
+import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
-import { findKeyOutages, findRefusedKeys, needsRetries, wasRetried } from './key-outages.ts';
+import { findKeyOutages, findRefusedKeys, wasRetried } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
@@ -34,6 +34,8 @@ export interface RecoveryFacts {
 	readonly refusedKeys: readonly ProbedOutage[];
 	/** The errors that hit only some attempts, and were unfinished at the end of the history. */
 	readonly errors: readonly ProbedErrors[];
+	/** See `Prober`. */
+	readonly servedProbes: readonly RecoveryAttempt[];
 	/** The nodes that were starting during the wait, with the last time at which they were. */
 	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */
@@ -201,6 +203,7 @@ class RecoveryWait {
 			outages: this.#outages.map(({ result }) => result),
 			refusedKeys: this.#refusedKeys.map(({ result }) => result).filter(({ rounds }) => rounds > 0),
 			errors: this.#errors.map(({ result }) => result),
+			servedProbes: [...this.#prober.served],
 			startingUntil: new Map([...this.#startingUntil, ...stillStarting]),
 			notStarted: new Map([...this.#starting].map(([node, failed]) => [node, Math.max(failed, starts(node))])),
 			restarted,
@@ -319,10 +322,9 @@ class RecoveryWait {
 	}
 
 	get #keysToRetry(): readonly OutageProbes[] {
-		const refused = this.#refusedKeys.map(({ result }) => result);
 		return [
 			...this.#outages.filter(({ result }) => result.scope === 'key' && !result.isAwaited && !hasNoReply(result.last)),
-			...this.#refusedKeys.filter(({ result }) => needsRetries(result, refused, this.#task.spec)),
+			...this.#refusedKeys,
 		].filter((one) => isOpen(one) && !wasRetried(one.result));
 	}
 

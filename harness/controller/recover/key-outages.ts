@@ -1,6 +1,5 @@
 /** Finds the keys whose last attempt has failed. Clients move on to other keys, so only probes can show whether these work again. */
 import { contactsOf, type NodeId } from '../../model/index.ts';
-import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import {
 	betweenAnswers,
@@ -8,6 +7,7 @@ import {
 	groupBy,
 	hasFailed,
 	isAnswered,
+	isDeclined,
 	isRefusedRegardlessOfData,
 	isServed,
 	isTurnedAway,
@@ -15,17 +15,17 @@ import {
 	kindAtNode,
 	kindOnKey,
 	kindOnKeyAtNode,
-	mayBeLock,
 	mayBeRefusal,
 	onWorkingKeys,
 	type RecoveryAttempt,
+	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
-import { isOrdinarySeries, recoveredNanos } from './baseline.ts';
+import { recoveredNanos } from './baseline.ts';
 import { firstFaultAt, healedAtOf } from './calm-periods.ts';
 import type { Outage } from './outages.ts';
 import type { ProbedOutage } from './probe-series.ts';
-import { finalRefusalsOfKeys, rareRefusalsAtNodes } from './refusals.ts';
+import { finalRefusalsOfKeys } from './refusals.ts';
 import type { Events } from './suspect-errors.ts';
 
 /** Errors that hit half of all requests fail this many in a row with a probability of 0.1%. */
@@ -43,82 +43,66 @@ export function findKeyOutages(test: PreparedTest, { attempts, faults }: Events)
 	return [...redirected, ...unusable, ...failingKeys(healed, { attempts, faults }, nodes, locked)];
 }
 
-/** The keys whose last answer is a refusal after a fault. The attempts of a kind without keys count as those of one key. */
-export function findRefusedKeys(test: PreparedTest, events: Events): readonly Outage[] {
-	return [...refusedByCluster(test, events), ...refusedByOneNode(test, events)];
-}
-
-function refusedByOneNode(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
-	if (faults.length === 0 || contactsOf(test.program, test.nodes).length === 1 || attempts.every(isServed)) return [];
-	const mustSucceed = attempts.filter(({ f }) => !test.workload.mayAlwaysFail?.includes(f));
-	const since = healedAtOf(faults, test.options) + recoveredNanos;
-	return rareRefusalsAtNodes(mustSucceed, since, firstFaultAt(faults)).map((failed) => {
-		const [first] = failed;
-		const served = attempts.findLast((one) => isServed(one) && kindOnKeyAtNode(one) === kindOnKeyAtNode(first));
-		return {
-			scope: 'key',
-			kind: first.kind,
-			nodes: [first.node],
-			failed,
-			lastServed: undefined,
-			answeredAt: served?.to ?? Number.NEGATIVE_INFINITY,
-			from: attempts.at(-1)!.from,
-			isAwaited: false,
-			mayDependOnInput: true,
-			ordinary: [],
-		};
-	});
-}
-
-function refusedByCluster(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
-	const nodes = contactsOf(test.program, test.nodes);
+/**
+ * The keys whose last answer is a refusal after a fault, at all nodes or at one. The attempts of a kind without keys count as those of
+ * one key.
+ */
+export function findRefusedKeys(test: PreparedTest, { attempts, faults }: Events): readonly Outage[] {
 	const faultAt = firstFaultAt(faults);
 	const isSuspect = (one: RecoveryAttempt): boolean =>
-		one.to >= faultAt && mayBeLock(one) && !test.workload.mayAlwaysFail?.includes(one.f);
+		one.to >= faultAt && isDeclined(one) && !test.workload.mayAlwaysFail?.includes(one.f);
 	if (!attempts.some(isSuspect)) return [];
-	const answers = attempts.filter((one) => isAnswered(one) || mayBeRefusal(one));
-	return groupBy(answers, ({ kind }) => kind).flatMap((ofKind) => {
-		const working = ofKind.slice(0, ofKind.findLastIndex((one) => !isSuspect(one)) + 1);
-		return groupBy(ofKind, keyOf).flatMap((ofKey): readonly Outage[] => {
-			const answered = ofKey.findLastIndex((one) => !isSuspect(one));
-			const [first, ...others] = ofKey.slice(answered + 1);
-			if (first === undefined) return [];
-			const failed = [first, ...others] as const;
-			return [
-				{
-					scope: 'key',
-					kind: first.kind,
-					nodes,
-					failed,
-					lastServed: undefined,
-					answeredAt: ofKey[answered]?.to ?? Number.NEGATIVE_INFINITY,
-					from: attempts.at(-1)!.from,
-					isAwaited: false,
-					mayDependOnInput: isOrdinarySeries(failed, working),
-					ordinary: [],
-				},
-			];
-		});
-	});
+	const outageOf = (stream: SomeAttempts, nodes: readonly NodeId[]): readonly Outage[] => {
+		const answered = stream.findLastIndex((one) => !isSuspect(one));
+		const [first, ...others] = stream.slice(answered + 1);
+		if (first === undefined) return [];
+		const isAlike = (one: RecoveryAttempt): boolean => one.type === 'fail' && symptomOf(one) === symptomOf(first);
+		return [
+			{
+				scope: 'key',
+				kind: first.kind,
+				nodes,
+				failed: [first, ...others],
+				refusedEarlier: stream
+					.slice(0, answered + 1)
+					.filter(isAlike)
+					.slice(-keyRetries),
+				lastServed: undefined,
+				answeredAt: stream[answered]?.to ?? Number.NEGATIVE_INFINITY,
+				from: attempts.at(-1)!.from,
+				isAwaited: false,
+				outlastsRefusals: true,
+				ordinary: [],
+			},
+		];
+	};
+	const contacts = contactsOf(test.program, test.nodes);
+	const ofNodes = contacts.length > 1 ? repliesOfWorkingNodes(attempts, healedAtOf(faults, test.options)) : [];
+	return [
+		...groupBy(attempts.filter(mayBeAnswer), kindOnKey).flatMap((stream) => outageOf(stream, contacts)),
+		...groupBy(ofNodes, kindOnKeyAtNode).flatMap((stream) => outageOf(stream, [stream[0].node])),
+	];
 }
 
-/**
- * Whether retries can show that a refused key is stuck. A refusal because of the data is repeated too, so they cannot if it looks
- * ordinary and no retry has ended it on another key.
- */
-export function needsRetries(
-	{ kind, failed, mayDependOnInput }: ProbedOutage,
-	all: readonly ProbedOutage[],
-	{ probesAllErrors }: Pick<RunSpec, 'probesAllErrors'>,
-): boolean {
-	const symptom = symptomOf(failed.at(-1)!);
-	const hasEnded = (one: ProbedOutage): boolean =>
-		one.endedAt !== undefined && one.kind === kind && symptomOf(one.failed.at(-1)!) === symptom;
-	return probesAllErrors || !mayDependOnInput || all.some(hasEnded);
+function mayBeAnswer(attempt: RecoveryAttempt): boolean {
+	return isAnswered(attempt) || mayBeRefusal(attempt);
 }
 
-export function wasRetried({ rounds }: ProbedOutage): boolean {
-	return rounds > keyRetries;
+/** The answers and redirections that say something about a key. A node that is down, or redirects a whole kind, has an outage of its own. */
+function repliesOfWorkingNodes(attempts: readonly RecoveryAttempt[], healedAt: number): readonly RecoveryAttempt[] {
+	const answers = attempts.filter((one) => one.from >= healedAt && isAnswered(one));
+	const nodes = new Set(answers.map(({ node }) => node));
+	const kinds = new Set(answers.filter(({ from }) => from >= healedAt + recoveredNanos).map(kindAtNode));
+	return attempts.filter((one) =>
+		one.outcome === 'redirected'
+			? one.key !== undefined && kinds.has(kindAtNode(one))
+			: mayBeAnswer(one) && nodes.has(one.node),
+	);
+}
+
+/** A retry that fails in another way, as at a rate limit, says nothing about the key. Each may then be repeated as often again. */
+export function wasRetried({ rounds, confirmations }: ProbedOutage): boolean {
+	return confirmations > keyRetries || rounds > keyRetries * keyRetries;
 }
 
 /** A node may redirect a key, but then another node must serve it. Only probes can show that, so each outage begins at its last attempt. */
@@ -129,13 +113,14 @@ function redirectedKeys(
 ): readonly Outage[] {
 	const redirected = new Set(healed.filter(({ key, outcome }) => key !== undefined && outcome === 'redirected'));
 	if (redirected.size === 0) return [];
+	const ordinary = refusalsOfWorkingNodes(attempts);
 	const outages = groupBy(attempts, kindOnKey).flatMap((ofKey): readonly Outage[] => {
 		const last = ofKey.at(-1)!;
 		const lastServed = ofKey.findLast(isServed);
 		if (lastServed === undefined || !redirected.has(last)) return [];
 		const { kind, from } = last;
 		const answeredAt = ofKey.findLast(isAnswered)!.to;
-		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary: [] }];
+		return [{ scope: 'key', kind, nodes, failed: [last], lastServed, answeredAt, from, isAwaited: true, ordinary }];
 	});
 	return outages.toSorted((a, b) => a.from - b.from);
 }
@@ -193,7 +178,7 @@ function failingKeys(
 	const isLock = (one: RecoveryAttempt): boolean => isNewRefusal(one) || locked.has(one);
 	const isError = (one: RecoveryAttempt): boolean =>
 		isLock(one) || (hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
-	const refusals = [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
+	const refusals = refusalsOfWorkingNodes(attempts);
 	const keys = groupBy(
 		attempts.filter(({ key }) => key !== undefined),
 		keyOf,
@@ -243,6 +228,11 @@ function failingKeys(
 			.filter(isAtServingNode)
 			.map(atOneNode),
 	]);
+}
+
+/** The symptoms of the failures without an outcome that nodes have between their answers. */
+function refusalsOfWorkingNodes(attempts: readonly RecoveryAttempt[]): readonly string[] {
+	return [...new Set(betweenAnswers(attempts).filter(mayBeRefusal).map(symptomOf))];
 }
 
 /** The `kindAtNode` of the kinds that a node still answers. Any other has an outage of its own. */

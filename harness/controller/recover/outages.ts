@@ -34,12 +34,16 @@ export interface Outage {
 	readonly failed: SomeAttempts;
 	/** The last attempt of this kind that was served, if possible within its scope. Undefined if a fault came before the first one. */
 	readonly lastServed: RecoveryAttempt | undefined;
+	/** Earlier requests on its key that were refused alike. They have had no effect, so the key is not stuck if one of them is served. */
+	readonly refusedEarlier?: readonly RecoveryAttempt[];
 	/** `-Infinity` if there was no answer. */
 	readonly answeredAt: number;
 	/** When it began to fail without an active fault. */
 	readonly from: number;
 	/** False if the node may be a standby, or the failures of a key may depend on the request. It is then probed, but nobody waits for it. */
 	readonly isAwaited: boolean;
+	/** Whether it goes on if a probe gets another refusal. A system may give that one before it looks at a lock. */
+	readonly outlastsRefusals?: boolean;
 	/** Whether working nodes fail some requests in the same way. */
 	readonly mayDependOnInput?: boolean;
 	/** The codes and symptoms of the failures that a working node has too. A probe that ends so counts as an answer. */

@@ -2,18 +2,18 @@
  * The probes for one failure of a history. A probe repeats an operation, which a working system may reject as a duplicate. So only
  * a probe that fails as the recorded operations did, or is turned away, shows that the failure lasts.
  */
-import type { NodeId } from '../../model/index.ts';
+import { hasNoReply, type NodeId } from '../../model/index.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
 import {
 	type AttemptEnd,
 	betweenAnswers,
 	codeOf,
-	hasNoReply,
 	isAnswered,
 	isRefusedRegardlessOfData,
 	isServed,
 	isTurnedAway,
 	kindAtNode,
+	mayBeLock,
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
@@ -42,6 +42,8 @@ export interface ProbedOutage extends Outage, ProbeResult {
 	readonly hasAnswer: boolean;
 	/** How many rounds of probes it has got. */
 	readonly rounds: number;
+	/** How many of them have shown the failure. */
+	readonly confirmations: number;
 	/** When the first round began in which a probe worked, even if that has not ended the outage. */
 	readonly workedAt?: number;
 }
@@ -78,14 +80,19 @@ export class OutageProbes {
 			isConfirmed: false,
 			hasAnswer: false,
 			rounds: 0,
+			confirmations: 0,
 		};
 	}
 
 	/** Asks all its nodes at once. Each round begins with another probe. */
 	round(prober: Prober, clock: Clock, done: () => void): void {
 		const beganAt = clock.now();
-		const { scope, nodes, lastServed, rounds } = this.result;
-		const probes = new Set([...this.#probes, ...(lastServed ? [lastServed] : [])]);
+		const { scope, nodes, lastServed, refusedEarlier = [], rounds, confirmations } = this.result;
+		const probes = new Set([
+			...this.#probes,
+			...(lastServed ? [lastServed] : []),
+			...(rounds === 0 ? refusedEarlier : []),
+		]);
 		const stillFailing = new Set<NodeId>();
 		let { last, isAwaited, hasAnswer } = this.result;
 		let works = false;
@@ -95,7 +102,8 @@ export class OutageProbes {
 		const ask = (node: NodeId, [probe, ...rest]: readonly RecoveryAttempt[], errors: number): void => {
 			if (probe !== undefined && !works && errors < repeatedMax) {
 				prober.send(probe, node, (end) => {
-					if (!this.#isOrdinary(end)) last = end;
+					if (refusedEarlier.includes(probe)) works ||= isServed(end);
+					else if (!this.#isOrdinary(end)) last = end;
 					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
 					else {
 						works = true;
@@ -111,7 +119,7 @@ export class OutageProbes {
 				const isConfirmed = stillFailing.size === nodes.length;
 				const news = works
 					? { endedAt: clock.now(), hasAnswer }
-					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt }) };
+					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt, confirmations: confirmations + 1 }) };
 				const worked = (works || this.#answersOldRequest) && { workedAt: this.result.workedAt ?? beganAt };
 				this.result = { ...this.result, ...news, ...worked, rounds: rounds + 1 };
 				done();
@@ -123,7 +131,8 @@ export class OutageProbes {
 
 	/** A refusal is ordinary, unless the outage consists of it. A rate limit does not show that a key works again. */
 	#isOrdinary(end: AttemptEnd): boolean {
-		const { scope, ordinary } = this.result;
+		const { scope, ordinary, outlastsRefusals } = this.result;
+		if (outlastsRefusals && mayBeLock(end)) return false;
 		if (scope === 'key' && isRefusedRegardlessOfData(end)) return false;
 		if (isAnswered(end)) return isServed(end) || !this.#symptoms.has(symptomOf(end));
 		return ordinary.includes(codeOf(end)) || ordinary.includes(symptomOf(end));

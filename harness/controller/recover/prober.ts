@@ -11,7 +11,15 @@ import { type ClientEnvironment, ClientProcess } from '../drive/clients/client-p
 import { Load } from '../drive/clients/load.ts';
 import { loadIntervalOf } from '../drive/deadline.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
-import { type AttemptEnd, endOf, groupBy, invocationOf, isAnswered, type RecoveryAttempt } from './attempts.ts';
+import {
+	type AttemptEnd,
+	endOf,
+	groupBy,
+	invocationOf,
+	isAnswered,
+	isServed,
+	type RecoveryAttempt,
+} from './attempts.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
 
 interface ClientPool {
@@ -26,6 +34,8 @@ interface ClientPool {
 export class Prober {
 	/** Whether any probe was served or refused. */
 	hasAnswer = false;
+	/** The probes of `send` that were served, with their own nodes and times. They may have changed the data. */
+	readonly served: RecoveryAttempt[] = [];
 	readonly random: Random;
 	readonly #workload: Workload;
 	readonly #environment: ClientEnvironment;
@@ -73,7 +83,12 @@ export class Prober {
 	 * @param node the node that the client contacts first
 	 */
 	send(probe: RecoveryAttempt, node: NodeId, done: (end: AttemptEnd) => void): void {
-		this.#sendWith(this.#clients, probe, node, done);
+		const { clock } = this.#environment.cluster;
+		const from = clock.now();
+		this.#sendWith(this.#clients, probe, node, (end) => {
+			if (isServed(end)) this.served.push({ ...probe, ...end, node, from, to: clock.now() });
+			done(end);
+		});
 	}
 
 	/** Sends these attempts again and again until `wait` ends, each to its node. As in a test, a client waits for its answer. */

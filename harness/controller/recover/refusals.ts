@@ -7,12 +7,10 @@ import {
 	isServed,
 	keyStreamsOf,
 	kindAtNode,
-	kindOnKeyAtNode,
 	kindWithSymptom,
 	mayBeLock,
 	mayBeRefusal,
 	type RecoveryAttempt,
-	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
 import { isMoreFrequent, isOrdinarySeries, successesAgainst, suspicionLevel } from './baseline.ts';
@@ -78,30 +76,6 @@ export function finalRefusalsOfKeys(attempts: readonly RecoveryAttempt[], since:
 		const others = answered.filter((one) => one.kind === stream[0].kind && !series.includes(one));
 		return isOrdinarySeries(series, others) ? [] : series;
 	});
-}
-
-/**
- * The refusals and redirections with which a node ends the attempts on a key, if they are new since the faults and `lastingRefusals`
- * has none like them. Only probes can show whether they last.
- */
-export function rareRefusalsAtNodes(
-	all: readonly RecoveryAttempt[],
-	since: number,
-	faultAt: number,
-): readonly SomeAttempts[] {
-	const settled = all.filter(({ from }) => from >= since);
-	const { refused } = lastingRefusals(all, settled, since, faultAt);
-	const known = new Set([...all.filter(({ to }) => to < faultAt), ...refused].map(kindWithSymptom));
-	const answering = new Set(settled.filter(isAnswered).map(kindAtNode));
-	const isDeclined = (one: RecoveryAttempt): boolean =>
-		mayBeLock(one) || (one.outcome === 'redirected' && one.key !== undefined);
-	const final = groupBy(settled, kindOnKeyAtNode).flatMap((stream) =>
-		stream.slice(stream.findLastIndex((one) => isAnswered(one) && !isDeclined(one)) + 1),
-	);
-	return groupBy(
-		final.filter((one) => isDeclined(one) && !known.has(kindWithSymptom(one)) && answering.has(kindAtNode(one))),
-		kindOnKeyAtNode,
-	);
 }
 
 function isRefused({ outcome }: RecoveryAttempt): boolean {

@@ -17,3 +17,8 @@ export function outcomeOf({ f, type, outcome }: Ended, { mayAlwaysFail }: Refusa
 export function isAnswer(outcome: OperationOutcome | undefined): boolean {
 	return outcome === 'served' || outcome === 'refused';
 }
+
+/** Whether the request may have reached the node, and no reply came. */
+export function hasNoReply({ type, outcome, status }: Pick<HistoryEvent, 'type' | 'outcome' | 'status'>): boolean {
+	return type === 'info' && outcome === 'unavailable' && status === undefined;
+}

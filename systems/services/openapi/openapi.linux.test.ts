@@ -69,8 +69,8 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 		const runs: RunRecord[] = [];
 		for (const seed of ['1', '3', '6', '7'])
 			runs.push(await runTest(optionsWith(seed, seed === '7' ? ['pause'] : []), { ...environment, cache }));
-		// The last run ends with refused orders for a sold-out book. Two control runs show that its pauses have not caused that.
-		const controlRuns = 2;
+		// The last run ends with refused orders for a sold-out book. A replay shows that its pauses have not caused that.
+		const controlRuns = 1;
 		expect(deploy).toHaveBeenCalledTimes(runs.length + controlRuns + 1);
 		expect(runs.map(({ verdict }) => verdict.valid)).toEqual([true, true, true, true]);
 		const routes = runs.map(({ history }) => learnedRulesIn(history.events()).map(({ resource }) => resource.name));

@@ -937,7 +937,7 @@ describe('a rare key that a crash has locked', () => {
 	};
 	const lock = (end: number, { value, since }: Request) => isRare(value) && between(0, end, since) && 'status 409';
 
-	it.each(['status 429', 'oops'])('is not hidden by retries that get `%s`', async (error) => {
+	it.each(['status 429', 'status 412', 'oops'])('is not hidden by retries that get `%s`', async (error) => {
 		const until = (end: number) =>
 			verdictWith((one) => (isRare(one.value) && one.now > 9 && one.chance(0.8) ? error : lock(end, one)));
 		expect(await until(Infinity)).toBe('unknown');
@@ -979,7 +979,7 @@ describe('a rare key that a crash has locked', () => {
 		expect(await verdictWith(errorOf(9), rareKey)).toBe(true);
 	});
 
-	it('is not cleared by a fresh start that lacks its data', async () => {
+	it('is reported also if its data come from another key', async () => {
 		let exists = false;
 		const until = (end: number) =>
 			verdictWith((one) => {
@@ -990,7 +990,7 @@ describe('a rare key that a crash has locked', () => {
 		expect(await until(9)).toBe(true);
 	});
 
-	it('is not cleared by a sold-out key either if a fresh start lacks its data', async () => {
+	it('is not cleared by a sold-out key if its data come from another key', async () => {
 		let exists = false;
 		const until = (end: number) =>
 			verdictWith((one) => {
@@ -1008,7 +1008,7 @@ describe('a rare key that a crash has locked', () => {
 		['a key that is always refused', (value) => value % 50 === 7],
 		['many keys that sell out', (value) => value % 5 === 2 && value > 400],
 	])('with one refusal, beside %s', (_, isSoldOut) => {
-		it.each([true, false])('is to review only if it stays locked (a fresh start has its data: %s)', async (hasData) => {
+		it.each([true, false])('is to review only if it stays locked (it needs no other key: %s)', async (hasData) => {
 			let exists = false;
 			const until = (end: number) =>
 				verdictWith((one) => {
@@ -1068,76 +1068,212 @@ describe.each(['busy', 'status 500', 'status 423', 'declined'])(
 	},
 );
 
-describe.each(['busy', 'status 500', 'status 503'])('one `%s` that looks like the usual ones', (error) => {
-	const verdictWith = async (operationOf: (value: number) => Invocation, fails: (request: Request) => boolean) => {
-		const system = failing((one) => fails(one) && error);
-		const operations = () => fromFunction((_, value) => operationOf(value));
-		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		const schedule = 'at 1s crash all for 10ms';
-		return (await run({ system: { ...system, workloads }, seed: 1, schedule })).verdict.valid;
-	};
-	const isRare = (value: number): boolean => value < 60 || (value >= 400 && value < 406);
-	const rareKey = (value: number): Invocation => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value });
-	const rareKind = (value: number): Invocation => ({ f: value < 200 || value === 400 ? 'put' : 'get', value });
+describe.each(['busy', 'status 500', 'status 503', 'status 409', 'declined'])(
+	'one `%s` that looks like the usual ones',
+	(error) => {
+		const verdictWith = async (operationOf: (value: number) => Invocation, fails: (request: Request) => boolean) =>
+			(await outcomeAfterCrash(operationOf, (one) => fails(one) && error))[0];
+		const isRare = (value: number): boolean => value < 60 || (value >= 400 && value < 406);
+		const rareKey = (value: number): Invocation => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value });
+		const rareKind = (value: number): Invocation => ({ f: value < 200 || value === 400 ? 'put' : 'get', value });
 
-	it('is reported if one node fails its key for good', async () => {
-		const until = (end: number) =>
-			verdictWith(
-				rareKey,
-				(one) => one.chance(0.2) || (one.node === 'n2' && isRare(one.value) && between(0, end, one.since)),
+		it('is reported if one node fails its key for good', async () => {
+			const until = (end: number) =>
+				verdictWith(
+					rareKey,
+					(one) => one.chance(0.2) || (one.node === 'n2' && isRare(one.value) && between(0, end, one.since)),
+				);
+			expect(await until(Infinity)).not.toBe(true);
+			expect(await until(8)).toBe(true);
+		});
+
+		it('is reported if its request fails for good, unless it also does so without faults', async () => {
+			expect(
+				await verdictWith(rareKey, (one) =>
+					one.value === 405 ? one.since !== undefined : !isRare(one.value) && one.chance(0.2),
+				),
+			).not.toBe(true);
+			expect(await verdictWith(rareKey, (one) => one.value === 405 || (!isRare(one.value) && one.chance(0.2)))).toBe(
+				true,
 			);
-		expect(await until(Infinity)).not.toBe(true);
-		expect(await until(8)).toBe(true);
-	});
-
-	it('is reported if its request fails for good, unless it also does so without faults', async () => {
-		expect(
-			await verdictWith(rareKey, (one) =>
-				one.value === 405 ? one.since !== undefined : !isRare(one.value) && one.chance(0.2),
-			),
-		).not.toBe(true);
-		expect(await verdictWith(rareKey, (one) => one.value === 405 || (!isRare(one.value) && one.chance(0.2)))).toBe(
-			true,
-		);
-	});
-
-	it('is not invalid if only early inputs get it, but is if a warm-up never ends', async () => {
-		const isHit = ({ value, chance }: Request) => value === 400 || (value < 180 && chance(0.2));
-		expect(await verdictWith(rareKind, isHit)).not.toBe(false);
-		const warmsUp = ({ now, since, chance }: Request) => (now < 3 || since !== undefined) && chance(0.2);
-		expect(await verdictWith((value) => ({ f: 'put', value }), warmsUp)).toBe(false);
-	});
-
-	describe.each<[string, (request: Request) => boolean]>([
-		['the run', ({ chance }) => chance(0.2)],
-		[
-			'only the control run',
-			({ now, since, value }) => since === undefined && now > 1 && value < 200 && value % 3 === 0,
-		],
-	])('of %s', (_, isUsual) => {
-		const withLast = (fails: (request: Request) => boolean) =>
-			verdictWith(rareKind, (one) => (one.type === 'put' && fails(one)) || isUsual(one));
-
-		it('is reported if its kind fails for good', async () => {
-			expect(await withLast(({ since }) => between(4, Infinity, since))).not.toBe(true);
-			expect(await withLast(({ since }) => between(4, 7, since))).toBe(true);
 		});
 
-		it('is valid if its input causes it', async () => {
-			expect(await withLast(({ value }) => value === 400)).toBe(true);
+		it('is not invalid if only early inputs get it', async () => {
+			const isHit = ({ value, chance }: Request) => value === 400 || (value < 180 && chance(0.2));
+			expect(await verdictWith(rareKind, isHit)).not.toBe(false);
 		});
+
+		describe.each<[string, (request: Request) => boolean]>([
+			['the run', ({ chance }) => chance(0.2)],
+			[
+				'only the control run',
+				({ now, since, value }) => since === undefined && now > 1 && value < 200 && value % 3 === 0,
+			],
+		])('of %s', (_, isUsual) => {
+			const withLast = (fails: (request: Request) => boolean) =>
+				verdictWith(rareKind, (one) => (one.type === 'put' && fails(one)) || isUsual(one));
+
+			it('is reported if its kind fails for good', async () => {
+				expect(await withLast(({ since }) => between(4, Infinity, since))).not.toBe(true);
+				expect(await withLast(({ since }) => between(4, 7, since))).toBe(true);
+			});
+
+			it('is valid if its input causes it', async () => {
+				expect(await withLast(({ value }) => value === 400)).toBe(true);
+			});
+		});
+	},
+);
+
+/** Runs these operations, with a crash of all nodes. */
+function outcomeAfterCrash(
+	operationOf: (value: number) => Invocation,
+	errorOf: Parameters<typeof failing>[0],
+	seed = 1,
+) {
+	const system = failing(errorOf);
+	const operations = () => fromFunction((_, value) => operationOf(value));
+	const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+	return outcomeOf(() => false, {
+		system: { ...system, workloads },
+		schedule: 'at 1s crash all for 10ms',
+		seed,
+		successMin: 0,
 	});
+}
+
+it.each(['busy', 'status 500', 'status 503'])('a warm-up with `%s` that never ends is invalid', async (error) => {
+	const warmsUp = ({ now, since, chance }: Request) => (now < 3 || since !== undefined) && chance(0.2) && error;
+	expect(await outcomeAfterCrash((value) => ({ f: 'put', value }), warmsUp)).toContain(false);
+});
+
+it.each(['status 503', 'status 409'])(
+	'a key that never loads is not cleared by the `%s` of its usual loading',
+	async (error) => {
+		const until = (end: number) => {
+			let loadedAt: number | undefined;
+			return outcomeAfterCrash(
+				(value) => ({ f: 'put', key: value === 400 ? 'rare' : value % 50, value }),
+				({ value, now, since, chance }) => {
+					if (value === 0) loadedAt = undefined;
+					if (value !== 400) return chance(0.1) && error;
+					loadedAt ??= now + 2;
+					return (now < loadedAt || between(0, end, since)) && error;
+				},
+			);
+		};
+		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: ${error}`]);
+		expect(await until(0)).toEqual([true]);
+	},
+);
+
+describe.each(['status 409', 'declined'])('a last `%s`', (error) => {
+	const stuck = `errors of put without end: ${error}`;
+	const isRare = (value: number): boolean => value === 100 || value === 400;
+	const rareKey = (value: number): Invocation => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value });
+
+	it('is not cleared by usual refusals before the crash', async () => {
+		const until = (end: number) =>
+			outcomeAfterCrash(
+				(value) => ({ f: value < 60 || value === 400 ? 'put' : 'get', value }),
+				({ type, value, since, chance }) =>
+					type === 'put' && ((value < 50 && chance(0.2)) || between(0, end, since)) && error,
+			);
+		expect(await until(Infinity)).toContain(stuck);
+		expect(await until(8)).not.toContain(stuck);
+	});
+
+	it('is not cleared by passing refusals of its key without faults', async () => {
+		const until = (end: number) =>
+			outcomeAfterCrash(
+				rareKey,
+				({ value, now, since, chance }) => (isRare(value) ? now < 8 || between(0, end, since) : chance(0.2)) && error,
+			);
+		expect(await until(Infinity)).toEqual(['unknown', stuck]);
+		expect(await until(8)).toEqual([true]);
+	});
+
+	it('is valid if a request on another key causes it', async () => {
+		let isTaken = false;
+		const errorOf = ({ value }: Request) => {
+			isTaken = value > 0 && (isTaken || value === 333);
+			return value === 400 && isTaken && error;
+		};
+		expect(await outcomeAfterCrash(rareKey, errorOf)).toEqual([true]);
+	});
+
+	it('is valid if a lock expires, and its request is then outdated', async () => {
+		const errorOf = ({ value, since, now }: Request) =>
+			value === 400 && (between(0, 7, since) ? error : now > 8 && 'status 412');
+		expect(await outcomeAfterCrash(rareKey, errorOf)).not.toContainEqual(expect.stringContaining('without end'));
+	});
+
+	it('needs no replay if its key serves another request that it had refused', async () => {
+		const until = (end: number) =>
+			outcomeAfterCrash(
+				(value) => ({ f: 'put', key: isRare(value) || (value > 100 && value < 120) ? 'rare' : value % 50, value }),
+				({ value, now, since, chance }) =>
+					((value === 400 && since !== undefined) ||
+						(value > 99 && value < 120 ? now < 1.9 || between(5, end, since) : chance(0.2))) &&
+					error,
+			);
+		expect(await until(Infinity)).toContain(stuck);
+		expect(await until(8)).not.toContain(stuck);
+	});
+
+	it('is valid if time causes it', async () => {
+		expect(await outcomeAfterCrash(rareKey, ({ value, now }) => isRare(value) && now > 5 && error)).toEqual([true]);
+	});
+
+	it('is not cleared by a replay that never serves its key', async () => {
+		const errorOf = ({ value, since }: Request) => isRare(value) && (since === undefined || value === 400) && error;
+		expect(await outcomeAfterCrash(rareKey, errorOf)).toContain(stuck);
+	});
+
+	it('is not cleared by a replay that hangs', async () => {
+		const errorOf = ({ value, since }: Request) =>
+			value === 333 && since === undefined ? 'hangs' : value === 400 && error;
+		expect(await outcomeAfterCrash(rareKey, errorOf)).toContain(stuck);
+	});
+
+	it.each([1, 2, 3])(
+		'is valid if the probes take locks from each other, also after a failover (seed %d)',
+		async (seed) => {
+			const isPut = (value: number): boolean => (value * value) % 101 < 50;
+			const operationOf = (value: number) => ({ f: isPut(value) ? 'put' : 'drop', key: value % 11, value });
+			const outcomeWith = (serves: (request: Request) => boolean) => {
+				const held = new Set<number>();
+				let askedAt = 0;
+				const errorOf = (one: Request) => {
+					const key = one.value % 11;
+					if (one.now < askedAt) held.clear();
+					askedAt = one.now;
+					if (!serves(one)) return 'moved';
+					if (one.type === 'drop') return !held.delete(key) && error;
+					if (held.has(key)) return error;
+					held.add(key);
+					return false;
+				};
+				return outcomeAfterCrash(operationOf, errorOf, seed);
+			};
+			expect(await outcomeWith(() => true)).toEqual([true]);
+			expect(await outcomeWith(({ node, since }) => node === (since === undefined ? 'n1' : 'n2'))).toEqual([true]);
+		},
+	);
 });
 
 describe.each(['moved', 'status 409'])('a rare key that gets `%s` at only one node', (error) => {
 	const isRare = (value: number): boolean => value >= 400 && value < 406;
-	const outcomeWith = (fails: (request: Request) => boolean) => {
-		const system = failing((one) => one.node === 'n2' && isRare(one.value) && fails(one) && error);
-		const operations = () =>
-			fromFunction((_, value) => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value }));
-		const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
-		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
-	};
+	const outcomeWith = (fails: (request: Request) => boolean, startsUntil = 0) =>
+		outcomeAfterCrash(
+			(value) => ({ f: 'put', key: isRare(value) ? 'rare' : value % 50, value }),
+			(one) => (one.now < startsUntil || (one.node === 'n2' && isRare(one.value) && fails(one))) && error,
+		);
+
+	it('is not cleared by the same answer at the start', async () => {
+		expect(await outcomeWith(({ since }) => since !== undefined, 0.3)).toContain('unknown');
+		expect(await outcomeWith(({ since }) => between(0, 8, since), 0.3)).toEqual([true]);
+	});
 
 	it('is to review if that needs the fault and lasts', async () => {
 		expect(await outcomeWith(({ since }) => since !== undefined)).toEqual([

@@ -7,7 +7,7 @@ import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts'
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline, isMoreFrequent, significance } from '../../recover/baseline.ts';
+import { ErrorBaseline, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
 import {
@@ -20,10 +20,10 @@ import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutF
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { ifRateHasRisen } from './error-rates.ts';
-import { ErrorReplay } from './error-replay.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
 import { accusationOf } from './outages.ts';
+import { Replay } from './replay.ts';
 
 const checker = 'recovery';
 const mayBeMaintenance = 'They are short outages that end and come back without any fault, as in periodic maintenance';
@@ -68,7 +68,10 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
 }
 
-/** Errors that the control run has too count as endless only if their probes need the fault to fail. */
+/**
+ * Errors that the control run has too count as endless only if their probes need the fault to fail. If the clients send bad inputs only
+ * at first, a plain run without faults looks as if it had a warm-up.
+ */
 function unlessInputsCauseThem(
 	proven: readonly SuspectErrors[],
 	baseline: ErrorBaseline,
@@ -76,9 +79,15 @@ function unlessInputsCauseThem(
 ): readonly RunFinding[] {
 	const doubtful = proven.filter(isProbed).filter((errors) => isEndless(errors) && baseline.hasAnyOf(errors));
 	if (doubtful.length === 0) return findingsOf(proven, run);
-	const replay = new ErrorReplay(doubtful, run);
+	const repetitionsOf = ({ failed, probes }: ProbedErrors) =>
+		Array.from({ length: probes.attempts }, (_, i) => failed[i % failed.length]!);
+	const replay = new Replay(run.attempts, doubtful.flatMap(repetitionsOf), run.attempts.at(-1)!.from, run);
+	const failsAlike = ({ failed, symptom, probes }: ProbedErrors, control: RecordedRun): boolean => {
+		const rate = rateOf(symptom, replay.answersTo(failed, control));
+		return rate.errors > 0 && !isMoreFrequent(probes, rate, significance);
+	};
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const ofInputs = doubtful.filter((errors) => control instanceof Error || replay.failsAlike(errors, control));
+		const ofInputs = doubtful.filter((errors) => control instanceof Error || failsAlike(errors, control));
 		const others = proven.filter((errors) => !ofInputs.some((one) => one === errors));
 		const reason = 'The probes have repeated requests that may fail without faults too';
 		return [...findingsOf(others, run), ...ofInputs.map((errors) => itemOf(errors, run, reason))];

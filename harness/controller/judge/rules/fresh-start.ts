@@ -1,5 +1,3 @@
-/** The control run for errors that need no fault: does a system that has just started fail the same operations? */
-import type { HistoryEvent } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
 import { hasFailed, isServed, kindAtNode, type RecoveryAttempt, symptomOf } from '../../recover/attempts.ts';
@@ -12,19 +10,10 @@ const probesFactor = 3;
 
 /** Repeats the run until the node of `like` has served its kind once, and then sends it the probes without a pause. */
 export function freshStartWith(probes: readonly RecoveryAttempt[], like: RecoveryAttempt, run: RecordedRun): RunSpec {
-	return onlyStart(run, startAndProbes(probes, like, run));
-}
-
-/** The invocations of `freshStartWith`. */
-export function startAndProbes(
-	probes: readonly RecoveryAttempt[],
-	like: RecoveryAttempt,
-	run: RecordedRun,
-): readonly HistoryEvent[] {
 	const { history } = run;
 	const { invoked, from: time, process } = sinceFirstServed(like, run)[0]!;
 	const start = [...history.events()].filter(({ type, index }) => type === 'invoke' && index <= invoked);
-	return [...start, ...probes.map((probe) => ({ ...history.event(probe.invoked), time, process }))];
+	return onlyStart(run, [...start, ...probes.map((probe) => ({ ...history.event(probe.invoked), time, process }))]);
 }
 
 /** The attempts with the same kind and node, from the first success on. */

@@ -1,8 +1,7 @@
-import type { NodeId } from '../../../model/index.ts';
+import { hasNoReply } from '../../../model/index.ts';
 import {
 	codeOf,
 	groupBy,
-	hasNoReply,
 	isServed,
 	keyStreamsOf,
 	kindOnKey,
@@ -32,11 +31,6 @@ export class KeyBaseline {
 			.some((one) => (this.#onWorkingKeys.has(one) ? one.outcome !== 'redirected' : !outage.isAwaited));
 	}
 
-	/** Whether it consists of redirections, and some node redirects its kind too. */
-	hasRedirectOf(outage: ProbedOutage): boolean {
-		return outage.failed[0].outcome === 'redirected' && this.#attempts.some(failsLike(outage));
-	}
-
 	/** Whether a key may fail this often in a row without a fault. */
 	explains(outage: ProbedOutage): boolean {
 		return this.hasFailureOf(outage) && (this.#isChance(outage) || this.#hasStuckKeys(outage));
@@ -49,19 +43,6 @@ export class KeyBaseline {
 	/** Whether any keys fail for good in the same way. */
 	#hasStuckKeys(outage: ProbedOutage): boolean {
 		return hasStuckKeys(this.#comparableWith(outage), failsLike(outage));
-	}
-
-	/** Whether the control run has the failure and uses this key, but does not show that the key must work until its end. */
-	hasOnSameKey(outage: ProbedOutage): boolean {
-		const ofKey = this.#onKeyOf(outage);
-		if (ofKey.length === 0 || !this.hasFailureOf(outage)) return false;
-		if (!ofKey.some(isServed) || this.#mayBeOfOtherNode(outage)) return true;
-		return failsLike(outage)(ofKey.at(-1)!) && this.#hasStuckKeys(outage);
-	}
-
-	/** A node that serves its key after a start. */
-	servingNodeOf(outage: ProbedOutage): NodeId {
-		return (this.#onKeyOf(outage).find(isServed) ?? outage.failed[0]).node;
 	}
 
 	#onKeyOf({ failed }: ProbedOutage): readonly RecoveryAttempt[] {

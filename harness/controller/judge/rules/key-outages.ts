@@ -2,7 +2,6 @@
 import { contactsOf } from '../../../model/index.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
-	fromFirstToLast,
 	groupBy,
 	hasFailed,
 	isAnswered,
@@ -11,22 +10,20 @@ import {
 	kindOnKey,
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
-import { isOrdinarySeries } from '../../recover/baseline.ts';
-import { endOfStart, firstFaultAt } from '../../recover/calm-periods.ts';
-import { wasRetried } from '../../recover/key-outages.ts';
+import { endOfStart } from '../../recover/calm-periods.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
-import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
-import type { RuleContext, RunFinding } from '../finding.ts';
+import { attemptsOf, withoutFaults } from '../control-runs.ts';
+import type { RunFinding } from '../finding.ts';
 import type { RecoveredRun } from './describe-outage.ts';
 import { freshStartWith } from './fresh-start.ts';
 import { KeyBaseline } from './key-baseline.ts';
-import { unlessReplayFails } from './key-replay.ts';
 import { accuse, findingsOf, hasWaited, isEndless, lasting, partialOutagesOf } from './outages.ts';
+import { unlessReplayFails } from './replay.ts';
 
 const checker = 'recovery';
 
-export function keyOutages(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
+export function keyOutages(run: RecordedRun): readonly RunFinding[] {
 	if (!hasWaited(run) || run.recovery.notStarted.size > 0) return [];
 	const all = partialOutagesOf('key', run);
 	const isRedirect = ({ failed, lastServed }: ProbedOutage): boolean =>
@@ -35,7 +32,7 @@ export function keyOutages(run: RecordedRun, context: RuleContext): readonly Run
 	return [
 		...ofRedirectedKeys(all.filter(isRedirect), run),
 		...ofFailingKeys(failing, run),
-		...ofRefusedKeys(run, context),
+		...ofStuckKeys(run.recovery.refusedKeys.filter(isEndless), run),
 	];
 }
 
@@ -93,68 +90,14 @@ function beyondUsual(
 	const stuck = suspects.filter((one) => isEndless(one) && !endless.includes(one));
 	return [
 		...endless.map((outage) => lasting(outage, doubtAbout(outage), run)),
-		...(mayAccuse ? ofStuckKeys(stuck, baseline, run) : []),
+		...(mayAccuse ? ofStuckKeys(stuck, run) : []),
 		...findingsOf(ended, run),
 	];
 }
 
-/** Keys that still refuse a probe. If that may depend on their data, it is enough that undisturbed attempts are refused as often. */
-function ofRefusedKeys(run: RecoveredRun, context: RuleContext): readonly RunFinding[] {
-	const refused = run.recovery.refusedKeys.filter(isEndless);
-	if (refused.length === 0) return [];
-	const suspects = unexplainedBy(undisturbedIn(run), refused);
-	// Runs in real time share no control run.
-	if (suspects.every(wasRetried) || !isRepeatable(run)) return byControlRun(suspects, run);
-	const conclude = (shared: RecordedRun | Error) => byControlRun(unexplainedBy(attemptsOf(shared), suspects), run);
-	return [{ checker, level: 'open', control: sharedControlRun(run, context), conclude }];
-}
-
-function byControlRun(refused: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
-	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const baseline = new KeyBaseline(attemptsOf(control));
-		const left = unexplainedBy(attemptsOf(control), refused).filter((outage) => !baseline.hasRedirectOf(outage));
-		const findings = ofStuckKeys(left, baseline, run);
-		if (findings.length === 0 || left.every(wasRetried) || !isRepeatable(run)) return findings;
-		const keys = new Set(left.map(({ failed }) => kindOnKey(failed[0])));
-		const isLeft = (one: ProbedOutage): boolean => isEndless(one) && keys.has(kindOnKey(one.failed[0]));
-		const afterRetries = (again: RecordedRun) =>
-			hasWaited(again) ? ofStuckKeys(again.recovery.refusedKeys.filter(isLeft), baseline, again) : findings;
-		return [withFurtherProbes(run, { probesAllErrors: true }, afterRetries, findings)];
-	};
-	return refused.length === 0 ? [] : [{ checker, level: 'open', control: withoutFaults(run), conclude }];
-}
-
-/** Only refusals that a success on their key follows count as usual. A key that is sold out says nothing about another one. */
-function unexplainedBy(usual: readonly RecoveryAttempt[], refused: readonly ProbedOutage[]): readonly ProbedOutage[] {
-	const untilLastSuccess = groupBy(usual, kindOnKey).flatMap((ofKey) =>
-		ofKey.slice(0, ofKey.findLastIndex(isServed) + 1),
-	);
-	return refused.filter((outage) => {
-		const ofKind = untilLastSuccess.filter(({ kind }) => kind === outage.kind);
-		return wasRetried(outage) || !isOrdinarySeries(outage.failed, ofKind);
-	});
-}
-
-/** The attempts that no fault can have locked out: before the first one, and between two successes on their key after the last. */
-function undisturbedIn({ attempts, faults, recovery }: RecoveredRun): readonly RecoveryAttempt[] {
-	const healed = attempts.filter(({ from }) => from >= recovery.from);
-	const betweenSuccesses = groupBy(healed, kindOnKey).flatMap((ofKey) => fromFirstToLast(ofKey, isServed));
-	// Other nodes may have served a key that one node refuses.
-	const suspect = new Set(recovery.refusedKeys.flatMap(({ failed }) => failed));
-	return [
-		...attempts.filter(({ to }) => to < firstFaultAt(faults)),
-		...betweenSuccesses.filter((one) => !suspect.has(one)),
-	];
-}
-
-/** Probes have not ended the failures of these keys. Either the control run has them too, or the clients' own requests cause them. */
-function ofStuckKeys(all: readonly ProbedOutage[], baseline: KeyBaseline, run: RecoveredRun): readonly RunFinding[] {
-	const left = all.filter((outage) => !baseline.hasOnSameKey(outage));
-	const nodes = left.map((outage) => baseline.servingNodeOf(outage));
-	return [...new Set(nodes)].flatMap((node) => {
-		const atNode = left.filter((_, i) => nodes[i] === node);
-		return unlessReplayFails(atNode, node, (outage) => lasting(outage, doubtAbout(outage), run), run);
-	});
+/** Retries have not ended the failures of these keys. They are reported unless the clients' own requests cause them. */
+function ofStuckKeys(all: readonly ProbedOutage[], run: RecoveredRun): readonly RunFinding[] {
+	return unlessReplayFails(all, (outage) => lasting(outage, doubtAbout(outage), run), run);
 }
 
 function attemptsOnKeys(

@@ -31,8 +31,8 @@ import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
 import { ifItStartsWithoutFaults } from './exits.ts';
 import { freshStartWith, sinceFirstServed } from './fresh-start.ts';
-import { unlessReplayFails } from './key-replay.ts';
 import { late } from './late.ts';
+import { unlessReplayFails } from './replay.ts';
 
 const checker = 'recovery';
 /** Fewer failures that may be refusals prove nothing: the probes only repeat the same requests. */
@@ -187,9 +187,8 @@ function byControlRun(all: readonly ProbedOutage[], control: RecordedRun, run: R
 		);
 		const isUsual = last.outcome === undefined && sinceAnswer.some((one) => codeOf(one) === codeOf(last));
 		if (isOrdinarySeries(failed, betweenAnswers(usual))) {
-			const reason = 'Some requests fail in this way without faults too, but a fresh start does not fail these';
-			const { node } = usual.find(isServed) ?? failed[0];
-			others.push(...unlessReplayFails([outage], node, (one) => lasting(one, reason, run), run));
+			const reason = 'Some requests fail in this way without faults too, but a replay does not fail these';
+			others.push(...unlessReplayFails([outage], (one) => lasting(one, reason, run), run));
 		} else if (lastServed === undefined && !usual.some(isServed))
 			others.push(
 				unknown(checker, `no \`${kind}\` succeeded after the fault, but none succeeds without faults either`),
