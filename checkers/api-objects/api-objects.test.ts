@@ -175,6 +175,34 @@ describe('a control run', () => {
 		expect(result.remark).toContain('Skipped items.color: it changes without a request');
 	});
 
+	describe.each([401, 429])('in which status %d has an effect', (status) => {
+		const rejected = new Error(`status ${status}`);
+
+		it.each<[string, string, Steps]>([
+			['a change', 'color', (h) => h.read(7).change(7, { color: 'blue' }, rejected).read(7, { color: 'blue' })],
+			['a first purchase', 'stock', (h) => h.read(7).buy(7, rejected).read(7, { stock: 0 })],
+			[
+				'a later purchase',
+				'stock',
+				(h) => h.change(7, { stock: 5 }).buy(7).read(7, { stock: 4 }).buy(7, rejected).read(7, { stock: 3 }),
+			],
+		])('leaves %s to review', async (_, field, steps) => {
+			const result = await check(
+				(h) => steps(h.create(7)),
+				(h) => steps(flawless(h).create(7)),
+			);
+			expect(result.toReview).toMatchObject([{ behavior: `lost-update in items.${field}` }]);
+			expect(result.remark).not.toContain('Skipped');
+		});
+	});
+
+	it('leaves out a field that changes by itself beside a rate limit', async () => {
+		const limited = new Error('status 429');
+		const steps: Steps = (h) => flawless(h).read(2).change(2, { color: 'blue' }, limited).read(2, { color: 'green' });
+		const result = await check(steps, steps);
+		expect([result.valid, result.toReview]).toEqual([true, undefined]);
+	});
+
 	it('excuses no other field and no other rule', async () => {
 		const both: Steps = (h) => h.create(1).change(1, { name: 'new' }).read(1, { color: 'green' });
 		expect((await check(both, timerChangesColor)).anomalies).toMatchObject([

@@ -22,6 +22,8 @@ interface WrongRead {
 	readonly writes: readonly ObjectRequest[];
 	/** The write that was acknowledged last before the read. */
 	readonly write: ObjectRequest;
+	/** The rejected requests before the read that would have written the field or added to it. */
+	readonly rejected: readonly ObjectRequest[];
 }
 
 /**
@@ -44,26 +46,24 @@ export function fieldViolation(
 	return { ...(violation ?? impossibleAnswers(lifetime, proof, field)), field };
 }
 
-function wrongReadIn(
-	{ requests }: ObjectLifetime,
-	field: string,
-	proof: readonly ObjectRequest[],
-): WrongRead | undefined {
+function wrongReadIn(lifetime: ObjectLifetime, field: string, proof: readonly ObjectRequest[]): WrongRead | undefined {
+	const { requests } = lifetime;
 	const read = proof.findLast((request) => request.kind === 'read');
-	const writes = requests.filter((one) =>
-		one.kind === 'add' ? one.field === field : writtenTo(one, field) !== undefined,
-	);
+	const isWrite = (one: ObjectRequest): boolean =>
+		one.kind === 'add' ? one.field === field : writtenTo(one, field) !== undefined;
+	const writes = requests.filter(isWrite);
 	const write = read && lastDoneBefore(writes, read);
 	if (!read?.fields || write === undefined) return undefined;
-	return { field, read, value: read.fields[field] ?? null, requests, writes, write };
+	const rejected = lifetime.rejected.filter((one) => isWrite(one) && one.operation.invoked < read.operation.completed);
+	return { field, read, value: read.fields[field] ?? null, requests, writes, write, rejected };
 }
 
 function wrongValue(wrong: WrongRead): RuleViolation | undefined {
-	const { field, read, value, requests, writes, write } = wrong;
+	const { field, read, value, requests, writes, write, rejected } = wrong;
 	const expected = writtenTo(write, field);
 	if (isSameJson(expected, value)) return undefined;
-	const merged = mergedUpdate(wrong);
-	if (merged !== undefined) return merged;
+	const explained = rejectedWrite(wrong) ?? mergedUpdate(wrong);
+	if (explained !== undefined) return explained;
 	const hasExpected = (other: RequestOf<'read'>): boolean => isSameJson(other.fields?.[field], expected);
 	const writer = writes.findLast(
 		(other) => other.operation.invoked < read.operation.completed && isSameJson(writtenTo(other, field), value),
@@ -74,7 +74,20 @@ function wrongValue(wrong: WrongRead): RuleViolation | undefined {
 	const message = `${isStale ? 'Stale read' : 'Lost update'}: ${quoteWithTime(read)} returns ${field} ${JSON.stringify(value)}, although ${quote(write)} was acknowledged before.`;
 	const proof = [writer, write, read, isStale ? later : undefined].filter((request) => request !== undefined);
 	if (isStale) return { type: 'stale-read', message, proof };
-	return { type: 'lost-update', message, proof, isSpontaneous: wasRead || writer === undefined };
+	const mayBeAddition = rejected.some((one) => one.kind === 'add' && mayFollow(one, write));
+	return { type: 'lost-update', message, proof, isSpontaneous: (wasRead || writer === undefined) && !mayBeAddition };
+}
+
+/** The read returns the value of a request that the service has rejected since the write. */
+function rejectedWrite({ field, read, value, write, rejected }: WrongRead): RuleViolation | undefined {
+	const writer = rejected.findLast((one) => mayFollow(one, write) && isSameJson(writtenTo(one, field), value));
+	if (writer === undefined) return undefined;
+	const message = `Lost update: ${quoteWithTime(read)} returns ${field} ${JSON.stringify(value)}, although ${quote(writer)} was rejected with status ${writer.operation.status}.`;
+	return { type: 'lost-update', message, proof: [write, writer, read] };
+}
+
+function mayFollow(later: ObjectRequest, earlier: ObjectRequest): boolean {
+	return later.operation.completed > earlier.operation.invoked;
 }
 
 /** The read returns a list or a map that no request wrote, and that consists of parts of overlapping writes. */
@@ -116,7 +129,7 @@ function readsSinceWrite({ read, requests, write }: WrongRead): readonly Request
 }
 
 function wrongSum(wrong: WrongRead): RuleViolation | undefined {
-	const { field, read, value, requests, writes } = wrong;
+	const { field, read, value, requests, writes, rejected } = wrong;
 	const start = lastDoneBefore(
 		writes.filter(({ kind }) => kind !== 'add'),
 		read,
@@ -136,7 +149,7 @@ function wrongSum(wrong: WrongRead): RuleViolation | undefined {
 		type,
 		message: `${title}: ${quoteWithTime(read)} returns ${field} ${JSON.stringify(value)}. It was ${JSON.stringify(writtenTo(start, field))}, and ${countOf(additions.length, 'acknowledged request')} ${total < 0 ? 'took' : 'added'} ${Math.abs(total)}.`,
 		proof: [start, ...additions, read],
-		isSpontaneous: !isStale && readsSinceWrite(wrong).some(differs),
+		isSpontaneous: !isStale && readsSinceWrite(wrong).some(differs) && !rejected.some((one) => mayFollow(one, start)),
 	};
 }
 

@@ -8,6 +8,8 @@ import type { ResourceHistory } from './resource-history.ts';
 export interface ObjectLifetime {
 	readonly id: string;
 	readonly requests: readonly ObjectRequest[];
+	/** See `ResourceHistory`. */
+	readonly rejected: readonly ObjectRequest[];
 }
 
 /** The time after a change in which an eventually consistent service may return the old value. */
@@ -17,13 +19,18 @@ export function lifetimesOf(history: ResourceHistory): readonly ObjectLifetime[]
 	const { resource, requests } = history;
 	const epochAt = epochsOf(history);
 	const anonymous = new AnonymousCreations(history);
+	const rejected = groupById(history.rejected);
 	return [...groupById(requests)]
 		.filter(([id]) => id !== resource.referenced)
 		.flatMap(([id, all]) =>
 			[...firstCreations(all, epochAt, history)].map(([epoch, creation]) => {
 				const own = all.flatMap((request) => inEpoch(request, epoch, creation, epochAt) ?? []);
 				const whole = [...own, ...anonymous.candidatesFor(own)].sort(byInvocation);
-				return { id, requests: resource.requirements?.eventual ? withoutEarlyReads(whole) : whole };
+				return {
+					id,
+					requests: resource.requirements?.eventual ? withoutEarlyReads(whole) : whole,
+					rejected: rejected.get(id) ?? [],
+				};
 			}),
 		);
 }
@@ -32,7 +39,7 @@ export function lifetimesOf(history: ResourceHistory): readonly ObjectLifetime[]
  * The first part of a lifetime: before the first deletion, empty read or further creation. Writes that end later count as
  * pending.
  */
-export function untilGone({ id, requests }: ObjectLifetime): ObjectLifetime {
+export function untilGone({ id, requests, rejected }: ObjectLifetime): ObjectLifetime {
 	const first = requests.find(({ kind, operation }) => kind === 'create' && operation.type === 'ok');
 	const isEnd = (one: ObjectRequest): boolean =>
 		one.kind === 'delete' || (one.kind === 'create' && one !== first) || (one.kind === 'read' && one.fields === null);
@@ -40,6 +47,7 @@ export function untilGone({ id, requests }: ObjectLifetime): ObjectLifetime {
 	const begun = requests.filter(({ operation }) => operation.invoked < end);
 	return {
 		id,
+		rejected,
 		requests: begun.flatMap((request): ObjectRequest[] => {
 			if (request.outcome !== 'done' || request.operation.completed < end) return [request];
 			return request.kind === 'read' ? [] : [{ ...request, outcome: 'unknown' }];

@@ -6,6 +6,8 @@ import { type ObjectRequest, objectRequestsOf } from './object-requests.ts';
 export interface ResourceHistory extends ResourceRules {
 	/** The requests that may have had an effect, and the successful reads. */
 	readonly requests: readonly ObjectRequest[];
+	/** The requests that the service has rejected with a status. They must have had no effect. */
+	readonly rejected: readonly ObjectRequest[];
 	/** The last creation, even if it was rejected. */
 	readonly lastCreation: ObjectRequest | undefined;
 	/** The successful requests for its list. */
@@ -35,6 +37,7 @@ export function resourceHistoryOf(
 	return {
 		...rules,
 		requests,
+		rejected: all.filter(({ outcome, operation }) => outcome === 'rejected' && operation.status !== undefined),
 		lastCreation: all.findLast(({ kind }) => kind === 'create'),
 		lists,
 		otherReads,

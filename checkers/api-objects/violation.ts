@@ -14,7 +14,7 @@ export interface RuleViolation extends ApiBehavior {
 	readonly list?: number;
 	/** The length of that list, if pagination may have truncated it. */
 	readonly pageSize?: number;
-	/** The field had been read correctly and then changed, or has a value that no request sent. */
+	/** The field had been read correctly and then changed, or has a value that no request sent. No rejected request can have done that. */
 	readonly isSpontaneous?: boolean;
 	/** The field is linearizable if each `DELETE` may have changed it once, for example to an earlier version. */
 	readonly mayBeDeletion?: boolean;
