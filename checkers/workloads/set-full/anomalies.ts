@@ -34,6 +34,18 @@ export function resurrectedElement(element: SetElement, deletion: Operation, rea
 	return anomaly('resurrected-element', element, [element.add, deletion, read], { message });
 }
 
+/** @param removal the deletion, or a read at the same node that lacks the element */
+export function staleDeletedElement(
+	element: SetElement,
+	deletion: Operation,
+	removal: Operation,
+	read: Operation,
+): Anomaly {
+	const absent = removal === deletion ? '' : ` and was gone from its node at ${seconds(removal.completedAt)}`;
+	const message = `Resurrected element: ${name(element)} was deleted at ${seconds(deletion.completedAt)}${absent}, but client ${read.process}'s read at ${seconds(read.invokedAt)} has it. The last reads lack it.`;
+	return anomaly('resurrected-element', element, [element.add, deletion, removal, read], { message });
+}
+
 /** `was acknowledged at 1.250 s` */
 function becameKnown({ add, known }: SetElement): string {
 	const isAcknowledged = add?.type === 'ok' && add.completed === known?.position;

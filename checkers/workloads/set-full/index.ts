@@ -1,9 +1,12 @@
 import {
+	type Anomaly,
 	type Checker,
+	type CheckerInput,
 	type CheckerParameters,
 	type CheckerResult,
 	defineChecker,
 	type History,
+	type Operation,
 	type ReviewItem,
 	UsageError,
 } from '../../../harness/model/index.ts';
@@ -14,7 +17,7 @@ import { quantilesOf } from '../../shared/quantiles.ts';
 import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, lostElement, staleElement, unexpectedElement } from './anomalies.ts';
-import { mayBeDeleted, resurrectionOf } from './deletions.ts';
+import { deletedElements, mayBeDeleted, resurrectionOf, staleReadOf } from './deletions.ts';
 import { evidenceOf, type SetElement } from './elements.ts';
 import { firstMissed } from './first-miss.ts';
 import { type ElementOutcome, outcomeOf } from './outcomes.ts';
@@ -29,7 +32,8 @@ const worstMax = 8;
  * is known must contain it. Without it such an element is stale, and counted.
  * With `linearizable: 'review'` it is also a behavior to review.
  *
- * An element that is added once may also have a `delete`. It must then be absent in the end.
+ * An element that is added once may also have a `delete`. It must then be absent in the end. A read that has it after the deletion
+ * is stale. Without `linearizable`, that is to review if the same node had already removed the element.
  *
  * `unknown` if no element was ever permanently visible, because nothing was tested.
  */
@@ -39,7 +43,7 @@ export const setFull: Checker = defineChecker({
 		'eventually every read contains each added element once, and nothing else; also measures visibility latency',
 	prepare(options) {
 		const { linearizable } = resolve(options);
-		return ({ history }) => judgeInForm(setFullForms, history, (read) => judge(read, linearizable));
+		return ({ history, homes }) => judgeInForm(setFullForms, history, (read) => judge(read, homes, linearizable));
 	},
 });
 
@@ -48,7 +52,11 @@ interface Judged {
 	readonly outcome: ElementOutcome;
 }
 
-function judge(history: History, linearizable: boolean | 'review'): Omit<CheckerResult, 'millis'> {
+function judge(
+	history: History,
+	homes: CheckerInput['homes'],
+	linearizable: boolean | 'review',
+): Omit<CheckerResult, 'millis'> {
 	const { elements, reads } = evidenceOf(history);
 	const judged = elements.map((element) => ({ element, outcome: outcomeOf(element) }));
 	const attempted = judged.filter(({ element }) => element.add !== undefined && !mayBeDeleted(element));
@@ -63,13 +71,21 @@ function judge(history: History, linearizable: boolean | 'review'): Omit<Checker
 	);
 	const collector = new AnomalyCollector();
 	collector.addEach(missed, lostElement);
-	const resurrected = elements.filter(mayBeDeleted).flatMap((element) => resurrectionOf(element, reads) ?? []);
+	const deleted = deletedElements(elements, reads);
+	const resurrected = deleted.flatMap((one) => resurrectionOf(one) ?? []);
+	const replicaOf = ({ process }: Operation) => (linearizable === false ? (homes?.get(process) ?? process) : 'all');
+	const staleDeleted = resurrected.length > 0 ? [] : deleted.flatMap((one) => staleReadOf(one, replicaOf) ?? []);
 	collector.addEach(resurrected, (anomaly) => anomaly);
 	collector.addEach(duplicated, ({ element }) => duplicatedElement(element));
 	collector.addEach(unexpected, ({ element }) => unexpectedElement(element));
 	if (linearizable === true) {
 		collector.addEach(byLatency(stale), (one) => staleElement(one.element, latencyOf(one)));
+		collector.addEach(staleDeleted, (anomaly) => anomaly);
 	}
+	const toReview = [
+		...(linearizable === 'review' && stale.length > 0 ? [staleReads(stale)] : []),
+		...(linearizable !== true && staleDeleted.length > 0 ? [staleReadsOfDeleted(staleDeleted)] : []),
+	];
 	const nothingRead =
 		attempted.length === 0
 			? 'nothing was tested: nothing was added'
@@ -77,7 +93,7 @@ function judge(history: History, linearizable: boolean | 'review'): Omit<Checker
 	const untested = stable.length > 0 ? undefined : nothingRead;
 	return {
 		...verdictOf(collector, untested),
-		...(linearizable === 'review' && stale.length > 0 && { toReview: [staleReads(stale)] }),
+		...(toReview.length > 0 && { toReview }),
 		statistics: {
 			attempted: attempted.length,
 			acknowledged: attempted.filter(({ element }) => element.add?.type === 'ok').length,
@@ -103,6 +119,15 @@ function staleReads(stale: readonly Judged[]): ReviewItem {
 		anomaly: staleElement(worst.element, latencyOf(worst)),
 		reason: 'A service may read from a cache or a replica by design',
 		count: stale.length,
+	};
+}
+
+function staleReadsOfDeleted(anomalies: readonly Anomaly[]): ReviewItem {
+	return {
+		behavior: 'stale-read of a deleted element',
+		anomaly: anomalies[0]!,
+		reason: 'A service may read from a cache, from another replica, or from a node that is still recovering',
+		count: anomalies.length,
 	};
 }
 

@@ -212,3 +212,37 @@ function bySlowCount(history: History) {
 	}
 	return count;
 }
+
+describe('set-full with a deleted element', () => {
+	const homes = new Map([
+		[0, 'n1'],
+		[1, 'n1'],
+		[2, 'n2'],
+	]);
+	const deletion: Short[] = [
+		[0, 'invoke', 'delete', 1],
+		[0, 'ok', 'delete', 1],
+	];
+	const outcomeOf = async (reads: readonly Short[][], options = {}) => {
+		const history = historyOf(...add(0, 1), ...add(0, 2), ...deletion, ...reads.flat(), ...read(2, [2]));
+		const result = await setFull.check({ history, faults: [], homes }, { timeoutMs: 1000, ...options });
+		return [result.valid, ...(result.toReview ?? []).map(({ behavior }) => behavior)];
+	};
+	const toReview = [true, 'stale-read of a deleted element'];
+
+	it('accepts a node that gets the deletion or the addition late', async () => {
+		expect(await outcomeOf([read(1, [2]), read(2, [1, 2])])).toEqual([true]);
+		expect(await outcomeOf([read(2, [2]), read(2, [1, 2])])).toEqual([true]);
+	});
+
+	it('leaves it to review if it is back for a while at a node that had removed it', async () => {
+		expect(await outcomeOf([read(1, [1, 2])])).toEqual(toReview);
+		expect(await outcomeOf([read(2, [1, 2]), read(2, [2]), read(2, [1, 2])])).toEqual(toReview);
+	});
+
+	it('counts any later read that has it as stale', async () => {
+		expect(await outcomeOf([read(2, [1, 2])], { linearizable: true })).toEqual([false]);
+		expect(await outcomeOf([read(2, [1, 2])], { linearizable: 'review' })).toEqual(toReview);
+		expect(await outcomeOf([read(2, [2])], { linearizable: true })).toEqual([true]);
+	});
+});
