@@ -64,3 +64,13 @@ it.each([
 	expect([...new Set(verdict.checkers['set-full']?.anomalies.map(({ type }) => type))]).toEqual(types);
 	expect(verdict.valid).toBe(valid);
 });
+
+it('deletes only elements whose addition was acknowledged', async () => {
+	const schedule = 'at 1s pause n1 for 3s';
+	const { history } = await run({ system: mesh(Infinity), seed: 1, time: '8s', operationTimeout: '200ms', schedule });
+	const operations = [...history.operations()];
+	const unacknowledged = operations.filter(({ f, type }) => f === 'add' && type !== 'ok').map(({ input }) => input);
+	const deleted = operations.filter(({ f }) => f === 'delete').map(({ input }) => input);
+	expect(unacknowledged.some((element) => Number(element) < Number(deleted.at(-1)))).toBe(true);
+	expect(deleted.filter((element) => unacknowledged.includes(element))).toEqual([]);
+});

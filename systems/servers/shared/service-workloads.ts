@@ -1,5 +1,5 @@
-import { fromFunction, repeat, sequence, untilOk } from '../../../harness/generator/index.ts';
-import type { Generator, Invocation, Random, Workload } from '../../../harness/model/index.ts';
+import { fromFunction, once, repeat, sequence, untilOk } from '../../../harness/generator/index.ts';
+import type { Generator, Invocation, JsonValue, Random, Workload } from '../../../harness/model/index.ts';
 import { counter } from '../../workloads/counter.ts';
 import { lastReads, read, withFinalReads } from '../../workloads/final-read.ts';
 import { allElements, allMessages, allSales } from '../../workloads/ledgers.ts';
@@ -63,14 +63,33 @@ const setWithDeletions: Workload = {
 	...set,
 	name: 'set-with-deletions',
 	description: 'Adds to a replicated set and deletes from it: is an element lost, or does a deleted one come back?',
-	operations: () => fromFunction((_, index) => additionOrDeletion(index)),
+	operations: () => additionsAndDeletions(0, []),
 	mayAlwaysFail: ['delete'],
 };
 
-/** Each deletion takes another element, which is half as old as the run. */
-function additionOrDeletion(index: number): Invocation {
-	if (index % 50 === 49) return read;
-	return index % 8 === 7 ? { f: 'delete', value: (index - 7) / 2 } : { f: 'add', value: index };
+/**
+ * Elements become candidates for deletion twice as often as one is deleted, so each deleted element is half as old as the run.
+ *
+ * @param candidates acknowledged elements, oldest first
+ */
+function additionsAndDeletions(index: number, candidates: readonly JsonValue[]): Generator {
+	const deleted = index % 8 === 7 && index % 50 !== 49 ? candidates[0] : undefined;
+	const change: Invocation = deleted === undefined ? { f: 'add', value: index } : { f: 'delete', value: deleted };
+	const self: Generator = {
+		next(context) {
+			const next = once(index % 50 === 49 ? read : change).next(context);
+			if (next.type !== 'operation') return { type: 'pending', rest: self };
+			return {
+				...next,
+				rest: additionsAndDeletions(index + 1, deleted === undefined ? candidates : candidates.slice(1)),
+			};
+		},
+		update(_context, { type, f, value }) {
+			const isCandidate = type === 'ok' && f === 'add' && Number(value) % 4 === 0;
+			return isCandidate ? additionsAndDeletions(index, [...candidates, value]) : self;
+		},
+	};
+	return self;
 }
 
 const listUnderLock: Workload = {
