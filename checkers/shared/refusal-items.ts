@@ -11,6 +11,16 @@ export interface LastingRefusal {
 	readonly message: string;
 }
 
+/** A transaction may conflict with another one, but not this often in a row. */
+const conflictsMax = 3;
+
+/** Whether concurrent operations can explain these refusals. */
+export function mayBeConflicts(refused: readonly Operation[], all: readonly Operation[]): boolean {
+	const hasOverlap = (one: Operation): boolean =>
+		all.some((other) => other !== one && other.invoked < one.completed && other.completed > one.invoked);
+	return refused.length <= conflictsMax && refused.every(hasOverlap);
+}
+
 /**
  * One item for each subject, with its last refusal as the example.
  *

@@ -11,7 +11,7 @@ import { formatSeconds } from '../../harness/model/support/words.ts';
 import { canonical } from '../shared/canonical.ts';
 import { groupOperations } from '../shared/group-operations.ts';
 import { healedAtOf } from '../shared/healed-at.ts';
-import { type LastingRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
+import { type LastingRefusal, mayBeConflicts, refusalItemsOf } from '../shared/refusal-items.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
 
 /**
@@ -27,9 +27,6 @@ export const casRefusals: Checker = defineChecker({
 		return judge;
 	},
 });
-
-/** A transaction may conflict with one on another key, but not this often in a row. */
-const conflictsMax = 3;
 
 function judge(input: CheckerInput): Judgement {
 	const healedAt = healedAtOf(input);
@@ -50,8 +47,7 @@ function lastingRefusalsOf(
 ): readonly LastingRefusal[] {
 	const lastAccepted = atNode.findLastIndex(({ f, type }) => f === 'cas' && type === 'ok');
 	const refused = atNode.slice(lastAccepted + 1).filter((one) => isRefusedCas(one, all) && expectsValue(one, ofKey));
-	const mayConflict = (cas: Operation): boolean => all.some((other) => other !== cas && overlaps(other, cas, cas));
-	if (refused.length <= conflictsMax && refused.every(mayConflict)) return [];
+	if (mayBeConflicts(refused, all)) return [];
 	return refused.map((operation) => {
 		const { key, input, invokedAt } = operation;
 		const message = `The \`cas\` ${JSON.stringify(input)} of ${JSON.stringify(key)} at ${formatSeconds(invokedAt)} was refused, although the key had the expected value. No \`cas\` of this key has succeeded at its node since.`;

@@ -10,8 +10,8 @@ async function check(...steps: readonly Step[]) {
 		history.append({ time: process, process, type: 'invoke', f, value: f === 'buy' ? value : null });
 		history.append({ time: process, process, type, f, value });
 	}
-	const { valid, anomalies } = await inventory.check({ history, faults: [] }, { timeoutMs: 1_000 });
-	return [valid, ...anomalies.map(({ type }) => type)];
+	const { valid, anomalies, toReview = [] } = await inventory.check({ history, faults: [] }, { timeoutMs: 1_000 });
+	return [valid, ...anomalies.map(({ type }) => type), ...toReview.map(({ behavior }) => behavior)];
 }
 
 it('accepts stale reads, refused purchases and those with an unknown effect', async () => {
@@ -29,6 +29,31 @@ it('accepts stale reads, refused purchases and those with an unknown effect', as
 it('finds purchases beyond the stock, and those that were not counted', async () => {
 	expect(await check(['buy', 3], ['buy', 3], ['read', { stock: 2, sold: 3 }])).toEqual([false, 'oversold']);
 	expect(await check(['buy', 3], ['buy', 3], ['final-read', { stock: 7, sold: 3 }])).toEqual([false, 'lost-sale']);
+});
+
+it('finds a sale that no purchase explains', async () => {
+	const first: Step = ['read', { stock: 10, sold: 4 }];
+	const last: Step = ['final-read', { stock: 7, sold: 7 }];
+	expect(await check(first, ['buy', 3, 'fail'], last)).toEqual([false, 'unexpected-sale']);
+	expect(await check(first, ['buy', 2], last)).toEqual([false, 'unexpected-sale']);
+	expect(await check(first, ['buy', 3, 'info'], last)).toEqual([true]);
+	expect(await check(first, ['read', { stock: 2, sold: 12 }], ['buy', 3], last)).toEqual([true]);
+});
+
+it('leaves it to review if purchases that are in stock are refused until the end', async () => {
+	const toReview = [true, 'refusals of a purchase that is in stock'];
+	const last: Step = ['final-read', { stock: 2, sold: 3 }];
+	expect(await check(['buy', 3], ['buy', 2, 'fail'], last)).toEqual(toReview);
+	expect(await check(['buy', 3], ['buy', 3, 'fail'], last)).toEqual([true]);
+	expect(await check(['buy', 2], ['buy', 2, 'fail'], ['buy', 1], last)).toEqual([true]);
+});
+
+it('tells refusals that last from those that a service has now and then', async () => {
+	const declined: Step = ['buy', 1, 'fail'];
+	const start: Step[] = [['buy', 1], declined, ['buy', 1], ['buy', 1]];
+	const last: Step = ['final-read', { stock: 2, sold: 3 }];
+	expect(await check(...start, declined, declined, last)).toEqual([true]);
+	expect(await check(...start, declined, declined, declined, declined, last)).toHaveLength(2);
 });
 
 it('refuses a read without the stock', async () => {

@@ -1,7 +1,18 @@
-import { type Anomaly, type Checker, defineChecker, type History, type Operation } from '../../harness/model/index.ts';
+import {
+	type Anomaly,
+	type Checker,
+	type CheckerInput,
+	defineChecker,
+	type History,
+	type Operation,
+} from '../../harness/model/index.ts';
+import { formatSeconds } from '../../harness/model/support/words.ts';
 import { requireOneObject } from '../forms/one-object.ts';
 import { unknownValue } from '../forms/refusals.ts';
 import { AnomalyCollector } from '../shared/anomaly-collector.ts';
+import { groupOperations } from '../shared/group-operations.ts';
+import { healedAtOf } from '../shared/healed-at.ts';
+import { type LastingRefusal, mayBeConflicts, refusalItemsOf } from '../shared/refusal-items.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 
@@ -9,14 +20,18 @@ import { verdictOf } from '../shared/verdict.ts';
  * The checker `inventory`: the purchases of one article, with `buy amount`, and `read` of `{ stock, sold }`. A `read` may be stale. A
  * `final-read` is one after the system has settled.
  *
- * Anomalies: `oversold` if the acknowledged purchases exceed the whole stock, and `lost-sale` if a `final-read` lacks some of them.
+ * - `oversold`: the acknowledged purchases exceed the whole stock.
+ * - `lost-sale`: a `final-read` lacks some of them.
+ * - `unexpected-sale`: a `final-read` counts more sales than the purchases that have not failed.
+ *
+ * It is to review if a node of the recovered system has refused purchases that the stock permits, and has accepted none since.
  */
 export const inventory: Checker = defineChecker({
 	name: 'inventory',
 	description: 'no more is bought than was in stock, and every purchase counts as sold',
 	prepare(options) {
 		refuseOptions('inventory', options);
-		return ({ history }) => judge(history);
+		return judge;
 	},
 });
 
@@ -26,16 +41,23 @@ interface StockRead {
 	readonly sold: number;
 }
 
-function judge(history: History) {
+function judge(input: CheckerInput) {
+	const { history } = input;
 	requireOneObject('inventory', history, () => true);
-	const served = [...history.operations()].filter(({ type }) => type === 'ok');
+	const operations = [...history.operations()];
+	const served = operations.filter(({ type }) => type === 'ok');
 	const purchases = served.filter(({ f }) => f === 'buy').toSorted((a, b) => a.completed - b.completed);
 	const reads = served.filter(({ f }) => f === 'read' || f === 'final-read').map((one) => stockReadOf(one, history));
 	const finalReads = reads.filter(({ operation }) => operation.f === 'final-read');
-	const anomaly = oversold(purchases, reads) ?? finalReads.flatMap((read) => lostSale(purchases, read) ?? [])[0];
+	const anomaly =
+		oversold(purchases, reads) ??
+		finalReads.flatMap((read) => lostSale(purchases, read) ?? [])[0] ??
+		unexpectedSale(operations, reads, finalReads);
+	const toReview = anomaly ? [] : refusalItemsOf(lastingRefusals(operations, finalReads, input));
 	const untested = finalReads.length === 0 ? 'no `final-read` succeeded, so the sales are not known' : undefined;
 	return {
 		...verdictOf(AnomalyCollector.of(anomaly ? [anomaly] : []), untested),
+		...(toReview.length > 0 && { toReview }),
 		statistics: { bought: amountOf(purchases) },
 	};
 }
@@ -80,6 +102,75 @@ function lostSale(purchases: readonly Operation[], { operation, sold }: StockRea
 		operations: [operation.invoked],
 		details: { bought, sold },
 	};
+}
+
+/** Other reads may count a reservation that is cancelled later. No read shows fewer sales than the service had before the test. */
+function unexpectedSale(
+	operations: readonly Operation[],
+	reads: readonly StockRead[],
+	finalReads: readonly StockRead[],
+): Anomaly | undefined {
+	const soldBefore = reads.reduce((least, { sold }) => Math.min(least, sold), Number.POSITIVE_INFINITY);
+	const requested = amountOf(operations.filter(({ f, type }) => f === 'buy' && type !== 'fail'));
+	const read = finalReads.find(({ sold }) => sold - soldBefore > requested);
+	if (read === undefined) return undefined;
+	const sold = read.sold - soldBefore;
+	return {
+		type: 'unexpected-sale',
+		meaning: 'The service has counted a purchase twice, or one that it has refused.',
+		message: `The purchases that have not failed sum to ${requested}, but in the end client ${read.operation.process} read that ${sold} were sold during the test.`,
+		operations: [read.operation.invoked],
+		details: { sold, requested },
+	};
+}
+
+/** The judge cannot see these, because a run without faults sells out and so ends with refusals too. */
+function lastingRefusals(
+	all: readonly Operation[],
+	finalReads: readonly StockRead[],
+	input: CheckerInput,
+): readonly LastingRefusal[] {
+	if (finalReads.length === 0) return [];
+	const stockAt = leastStocks(all, Math.min(...finalReads.map(({ stock }) => stock)));
+	const healedAt = healedAtOf(input);
+	const healed = all.filter(({ invokedAt }) => invokedAt >= healedAt);
+	return groupOperations(healed, ({ process }) => input.homes?.get(process)).flatMap((atNode) => {
+		const answers = answeredPurchases(atNode);
+		const soldUntil = answers.findLastIndex(({ type }) => type === 'ok') + 1;
+		const refused = answers.slice(soldUntil).filter((one) => Number(one.input) <= stockAt.get(one)!);
+		if (mayBeConflicts(refused, all) || mayBeChance(refused.length, answers.slice(0, soldUntil))) return [];
+		return refused.map((operation) => ({
+			subject: 'a purchase that is in stock',
+			operation,
+			message: `The purchase of ${operation.input} at ${formatSeconds(operation.invokedAt)} was refused, although at least ${stockAt.get(operation)} were in stock. No purchase has succeeded at its node since.`,
+		}));
+	});
+}
+
+/** What was certainly in stock until the end of each operation: the final stock, and all that was bought later. */
+function leastStocks(all: readonly Operation[], finalStock: number): ReadonlyMap<Operation, number> {
+	const purchases = all.filter(({ f, type }) => f === 'buy' && type === 'ok');
+	const stocks = new Map<Operation, number>();
+	let stock = finalStock;
+	for (const operation of all.toSorted((a, b) => b.completed - a.completed)) {
+		while ((purchases.at(-1)?.invoked ?? -1) > operation.completed) stock += Number(purchases.pop()!.input);
+		stocks.set(operation, stock);
+	}
+	return stocks;
+}
+
+/** The purchases that a node has accepted or refused. A rate limit does not count, nor a failure before its first success. */
+function answeredPurchases(atNode: readonly Operation[]): readonly Operation[] {
+	const upAt = atNode.find(({ type }) => type === 'ok')?.completed ?? Number.POSITIVE_INFINITY;
+	const isRefusal = ({ type, outcome = 'refused', status, invoked }: Operation): boolean =>
+		type === 'fail' && outcome === 'refused' && status !== 429 && invoked > upAt;
+	return atNode.filter((one) => one.f === 'buy' && (one.type === 'ok' || isRefusal(one)));
+}
+
+/** Whether a node that has declined some earlier purchases, as for a payment, declines this many in a row in 1% of the runs or more. */
+function mayBeChance(refusals: number, earlier: readonly Operation[]): boolean {
+	const share = earlier.filter(({ type }) => type === 'fail').length / Math.max(1, earlier.length);
+	return share ** refusals >= 0.01;
 }
 
 function amountOf(purchases: readonly Operation[]): number {

@@ -74,19 +74,36 @@ class SetLedger implements Ledger {
 	}
 }
 
+/** A service may count a purchase late, and may cancel a refused one late. */
 class InventoryLedger implements Ledger {
 	#bought = 0;
+	/** The sum of the purchases that have not failed. */
+	#requested = 0;
+	#soldBefore = Number.POSITIVE_INFINITY;
 
 	note({ f, value }: Invocation): Listener {
-		return ifOk(() => {
-			if (f === 'buy') this.#bought += Number(value);
-		});
+		if (f !== 'buy')
+			return ifOk((result) => {
+				this.#soldBefore = Math.min(this.#soldBefore, soldIn(result));
+			});
+		this.#requested += Number(value);
+		return ({ type }) => {
+			if (type === 'ok') this.#bought += Number(value);
+			if (type === 'fail') this.#requested -= Number(value);
+		};
 	}
 
 	expectation(): (result: JsonValue) => number {
 		const bought = this.#bought;
-		return (result) => Math.max(0, bought - Number((result as { readonly sold?: JsonValue } | null)?.sold)) || 0;
+		return (result) => {
+			const sold = soldIn(result);
+			return Math.max(0, bought - sold, sold - this.#soldBefore - this.#requested) || 0;
+		};
 	}
+}
+
+function soldIn(result: JsonValue): number {
+	return Number((result as { readonly sold?: JsonValue } | null)?.sold);
 }
 
 class QueueLedger implements Ledger {

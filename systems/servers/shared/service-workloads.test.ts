@@ -171,6 +171,51 @@ it.each([
 });
 
 it.each([
+	[2_000, [true]],
+	[undefined, [false, 'unexpected-sale']],
+])('inventory, with declined payments whose reservations end after %s ms', async (cancelsMs, expected) => {
+	const shop = (node: NodeContext) => {
+		let sold = 0;
+		let count = 0;
+		return (f: string, amount: number) => {
+			if (f === 'read') return { stock: 100_000 - sold, sold };
+			sold += amount;
+			if (++count % 5 !== 0) return amount;
+			const cancel = (): void => {
+				sold -= amount;
+			};
+			if (cancelsMs !== undefined) node.setTimer(`cancel ${count}`, cancelsMs, cancel);
+			return undefined;
+		};
+	};
+	expect(await checkersOf('inventory', 1, shop)).toEqual(expected);
+});
+
+describe.each([
+	['its only node', 1],
+	['one of two nodes', 2],
+])('inventory, after a crash of %s', (_, nodeCount) => {
+	it.each([
+		[0, true],
+		[Infinity, 'unknown'],
+	])('that claims for %d ms to be sold out', async (refusesMs, valid) => {
+		let sold = 0;
+		const shop = (node: NodeContext) => {
+			const refusesUntil = node.monotonic() > 100 ? node.monotonic() + refusesMs : 0;
+			if (node.monotonic() < 100) sold = 0;
+			return (f: string, amount: number) => {
+				if (f === 'read') return { stock: 200 - sold, sold };
+				if (sold + amount > 200 || node.monotonic() < refusesUntil) return undefined;
+				sold += amount;
+				return amount;
+			};
+		};
+		const settings = { schedule: 'at 500ms crash n1 for 10ms', time: '1s', recovery: '6s' };
+		expect(await checkersOf('inventory', nodeCount, shop, settings)).toEqual([valid]);
+	});
+});
+
+it.each([
 	[undefined, [true]],
 	[22, [false, 'lost-element']],
 ])('queue, with shards that deliver after a second and drop the message %s', async (dropped, expected) => {
