@@ -31,7 +31,8 @@ const checker = 'recovery';
 const reasons = {
 	risen: 'The system has such errors without faults too, but far fewer',
 	lasting: 'The system has such errors without faults too, but they stay more frequent in a longer run',
-	untested: 'The system has fewer such errors without faults. They may be a burst, but no longer run could show that',
+	untested:
+		'Without faults, such errors have a lower average rate. They may be a burst or a quota, but no longer run could show that',
 } as const;
 
 type Attempts = readonly RecoveryAttempt[];
