@@ -250,5 +250,42 @@ it('lock waits for a replica that lags', async () => {
 		list.push({ element, atMs: node.monotonic() });
 		return element;
 	};
-	expect(await checkersOf('lock', 1, replica)).toEqual([true]);
+	expect(await checkersOf('lock', 1, replica, { allow: ['stale-element'] })).toEqual([true]);
+});
+
+it.each([
+	[false, [true]],
+	[true, ['unknown']],
+])('lock, with writes that are lost until a repair: %s', async (losesWrites, expected) => {
+	const list = (node: NodeContext) => {
+		const elements: number[] = [];
+		return (f: string, element: number) => {
+			if (f === 'read') return [...elements];
+			if (losesWrites && element % 10 === 3) node.setTimer(`repair ${element}`, 1_000, () => elements.push(element));
+			else elements.push(element);
+			return element;
+		};
+	};
+	expect(await checkersOf('lock', 1, list)).toEqual(expected);
+});
+
+it.each([
+	[500, [true]],
+	[Infinity, ['unknown']],
+])('set-with-deletions, whose old elements cannot be deleted for %d ms after a crash', async (refusesMs, expected) => {
+	const elements = new Set<number>();
+	const set = (node: NodeContext) => {
+		const startedAt = node.monotonic();
+		if (startedAt < 100) elements.clear();
+		const old = new Set(elements);
+		return (f: string, element: number) => {
+			if (f === 'read') return [...elements];
+			if (f === 'add') elements.add(element);
+			else if (old.has(element) && node.monotonic() < startedAt + refusesMs) return undefined;
+			else elements.delete(element);
+			return element;
+		};
+	};
+	const settings = { schedule: 'at 500ms crash n1 for 10ms', time: '1s', recovery: '6s' };
+	expect(await checkersOf('set-with-deletions', 1, set, settings)).toEqual(expected);
 });

@@ -68,7 +68,8 @@ const setWithDeletions: Workload = {
 };
 
 /**
- * Elements become candidates for deletion twice as often as one is deleted, so each deleted element is half as old as the run.
+ * Elements become candidates for deletion twice as often as one is deleted, so each deleted element is half as old as the run. A
+ * failed deletion is repeated, which shows whether the element can never be deleted.
  *
  * @param candidates acknowledged elements, oldest first
  */
@@ -85,6 +86,7 @@ function additionsAndDeletions(index: number, candidates: readonly JsonValue[]):
 			};
 		},
 		update(_context, { type, f, value }) {
+			if (type === 'fail' && f === 'delete') return additionsAndDeletions(index, [value, ...candidates]);
 			const isCandidate = type === 'ok' && f === 'add' && Number(value) % 4 === 0;
 			return isCandidate ? additionsAndDeletions(index, [...candidates, value]) : self;
 		},
@@ -95,6 +97,7 @@ function additionsAndDeletions(index: number, candidates: readonly JsonValue[]):
 const listUnderLock: Workload = {
 	...lock,
 	description: 'Adds to a list under a lock: is an element lost because two clients hold the lock?',
+	checkers: setWithStaleReads.checkers,
 };
 
 /** Ready-made workloads for a service that has its own client. */
