@@ -96,14 +96,15 @@ describe.skipIf(whyNoPython !== undefined)('a failed sync', () => {
 		expect(lines).toEqual(expected);
 	});
 
-	it.skipIf(!hasExt4)('does the same on ext4', async () => {
+	// By default, some kernels never mark a block as written once its first write has failed. See "Known gaps" in `disk/README.md`.
+	it.skipIf(!hasExt4)('does the same on ext4 with dioread_lock', async () => {
 		const run = `(cd data; ${command.join(' ')} real)`;
 		const lines = await runWithMounts(`
 			mkdir backing data; mount -t tmpfs -o size=20M none backing
 			truncate -s 16M backing/image; /usr/sbin/mkfs.ext4 -q -b 4096 backing/image
 			first_free=$(/usr/sbin/dumpe2fs backing/image 2>/dev/null | sed -n 's/^  Free blocks: \\([0-9]*\\).*/\\1/p')
 			fallocate -l $((first_free * 4096)) backing/image
-			mount -o loop backing/image data; ${run}
+			mount -o loop,dioread_lock backing/image data; ${run}
 			cp backing/image copy; umount data; mount -o loop copy data; ${run}`);
 		// Newer kernels pass on the error of the loop device's backing store.
 		expect(lines.map((line) => line.replace('ENOSPC', 'EIO'))).toEqual(expected);
