@@ -196,6 +196,15 @@ describe('a control run', () => {
 		});
 	});
 
+	it('is not needed to name a stale read whose value a rejected request has sent too', async () => {
+		const stale: Steps = (h) => {
+			h.create(1).change(1, { color: 'green' }).change(1, { color: 'blue' });
+			h.change(1, { color: 'green' }, new Error('status 429'));
+			return h.read(1, { color: 'green' }).read(1, { color: 'blue' });
+		};
+		expect(await typesOf(stale)).toEqual(['stale-read']);
+	});
+
 	it('leaves out a field that changes by itself beside a rate limit', async () => {
 		const limited = new Error('status 429');
 		const steps: Steps = (h) => flawless(h).read(2).change(2, { color: 'blue' }, limited).read(2, { color: 'green' });

@@ -62,8 +62,8 @@ function wrongValue(wrong: WrongRead): RuleViolation | undefined {
 	const { field, read, value, requests, writes, write, rejected } = wrong;
 	const expected = writtenTo(write, field);
 	if (isSameJson(expected, value)) return undefined;
-	const explained = rejectedWrite(wrong) ?? mergedUpdate(wrong);
-	if (explained !== undefined) return explained;
+	const merged = mergedUpdate(wrong);
+	if (merged !== undefined) return rejectedWrite(wrong) ?? merged;
 	const hasExpected = (other: RequestOf<'read'>): boolean => isSameJson(other.fields?.[field], expected);
 	const writer = writes.findLast(
 		(other) => other.operation.invoked < read.operation.completed && isSameJson(writtenTo(other, field), value),
@@ -75,7 +75,8 @@ function wrongValue(wrong: WrongRead): RuleViolation | undefined {
 	const proof = [writer, write, read, isStale ? later : undefined].filter((request) => request !== undefined);
 	if (isStale) return { type: 'stale-read', message, proof };
 	const mayBeAddition = rejected.some((one) => one.kind === 'add' && mayFollow(one, write));
-	return { type: 'lost-update', message, proof, isSpontaneous: (wasRead || writer === undefined) && !mayBeAddition };
+	const isSpontaneous = (wasRead || writer === undefined) && !mayBeAddition;
+	return rejectedWrite(wrong) ?? { type: 'lost-update', message, proof, isSpontaneous };
 }
 
 /** The read returns the value of a request that the service has rejected since the write. */
