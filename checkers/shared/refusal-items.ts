@@ -11,6 +11,11 @@ export interface LastingRefusal {
 	readonly message: string;
 }
 
+/** Whether it has failed as refused, or without an outcome. A rate limit does not count. */
+export function mayBeRefusal({ type, outcome = 'refused', status }: Operation): boolean {
+	return type === 'fail' && outcome === 'refused' && status !== 429;
+}
+
 /** A transaction may conflict with another one, but not this often in a row. */
 const conflictsMax = 3;
 

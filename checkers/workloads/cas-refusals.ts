@@ -11,7 +11,7 @@ import { formatSeconds } from '../../harness/model/support/words.ts';
 import { canonical } from '../shared/canonical.ts';
 import { groupOperations } from '../shared/group-operations.ts';
 import { healedAtOf } from '../shared/healed-at.ts';
-import { type LastingRefusal, mayBeConflicts, refusalItemsOf } from '../shared/refusal-items.ts';
+import { type LastingRefusal, mayBeConflicts, mayBeRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
 
 /**
@@ -55,12 +55,12 @@ function lastingRefusalsOf(
 	});
 }
 
-/** A rate limit does not count. A failure without an outcome counts if only `cas` still fail, because it may be an outage. */
-function isRefusedCas({ f, type, outcome, status, invoked }: Operation, all: readonly Operation[]): boolean {
-	if (f !== 'cas' || type !== 'fail' || status === 429) return false;
-	if (outcome !== undefined) return outcome === 'refused';
+/** A failure without an outcome counts if only `cas` still fail, because it may be an outage. */
+function isRefusedCas(operation: Operation, all: readonly Operation[]): boolean {
+	if (operation.f !== 'cas' || !mayBeRefusal(operation)) return false;
+	if (operation.outcome !== undefined) return true;
 	const recovered = all.slice(all.findLastIndex((one) => one.f !== 'cas' && one.type !== 'ok') + 1);
-	return recovered.some((one) => one.f === 'write' && one.completed < invoked);
+	return recovered.some((one) => one.f === 'write' && one.completed < operation.invoked);
 }
 
 /** Whether an earlier operation has shown the expected value, and no change can have come between them. */

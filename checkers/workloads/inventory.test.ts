@@ -1,16 +1,21 @@
 import { expect, it } from 'vitest';
-import { History, type JsonValue } from '../../harness/model/index.ts';
+import { type FaultEvent, History, type JsonValue } from '../../harness/model/index.ts';
 import { inventory } from './inventory.ts';
 
 type Step = readonly [f: string, value: JsonValue, type?: 'ok' | 'fail' | 'info'];
 
-async function check(...steps: readonly Step[]) {
+function check(...steps: readonly Step[]) {
+	return checkWithFaults([], steps);
+}
+
+/** The time of a step is its index. */
+async function checkWithFaults(faults: readonly FaultEvent[], steps: readonly Step[]) {
 	const history = new History();
 	for (const [process, [f, value, type = 'ok']] of steps.entries()) {
 		history.append({ time: process, process, type: 'invoke', f, value: f === 'buy' ? value : null });
 		history.append({ time: process, process, type, f, value });
 	}
-	const { valid, anomalies, toReview = [] } = await inventory.check({ history, faults: [] }, { timeoutMs: 1_000 });
+	const { valid, anomalies, toReview = [] } = await inventory.check({ history, faults }, { timeoutMs: 1_000 });
 	return [valid, ...anomalies.map(({ type }) => type), ...toReview.map(({ behavior }) => behavior)];
 }
 
@@ -53,7 +58,17 @@ it('tells refusals that last from those that a service has now and then', async 
 	const start: Step[] = [['buy', 1], declined, ['buy', 1], ['buy', 1]];
 	const last: Step = ['final-read', { stock: 2, sold: 3 }];
 	expect(await check(...start, declined, declined, last)).toEqual([true]);
-	expect(await check(...start, declined, declined, declined, declined, last)).toHaveLength(2);
+	expect(await check(...start, ...Array(5).fill(declined), last)).toHaveLength(2);
+});
+
+it('does not take the refusals of a recovery for usual ones', async () => {
+	const declined: Step = ['buy', 1, 'fail'];
+	const fault = { kind: 'pause', nodes: ['n1'] } as const;
+	const faults = (['inject', 'heal'] as const).map((type) => ({ time: 0.5, type, id: 1, nemesis: 'pause', fault }));
+	const start: Step[] = [['buy', 1], ['buy', 1], declined, declined, ['buy', 1]];
+	const last: Step = ['final-read', { stock: 2, sold: 3 }];
+	expect(await checkWithFaults(faults, [...start, last])).toEqual([true]);
+	expect(await checkWithFaults(faults, [...start, declined, declined, last])).toHaveLength(2);
 });
 
 it('refuses a read without the stock', async () => {

@@ -6,13 +6,14 @@ import {
 	type History,
 	type Operation,
 } from '../../harness/model/index.ts';
+import { chanceMin } from '../../harness/model/support/chance.ts';
 import { formatSeconds } from '../../harness/model/support/words.ts';
 import { requireOneObject } from '../forms/one-object.ts';
 import { unknownValue } from '../forms/refusals.ts';
 import { AnomalyCollector } from '../shared/anomaly-collector.ts';
 import { groupOperations } from '../shared/group-operations.ts';
 import { healedAtOf } from '../shared/healed-at.ts';
-import { type LastingRefusal, mayBeConflicts, refusalItemsOf } from '../shared/refusal-items.ts';
+import { type LastingRefusal, mayBeConflicts, mayBeRefusal, refusalItemsOf } from '../shared/refusal-items.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 
@@ -133,12 +134,13 @@ function lastingRefusals(
 	if (finalReads.length === 0) return [];
 	const stockAt = leastStocks(all, Math.min(...finalReads.map(({ stock }) => stock)));
 	const healedAt = healedAtOf(input);
-	const healed = all.filter(({ invokedAt }) => invokedAt >= healedAt);
-	return groupOperations(healed, ({ process }) => input.homes?.get(process)).flatMap((atNode) => {
-		const answers = answeredPurchases(atNode);
+	const faultAt = input.faults.reduce((first, { time }) => Math.min(first, time), Number.POSITIVE_INFINITY);
+	return groupOperations(all, ({ process }) => input.homes?.get(process)).flatMap((atNode) => {
+		const answers = answeredPurchases(atNode.filter(({ invokedAt }) => invokedAt >= healedAt));
 		const soldUntil = answers.findLastIndex(({ type }) => type === 'ok') + 1;
 		const refused = answers.slice(soldUntil).filter((one) => Number(one.input) <= stockAt.get(one)!);
-		if (mayBeConflicts(refused, all) || mayBeChance(refused.length, answers.slice(0, soldUntil))) return [];
+		const usual = answeredPurchases(atNode.filter(({ completedAt }) => completedAt < faultAt));
+		if (mayBeConflicts(refused, all) || mayBeChance(refused.length, usual)) return [];
 		return refused.map((operation) => ({
 			subject: 'a purchase that is in stock',
 			operation,
@@ -162,15 +164,18 @@ function leastStocks(all: readonly Operation[], finalStock: number): ReadonlyMap
 /** The purchases that a node has accepted or refused. A rate limit does not count, nor a failure before its first success. */
 function answeredPurchases(atNode: readonly Operation[]): readonly Operation[] {
 	const upAt = atNode.find(({ type }) => type === 'ok')?.completed ?? Number.POSITIVE_INFINITY;
-	const isRefusal = ({ type, outcome = 'refused', status, invoked }: Operation): boolean =>
-		type === 'fail' && outcome === 'refused' && status !== 429 && invoked > upAt;
-	return atNode.filter((one) => one.f === 'buy' && (one.type === 'ok' || isRefusal(one)));
+	return atNode.filter((one) => one.f === 'buy' && (one.type === 'ok' || (mayBeRefusal(one) && one.invoked > upAt)));
 }
 
-/** Whether a node that has declined some earlier purchases, as for a payment, declines this many in a row in 1% of the runs or more. */
-function mayBeChance(refusals: number, earlier: readonly Operation[]): boolean {
-	const share = earlier.filter(({ type }) => type === 'fail').length / Math.max(1, earlier.length);
-	return share ** refusals >= 0.01;
+/**
+ * Whether a node that declines some purchases between its sales, as for a payment, may decline this many in a row.
+ *
+ * @param usual its answers before the first fault
+ */
+function mayBeChance(refusals: number, usual: readonly Operation[]): boolean {
+	const selling = usual.slice(0, usual.findLastIndex(({ type }) => type === 'ok') + 1);
+	const share = selling.filter(({ type }) => type === 'fail').length / Math.max(1, selling.length);
+	return share ** refusals >= chanceMin;
 }
 
 function amountOf(purchases: readonly Operation[]): number {

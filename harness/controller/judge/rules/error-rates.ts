@@ -1,4 +1,5 @@
 /** Decides whether a fault has raised the rate of errors that the system also has without faults. */
+import { chanceMin } from '../../../model/support/chance.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
 	betweenAnswers,
@@ -13,7 +14,6 @@ import {
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
 import {
-	chanceMin,
 	ErrorBaseline,
 	type ErrorCount,
 	hasSymptom,
