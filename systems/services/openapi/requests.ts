@@ -22,6 +22,8 @@ export interface ApiResponse {
 	readonly location?: string;
 	/** The header `Retry-After`, if it has a number of seconds. */
 	readonly retryAfterMs?: number;
+	/** How often a rate limit has rejected the request before this response. */
+	readonly rejections?: number;
 }
 
 export interface ApiRequest {

@@ -14,7 +14,7 @@ export function withSafeRetries(send: SendApiRequest, sleep: Sleep): SendApiRequ
 		for (const [attempt, waitMs] of rateLimitWaitsMs.entries()) {
 			if (answer.status !== 429) break;
 			await sleep(attempt < 3 ? waitMs : Math.min(answer.retryAfterMs ?? waitMs, 10_000));
-			answer = await send(request);
+			answer = { ...(await send(request)), rejections: attempt + 1 };
 		}
 		return answer;
 	};
