@@ -58,7 +58,7 @@ it('tells refusals that last from those that a service has now and then', async 
 	const start: Step[] = [['buy', 1], declined, ['buy', 1], ['buy', 1]];
 	const last: Step = ['final-read', { stock: 2, sold: 3 }];
 	expect(await check(...start, declined, declined, last)).toEqual([true]);
-	expect(await check(...start, ...Array(5).fill(declined), last)).toHaveLength(2);
+	expect(await check(...start, declined, declined, declined, declined, last)).toHaveLength(2);
 });
 
 it('does not take the refusals of a recovery for usual ones', async () => {

@@ -6,7 +6,6 @@ import {
 	type History,
 	type Operation,
 } from '../../harness/model/index.ts';
-import { chanceMin } from '../../harness/model/support/chance.ts';
 import { formatSeconds } from '../../harness/model/support/words.ts';
 import { requireOneObject } from '../forms/one-object.ts';
 import { unknownValue } from '../forms/refusals.ts';
@@ -168,14 +167,14 @@ function answeredPurchases(atNode: readonly Operation[]): readonly Operation[] {
 }
 
 /**
- * Whether a node that declines some purchases between its sales, as for a payment, may decline this many in a row.
+ * Whether a node that declines some purchases between its sales, as for a payment, declines this many in a row in 1% of the runs or more.
  *
  * @param usual its answers before the first fault
  */
 function mayBeChance(refusals: number, usual: readonly Operation[]): boolean {
 	const selling = usual.slice(0, usual.findLastIndex(({ type }) => type === 'ok') + 1);
 	const share = selling.filter(({ type }) => type === 'fail').length / Math.max(1, selling.length);
-	return share ** refusals >= chanceMin;
+	return share ** refusals >= 0.01;
 }
 
 function amountOf(purchases: readonly Operation[]): number {

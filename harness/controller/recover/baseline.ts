@@ -1,4 +1,3 @@
-import { chanceMin } from '../../model/support/chance.ts';
 import {
 	betweenAnswers,
 	codeOf,
@@ -42,6 +41,8 @@ export interface ErrorCount {
 
 /** A system has recovered when it has served for this long without an error. */
 export const recoveredNanos = 1e9;
+/** A series of failures that is less likely than this is no chance. */
+export const chanceMin = 0.001;
 /** Errors that the control run has too count only if they are more frequent with this significance. */
 export const significance = 0.01;
 /** A rate that differs from that at the start of the run with this significance is suspect. */

@@ -1,5 +1,4 @@
 /** Decides whether a fault has raised the rate of errors that the system also has without faults. */
-import { chanceMin } from '../../../model/support/chance.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
 	betweenAnswers,
@@ -14,6 +13,7 @@ import {
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
 import {
+	chanceMin,
 	ErrorBaseline,
 	type ErrorCount,
 	hasSymptom,
