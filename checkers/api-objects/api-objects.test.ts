@@ -35,7 +35,7 @@ async function typesOf(...parameters: Parameters<typeof check>): Promise<readonl
 	return anomalies.map(({ type }) => type);
 }
 
-const provableTypes = apiAnomalyTypes.filter((type) => type !== 'merged-update');
+const provableTypes = apiAnomalyTypes.filter((type) => type !== 'merged-update' && type !== 'refused-write');
 
 /** For each type of anomaly a history that has it, and the most similar correct one. */
 const cases: Record<(typeof provableTypes)[number], { readonly wrong: Steps; readonly correct: Steps }> = {
@@ -326,6 +326,78 @@ describe('a request with an uncertain outcome', () => {
 			h.create(1).delete(1).begin('POST /items', { name: 'next', color: 'red', stock: 1 })(unavailable);
 		expect(await typesOf((h) => lost(h).read(1, { name: 'next' }))).toEqual([]);
 		expect(await typesOf((h) => lost(h).read(1))).toEqual(['deleted-object']);
+	});
+});
+
+describe('a request with a 4xx', () => {
+	const conflict = new Error('status 409');
+	const absent = new Error('status 404');
+	const behaviorsOf = async (...parameters: Parameters<typeof check>): Promise<readonly string[]> => {
+		const { valid, toReview = [] } = await check(...parameters);
+		expect(valid).toBe(true);
+		return toReview.map(({ behavior }) => behavior);
+	};
+	const refusedChange = (h: ApiHistory) => h.create(1).change(1, { color: 'blue' }, conflict);
+	const refusedPurchase = (h: ApiHistory) => h.create(1).buy(1, conflict);
+	const refusedDeletion = (h: ApiHistory) => h.create(1).begin('DELETE /items/1')(absent);
+	const refusedCreation = (h: ApiHistory) => h.begin('POST /items', { name: 'item 2' })(conflict).create(1).read(1);
+	const changed: Steps = (h) => refusedChange(h).read(1, { color: 'blue' }).change(1, { color: 'green' });
+
+	describe.each<[string, string, Steps, Steps]>([
+		['a change', 'items.color', changed, (h) => refusedChange(h).read(1).change(1, { color: 'green' })],
+		[
+			'a purchase',
+			'items.stock',
+			(h) => refusedPurchase(h).read(1, { stock: 0 }),
+			(h) => refusedPurchase(h).read(1).buy(1),
+		],
+		['a deletion', 'items', (h) => refusedDeletion(h).read(1, null), (h) => refusedDeletion(h).read(1)],
+		['a creation', 'items.name', (h) => refusedCreation(h).list(1, 2), (h) => refusedCreation(h).list(1)],
+	])('that is %s', (_, subject, withEffect, withoutEffect) => {
+		it('is to review if it has an effect, whether or not the control run has that too', async () => {
+			expect(await behaviorsOf(withEffect)).toEqual([`refused-write in ${subject}`]);
+			expect(await behaviorsOf(withEffect, withEffect)).toEqual([`refused-write in ${subject}`]);
+			expect((await check(withEffect)).toReview?.[0]?.anomaly.message).toMatch(/^Refused write: .* got status 40/);
+		});
+
+		it('is not reported if it has none', async () => {
+			expect(await behaviorsOf(withoutEffect)).toEqual([]);
+		});
+
+		it('is decided by its two hints', async () => {
+			const behaviors = [{ type: 'refused-write' }] as const;
+			expect(await behaviorsOf(withEffect, flawless, { requirements: { allowed: behaviors } })).toEqual([]);
+			expect(await typesOf(withEffect, flawless, { requirements: { forbidden: behaviors } })).toEqual([
+				'refused-write',
+			]);
+		});
+	});
+
+	it('may have an effect if it overlaps a deletion', async () => {
+		const racing: Steps = (h) => {
+			const end = h.create(1).begin('PATCH /items/1', { color: 'blue' });
+			h.read(1, { color: 'blue' }).delete(1);
+			return end(absent).read(1, null);
+		};
+		expect(await behaviorsOf(racing)).toEqual([]);
+	});
+
+	it('may show in a list before it has rolled back', async () => {
+		const rollsBack: Steps = (h) => {
+			const end = h.begin('POST /items', { name: 'item 2' });
+			h.create(1).read(1).list(1, 2);
+			return end(conflict);
+		};
+		expect(await behaviorsOf(rollsBack)).toEqual([]);
+	});
+
+	it('excuses no lost update if it has an effect in the control run', async () => {
+		expect(await typesOf(cases['lost-update'].wrong, changed)).toEqual(['lost-update']);
+	});
+
+	it('is not blamed for an object that expires', async () => {
+		const expires: Steps = (h) => flawless(h).read(2, null);
+		expect(await behaviorsOf((h) => refusedDeletion(h).read(1, null), expires)).toEqual(['lost-object in items']);
 	});
 });
 

@@ -20,7 +20,7 @@ export type Classification =
 	| { readonly kind: 'volatile'; readonly field: string }
 	/** The list of the control run may be truncated, so nothing shows that the list must have every object. */
 	| { readonly kind: 'truncated' }
-	/** The control run has a behavior that explains the violation, or the violation is a merge. */
+	/** The control run has a behavior that explains the violation, or the violation is a merge or a refused write. */
 	| { readonly kind: 'to-review'; readonly behavior: ApiBehavior };
 
 /**
@@ -49,7 +49,10 @@ export function classificationsOf(
 		if (behavior !== undefined) return { kind: 'to-review', behavior };
 		if (explaining[0] !== undefined) return { kind: 'confirmed', hint: explaining[0] };
 		if (type === 'merged-update' && field !== undefined) return { kind: 'to-review', behavior: { type, field } };
-		if (control === undefined || !hasTested(control, violation)) return { kind: 'unconfirmed' };
+		if (control === undefined) return { kind: 'unconfirmed' };
+		if (type === 'refused-write')
+			return { kind: 'to-review', behavior: { type, ...(field !== undefined && { field }) } };
+		if (!hasTested(control, violation)) return { kind: 'unconfirmed' };
 		const mayBePage = control.listExtent !== 'whole' || control.listLength <= (violation.pageSize ?? 0);
 		return type === 'missing-object' && mayBePage ? { kind: 'truncated' } : { kind: 'confirmed' };
 	};
@@ -96,10 +99,12 @@ function explains(behavior: ApiBehavior, violation: RuleViolation, { put, patch 
 		// An object that disappears frees its id and its unique values, and an upsert creates it again with other values.
 		case 'lost-object':
 			if (isAboutValue) return put?.whenAbsent === 'creates' || patch?.whenAbsent === 'creates';
-			return ['missing-object', 'duplicated-id', 'duplicated-value', 'impossible-answers'].includes(type);
+			return ['missing-object', 'duplicated-id', 'duplicated-value', 'impossible-answers', 'refused-write'].includes(
+				type,
+			);
 		case 'deleted-object':
 			if (isAboutValue) return violation.mayBeDeletion === true;
-			return field === undefined && (type === 'stale-read' || type === 'impossible-answers');
+			return field === undefined && ['stale-read', 'impossible-answers', 'refused-write'].includes(type);
 		case 'lost-update':
 		case 'oversold':
 			return isAboutValue;

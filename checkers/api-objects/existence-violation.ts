@@ -1,7 +1,14 @@
 import type { ObjectLifetime } from './lifetimes.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 import { quote, quoteWithTime } from './quote.ts';
-import { impossibleAnswers, lastDoneBefore, overlap, type RuleViolation, readsAfter } from './violation.ts';
+import {
+	impossibleAnswers,
+	lastDoneBefore,
+	mayDeleteBetween,
+	overlap,
+	type RuleViolation,
+	readsAfter,
+} from './violation.ts';
 
 /**
  * Describes why an object cannot have existed, or not existed, as the responses say.
@@ -27,12 +34,6 @@ function duplicatedId({ id, requests }: ObjectLifetime): RuleViolation | undefin
 		return { type: 'duplicated-id', message, proof: [first, second] };
 	}
 	return undefined;
-}
-
-function mayDeleteBetween({ kind, outcome, operation }: ObjectRequest, first: ObjectRequest, second: ObjectRequest) {
-	const isOver = outcome !== 'unknown' && operation.completed < first.operation.invoked;
-	const end = Math.max(first.operation.completed, second.operation.completed);
-	return kind === 'delete' && !isOver && operation.invoked < end;
 }
 
 function wrongRead({ requests }: ObjectLifetime, read: RequestOf<'read'>): RuleViolation | undefined {

@@ -142,6 +142,12 @@ function reviewItemsOf({ resource, rulings }: ClassifiedResource): readonly Revi
 	return [...explained.values()].map(({ behavior, violations }) => reviewItemOf(behavior, violations, resource));
 }
 
+/** The behaviors that are to review even if the control run does not have them. */
+const reasonsToReview: Partial<Record<ApiBehavior['type'], string>> = {
+	'merged-update': 'Some services merge concurrent changes on purpose, and sequential requests cannot show that',
+	'refused-write': 'Clients take a 4xx to mean that nothing has changed, but some services keep the effect on purpose',
+};
+
 function reviewItemOf(
 	behavior: ApiBehavior,
 	violations: readonly [RuleViolation, ...RuleViolation[]],
@@ -149,10 +155,7 @@ function reviewItemOf(
 ): ReviewItem {
 	return {
 		anomaly: anomalyOf(violations.find(({ type }) => type === behavior.type) ?? violations[0]),
-		reason:
-			behavior.type === 'merged-update'
-				? 'Some services merge concurrent changes on purpose, and sequential requests cannot show that'
-				: 'The service does the same for sequential requests without faults',
+		reason: reasonsToReview[behavior.type] ?? 'The service does the same for sequential requests without faults',
 		...(behavior.type === 'stale-read' && {
 			warning: `Stale reads can hide races. The hint \`${resource.name} eventually consistent\` checks the reads that come a second after a change.`,
 		}),

@@ -31,6 +31,7 @@ export function judgeLists(history: ResourceHistory): JudgedList {
 		violations: [
 			...listedTwice(list, history),
 			...createdTwice(list, history),
+			...refusedCreations(list, history),
 			...(isWhole ? missing(list, history, 'later') : missingSinceFault(list, history)),
 		],
 		extent: isWhole ? 'whole' : 'page',
@@ -77,6 +78,26 @@ function createdTwice(
 			if (first === id) continue;
 			const message = `Doubled creation: \`GET ${operation.key}\` returns the objects ${first} and ${id}, both with ${field} ${JSON.stringify(fields[field])}. Only ${quote(creation)} sent this value.`;
 			violations.set(creation, { type: 'doubled-creation', message, proof: [creation], list: operation.invoked });
+		}
+	}
+	return [...violations.values()];
+}
+
+/** Finds an object with a text that only creations with a 4xx have sent. They must have ended: one may be about to roll back. */
+function refusedCreations(
+	{ operation: list, items }: ObjectList,
+	{ resource, requests, rejected }: ResourceHistory,
+): readonly RuleViolation[] {
+	const isRefusedCreation = ({ kind, operation }: ObjectRequest): boolean =>
+		kind === 'create' && operation.type === 'fail' && operation.completed < list.invoked;
+	const violations = new Map<string, RuleViolation>();
+	for (const field of resource.identifying) {
+		const senders = sendersOfTexts([...requests, ...rejected], field);
+		for (const [id, fields] of items) {
+			const [creation, ...others] = senders.get(fields[field]) ?? [];
+			if (creation === undefined || ![creation, ...others].every(isRefusedCreation)) continue;
+			const message = `Refused write: ${quote(creation)} got status ${creation.operation.status}, but \`GET ${list.key}\` returns the object ${id} with its ${field}.`;
+			violations.set(id, { type: 'refused-write', field, message, proof: [creation], list: list.invoked });
 		}
 	}
 	return [...violations.values()];

@@ -21,7 +21,7 @@ import {
  *
  * - `done`: it took effect before its response.
  * - `unknown`: it may take effect at any later time, or never. It got no response, a 5xx, a 202, or a 2xx with an unfamiliar body.
- * - `refused`: it got a 4xx, which does not rule out an effect: a `PUT` may write, then find its object deleted, and return 404.
+ * - `refused`: it got a 4xx. It should have had no effect, but a `PUT` may write, then find its object deleted, and return 404.
  * - `rejected`: it had no effect. It was never sent, or got a 401 or a 429.
  */
 export type RequestOutcome = 'done' | 'unknown' | 'refused' | 'rejected';

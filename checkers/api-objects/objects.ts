@@ -6,6 +6,7 @@ import { type FieldStep, fieldModel, reset, stepOf } from './field-model.ts';
 import { fieldViolation } from './field-violation.ts';
 import { lifetimesOf, type ObjectLifetime, untilGone } from './lifetimes.ts';
 import type { ObjectRequest } from './object-requests.ts';
+import { refusedWrite, withoutRefusals } from './refused-writes.ts';
 import type { ResourceHistory } from './resource-history.ts';
 import { type RuleViolation, restsOnRead } from './violation.ts';
 
@@ -59,15 +60,30 @@ function judgeRule(
 	resets: readonly number[],
 	deadline: number,
 ): readonly (RuleViolation | 'undecided')[] {
-	const proof = search(lifetime, (requests) => stepsOf(requests, field), resets, deadline);
-	if (proof === undefined) return [];
-	if (proof === 'undecided') return [proof];
-	const violation =
-		field === undefined ? existenceViolation(lifetime, proof) : explainField(lifetime, field, proof, resets, deadline);
+	const violation = violationIn(lifetime, field, resets, deadline);
+	if (violation === undefined) return [];
 	if (violation === 'undecided') return [violation];
 	if (!restsOnRead(violation)) return [violation];
 	const writes = { ...lifetime, requests: lifetime.requests.filter(({ kind }) => kind !== 'read') };
 	return [violation, ...judgeRule(writes, field, resets, deadline)];
+}
+
+/** Prefers a violation that remains if refused requests may have an effect. */
+function violationIn(
+	lifetime: ObjectLifetime,
+	field: string | undefined,
+	resets: readonly number[],
+	deadline: number,
+): RuleViolation | 'undecided' | undefined {
+	const check = (one: ObjectLifetime): RuleViolation | 'undecided' | undefined => {
+		const proof = search(one, (requests) => stepsOf(requests, field), resets, deadline);
+		if (proof === undefined || proof === 'undecided') return proof;
+		return field === undefined ? existenceViolation(one, proof) : explainField(one, field, proof, resets, deadline);
+	};
+	const strict = withoutRefusals(lifetime);
+	const violation = check(strict);
+	if (violation === undefined || strict.requests.length === lifetime.requests.length) return violation;
+	return check(lifetime) ?? (violation === 'undecided' ? violation : refusedWrite(strict, violation));
 }
 
 /** Prefers a violation that remains if a `DELETE` may change the field. */

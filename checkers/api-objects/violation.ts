@@ -38,6 +38,17 @@ export function overlap({ operation: a }: ObjectRequest, { operation: b }: Objec
 	return a.invoked < b.completed && b.invoked < a.completed;
 }
 
+/** Whether a request is a deletion that may take effect while two others run, or between them. */
+export function mayDeleteBetween(
+	{ kind, outcome, operation }: ObjectRequest,
+	first: ObjectRequest,
+	second: ObjectRequest,
+): boolean {
+	const isOver = outcome !== 'unknown' && operation.completed < first.operation.invoked;
+	const end = Math.max(first.operation.completed, second.operation.completed);
+	return kind === 'delete' && !isOver && operation.invoked < end;
+}
+
 /** The request that was acknowledged last before another one began. */
 export function lastDoneBefore(requests: readonly ObjectRequest[], next: ObjectRequest): ObjectRequest | undefined {
 	const before = requests.filter((request) => isDoneBefore(request, next));
@@ -69,9 +80,13 @@ export function impossibleAnswers(
 		...proof.map(({ outcome, operation }) => (outcome === 'done' ? operation.completed : operation.invoked)),
 	);
 	const whole = requests.filter((request) => request.operation.invoked <= end && stepOf(request, field) !== undefined);
-	const subject = field === undefined ? `whether the object ${id} exists` : `${field} of the object ${id}`;
 	const last = proof.at(-1);
 	const until = last === undefined ? '' : `, up to ${quoteWithTime(last)}`;
-	const message = `Impossible answers: no order of ${countOf(whole.length, 'request')} explains what their responses say about ${subject}${until}.`;
+	const message = `Impossible answers: no order of ${countOf(whole.length, 'request')} explains what their responses say about ${subjectOf(id, field)}${until}.`;
 	return { type: 'impossible-answers', message, proof: whole };
+}
+
+/** What a rule is about: a field of an object, or else whether the object exists. */
+export function subjectOf(id: string, field: string | undefined): string {
+	return field === undefined ? `whether the object ${id} exists` : `${field} of the object ${id}`;
 }

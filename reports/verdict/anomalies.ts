@@ -40,6 +40,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['regular-violation', 'A read returned a value that had been replaced before the read began.'],
 	['lost-object', 'An acknowledged object is gone, although no request has deleted it.'],
 	['merged-update', 'Concurrent requests each replaced a list or a map, and the result is a mixture of them.'],
+	['refused-write', 'A request had an effect, although the service refused it with a 4xx.'],
 	[
 		'failure-in-learning',
 		'The service crashed or stopped working while Faultline was learning how to call its operations.',

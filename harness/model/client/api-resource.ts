@@ -66,6 +66,7 @@ export const apiAnomalyTypes = [
 	'lost-update',
 	'stale-read',
 	'merged-update',
+	'refused-write',
 	'oversold',
 	'lost-object',
 	'deleted-object',

@@ -178,7 +178,6 @@ function readingOf(answer: ApiResponse): Completion {
 		: { type: 'fail', error: describe(answer), ...outcomeFieldsOf(answer) };
 }
 
-/** A 4xx ends in `fail`, as users expect. The checker still allows it an effect. */
 function completionOf(answer: ApiResponse): Completion {
 	if (isOk(answer)) return { type: 'ok', value: answer.status === 202 ? acceptedResult(answer.body) : answer.body };
 	return { type: isUnknown(answer) ? 'info' : 'fail', error: describe(answer), ...outcomeFieldsOf(answer) };

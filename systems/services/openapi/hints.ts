@@ -126,6 +126,7 @@ const fieldTypes: readonly string[] = [
 	'lost-update',
 	'stale-read',
 	'merged-update',
+	'refused-write',
 	'oversold',
 	'duplicated-value',
 	'impossible-answers',

@@ -128,18 +128,21 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('a correct service (needs 
 	});
 });
 
-describe.skipIf(whyNoLinuxSimulation() !== undefined)('changes with status 429 (needs the simulation)', () => {
-	it('are to review if they have an effect, although learning sees that too', async () => {
-		const { valid, toReview = [] } = await test(['rejected-changes.mjs', 'applied'], { time: '2s' });
-		expect(valid).toBe('unknown');
-		expect(toReview.map(({ behavior }) => behavior.split(' in ')[1])).toEqual(
-			expect.arrayContaining(['things.likes', 'things.name']),
-		);
-	});
+describe.skipIf(whyNoLinuxSimulation() !== undefined).each(['409', '429'])(
+	'changes with status %s (needs the simulation)',
+	(status) => {
+		it('are to review if they have an effect, although learning sees that too', async () => {
+			const { valid, toReview = [] } = await test(['rejected-changes.mjs', status, 'applied'], { time: '2s' });
+			expect(valid).toBe('unknown');
+			expect(toReview.map(({ behavior }) => behavior.split(' in ')[1])).toEqual(
+				expect.arrayContaining(['things.likes', 'things.name']),
+			);
+		});
 
-	it('are valid if they have none', async () => {
-		const { valid, remark } = await test(['rejected-changes.mjs'], { time: '2s' });
-		expect(valid).toBe(true);
-		expect(remark).not.toContain('Skipped');
-	});
-});
+		it('are valid if they have none', async () => {
+			const { valid, remark } = await test(['rejected-changes.mjs', status], { time: '2s' });
+			expect(valid).toBe(true);
+			expect(remark).not.toContain('Skipped');
+		});
+	},
+);
