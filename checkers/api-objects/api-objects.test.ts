@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type ApiResource, acceptedResult, apiAnomalyTypes, type CheckerResult } from '../../harness/model/index.ts';
+import {
+	type ApiResource,
+	acceptedResult,
+	apiAnomalyTypes,
+	type CheckerResult,
+	type JsonValue,
+} from '../../harness/model/index.ts';
 import { apiObjects } from './index.ts';
 import { ApiHistory, item } from './testing/api-history.ts';
 
@@ -398,6 +404,41 @@ describe('a request with a 4xx', () => {
 	it('is not blamed for an object that expires', async () => {
 		const expires: Steps = (h) => flawless(h).read(2, null);
 		expect(await behaviorsOf((h) => refusedDeletion(h).read(1, null), expires)).toEqual(['lost-object in items']);
+	});
+});
+
+describe('a field that the service computes', () => {
+	const rules = { requirements: { durable: true } };
+	const restarts =
+		(before: JsonValue, after: JsonValue): Steps =>
+		(h) =>
+			h.create(1).read(1, { secret: before }).crash().read(1, { secret: after });
+	const behaviorsOf = async (steps: Steps, control: Steps = flawless): Promise<readonly string[]> =>
+		((await check(steps, control, rules)).toReview ?? []).map(({ behavior }) => behavior);
+
+	it('is to review if a restart changes it', async () => {
+		expect(await behaviorsOf(restarts('a', 'b'))).toEqual(['items.secret lost in a restart']);
+		expect(await behaviorsOf(restarts(['a', 'b'], ['a']))).toEqual(['items.secret lost in a restart']);
+		expect((await check(restarts('a', 'b'), null, rules)).unconfirmed).toMatchObject([{ type: 'lost-field' }]);
+	});
+
+	it('is named in the verdict, and not reported if it keeps its content', async () => {
+		expect((await check(restarts('a', 'a'), null, rules)).remark).toContain(
+			'Skipped computed fields of items (secret)',
+		);
+		expect(await behaviorsOf(restarts('a', 'a'))).toEqual([]);
+		expect(await behaviorsOf(restarts(['a', 'b'], ['b', 'a']))).toEqual([]);
+	});
+
+	it('is not reported if it also changes in the control run', async () => {
+		const ticks: Steps = (h) => h.create(1).read(1, { secret: 'a' }).read(1, { secret: 'b' });
+		expect(await behaviorsOf(restarts('a', 'b'), ticks)).toEqual([]);
+	});
+
+	it('may change after a request without a response', async () => {
+		const lost: Steps = (h) =>
+			h.create(1).buy(1, unavailable).read(1, { secret: 'a' }).crash().read(1, { secret: 'b' });
+		expect(await behaviorsOf(lost)).toEqual([]);
 	});
 });
 

@@ -136,7 +136,7 @@ function firstReset(field: string, times: readonly number[], requests: readonly 
 	return undefined;
 }
 
-function crashesIn(faults: readonly FaultEvent[]): readonly ServiceCrash[] {
+export function crashesIn(faults: readonly FaultEvent[]): readonly ServiceCrash[] {
 	return faults.flatMap(({ type, id, fault, time: from, orderedAt = from }): ServiceCrash[] => {
 		if (type !== 'inject') return [];
 		if (fault.kind === 'crash-loop') return [{ kind: 'kill', from, to: healingOf({ id }, faults) }];

@@ -14,6 +14,7 @@ import { AnomalyCollector } from '../shared/anomaly-collector.ts';
 import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
+import { recomputedFieldsOf } from './computed-fields.ts';
 import { type Classification, classificationsOf } from './control-run.ts';
 import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
@@ -46,11 +47,11 @@ export const apiObjects: Checker = defineChecker({
 function judge(input: CheckerInput, deadline: number): Judgement {
 	const resources = classifyViolations(input, deadline);
 	const unconfirmed = collectAnomalies(resources, 'unconfirmed');
-	const lasting = resources.flatMap(({ lastingRefusals }) => lastingRefusals.map(({ anomaly }) => anomaly));
-	const needControlRun = [...unconfirmed.anomalies, ...(input.controlRun === undefined ? lasting : [])];
+	const suspected = resources.flatMap(({ suspicions }) => suspicions.map(({ anomaly }) => anomaly));
+	const needControlRun = [...unconfirmed.anomalies, ...(input.controlRun === undefined ? suspected : [])];
 	const toReview = resources.flatMap((one) => [
 		...reviewItemsOf(one),
-		...one.lastingRefusals,
+		...one.suspicions,
 		...lostDataOf(one.resource, one.requests, one.durability),
 		...lostFieldsOf(one.resource, one.requests, one.durability, volatileFieldsIn(one)),
 		...incompleteAnswersOf(one, volatileFieldsIn(one)),
@@ -89,9 +90,10 @@ function classifyViolations(
 		const ruleOn = classificationsOf(judged.resource, control);
 		// A creation may need an object of another resource.
 		const lastCreation = emptied.length > 0 ? undefined : judged.lastCreation;
+		const refusals = emptied.includes(judged) ? [] : lastingRefusalsOf({ ...judged, lastCreation }, control);
 		return {
 			...judged,
-			lastingRefusals: emptied.includes(judged) ? [] : lastingRefusalsOf({ ...judged, lastCreation }, control),
+			suspicions: [...refusals, ...recomputedFieldsOf(judged, control)],
 			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
 		};
 	});

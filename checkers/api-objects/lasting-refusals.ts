@@ -5,7 +5,7 @@ import { groupById } from './lifetimes.ts';
 import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
-import { overlap } from './violation.ts';
+import { mayComeBetween, overlap } from './violation.ts';
 
 /**
  * One item for each kind of write that an object or the collection has refused, and has not accepted since.
@@ -81,10 +81,8 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 	if (refused.kind !== 'add' || !refused.bounded) return false;
 	const mayRefill = (write: ObjectRequest): boolean =>
 		write.kind === 'add' ? write.amount > 0 : writtenTo(write, refused.field) !== undefined;
-	const mayComeBetween = ({ outcome, operation }: ObjectRequest): boolean =>
-		operation.invoked < read.operation.completed &&
-		(outcome === 'unknown' || operation.completed > refused.operation.invoked);
-	return Number(read.fields[refused.field] ?? 0) + refused.amount < 0 || writes.filter(mayRefill).some(mayComeBetween);
+	const isRefilled = writes.some((write) => mayRefill(write) && mayComeBetween(write, refused, read));
+	return Number(read.fields[refused.field] ?? 0) + refused.amount < 0 || isRefilled;
 }
 
 function takesUniqueValue(refused: ObjectRequest, { resource, requests }: ResourceHistory): boolean {

@@ -1,5 +1,5 @@
 import { type FaultEvent, familyOf, type Operation, type ResourceRules } from '../../harness/model/index.ts';
-import { type Durability, durabilityOf, healingOf } from './durability.ts';
+import { crashesIn, type Durability, durabilityOf, healingOf, type ServiceCrash } from './durability.ts';
 import { type ObjectRequest, objectRequestsOf } from './object-requests.ts';
 
 /** The rules of a resource, and the part of a run that concerns its objects. */
@@ -14,6 +14,7 @@ export interface ResourceHistory extends ResourceRules {
 	readonly lists: readonly Operation[];
 	/** The successful `GET` requests that are not among `requests`. */
 	readonly otherReads: readonly Operation[];
+	readonly crashes: readonly ServiceCrash[];
 	readonly durability: Durability;
 	readonly hasFaults: boolean;
 	/** The periods in which a clock was wrong, in nanoseconds. */
@@ -41,6 +42,7 @@ export function resourceHistoryOf(
 		lastCreation: all.findLast(({ kind }) => kind === 'create'),
 		lists,
 		otherReads,
+		crashes: crashesIn(faults),
 		durability: durabilityOf(resource, requests, faults),
 		hasFaults: faults.length > 0,
 		wrongClocks,

@@ -12,6 +12,8 @@ import {
 	type SkippedCheck,
 	type TestedOperation,
 } from '../../harness/model/index.ts';
+import { listOf } from '../../harness/model/support/words.ts';
+import { computedFieldsOf } from './computed-fields.ts';
 import type { Classification } from './control-run.ts';
 import type { JudgedResource } from './judge-resource.ts';
 import { quoteRefusal, refusedCreationIn } from './lasting-refusals.ts';
@@ -19,8 +21,8 @@ import type { RuleViolation } from './violation.ts';
 
 /** A resource with the classification of each of its violations. */
 export interface ClassifiedResource extends JudgedResource {
-	/** They are suspicions until there is a control run. */
-	readonly lastingRefusals: readonly ReviewItem[];
+	/** They are to review unless a control run clears them. */
+	readonly suspicions: readonly ReviewItem[];
 	readonly rulings: readonly (Classification & { readonly violation: RuleViolation })[];
 }
 
@@ -89,6 +91,7 @@ function limitsOf(ruled: ClassifiedResource): readonly SkippedCheck[] {
 	const { name, collection } = resource;
 	if (judged === 0) return [skip(collection, 'after learning, no object could be created and read')];
 	const volatile = volatileFieldsIn(ruled);
+	const computed = computedFieldsOf(ruled);
 	const allowed = new Set(
 		rulings.flatMap((one) => (one.kind === 'allowed' ? hintFor('allow', one.behavior, resource) : [])),
 	);
@@ -108,6 +111,11 @@ function limitsOf(ruled: ClassifiedResource): readonly SkippedCheck[] {
 				`it changes without a request to change it. If it must not, add a hint: \`${hintFor('forbid', { type: 'lost-update', field }, resource)}\``,
 			),
 		),
+		...(computed.length === 0
+			? []
+			: [
+					skip(`computed fields of ${name} (${listOf(computed)})`, 'they are compared only before and after a restart'),
+				]),
 		...[...allowed].map((hint) => skip(`some anomalies of ${name}`, `the hint \`${hint}\` allows them`)),
 		...(isTruncated ? [skip(`missing objects in GET ${collection}`, 'the list may be paginated')] : []),
 		...(isAsync

@@ -38,15 +38,18 @@ export function overlap({ operation: a }: ObjectRequest, { operation: b }: Objec
 	return a.invoked < b.completed && b.invoked < a.completed;
 }
 
-/** Whether a request is a deletion that may take effect while two others run, or between them. */
-export function mayDeleteBetween(
-	{ kind, outcome, operation }: ObjectRequest,
+/** Whether a request may take effect while two others run, or between them. */
+export function mayComeBetween(
+	{ outcome, operation }: ObjectRequest,
 	first: ObjectRequest,
 	second: ObjectRequest,
 ): boolean {
 	const isOver = outcome !== 'unknown' && operation.completed < first.operation.invoked;
-	const end = Math.max(first.operation.completed, second.operation.completed);
-	return kind === 'delete' && !isOver && operation.invoked < end;
+	return !isOver && operation.invoked < Math.max(first.operation.completed, second.operation.completed);
+}
+
+export function mayDeleteBetween(request: ObjectRequest, first: ObjectRequest, second: ObjectRequest): boolean {
+	return request.kind === 'delete' && mayComeBetween(request, first, second);
 }
 
 /** The request that was acknowledged last before another one began. */
