@@ -146,9 +146,19 @@ function failsAlike(
 	return servesKeyOf(alike, control) || !servesKeyOf(request, run);
 }
 
-function servesKeyOf(request: RecoveryAttempt, { attempts }: RecordedRun): boolean {
+function servesKeyOf(request: RecoveryAttempt, run: RecordedRun): boolean {
 	const key = keyOf(request);
-	return attempts.some((one) => isServed(one) && keyOf(one) === key);
+	return sinceCreation(request, run).some((one) => isServed(one) && keyOf(one) === key);
+}
+
+/** A service may give a new object the id of a deleted one. Earlier attempts with that id then say nothing about the object. */
+function sinceCreation(request: RecoveryAttempt, { attempts, history, test }: RecordedRun): Attempts {
+	const { objects } = test.workload;
+	if (objects === undefined) return attempts;
+	const { recalled, createdBy } = objects.record(history, {});
+	const used = objects.read(recalled).usedBy(invocationOf(request, history));
+	const createsIt = (one: RecoveryAttempt): boolean => used.includes(createdBy(history.operation(one.invoked)) ?? '');
+	return attempts.slice(Math.max(0, attempts.findLastIndex(createsIt)));
 }
 
 /** Sends a fresh system some changes, and then the probes. Each goes to its own `node`. */
