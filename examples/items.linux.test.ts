@@ -1,6 +1,10 @@
 import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, it } from 'vitest';
+import { execa } from 'execa';
+import { expect, inject, it, onTestFinished } from 'vitest';
 import { whyNoLinuxSimulation } from '../harness/runtimes/simulation/linux/index.ts';
 import { run } from '../library/run.ts';
 import { describedService } from '../systems/index.ts';
@@ -37,4 +41,14 @@ it.skipIf(isMissing)('a trigger that would fire during learning hits the test in
 	const learned = [...history.events()].findLast(({ f }) => f === 'learn')!;
 	expect(faults[0]?.time).toBeGreaterThan(learned.time);
 	expect(verdict).toMatchObject({ valid: true });
+});
+
+it.skipIf(isMissing)('a sold-out item is valid, even if it has the id of a deleted one', async () => {
+	const cwd = mkdtempSync(join(tmpdir(), 'faultline-items-'));
+	onTestFinished(() => rmSync(cwd, { recursive: true }));
+	cpSync(folder, cwd, { recursive: true });
+	const service = ['python3 items.py', '--port', '8080', '--openapi', 'openapi.json'];
+	const args = [join(inject('programs'), 'faultline.js'), 'run', ...service, '--nemesis', 'crash-lost', '--seed', '1'];
+	const { all } = await execa(process.execPath, args, { cwd, env: { NO_COLOR: '1' }, reject: false, all: true });
+	expect(all).toMatch(/^VALID /m);
 });
