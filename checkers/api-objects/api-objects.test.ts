@@ -41,7 +41,15 @@ async function typesOf(...parameters: Parameters<typeof check>): Promise<readonl
 	return anomalies.map(({ type }) => type);
 }
 
-const provableTypes = apiAnomalyTypes.filter((type) => type !== 'merged-update' && type !== 'refused-write');
+async function toReviewOf(...parameters: Parameters<typeof check>): Promise<readonly string[]> {
+	const { valid, toReview = [] } = await check(...parameters);
+	expect(valid).toBe(true);
+	return toReview.map(({ behavior }) => behavior);
+}
+
+const provableTypes = apiAnomalyTypes.filter(
+	(type) => type !== 'merged-update' && type !== 'refused-write' && type !== 'wrong-response',
+);
 
 /** For each type of anomaly a history that has it, and the most similar correct one. */
 const cases: Record<(typeof provableTypes)[number], { readonly wrong: Steps; readonly correct: Steps }> = {
@@ -338,11 +346,6 @@ describe('a request with an uncertain outcome', () => {
 describe('a request with a 4xx', () => {
 	const conflict = new Error('status 409');
 	const absent = new Error('status 404');
-	const behaviorsOf = async (...parameters: Parameters<typeof check>): Promise<readonly string[]> => {
-		const { valid, toReview = [] } = await check(...parameters);
-		expect(valid).toBe(true);
-		return toReview.map(({ behavior }) => behavior);
-	};
 	const refusedChange = (h: ApiHistory) => h.create(1).change(1, { color: 'blue' }, conflict);
 	const refusedPurchase = (h: ApiHistory) => h.create(1).buy(1, conflict);
 	const refusedDeletion = (h: ApiHistory) => h.create(1).begin('DELETE /items/1')(absent);
@@ -361,18 +364,18 @@ describe('a request with a 4xx', () => {
 		['a creation', 'items.name', (h) => refusedCreation(h).list(1, 2), (h) => refusedCreation(h).list(1)],
 	])('that is %s', (_, subject, withEffect, withoutEffect) => {
 		it('is to review if it has an effect, whether or not the control run has that too', async () => {
-			expect(await behaviorsOf(withEffect)).toEqual([`refused-write in ${subject}`]);
-			expect(await behaviorsOf(withEffect, withEffect)).toEqual([`refused-write in ${subject}`]);
+			expect(await toReviewOf(withEffect)).toEqual([`refused-write in ${subject}`]);
+			expect(await toReviewOf(withEffect, withEffect)).toEqual([`refused-write in ${subject}`]);
 			expect((await check(withEffect)).toReview?.[0]?.anomaly.message).toMatch(/^Refused write: .* got status 40/);
 		});
 
 		it('is not reported if it has none', async () => {
-			expect(await behaviorsOf(withoutEffect)).toEqual([]);
+			expect(await toReviewOf(withoutEffect)).toEqual([]);
 		});
 
 		it('is decided by its two hints', async () => {
 			const behaviors = [{ type: 'refused-write' }] as const;
-			expect(await behaviorsOf(withEffect, flawless, { requirements: { allowed: behaviors } })).toEqual([]);
+			expect(await toReviewOf(withEffect, flawless, { requirements: { allowed: behaviors } })).toEqual([]);
 			expect(await typesOf(withEffect, flawless, { requirements: { forbidden: behaviors } })).toEqual([
 				'refused-write',
 			]);
@@ -385,7 +388,7 @@ describe('a request with a 4xx', () => {
 			h.read(1, { color: 'blue' }).delete(1);
 			return end(absent).read(1, null);
 		};
-		expect(await behaviorsOf(racing)).toEqual([]);
+		expect(await toReviewOf(racing)).toEqual([]);
 	});
 
 	it('may show in a list before it has rolled back', async () => {
@@ -394,7 +397,7 @@ describe('a request with a 4xx', () => {
 			h.create(1).read(1).list(1, 2);
 			return end(conflict);
 		};
-		expect(await behaviorsOf(rollsBack)).toEqual([]);
+		expect(await toReviewOf(rollsBack)).toEqual([]);
 	});
 
 	it('excuses no lost update if it has an effect in the control run', async () => {
@@ -403,7 +406,7 @@ describe('a request with a 4xx', () => {
 
 	it('is not blamed for an object that expires', async () => {
 		const expires: Steps = (h) => flawless(h).read(2, null);
-		expect(await behaviorsOf((h) => refusedDeletion(h).read(1, null), expires)).toEqual(['lost-object in items']);
+		expect(await toReviewOf((h) => refusedDeletion(h).read(1, null), expires)).toEqual(['lost-object in items']);
 	});
 });
 
@@ -439,6 +442,66 @@ describe('a field that the service computes', () => {
 		const lost: Steps = (h) =>
 			h.create(1).buy(1, unavailable).read(1, { secret: 'a' }).crash().read(1, { secret: 'b' });
 		expect(await behaviorsOf(lost)).toEqual([]);
+	});
+});
+
+describe('the response to an addition', () => {
+	/** Two concurrent purchases from a stock of 5, and the stock in their responses. */
+	function purchases(first: number | Error, second: number): Steps {
+		return (h) => {
+			const end = h.create(1, 'item 1', 5).begin('POST /items/1/buy');
+			h.buy(1, item(1, { stock: second }));
+			const isDeclined = first instanceof Error;
+			return end(isDeclined ? first : item(1, { stock: first })).read(1, { stock: isDeclined ? 4 : 3 });
+		};
+	}
+
+	it.each([
+		[4, 4],
+		[5, 4],
+		[2, 3],
+	])('is to review if no order gives the results %d and %d', async (first, second) => {
+		expect(await toReviewOf(purchases(first, second))).toEqual(['wrong-response in items.stock']);
+		const { toReview } = await check(purchases(first, second));
+		expect(toReview?.[0]?.anomaly.message).toMatch(new RegExp(`returns ${first}, .* returns ${second}\\.`));
+	});
+
+	it.each([
+		[4, 3],
+		[3, 4],
+		[3, 3],
+	])('may have any value since the addition, such as %d and %d', async (first, second) => {
+		expect(await toReviewOf(purchases(first, second))).toEqual([]);
+	});
+
+	it.each([new Error('status 402'), unavailable])('may show an addition that is rolled back with %s', async (error) => {
+		expect(await toReviewOf(purchases(error, 3))).toEqual([]);
+	});
+
+	it('is checked after a refusal has ended', async () => {
+		const declined = (h: ApiHistory) => h.create(1, 'item 1', 5).buy(1, new Error('status 402'));
+		const wrong: Steps = (h) => declined(h).buy(1, { stock: 5 }).read(1, { stock: 4 });
+		expect(await toReviewOf(wrong)).toEqual(['wrong-response in items.stock']);
+	});
+
+	it('is checked although stale reads are allowed', async () => {
+		const stale: Steps = (h) => purchases(4, 4)(h).read(1, { stock: 5 }).read(1, { stock: 3 });
+		const requirements = { allowed: [{ type: 'stale-read' }] } as const;
+		expect(await toReviewOf(stale, flawless, { requirements })).toEqual(['wrong-response in items.stock']);
+	});
+
+	it('is not reported beside the lost update that causes it', async () => {
+		const lost: Steps = (h) => h.create(1, 'item 1', 5).buy(1, { stock: 4 }).buy(1, { stock: 4 }).read(1, { stock: 4 });
+		const { anomalies, toReview } = await check(lost);
+		expect([anomalies.map(({ type }) => type), toReview]).toEqual([['lost-update'], undefined]);
+	});
+
+	it('is decided by its two hints', async () => {
+		const behaviors = [{ type: 'wrong-response', field: 'stock' }] as const;
+		expect(await toReviewOf(purchases(4, 4), flawless, { requirements: { allowed: behaviors } })).toEqual([]);
+		expect(await typesOf(purchases(4, 4), flawless, { requirements: { forbidden: behaviors } })).toEqual([
+			'wrong-response',
+		]);
 	});
 });
 

@@ -20,7 +20,7 @@ export type Classification =
 	| { readonly kind: 'volatile'; readonly field: string }
 	/** The list of the control run may be truncated, so nothing shows that the list must have every object. */
 	| { readonly kind: 'truncated' }
-	/** The control run has a behavior that explains the violation, or the violation is a merge or a refused write. */
+	/** The control run has a behavior that explains the violation, or no control run can prove that it is a bug. */
 	| { readonly kind: 'to-review'; readonly behavior: ApiBehavior };
 
 /**
@@ -50,7 +50,7 @@ export function classificationsOf(
 		if (explaining[0] !== undefined) return { kind: 'confirmed', hint: explaining[0] };
 		if (type === 'merged-update' && field !== undefined) return { kind: 'to-review', behavior: { type, field } };
 		if (control === undefined) return { kind: 'unconfirmed' };
-		if (type === 'refused-write')
+		if (type === 'refused-write' || type === 'wrong-response')
 			return { kind: 'to-review', behavior: { type, ...(field !== undefined && { field }) } };
 		if (!hasTested(control, violation)) return { kind: 'unconfirmed' };
 		const mayBePage = control.listExtent !== 'whole' || control.listLength <= (violation.pageSize ?? 0);

@@ -148,6 +148,7 @@ function reviewItemsOf({ resource, rulings }: ClassifiedResource): readonly Revi
 const reasonsToReview: Partial<Record<ApiBehavior['type'], string>> = {
 	'merged-update': 'Some services merge concurrent changes on purpose, and sequential requests cannot show that',
 	'refused-write': 'Clients take a 4xx to mean that nothing has changed, but some services keep the effect on purpose',
+	'wrong-response': 'Some services compute the response from a copy that they have loaded before the change',
 };
 
 function reviewItemOf(

@@ -34,7 +34,14 @@ type Action = {
 	| { readonly kind: 'read'; readonly fields: Fields | null }
 	| { readonly kind: 'change'; readonly fields: Fields; readonly whenAbsent: ApiChange['whenAbsent'] }
 	| { readonly kind: 'delete' }
-	| { readonly kind: 'add'; readonly field: string; readonly amount: number; readonly bounded: boolean }
+	| {
+			readonly kind: 'add';
+			readonly field: string;
+			readonly amount: number;
+			readonly bounded: boolean;
+			/** The new value of the field, if the response has it. */
+			readonly result: JsonValue | undefined;
+	  }
 );
 
 /** What a request does with one object. */
@@ -71,15 +78,11 @@ export function objectRequestsOf(
  */
 function withStoredDefaults(requests: readonly ObjectRequest[]): readonly ObjectRequest[] {
 	const isZero = (value: JsonValue | undefined): boolean => value === 0 || value === '';
-	const responseOf = ({ operation }: ObjectRequest): Fields => {
-		const object = objectIn(operation.output);
-		return isFields(object) ? object : {};
-	};
 	const zeroFieldsIn = (fields: Fields): string[] => Object.keys(fields).filter((name) => isZero(fields[name]));
-	const stored = new Set(requests.flatMap((request) => zeroFieldsIn(responseOf(request))));
+	const stored = new Set(requests.flatMap((request) => zeroFieldsIn(responseIn(request.operation.output))));
 	return requests.map((request) => {
 		if ((request.kind !== 'create' && request.kind !== 'change') || request.outcome !== 'done') return request;
-		const response = responseOf(request);
+		const response = responseIn(request.operation.output);
 		const replaced = zeroFieldsIn(request.fields).filter((name) => !stored.has(name) && response[name] !== undefined);
 		if (replaced.length === 0) return request;
 		return {
@@ -88,6 +91,11 @@ function withStoredDefaults(requests: readonly ObjectRequest[]): readonly Object
 			fields: { ...request.fields, ...Object.fromEntries(replaced.map((name) => [name, response[name]!])) },
 		};
 	});
+}
+
+function responseIn(body: JsonValue): Fields {
+	const object = objectIn(body);
+	return isFields(object) ? object : {};
 }
 
 /** The value that a request writes to a field; undefined if it does not write the field. */
@@ -143,14 +151,15 @@ function changeOf(input: JsonValue, path: string, change: ApiChange, { idField }
 	return id === undefined ? undefined : { id, kind: 'change', fields, whenAbsent: change.whenAbsent };
 }
 
-function effectOf({ f, input }: Operation, path: string, effect: ApiEffect): Action | undefined {
+function effectOf({ f, input, output }: Operation, path: string, effect: ApiEffect): Action | undefined {
 	if (f !== effect.method) return undefined;
 	const { reference, field, sign, bounded } = effect;
 	const sent = fieldsIn(input, effect.envelope);
 	const id = reference !== undefined && path === effect.path ? idOf(sent[reference]) : idInPath(path, effect.path);
 	const amount = effect.amount === undefined ? 1 : sent[effect.amount];
 	if (id === undefined || typeof amount !== 'number') return undefined;
-	return { id, kind: 'add', field, amount: sign * amount, bounded };
+	const result = effect.result === undefined ? undefined : responseIn(output)[effect.result];
+	return { id, kind: 'add', field, amount: sign * amount, bounded, result };
 }
 
 function idOf(value: JsonValue | undefined): string | undefined {

@@ -40,6 +40,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['regular-violation', 'A read returned a value that had been replaced before the read began.'],
 	['lost-object', 'An acknowledged object is gone, although no request has deleted it.'],
 	['merged-update', 'Concurrent requests each replaced a list or a map, and the result is a mixture of them.'],
+	['wrong-response', 'An addition was stored, but its response has a value that the field did not have after it.'],
 	['refused-write', 'A request had an effect, although the service refused it with a 4xx.'],
 	[
 		'failure-in-learning',

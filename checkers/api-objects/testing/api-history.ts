@@ -37,6 +37,7 @@ const buy: ApiEffect = {
 	field: 'stock',
 	sign: -1,
 	bounded: true,
+	result: 'stock',
 };
 
 /** A body; or the error of a request, such as `status 503`. */

@@ -98,6 +98,7 @@ export const effectFields: shape.FieldShapes<ApiEffect> = {
 	field: string,
 	sign: oneOf(1, -1),
 	bounded: boolean,
+	result: optional(string),
 };
 
 type Events = Iterable<GeneratorEvent | HistoryEvent>;

@@ -67,6 +67,7 @@ export const apiAnomalyTypes = [
 	'stale-read',
 	'merged-update',
 	'refused-write',
+	'wrong-response',
 	'oversold',
 	'lost-object',
 	'deleted-object',
@@ -113,4 +114,6 @@ export interface ApiEffect {
 	readonly sign: 1 | -1;
 	/** Whether the request is refused if the field would fall below zero. */
 	readonly bounded: boolean;
+	/** The field of the response that has the new value. */
+	readonly result?: string;
 }

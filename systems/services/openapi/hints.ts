@@ -127,6 +127,7 @@ const fieldTypes: readonly string[] = [
 	'stale-read',
 	'merged-update',
 	'refused-write',
+	'wrong-response',
 	'oversold',
 	'duplicated-value',
 	'impossible-answers',

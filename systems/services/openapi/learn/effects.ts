@@ -1,4 +1,4 @@
-import type { Fields } from '../../../../harness/model/index.ts';
+import { type Fields, isFields, objectIn } from '../../../../harness/model/index.ts';
 import type { ApiOperation } from '../description/operations.ts';
 import type { Resource } from '../description/resources.ts';
 import { flatten, isNumeric } from '../description/schema.ts';
@@ -36,13 +36,14 @@ export async function learnEffects(
 		const sign = signOf([first.after, second?.after], field, request.amount !== undefined);
 		if (sign === undefined) continue;
 		const isBounded = sign === -1 && (await stopsAtZero(request, objects, field));
-		effects.push({ ...request, field, sign, bounded: isBounded });
+		const result = resultFieldOf(second?.answers ?? [], sign, request.amount !== undefined);
+		effects.push({ ...request, field, sign, bounded: isBounded, ...(result !== undefined && { result }) });
 	}
 	if (effects.length > 0) objects.successes.push(...first.answers.map(({ body }) => body));
 	return effects;
 }
 
-type EffectRequest = Omit<LearnedEffect, 'field' | 'sign' | 'bounded'>;
+type EffectRequest = Omit<LearnedEffect, 'field' | 'sign' | 'bounded' | 'result'>;
 
 /** Undefined if the request does not refer to the object, or needs a value that is not known. */
 function requestOf(
@@ -110,6 +111,17 @@ function signOf(results: readonly ObjectReading[], field: string, hasAmount: boo
 	});
 	const [first] = changes;
 	return (first === 1 || first === -1) && changes.every((change) => change === first) ? first : undefined;
+}
+
+/** The field that has the new value in each response of the second trial. */
+function resultFieldOf(answers: readonly ApiResponse[], sign: 1 | -1, hasAmount: boolean): string | undefined {
+	let value = plenty;
+	const [first = [], ...others] = trials[1].map((amount, index) => {
+		value += sign * (hasAmount ? amount : 1);
+		const response = objectIn(answers[index]?.body ?? null);
+		return isFields(response) ? Object.keys(response).filter((name) => response[name] === value) : [];
+	});
+	return first.find((name) => others.every((names) => names.includes(name)));
 }
 
 async function stopsAtZero(request: EffectRequest, objects: Objects, field: string): Promise<boolean> {
