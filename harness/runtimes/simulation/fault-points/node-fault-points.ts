@@ -11,6 +11,7 @@ import {
 	type MessageBody,
 	type NodeId,
 	type ReachedCall,
+	usualDeadlineMs,
 } from '../../../model/index.ts';
 import { isClient } from '../../../model/node/message.ts';
 import type { CapturedStack } from '../../captured-stack.ts';
@@ -55,6 +56,7 @@ export interface FaultPointsEnvironment {
 	now(): number;
 	/** Nanoseconds since the start of the run. */
 	runTime(): number;
+	later(delayMs: number, then: () => void): void;
 	diskOf(node: NodeId): SimulatedDisk;
 	ownersOf(node: NodeId): CrashState['owners'];
 	/** The function of the client's pending operation. */
@@ -214,7 +216,8 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 			this.#show(faultPoint, occurrence, call, site, result);
 			const crashes = due.filter((waiting) => waiting.fault.kind === 'crash' && this.armed.take(waiting));
 			const injections = crashes.map((crash) => () => this.#environment.inject(crash));
-			if (injections.length > 0 && this.#environment.postponesCrash()) this.#postponed.push(...injections.splice(0));
+			if (injections.length > 0 && this.#environment.postponesCrash())
+				for (const inject of injections.splice(0)) this.postpone(inject);
 			if (call.call === 'answer') injections.push(...this.#postponed.splice(0));
 			for (const inject of injections) inject();
 			return injections.length > 0;
@@ -238,9 +241,14 @@ export class NodeFaultPoints implements ProgramFaultPoints {
 		observer?.clock?.read({ uptime: now(), node: this.#id }, capture);
 	}
 
-	/** Freezes the program and calls `inject` when it has sent its next answer. */
+	/** Freezes the program and calls `inject` when it has sent its next answer. Ends the run if no answer comes by the deadline. */
 	postpone(inject: () => void): void {
 		this.#postponed.push(inject);
+		this.#environment.later(usualDeadlineMs, () => {
+			if (!this.#postponed.includes(inject)) return;
+			const message = `A crash of ${this.#id} waited for its next answer, but it sent none`;
+			this.#environment.abort(new RuntimeError('fault-not-injected', message));
+		});
 	}
 
 	withFailingSync<Result>(begin: () => Result): Result {
