@@ -478,6 +478,30 @@ describe('the response to an addition', () => {
 		expect(await toReviewOf(purchases(error, 3))).toEqual([]);
 	});
 
+	it.each([new Error('status 402'), unavailable])('is checked beside an addition that fails with %s', async (error) => {
+		expect(await toReviewOf(purchases(error, 5))).toEqual(['wrong-response in items.stock']);
+		expect(await toReviewOf(purchases(error, 2))).toEqual(['wrong-response in items.stock']);
+	});
+
+	it('may show an addition with an unknown outcome until it is rolled back, which happens once', async () => {
+		const buys =
+			(stocks: readonly number[], last: number): Steps =>
+			(h) => {
+				h.create(1, 'item 1', 9).buy(1, unavailable);
+				for (const stock of stocks) h.buy(1, item(1, { stock }));
+				return h.read(1, { stock: last });
+			};
+		expect(await toReviewOf(buys([7, 6, 5], 5))).toEqual([]);
+		expect(await toReviewOf(buys([7, 7, 6], 6))).toEqual([]);
+		expect(await toReviewOf(buys([7, 7, 5], 5))).toEqual(['wrong-response in items.stock']);
+	});
+
+	it('does not show a refused addition after its response', async () => {
+		const late: Steps = (h) =>
+			h.create(1, 'item 1', 5).buy(1, new Error('status 402')).buy(1, { stock: 3 }).read(1, { stock: 4 });
+		expect(await toReviewOf(late)).toEqual(['wrong-response in items.stock']);
+	});
+
 	it('is checked after a refusal has ended', async () => {
 		const declined = (h: ApiHistory) => h.create(1, 'item 1', 5).buy(1, new Error('status 402'));
 		const wrong: Steps = (h) => declined(h).buy(1, { stock: 5 }).read(1, { stock: 4 });

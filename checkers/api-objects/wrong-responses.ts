@@ -1,52 +1,75 @@
 /**
  * The response to an addition may have the new value of the field. A service can read that value again after the addition, so any value
- * from the addition until its response is correct. A value that was computed from an earlier read is not.
+ * from the addition until its response is correct. A value that was computed from an earlier read is not. The value may include an
+ * addition that fails and is rolled back later.
  */
 import type { JsonValue } from '../../harness/model/index.ts';
 import { inconsistent, type Model } from '../linearizability/model.ts';
-import { type FieldState, fieldModel } from './field-model.ts';
+import { type FieldState, type FieldStep, fieldModel } from './field-model.ts';
 import type { ObjectLifetime } from './lifetimes.ts';
-import type { ObjectRequest, RequestOf } from './object-requests.ts';
+import type { ObjectRequest } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 import { type RequestStep, search, stepsOf } from './search.ts';
-import { mayComeBetween, overlap, type RuleViolation, subjectOf } from './violation.ts';
-
-type Addition = RequestOf<'add'>;
+import { overlap, type RuleViolation, subjectOf } from './violation.ts';
 
 interface ResponseState {
 	readonly field: FieldState;
-	/** The additions that have taken effect and have not read their result yet, by their `invoke`, in ascending order. */
+	/** The additions that have taken effect and have not read their result yet, by their `invoke`. */
 	readonly unanswered: readonly number[];
+	/** The amounts of the failed additions that have taken effect and can be rolled back. */
+	readonly revocable: readonly number[];
 }
 
-/** `fieldModel` with an addition in two steps: `add-first`, and later `answer`. */
+/** `fieldModel` with additions in two steps: `add-first` and `answer`, or `add-revocably` and `roll-back`. */
 const responseModel: Model<ResponseState> = {
 	name: 'field with responses',
 	description: 'a field whose additions return its value',
-	initial: { field: fieldModel.initial, unanswered: [] },
-	step({ field, unanswered }, operation) {
-		if (operation.f === 'add-first') {
-			const [addition, input] = operation.input as [number, JsonValue];
-			const waiting = [...unanswered, addition].sort((a, b) => a - b);
-			return stateOf(fieldModel.step(field, { ...operation, f: 'add', input }), waiting);
+	initial: { field: fieldModel.initial, unanswered: [], revocable: [] },
+	step(state, operation) {
+		const { field, unanswered, revocable } = state;
+		switch (operation.f) {
+			case 'add-first': {
+				const [addition, input] = operation.input as [number, JsonValue];
+				return after({ ...state, unanswered: withAdded(unanswered, addition) }, { f: 'add', input, output: null });
+			}
+			case 'answer': {
+				const [addition, result] = operation.input as [number, JsonValue];
+				if (!unanswered.includes(addition)) return inconsistent;
+				const answered = { ...state, unanswered: withRemoved(unanswered, addition) };
+				// An addition that races with a deletion may succeed without an object.
+				return field === null ? answered : after(answered, { f: 'read', input: null, output: [result] });
+			}
+			case 'add-revocably': {
+				const amount = operation.input as number;
+				return after({ ...state, revocable: withAdded(revocable, amount) }, unboundedAddition(amount));
+			}
+			case 'roll-back': {
+				const amount = operation.input as number;
+				if (!revocable.includes(amount)) return inconsistent;
+				return after({ ...state, revocable: withRemoved(revocable, amount) }, unboundedAddition(-amount));
+			}
+			default:
+				return after(state, { f: operation.f, input: operation.input, output: null });
 		}
-		if (operation.f === 'answer') {
-			const [addition, result] = operation.input as [number, JsonValue];
-			if (!unanswered.includes(addition)) return inconsistent;
-			const waiting = unanswered.filter((other) => other !== addition);
-			// An addition that races with a deletion may succeed without an object.
-			if (field === null) return stateOf(field, waiting);
-			return stateOf(fieldModel.step(field, { type: 'ok', f: 'read', input: null, output: [result] }), waiting);
-		}
-		return stateOf(fieldModel.step(field, operation), unanswered);
 	},
 };
 
-function stateOf(
-	field: FieldState | typeof inconsistent,
-	unanswered: readonly number[],
-): ResponseState | typeof inconsistent {
-	return field === inconsistent ? field : { field, unanswered };
+function after(state: ResponseState, step: FieldStep): ResponseState | typeof inconsistent {
+	const field = fieldModel.step(state.field, { ...step, type: 'ok' });
+	return field === inconsistent ? field : { ...state, field };
+}
+
+function unboundedAddition(amount: number): FieldStep {
+	return { f: 'add', input: [amount, false], output: null };
+}
+
+/** The result is sorted, so that equal states have equal JSON. */
+function withAdded(numbers: readonly number[], number: number): readonly number[] {
+	return [...numbers, number].sort((a, b) => a - b);
+}
+
+function withRemoved(numbers: readonly number[], number: number): readonly number[] {
+	return numbers.toSpliced(numbers.indexOf(number), 1);
 }
 
 /** Checks the results of the additions to a field. Reads are left out, because a cache may answer them. */
@@ -57,13 +80,11 @@ export function wrongResponseIn(
 	deadline: number,
 ): RuleViolation | 'undecided' | undefined {
 	const requests = lifetime.requests.filter(({ kind }) => kind !== 'read');
-	const answered = answeredAdditionsIn(requests, field);
+	const answered = requests
+		.filter((one) => one.kind === 'add')
+		.filter((one) => one.field === field && one.outcome === 'done' && one.result !== undefined);
 	if (answered.length === 0) return undefined;
-	const stepsFor = (some: readonly ObjectRequest[]): readonly RequestStep[] =>
-		stepsOf(some, field).flatMap((one) => {
-			const addition = answered.find((other) => other === one.request);
-			return addition === undefined ? one : inTwoSteps(addition, one);
-		});
+	const stepsFor = (some: readonly ObjectRequest[]) => stepsOf(some, field).flatMap(inTwoSteps);
 	const proof = search(responseModel, { ...lifetime, requests }, stepsFor, resets, deadline);
 	if (proof === undefined || proof === 'undecided') return proof;
 	const last = answered.findLast((addition) => proof.includes(addition)) ?? answered.at(-1)!;
@@ -73,26 +94,25 @@ export function wrongResponseIn(
 	return { type: 'wrong-response', field, message, proof: [...proof, ...concurrent] };
 }
 
-/** The additions with a result. One that overlaps a failed addition is left out: it may have seen that one before its rollback. */
-function answeredAdditionsIn(requests: readonly ObjectRequest[], field: string): readonly Addition[] {
-	const additions = requests.filter((one): one is Addition => one.kind === 'add' && one.field === field);
-	const failed = additions.filter(({ outcome }) => outcome !== 'done');
-	return additions.filter(
-		(one) =>
-			one.outcome === 'done' && one.result !== undefined && !failed.some((other) => mayComeBetween(other, one, one)),
-	);
-}
-
-function inTwoSteps({ operation, result = null }: Addition, { request, step }: RequestStep): readonly RequestStep[] {
+/** Splits an addition that has a result or has failed. Any other step stays as it is. */
+function inTwoSteps({ request, step }: RequestStep): readonly RequestStep[] {
+	if (request.kind !== 'add') return [{ request, step }];
+	const { operation, outcome, amount, result } = request;
+	if (outcome !== 'done') {
+		// A refused addition is rolled back before its response. If nothing comes between its steps, it has had no effect.
+		const failed: ObjectRequest = outcome === 'refused' ? { ...request, outcome: 'done' } : request;
+		return ['add-revocably', 'roll-back'].map((f) => ({ request: failed, step: { f, input: amount, output: null } }));
+	}
+	if (result === undefined) return [{ request, step }];
 	return [
 		{ request, step: { f: 'add-first', input: [operation.invoked, step.input], output: null } },
 		{ request, step: { f: 'answer', input: [operation.invoked, result], output: null } },
 	];
 }
 
-/** If additions to a field get lost, that explains their responses. */
+/** If the value of a field is wrong, that explains the responses. A stale read does not. */
 export function withoutExplainedResponses(violations: readonly RuleViolation[]): readonly RuleViolation[] {
-	const causes = violations.filter(({ type }) => ['lost-update', 'oversold', 'impossible-answers'].includes(type));
+	const causes = violations.filter(({ type }) => type !== 'wrong-response' && type !== 'stale-read');
 	return violations.filter(
 		({ type, field }) => type !== 'wrong-response' || !causes.some((cause) => cause.field === field),
 	);
