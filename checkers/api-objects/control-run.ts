@@ -23,6 +23,13 @@ export type Classification =
 	/** The control run has a behavior that explains the violation, or no control run can prove that it is a bug. */
 	| { readonly kind: 'to-review'; readonly behavior: ApiBehavior };
 
+/** The behaviors that are to review even if the control run does not have them. */
+export const reasonsToReview: Partial<Record<ApiBehavior['type'], string>> = {
+	'merged-update': 'Some services merge concurrent changes on purpose, and sequential requests cannot show that',
+	'refused-write': 'Clients take a 4xx to mean that nothing has changed, but some services keep the effect on purpose',
+	'wrong-response': 'Some services compute the response from a copy that they have loaded before the change',
+};
+
 /**
  * Returns the function that classifies the violations of a resource.
  *
@@ -48,9 +55,8 @@ export function classificationsOf(
 		const behavior = explaining.find((one) => !isForbidden(one));
 		if (behavior !== undefined) return { kind: 'to-review', behavior };
 		if (explaining[0] !== undefined) return { kind: 'confirmed', hint: explaining[0] };
-		if (type === 'merged-update' && field !== undefined) return { kind: 'to-review', behavior: { type, field } };
 		if (control === undefined) return { kind: 'unconfirmed' };
-		if (type === 'refused-write' || type === 'wrong-response')
+		if (type in reasonsToReview)
 			return { kind: 'to-review', behavior: { type, ...(field !== undefined && { field }) } };
 		if (!hasTested(control, violation)) return { kind: 'unconfirmed' };
 		const mayBePage = control.listExtent !== 'whole' || control.listLength <= (violation.pageSize ?? 0);

@@ -15,7 +15,7 @@ import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
 import { recomputedFieldsOf } from './computed-fields.ts';
-import { type Classification, classificationsOf } from './control-run.ts';
+import { type Classification, classificationsOf, reasonsToReview } from './control-run.ts';
 import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
 import { type JudgedResource, judgeResources } from './judge-resource.ts';
@@ -143,13 +143,6 @@ function reviewItemsOf({ resource, rulings }: ClassifiedResource): readonly Revi
 	}
 	return [...explained.values()].map(({ behavior, violations }) => reviewItemOf(behavior, violations, resource));
 }
-
-/** The behaviors that are to review even if the control run does not have them. */
-const reasonsToReview: Partial<Record<ApiBehavior['type'], string>> = {
-	'merged-update': 'Some services merge concurrent changes on purpose, and sequential requests cannot show that',
-	'refused-write': 'Clients take a 4xx to mean that nothing has changed, but some services keep the effect on purpose',
-	'wrong-response': 'Some services compute the response from a copy that they have loaded before the change',
-};
 
 function reviewItemOf(
 	behavior: ApiBehavior,
