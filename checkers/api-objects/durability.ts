@@ -2,11 +2,10 @@ import {
 	type ApiResource,
 	type FaultEvent,
 	isAimed,
-	isFields,
 	isSameJson,
 	type Operation,
-	objectIn,
 	type ReviewItem,
+	responseIn,
 } from '../../harness/model/index.ts';
 import type { ObjectRequest, RequestOf } from './object-requests.ts';
 import { quote } from './quote.ts';
@@ -194,7 +193,6 @@ function survivorsOf(
 /** A creation may store another value than it was sent, as when it adds to a line of a cart. */
 function hasChanged({ creation, read }: Survivor, field: string): boolean {
 	const value = read.fields?.[field];
-	const response = objectIn(creation.operation.output);
-	const isAsAnswered = value !== undefined && isFields(response) && isSameJson(response[field], value);
+	const isAsAnswered = value !== undefined && isSameJson(responseIn(creation.operation.output)[field], value);
 	return !isAsAnswered && !isSameJson(creation.fields[field], value);
 }

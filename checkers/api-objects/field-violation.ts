@@ -1,4 +1,4 @@
-import { isFields, isSameJson, type JsonValue, objectIn } from '../../harness/model/index.ts';
+import { isFields, isSameJson, type JsonValue, responseIn } from '../../harness/model/index.ts';
 import { countOf } from '../../harness/model/support/words.ts';
 import type { ObjectLifetime } from './lifetimes.ts';
 import { type ObjectRequest, type RequestOf, writtenTo } from './object-requests.ts';
@@ -114,8 +114,7 @@ function partsOf(value: JsonValue): readonly string[] {
 
 /** Whether the response to the write had the new value, while the read repeats the whole response of an earlier read. */
 function isCached({ field, read, requests, write }: WrongRead): boolean {
-	const response = objectIn(write.operation.output);
-	if (!isFields(response) || !isSameJson(response[field], writtenTo(write, field))) return false;
+	if (!isSameJson(responseIn(write.operation.output)[field], writtenTo(write, field))) return false;
 	const earlier = lastDoneBefore(
 		requests.filter(({ kind }) => kind === 'read'),
 		write,

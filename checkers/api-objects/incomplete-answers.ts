@@ -2,12 +2,11 @@
 import {
 	type Fields,
 	idInPath,
-	isFields,
 	isSameJson,
 	itemsIn,
 	type Operation,
-	objectIn,
 	type ReviewItem,
+	responseIn,
 	truncate,
 } from '../../harness/model/index.ts';
 import { listOf } from './lists.ts';
@@ -102,10 +101,7 @@ function isOldValue(field: string, listed: Fields, read: Fields | null, writes: 
 
 /** Many services omit some values, such as 0. So an earlier response must have had the field, after all writes. */
 function withoutField(field: string, { resource }: ResourceHistory, objects: Objects): ReviewItem | undefined {
-	const hasField = ({ operation }: ObjectRequest): boolean => {
-		const object = objectIn(operation.output);
-		return isFields(object) && Boolean(object[field]);
-	};
+	const hasField = ({ operation }: ObjectRequest): boolean => Boolean(responseIn(operation.output)[field]);
 	for (const requests of objects.values()) {
 		const last = requests.at(-1)!;
 		if (last.kind !== 'read' || last.fields === null || field in last.fields) continue;

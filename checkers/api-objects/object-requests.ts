@@ -14,6 +14,7 @@ import {
 	type Operation,
 	objectIn,
 	type ResourceRules,
+	responseIn,
 } from '../../harness/model/index.ts';
 
 /**
@@ -91,11 +92,6 @@ function withStoredDefaults(requests: readonly ObjectRequest[]): readonly Object
 			fields: { ...request.fields, ...Object.fromEntries(replaced.map((name) => [name, response[name]!])) },
 		};
 	});
-}
-
-function responseIn(body: JsonValue): Fields {
-	const object = objectIn(body);
-	return isFields(object) ? object : {};
 }
 
 /** The value that a request writes to a field; undefined if it does not write the field. */

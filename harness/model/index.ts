@@ -81,6 +81,7 @@ export {
 	isRequest,
 	itemsIn,
 	objectIn,
+	responseIn,
 } from './client/api-messages.ts';
 export {
 	type ApiBehavior,

@@ -26,6 +26,12 @@ export function objectIn(body: JsonValue): JsonValue {
 	return isFields(inner) ? inner : body;
 }
 
+/** The fields of the object in a response body; none if the body has no object. */
+export function responseIn(body: JsonValue): Fields {
+	const object = objectIn(body);
+	return isFields(object) ? object : {};
+}
+
 /** Fields that describe a response, and not the object in it. */
 const envelopeFields = /^(status|status_?code|success|ok|code|message|msg|errors?|meta|timestamp)$/i;
 

@@ -1,4 +1,4 @@
-import { type Fields, isFields, objectIn } from '../../../../harness/model/index.ts';
+import { type Fields, responseIn } from '../../../../harness/model/index.ts';
 import type { ApiOperation } from '../description/operations.ts';
 import type { Resource } from '../description/resources.ts';
 import { flatten, isNumeric } from '../description/schema.ts';
@@ -118,8 +118,8 @@ function resultFieldOf(answers: readonly ApiResponse[], sign: 1 | -1, hasAmount:
 	let value = plenty;
 	const [first = [], ...others] = trials[1].map((amount, index) => {
 		value += sign * (hasAmount ? amount : 1);
-		const response = objectIn(answers[index]?.body ?? null);
-		return isFields(response) ? Object.keys(response).filter((name) => response[name] === value) : [];
+		const response = responseIn(answers[index]?.body ?? null);
+		return Object.keys(response).filter((name) => response[name] === value);
 	});
 	return first.find((name) => others.every((names) => names.includes(name)));
 }
