@@ -502,6 +502,17 @@ describe('the response to an addition', () => {
 		expect(await toReviewOf(late)).toEqual(['wrong-response in items.stock']);
 	});
 
+	it('is decided for many concurrent additions after several with an unknown outcome', async () => {
+		const crowded: Steps = (h) => {
+			h.create(1, 'item 1', 100);
+			for (let i = 0; i < 6; i++) h.buy(1, unavailable);
+			const ends = Array.from({ length: 12 }, () => h.begin('POST /items/1/buy'));
+			for (const [index, end] of ends.entries()) end(item(1, { stock: 85 + index }));
+			return h.read(1, { stock: 85 });
+		};
+		expect(await toReviewOf(crowded)).toEqual([]);
+	});
+
 	it('is checked after a refusal has ended', async () => {
 		const declined = (h: ApiHistory) => h.create(1, 'item 1', 5).buy(1, new Error('status 402'));
 		const wrong: Steps = (h) => declined(h).buy(1, { stock: 5 }).read(1, { stock: 4 });

@@ -20,14 +20,19 @@ interface ResponseState {
 	readonly revocable: readonly number[];
 }
 
-/** `fieldModel` with additions in two steps: `add-first` and `answer`, or `add-revocably` and `roll-back`. */
+/** `fieldModel` with the results of additions. An addition may have two steps: `add-first` and `answer`, or `add-revocably` and `roll-back`. */
 const responseModel: Model<ResponseState> = {
 	name: 'field with responses',
 	description: 'a field whose additions return its value',
 	initial: { field: fieldModel.initial, unanswered: [], revocable: [] },
 	step(state, operation) {
-		const { field, unanswered, revocable } = state;
+		const { unanswered, revocable } = state;
 		switch (operation.f) {
+			case 'add-and-answer': {
+				const [input, result] = operation.input as [JsonValue, JsonValue];
+				const added = after(state, { f: 'add', input, output: null });
+				return added === inconsistent ? added : afterAnswer(added, result);
+			}
 			case 'add-first': {
 				const [addition, input] = operation.input as [number, JsonValue];
 				return after({ ...state, unanswered: withAdded(unanswered, addition) }, { f: 'add', input, output: null });
@@ -35,9 +40,7 @@ const responseModel: Model<ResponseState> = {
 			case 'answer': {
 				const [addition, result] = operation.input as [number, JsonValue];
 				if (!unanswered.includes(addition)) return inconsistent;
-				const answered = { ...state, unanswered: withRemoved(unanswered, addition) };
-				// An addition that races with a deletion may succeed without an object.
-				return field === null ? answered : after(answered, { f: 'read', input: null, output: [result] });
+				return afterAnswer({ ...state, unanswered: withRemoved(unanswered, addition) }, result);
 			}
 			case 'add-revocably': {
 				const amount = operation.input as number;
@@ -57,6 +60,11 @@ const responseModel: Model<ResponseState> = {
 function after(state: ResponseState, step: FieldStep): ResponseState | typeof inconsistent {
 	const field = fieldModel.step(state.field, { ...step, type: 'ok' });
 	return field === inconsistent ? field : { ...state, field };
+}
+
+/** An addition that races with a deletion may succeed without an object. */
+function afterAnswer(state: ResponseState, result: JsonValue): ResponseState | typeof inconsistent {
+	return state.field === null ? state : after(state, { f: 'read', input: null, output: [result] });
 }
 
 function unboundedAddition(amount: number): FieldStep {
@@ -84,14 +92,23 @@ export function wrongResponseIn(
 		.filter((one) => one.kind === 'add')
 		.filter((one) => one.field === field && one.outcome === 'done' && one.result !== undefined);
 	if (answered.length === 0) return undefined;
-	const stepsFor = (some: readonly ObjectRequest[]) => stepsOf(some, field).flatMap(inTwoSteps);
-	const proof = search(responseModel, { ...lifetime, requests }, stepsFor, resets, deadline);
+	const searchWith = (convert: (step: RequestStep) => readonly RequestStep[]) =>
+		search(responseModel, { ...lifetime, requests }, (some) => stepsOf(some, field).flatMap(convert), resets, deadline);
+	// Most services add and read atomically, which is much faster to check.
+	const proof = searchWith(inOneStep) && searchWith(inTwoSteps);
 	if (proof === undefined || proof === 'undecided') return proof;
 	const last = answered.findLast((addition) => proof.includes(addition)) ?? answered.at(-1)!;
 	const concurrent = answered.filter((addition) => overlap(addition, last));
 	const results = concurrent.map((addition) => `${quoteWithTime(addition)} returns ${JSON.stringify(addition.result)}`);
 	const message = `Wrong response: ${results.join(', ')}. No order of the requests gives ${subjectOf(lifetime.id, field)} these values.`;
 	return { type: 'wrong-response', field, message, proof: [...proof, ...concurrent] };
+}
+
+function inOneStep({ request, step }: RequestStep): readonly RequestStep[] {
+	if (request.kind !== 'add' || request.outcome === 'unknown') return [{ request, step }];
+	if (request.outcome !== 'done') return [];
+	if (request.result === undefined) return [{ request, step }];
+	return [{ request, step: { f: 'add-and-answer', input: [step.input, request.result], output: null } }];
 }
 
 /** Splits an addition that has a result or has failed. Any other step stays as it is. */
