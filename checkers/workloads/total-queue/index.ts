@@ -38,7 +38,7 @@ import { stuckDequeuesOf } from './stuck-dequeues.ts';
  *   with at-least-once delivery, which Jepsen assumes for every queue.
  * - `unexpected-element`: it was dequeued but never enqueued.
  *
- * It is to review if the dequeues at a node stop finding elements that wait.
+ * It is to review if the dequeues at a node keep missing elements that wait.
  */
 export const totalQueue: Checker = defineChecker({
 	name: 'total-queue',

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+	type FaultEvent,
 	History,
 	type HistoryEvent,
 	type JsonValue,
@@ -255,6 +256,51 @@ it('leaves it to review if only the drain finds an element, unless the queue del
 	expect(await reviewOf(...enqueue(0, 1), ...enqueue(0, 2), ...polls, ...dequeue(2, 1))).toHaveLength(1);
 	expect(await reviewOf(...polls, ...enqueue(0, 2))).toBeUndefined();
 	expect(await reviewOf(...enqueue(0, 1), ...polls, ...dequeue(1, 1), ...enqueue(0, 2), ...polls)).toBeUndefined();
+});
+
+describe('a queue with a backlog', () => {
+	/** Each letter is a dequeue that delivers (`D`) or finds nothing (`-`). A `|` is a fault. */
+	async function reviewOf(answers: string): Promise<string | undefined> {
+		const events: Short[] = [];
+		const faults: FaultEvent[] = [];
+		const waiting: number[] = [];
+		for (const [index, answer] of [...answers].entries()) {
+			if (answer === '|') {
+				const crash = { id: 0, nemesis: 'crash', fault: { kind: 'crash', nodes: ['n1'] } } as const;
+				for (const type of ['inject', 'heal'] as const) faults.push({ ...crash, type, time: events.length * 1e6 });
+				continue;
+			}
+			waiting.push(2 * index, 2 * index + 1);
+			events.push(...enqueue(0, 2 * index), ...enqueue(0, 2 * index + 1));
+			events.push(...dequeue(1, answer === 'D' ? waiting.shift()! : null));
+		}
+		const history = historyOf(...events, ...drain(1, ...waiting));
+		const { valid, toReview } = await totalQueue.check({ history, faults }, { timeoutMs: 1000 });
+		expect(valid).toBe(true);
+		return toReview?.[0]?.anomaly.message;
+	}
+	const batch = '-'.repeat(20) + 'D'.repeat(20);
+
+	it.each([
+		[`${'-'.repeat(24)}D`.repeat(4), '96 of 100'],
+		['--D'.repeat(20), '40 of 60'],
+		['-DDD'.repeat(20), '20 of 80'],
+	])('is to review if it keeps missing elements after a fault, as in %s', async (answers, share) => {
+		expect(await reviewOf(`DDDDDDDD|${answers}`)).toContain(`${share} dequeues found no new element`);
+	});
+
+	it.each([
+		['recovers', `DDDD|${'-'.repeat(100)}${'D'.repeat(10)}`],
+		['misses a few elements', `DDDD|${'-DDDDDDDD'.repeat(9)}`],
+		['has delivered in batches before the fault', `${batch}|${'-'.repeat(20)}`],
+		['delivers in batches after the fault', `|${batch}${'-'.repeat(20)}DDD`],
+	])('is valid if it %s', async (_, answers) => {
+		expect(await reviewOf(answers)).toBeUndefined();
+	});
+
+	it('is not excused by a stall between two faults', async () => {
+		expect(await reviewOf(`DDDD|${batch}|${'-'.repeat(20)}`)).toContain('20 of 20');
+	});
 });
 
 it('leaves it to review if the queue only repeats an element while others wait', async () => {
