@@ -5,6 +5,7 @@ import { whyNoLinuxSimulation } from '../../../../harness/runtimes/simulation/li
 import { run } from '../../../../library/run.ts';
 import { shrink } from '../../../../library/shrink.ts';
 import { describedService } from '../index.ts';
+import { learnedCallsIn } from '../read-lessons.ts';
 
 const fixture = (name: string): string => fileURLToPath(new URL(`../fixtures/${name}`, import.meta.url));
 const isMissing = whyNoLinuxSimulation() !== undefined || spawnSync('python3', ['--version']).status !== 0;
@@ -38,6 +39,20 @@ describe.skipIf(isMissing)('a run with calls (needs Python and the simulation)',
 			'POST /close': expect.stringContaining('afterwards, POST /orders got status 403'),
 			'POST /shutdown': expect.stringContaining('the service has exited'),
 		});
+	});
+
+	it('calls an action whose first request was declined, and names one that cannot be repeated', async () => {
+		const program = {
+			command: () => [process.execPath, fixture('like-responses.mjs'), 'later', 'declines'],
+			port: 8080,
+		};
+		const system = describedService({ name: 'likes', program, description: 'served' });
+		const { history, verdict } = await run({ ...short, ...calls, system });
+		const like = learnedCallsIn(history.events())?.find(({ operation }) => operation === 'POST /things/{id}/like');
+		expect(like).toMatchObject({ use: 'repeated', path: { id: { operation: 'POST /things' } } });
+		expect(verdict.checkers['api-objects']?.coverage?.skipped).toEqual([
+			{ subject: 'POST /setup', reason: expect.stringContaining('cannot be repeated') },
+		]);
 	});
 
 	const skipping = 'skip /shutdown; skip /close';

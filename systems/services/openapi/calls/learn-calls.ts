@@ -34,6 +34,7 @@ export interface CallLearning {
 
 const passes = 3;
 const attemptsMax = 24;
+const retriesMax = 2;
 const methodOrder = ['POST', 'PUT', 'GET', 'PATCH'];
 
 /**
@@ -178,8 +179,8 @@ class Learner {
 			const values = this.#valuesOf(operation, path);
 			for (let next = values.next(); !next.done && attempts.length < attemptsMax; ) {
 				const attempt = await this.#attempt({ operation: nameOf(operation), use: 'repeated', path, ...next.value });
-				const { answer, outputs, call } = attempt;
-				if (isFinal(answer) || (outputs !== undefined && call.use === 'repeated')) return attempt;
+				const { answer } = attempt;
+				if (endsSearch(attempt)) return attempt;
 				attempts.push(attempt);
 				if (hasFoundObject || (isAboutPath(answer) && !isAboutBody(attempt, attempts))) break;
 				next = values.next(textOf(answer.body));
@@ -188,6 +189,12 @@ class Learner {
 			// The path is probably right, but the object may be in the wrong state.
 			hasFoundObject = true;
 			paths.unshift(...pathsAfterActions(operation, path, this.#known));
+		}
+		// The most likely request may have failed by chance, as a payment does. A repeated deletion might hit another object.
+		for (let retry = 0; retry < retriesMax && operation.method !== 'DELETE'; retry++) {
+			const attempt = await this.#attempt({ ...attempts[0]!.call, use: 'repeated' });
+			if (endsSearch(attempt)) return attempt;
+			attempts.push(attempt);
 		}
 		const rank = ({ outputs, answer, operation: failed }: Attempt): number =>
 			outputs !== undefined ? 0 : failed !== nameOf(operation) ? 3 : isAboutPath(answer) ? 2 : 1;
@@ -243,6 +250,10 @@ class Learner {
 		if ((await health.endingAfter(call)) === undefined) return { call, canContinue: true };
 		return { call: { ...call, ends }, canContinue: await recovers() };
 	}
+}
+
+function endsSearch({ answer, outputs, call }: Attempt): boolean {
+	return isFinal(answer) || (outputs !== undefined && call.use === 'repeated');
 }
 
 /** Other values would not help, or would only hide what this request has done. */

@@ -36,6 +36,11 @@ export async function lessonsOfCalls(
 				? { skipped: operation, reason: `it ends the test: afterwards, ${ends.symptom}` }
 				: [],
 		),
+		...tried.flatMap(({ operation, use }) =>
+			use === 'once' && !leftOut.has(operation) && !harmful.has(operation)
+				? { skipped: operation, reason: 'it cannot be repeated, so it is not called on its own under load' }
+				: [],
+		),
 		...tried.flatMap(({ operation, ends }) =>
 			ends && harmful.has(operation) ? { harmful: operation, symptom: ends.symptom } : [],
 		),

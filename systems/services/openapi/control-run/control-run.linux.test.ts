@@ -150,16 +150,16 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined).each(['409', '429'])(
 describe.skipIf(whyNoLinuxSimulation() !== undefined)(
 	'the total in the response to a like (needs the simulation)',
 	() => {
-		it('is to review if it comes from an earlier read', async () => {
-			const { valid, toReview = [] } = await test(['like-responses.mjs', 'earlier'], { time: '2s' });
+		it.each(['earlier', 'earlier declines'])('is to review if it comes from an earlier read: %s', async (mode) => {
+			const { valid, toReview = [] } = await test(['like-responses.mjs', ...mode.split(' ')], { time: '2s' });
 			expect([valid, toReview.map(({ behavior }) => behavior)]).toEqual([
 				'unknown',
 				['wrong-response in things.likes'],
 			]);
 		});
 
-		it.each(['later', 'previous'])('is valid if it is the %s total', async (mode) => {
-			const { valid, remark } = await test(['like-responses.mjs', mode], { time: '2s' });
+		it.each(['later', 'previous', 'later declines'])('is valid with the total of %s', async (mode) => {
+			const { valid, remark } = await test(['like-responses.mjs', ...mode.split(' ')], { time: '2s' });
 			expect(valid).toBe(true);
 			expect(remark).toContain('adds to likes');
 		});

@@ -13,7 +13,7 @@ const amountNames = /quant|amount|count|qty|units|delta/i;
 /** The amounts for two objects. They distinguish an increment from an overwrite. */
 const trials = [[1], [2, 3]] as const;
 const plenty = 50;
-/** A request with an effect cannot be retried after a 5xx, so each attempt uses a new object. */
+/** A request may fail by chance, as a payment does. It may have had its effect then, so each attempt uses a new object. */
 const attemptsMax = 4;
 
 /** Finds the numeric fields of an object that a request changes by its amount: an action of the object, or a creation that refers to it. */
@@ -29,7 +29,7 @@ export async function learnEffects(
 	const numbers = Object.keys(objects.fields).filter((name) => isNumeric(resource.create.body?.properties?.[name]));
 	const initial = Object.fromEntries(numbers.map((name) => [name, plenty]));
 	const first = await sendAmounts(request, objects, initial, trials[0]);
-	if (first === undefined || !first.answers.every(isOk)) return [];
+	if (first === undefined) return [];
 	const second = await sendAmounts(request, objects, initial, trials[1]);
 	const effects: LearnedEffect[] = [];
 	for (const field of numbers) {
@@ -85,8 +85,18 @@ export function isReference(field: string, resource: string): boolean {
 	return base !== undefined && singular(base) === singular(resource);
 }
 
-/** Sends the request with each amount to a new object. Returns the responses and the object after them. No earlier read fills a cache. */
-async function sendAmounts(request: EffectRequest, objects: Objects, initial: Fields, sent: readonly number[]) {
+/**
+ * Sends the request with each amount to a new object. Returns the responses and the object after them. No earlier read fills a cache.
+ *
+ * @param successes the number of requests that must succeed
+ */
+async function sendAmounts(
+	request: EffectRequest,
+	objects: Objects,
+	initial: Fields,
+	sent: readonly number[],
+	successes = sent.length,
+) {
 	for (let attempt = 0; attempt < attemptsMax; attempt++) {
 		const object = await objects.createVisible(initial);
 		if (object === undefined) return undefined;
@@ -97,7 +107,8 @@ async function sendAmounts(request: EffectRequest, objects: Objects, initial: Fi
 			answers.push(answer);
 			if (!isOk(answer)) break;
 		}
-		if (!answers.some(isServerError)) return { answers, after: await objects.read(object) };
+		if (answers.filter(isOk).length >= successes && !answers.some(isServerError))
+			return { answers, after: await objects.read(object) };
 	}
 	return undefined;
 }
@@ -126,7 +137,7 @@ function resultFieldOf(answers: readonly ApiResponse[], sign: 1 | -1, hasAmount:
 
 async function stopsAtZero(request: EffectRequest, objects: Objects, field: string): Promise<boolean> {
 	const sent = request.amount === undefined ? [1, 1, 1] : [2, 1];
-	const result = await sendAmounts(request, objects, { [field]: 2 }, sent);
+	const result = await sendAmounts(request, objects, { [field]: 2 }, sent, sent.length - 1);
 	const status = result?.answers[sent.length - 1]?.status;
 	return [400, 403, 409, 422].includes(status as number) && result?.after?.[field] === 0;
 }
