@@ -104,6 +104,7 @@ export function wrongResponseIn(
 	return { type: 'wrong-response', field, message, proof: [...proof, ...concurrent] };
 }
 
+/** Lets an addition read its result at once, and leaves out a refused one. Any other step stays as it is. */
 function inOneStep({ request, step }: RequestStep): readonly RequestStep[] {
 	if (request.kind !== 'add' || request.outcome === 'unknown') return [{ request, step }];
 	if (request.outcome !== 'done') return [];

@@ -8,12 +8,16 @@ import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
 /** A replica that lags explains a few empty answers, and a stuck queue may deliver a few elements. */
 const streakMin = 10;
 
-/** The dequeues that have found nothing new while elements were waiting, until the queue has caught up or delivers again. */
-type Stall = Operation[];
+/** Consecutive dequeues at a node, most of which have found nothing new although elements were waiting. */
+interface Stall {
+	/** The empty answers and the redeliveries. */
+	readonly misses: Operation[];
+	deliveries: number;
+}
 
 /**
- * The stall of each node that lasts until the end of the run. A queue that delivers in batches has had
- * similar stalls while no fault was active.
+ * The misses of each node that is stalled at the end of the run. A queue that delivers in batches has had similar stalls while no fault
+ * was active.
  */
 export function stuckDequeuesOf(
 	queue: ObservedQueue,
@@ -32,29 +36,35 @@ export function stuckDequeuesOf(
 	return groupOperations(answered, nodeOf).flatMap((dequeues) => {
 		const beforeFaults = dequeues.filter(({ completedAt }) => completedAt < faultAt);
 		const stalls = [...stallsIn(beforeFaults, elements, isMiss), ...stallsIn(dequeues, recent, isMiss)];
-		const last = stalls.pop()!;
-		if (last.length < streakMin || stalls.some(({ length }) => 2 * length > last.length)) return [];
-		const first = last[0]!;
+		const { misses, deliveries } = stalls.pop()!;
+		const isUsual = stalls.some((earlier) => 2 * earlier.misses.length > misses.length);
+		if (misses.length - deliveries < streakMin || isUsual) return [];
+		const first = misses[0]!;
 		const where = nodeOf(first) === undefined ? '' : ` at ${nodeOf(first)}`;
-		const total = dequeues.length - dequeues.indexOf(first);
-		const message = `From ${formatSeconds(first.invokedAt)} on, ${last.length} of ${total} dequeues${where} found no new element, although the queue had one.`;
-		return last.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
+		const message = `From ${formatSeconds(first.invokedAt)} on, ${misses.length} of ${misses.length + deliveries} dequeues${where} found no new element, although the queue had one.`;
+		return misses.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
 	});
 }
 
-/** A stall ends when no element waits, or with a streak of deliveries. The last one has not ended, and may be empty. */
+/**
+ * A stall ends when no element waits, with a streak of deliveries, or with as many deliveries as misses: a shard is often empty while
+ * others are not. The last stall has not ended, and may be empty.
+ */
 function stallsIn(
 	dequeues: readonly Operation[],
 	elements: readonly QueueElement[],
 	isMiss: (dequeue: Operation) => boolean,
 ): readonly Stall[] {
 	const withBacklog = dequeuesWithBacklog(dequeues, elements);
-	const stalls: Stall[] = [[]];
+	const stalls: Stall[] = [{ misses: [], deliveries: 0 }];
 	let streak = 0;
 	for (const dequeue of dequeues) {
+		const stall = stalls.at(-1)!;
 		streak = isMiss(dequeue) ? 0 : streak + 1;
-		if (!withBacklog.has(dequeue) || streak === streakMin) stalls.push([]);
-		else if (isMiss(dequeue)) stalls.at(-1)!.push(dequeue);
+		if (!isMiss(dequeue)) stall.deliveries++;
+		else if (withBacklog.has(dequeue)) stall.misses.push(dequeue);
+		if (!withBacklog.has(dequeue) || streak === streakMin || stall.deliveries >= stall.misses.length)
+			stalls.push({ misses: [], deliveries: 0 });
 	}
 	return stalls;
 }

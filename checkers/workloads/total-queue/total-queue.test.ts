@@ -284,14 +284,13 @@ describe('a queue with a backlog', () => {
 	it.each([
 		[`${'-'.repeat(24)}D`.repeat(4), '96 of 100'],
 		['--D'.repeat(20), '40 of 60'],
-		['-DDD'.repeat(20), '20 of 80'],
 	])('is to review if it keeps missing elements after a fault, as in %s', async (answers, share) => {
 		expect(await reviewOf(`DDDDDDDD|${answers}`)).toContain(`${share} dequeues found no new element`);
 	});
 
 	it.each([
 		['recovers', `DDDD|${'-'.repeat(100)}${'D'.repeat(10)}`],
-		['misses a few elements', `DDDD|${'-DDDDDDDD'.repeat(9)}`],
+		['delivers with most dequeues, as a shard does', `DDDD|${'-DDD'.repeat(20)}`],
 		['has delivered in batches before the fault', `${batch}|${'-'.repeat(20)}`],
 		['delivers in batches after the fault', `|${batch}${'-'.repeat(20)}DDD`],
 	])('is valid if it %s', async (_, answers) => {
