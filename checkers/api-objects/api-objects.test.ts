@@ -360,7 +360,7 @@ describe('a request with a 4xx', () => {
 			(h) => refusedPurchase(h).read(1, { stock: 0 }),
 			(h) => refusedPurchase(h).read(1).buy(1),
 		],
-		['a deletion', 'items', (h) => refusedDeletion(h).read(1, null), (h) => refusedDeletion(h).read(1)],
+		['a deletion', 'items', (h) => refusedDeletion(h).read(1, null), (h) => refusedDeletion(h).read(1).delete(1)],
 		['a creation', 'items.name', (h) => refusedCreation(h).list(1, 2), (h) => refusedCreation(h).list(1)],
 	])('that is %s', (_, subject, withEffect, withoutEffect) => {
 		it('is to review if it has an effect, whether or not the control run has that too', async () => {
@@ -772,6 +772,25 @@ describe('a write that is refused after a fault', () => {
 		expect((await check(locked, null)).unconfirmed).toMatchObject([{ type: 'lasting-refusal' }]);
 		expect(await behaviorsOf(locked, locked)).toBeUndefined();
 		expect(await behaviorsOf((h) => locked(h).change(1, { color: 'green' }))).toBeUndefined();
+	});
+
+	it('is to review with status 404 if the object still exists', async () => {
+		const notFound = new Error('status 404');
+		const undeletable: Steps = (h) => {
+			const end = restarted(h).begin('DELETE /items/1');
+			h.change(1, { color: 'red' });
+			return end(notFound);
+		};
+		expect(await behaviorsOf((h) => undeletable(h).read(1))).toEqual(['refusals of DELETE in items: status 404']);
+		expect(await behaviorsOf((h) => restarted(h).buy(1, notFound).read(1))).toEqual([
+			'refusals of POST in items: status 404',
+		]);
+	});
+
+	it('is ordinary with status 404 after a deletion', async () => {
+		const missed: Steps = (h) => restarted(h).delete(1).buy(1, new Error('status 404'));
+		expect(await behaviorsOf((h) => missed(h).read(1, null))).toBeUndefined();
+		expect(await behaviorsOf((h) => missed(h).create(1).read(1))).toBeUndefined();
 	});
 
 	it('is ordinary if the stock is gone, or a unique value is taken', async () => {

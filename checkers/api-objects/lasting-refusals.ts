@@ -62,7 +62,7 @@ function unexplainedRefusalsIn(history: ResourceHistory): readonly ObjectRequest
 	const refusedCreation = refusedCreationIn(history);
 	const byObject = groupById(requests);
 	const ofObjects = requests.filter((one) => {
-		if (!isRefused(one) || one.kind === 'create' || [404, 410].includes(one.operation.status!)) return false;
+		if (!isRefused(one) || one.kind === 'create') return false;
 		return !isExplainedByObject(one, byObject.get(one.id!)!) && !takesUniqueValue(one, history);
 	});
 	return refusedCreation === undefined ? ofObjects : [...ofObjects, refusedCreation];
@@ -74,6 +74,8 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 		({ kind, operation }) => kind === 'read' && operation.invoked > refused.operation.completed,
 	);
 	if (read?.kind !== 'read' || read.fields === null) return true;
+	if ([404, 410].includes(refused.operation.status!))
+		return ofObject.some((one) => mayExplainAbsence(one, refused, read));
 	// A write that fails in another way may have held the object or its stock for a while.
 	const isAlike = (one: ObjectRequest): boolean => isRefused(one) && one.operation.status === refused.operation.status;
 	const writes = ofObject.filter((one) => one.kind !== 'read' && !isAlike(one));
@@ -83,6 +85,14 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 		write.kind === 'add' ? write.amount > 0 : writtenTo(write, refused.field) !== undefined;
 	const isRefilled = writes.some((write) => mayRefill(write) && mayComeBetween(write, refused, read));
 	return Number(read.fields[refused.field] ?? 0) + refused.amount < 0 || isRefilled;
+}
+
+/** Whether a write may have deleted the object before a request missed it, or created it again before the next read found it. */
+function mayExplainAbsence(write: ObjectRequest, refused: ObjectRequest, read: ObjectRequest): boolean {
+	if (write.outcome === 'refused') return false;
+	if (write.kind === 'delete') return write.operation.invoked < refused.operation.completed;
+	const mayCreate = write.kind === 'create' || (write.kind === 'change' && write.whenAbsent === 'creates');
+	return mayCreate && mayComeBetween(write, refused, read);
 }
 
 function takesUniqueValue(refused: ObjectRequest, { resource, requests }: ResourceHistory): boolean {
