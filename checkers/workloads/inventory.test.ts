@@ -45,6 +45,23 @@ it('finds a sale that no purchase explains', async () => {
 	expect(await check(first, ['read', { stock: 2, sold: 12 }], ['buy', 3], last)).toEqual([true]);
 });
 
+it.each([
+	[{ stock: 1, sold: 3 }, 'wrong-total'],
+	[{ stock: 5, sold: 3 }, 'wrong-total'],
+	[{ stock: -1, sold: 6 }, 'oversold'],
+])('rejects %j in the end, and leaves it to review before', async (wrong, type) => {
+	const start: Step[] = [
+		['read', { stock: 5, sold: 0 }],
+		['buy', 3],
+		['buy', 3, 'info'],
+	];
+	expect(await check(...start, ['final-read', wrong])).toEqual([false, type]);
+	expect(await check(...start, ['read', wrong], ['final-read', { stock: 2, sold: 3 }])).toEqual([
+		true,
+		'reads of unfinished purchases',
+	]);
+});
+
 it('leaves it to review if purchases that are in stock are refused until the end', async () => {
 	const toReview = [true, 'refusals of a purchase that is in stock'];
 	const last: Step = ['final-read', { stock: 2, sold: 3 }];

@@ -5,6 +5,7 @@ import {
 	defineChecker,
 	type History,
 	type Operation,
+	type ReviewItem,
 } from '../../harness/model/index.ts';
 import { formatSeconds } from '../../harness/model/support/words.ts';
 import { requireOneObject } from '../forms/one-object.ts';
@@ -20,11 +21,13 @@ import { verdictOf } from '../shared/verdict.ts';
  * The checker `inventory`: the purchases of one article, with `buy amount`, and `read` of `{ stock, sold }`. A `read` may be stale. A
  * `final-read` is one after the system has settled.
  *
- * - `oversold`: the acknowledged purchases exceed the whole stock.
+ * - `oversold`: the acknowledged purchases exceed the whole stock, or a `final-read` has a negative stock.
  * - `lost-sale`: a `final-read` lacks some of them.
  * - `unexpected-sale`: a `final-read` counts more sales than the purchases that have not failed.
+ * - `wrong-total`: the sum of stock and sales in a `final-read` differs from that in the first read, which must precede all purchases.
  *
- * It is to review if a node of the recovered system has refused purchases that the stock permits, and has accepted none since.
+ * It is to review if a `read` has a negative stock or another sum, as during a reservation. So is a node of the recovered system that has
+ * refused purchases that the stock permits, and has accepted none since.
  */
 export const inventory: Checker = defineChecker({
 	name: 'inventory',
@@ -52,8 +55,11 @@ function judge(input: CheckerInput) {
 	const anomaly =
 		oversold(purchases, reads) ??
 		finalReads.flatMap((read) => lostSale(purchases, read) ?? [])[0] ??
-		unexpectedSale(operations, reads, finalReads);
-	const toReview = anomaly ? [] : refusalItemsOf(lastingRefusals(operations, finalReads, input));
+		unexpectedSale(operations, reads, finalReads) ??
+		finalReads.flatMap((read) => unbalanced(read, reads[0]!) ?? [])[0];
+	const toReview = anomaly
+		? []
+		: [...unbalancedReads(reads), ...refusalItemsOf(lastingRefusals(operations, finalReads, input))];
 	const untested = finalReads.length === 0 ? 'no `final-read` succeeded, so the sales are not known' : undefined;
 	return {
 		...verdictOf(AnomalyCollector.of(anomaly ? [anomaly] : []), untested),
@@ -122,6 +128,34 @@ function unexpectedSale(
 		operations: [read.operation.invoked],
 		details: { sold, requested },
 	};
+}
+
+function unbalanced({ operation, stock, sold }: StockRead, first: StockRead): Anomaly | undefined {
+	const total = first.stock + first.sold;
+	const what = `At ${formatSeconds(operation.completedAt)}, client ${operation.process} read that ${stock} were in stock and ${sold} were sold`;
+	if (stock + sold !== total) {
+		return {
+			type: 'wrong-total',
+			meaning: 'Goods have appeared, or are neither in stock nor sold.',
+			message: `${what}, but the whole stock was ${total}.`,
+			operations: [first.operation.invoked, operation.invoked],
+			details: { sum: stock + sold, total },
+		};
+	}
+	if (stock >= 0) return undefined;
+	return {
+		type: 'oversold',
+		meaning: 'The service has sold more than it had in stock.',
+		message: `${what}.`,
+		operations: [operation.invoked],
+	};
+}
+
+function unbalancedReads(reads: readonly StockRead[]): readonly ReviewItem[] {
+	const anomalies = reads.flatMap((read) => unbalanced(read, reads[0]!) ?? []);
+	if (anomalies[0] === undefined) return [];
+	const reason = 'Some services let a read see a reservation, or a part of a purchase';
+	return [{ behavior: 'reads of unfinished purchases', anomaly: anomalies[0], reason, count: anomalies.length }];
 }
 
 /** The judge cannot see these, because a run without faults sells out and so ends with refusals too. */

@@ -74,17 +74,21 @@ class SetLedger implements Ledger {
 	}
 }
 
-/** A service may count a purchase late, and may cancel a refused one late. */
+/** A service may count a purchase late, and may cancel a refused one or release its reservation late. */
 class InventoryLedger implements Ledger {
 	#bought = 0;
 	/** The sum of the purchases that have not failed. */
 	#requested = 0;
 	#soldBefore = Number.POSITIVE_INFINITY;
+	/** The sum of stock and sales in the first read. */
+	#total: number | undefined;
 
 	note({ f, value }: Invocation): Listener {
 		if (f !== 'buy')
 			return ifOk((result) => {
-				this.#soldBefore = Math.min(this.#soldBefore, soldIn(result));
+				const { stock, sold } = amountsIn(result);
+				this.#soldBefore = Math.min(this.#soldBefore, sold);
+				this.#total ??= stock + sold;
 			});
 		this.#requested += Number(value);
 		return ({ type }) => {
@@ -96,14 +100,16 @@ class InventoryLedger implements Ledger {
 	expectation(): (result: JsonValue) => number {
 		const bought = this.#bought;
 		return (result) => {
-			const sold = soldIn(result);
-			return Math.max(0, bought - sold, sold - this.#soldBefore - this.#requested) || 0;
+			const { stock, sold } = amountsIn(result);
+			const unaccounted = Math.abs(stock + sold - this.#total!);
+			return Math.max(bought - sold, sold - this.#soldBefore - this.#requested, unaccounted, -stock) || 0;
 		};
 	}
 }
 
-function soldIn(result: JsonValue): number {
-	return Number((result as { readonly sold?: JsonValue } | null)?.sold);
+function amountsIn(result: JsonValue): { readonly stock: number; readonly sold: number } {
+	const { stock, sold } = (result ?? {}) as { readonly stock?: JsonValue; readonly sold?: JsonValue };
+	return { stock: Number(stock), sold: Number(sold) };
 }
 
 class QueueLedger implements Ledger {

@@ -54,7 +54,7 @@ function till(workload: string, hasBug: boolean): System {
 it.each([
 	['counter', 'counter'],
 	['account', 'bank'],
-	['inventory', 'bank'],
+	['inventory', 'inventory'],
 ])('%s accepts a correct service, and finds the bug of another', async (workload, checker) => {
 	const verdicts = await Promise.all(
 		[false, true].map(async (hasBug) => {
@@ -190,6 +190,35 @@ it.each([
 	};
 	expect(await checkersOf('inventory', 1, shop)).toEqual(expected);
 });
+
+it.each([
+	[2_000, [], ['unknown']],
+	[2_000, ['reads of unfinished purchases'], [true]],
+	[undefined, ['reads of unfinished purchases'], [false, 'wrong-total']],
+])(
+	'inventory, with reservations that count as neither stock nor sales and end after %s ms: %j',
+	async (cancelsMs, allow, expected) => {
+		const shop = (node: NodeContext) => {
+			let stock = 100_000;
+			let sold = 0;
+			let count = 0;
+			return (f: string, amount: number) => {
+				if (f === 'read') return { stock, sold };
+				stock -= amount;
+				if (++count % 5 !== 0) {
+					sold += amount;
+					return amount;
+				}
+				const cancel = (): void => {
+					stock += amount;
+				};
+				if (cancelsMs !== undefined) node.setTimer(`cancel ${count}`, cancelsMs, cancel);
+				return undefined;
+			};
+		};
+		expect(await checkersOf('inventory', 1, shop, { allow })).toEqual(expected);
+	},
+);
 
 describe.each([
 	['its only node', 1],

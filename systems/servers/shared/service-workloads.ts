@@ -39,13 +39,13 @@ function transfer(random: Random): Invocation {
 	return { f: 'transfer', value: { from, to, amount: random.integer(1, 5) } };
 }
 
-/** The stock of one article: `buy amount`, and `read` of `{ stock, sold }`, whose sum never changes. */
+/** The stock of one article: `buy amount`, and `read` of `{ stock, sold }`, whose sum is the same in the end. */
 const inventory: Workload = {
 	name: 'inventory',
 	description: 'Buys until the stock is empty, and reads the stock and the sales: is anything oversold?',
 	operations: () => changesAndReads((random) => ({ f: 'buy', value: random.integer(1, 3) }), 0.3),
 	finalOperations: lastReads,
-	checkers: [{ checker: 'bank' }, { checker: 'inventory' }, { checker: 'progress' }, { checker: 'statistics' }],
+	checkers: [{ checker: 'inventory' }, { checker: 'progress' }, { checker: 'statistics' }],
 	mayAlwaysFail: ['buy'],
 	successMin: 0.1,
 };
