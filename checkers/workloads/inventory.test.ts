@@ -42,7 +42,9 @@ it('finds a sale that no purchase explains', async () => {
 	expect(await check(first, ['buy', 3, 'fail'], last)).toEqual([false, 'unexpected-sale']);
 	expect(await check(first, ['buy', 2], last)).toEqual([false, 'unexpected-sale']);
 	expect(await check(first, ['buy', 3, 'info'], last)).toEqual([true]);
-	expect(await check(first, ['read', { stock: 2, sold: 12 }], ['buy', 3], last)).toEqual([true]);
+	const reserved: Step = ['read', { stock: 2, sold: 12 }];
+	expect(await check(first, ['buy', 8, 'fail'], reserved, ['buy', 3], last)).toEqual([true]);
+	expect(await check(first, reserved, ['buy', 8, 'fail'], ['buy', 3], last)).toEqual([false, 'unexpected-sale']);
 });
 
 it.each([

@@ -23,7 +23,8 @@ import { verdictOf } from '../shared/verdict.ts';
  *
  * - `oversold`: the acknowledged purchases exceed the whole stock, or a `final-read` has a negative stock.
  * - `lost-sale`: a `final-read` lacks some of them.
- * - `unexpected-sale`: a `final-read` counts more sales than the purchases that have not failed.
+ * - `unexpected-sale`: a `final-read` counts more sales than the purchases that have not failed, or any read more than those that
+ *   had begun.
  * - `wrong-total`: the sum of stock and sales in a `final-read` differs from that in the first read, which must precede all purchases.
  *
  * It is to review if a `read` has a negative stock or another sum, as during a reservation. So is a node of the recovered system that has
@@ -55,7 +56,7 @@ function judge(input: CheckerInput) {
 	const anomaly =
 		oversold(purchases, reads) ??
 		finalReads.flatMap((read) => lostSale(purchases, read) ?? [])[0] ??
-		unexpectedSale(operations, reads, finalReads) ??
+		unexpectedSale(operations, reads) ??
 		finalReads.flatMap((read) => unbalanced(read, reads[0]!) ?? [])[0];
 	const toReview = anomaly
 		? []
@@ -110,24 +111,28 @@ function lostSale(purchases: readonly Operation[], { operation, sold }: StockRea
 	};
 }
 
-/** Other reads may count a reservation that is cancelled later. No read shows fewer sales than the service had before the test. */
-function unexpectedSale(
-	operations: readonly Operation[],
-	reads: readonly StockRead[],
-	finalReads: readonly StockRead[],
-): Anomaly | undefined {
+/** A `read` may count a reservation that is cancelled later. No read shows fewer sales than the service had before the test. */
+function unexpectedSale(operations: readonly Operation[], reads: readonly StockRead[]): Anomaly | undefined {
 	const soldBefore = reads.reduce((least, { sold }) => Math.min(least, sold), Number.POSITIVE_INFINITY);
-	const requested = amountOf(operations.filter(({ f, type }) => f === 'buy' && type !== 'fail'));
-	const read = finalReads.find(({ sold }) => sold - soldBefore > requested);
-	if (read === undefined) return undefined;
-	const sold = read.sold - soldBefore;
-	return {
-		type: 'unexpected-sale',
-		meaning: 'The service has counted a purchase twice, or one that it has refused.',
-		message: `The purchases that have not failed sum to ${requested}, but in the end client ${read.operation.process} read that ${sold} were sold during the test.`,
-		operations: [read.operation.invoked],
-		details: { sold, requested },
-	};
+	const purchases = operations.filter(({ f }) => f === 'buy');
+	const requested = amountOf(purchases.filter(({ type }) => type !== 'fail'));
+	const pending = purchases.toReversed();
+	let begun = 0;
+	for (const read of reads.toSorted((a, b) => a.operation.completed - b.operation.completed)) {
+		const { f, completed, process, invoked } = read.operation;
+		while ((pending.at(-1)?.invoked ?? completed) < completed) begun += Number(pending.pop()!.input);
+		const sold = read.sold - soldBefore;
+		const [most, which] = f === 'final-read' ? [requested, 'have not failed'] : [begun, 'had begun'];
+		if (sold <= most) continue;
+		return {
+			type: 'unexpected-sale',
+			meaning: 'The service has counted a purchase twice, or one that it has refused.',
+			message: `The purchases that ${which} sum to ${most}, but client ${process} read that ${sold} were sold during the test.`,
+			operations: [invoked],
+			details: { sold, requested: most },
+		};
+	}
+	return undefined;
 }
 
 function unbalanced({ operation, stock, sold }: StockRead, first: StockRead): Anomaly | undefined {
