@@ -28,6 +28,9 @@ export interface FinalRead {
 	createLedger(): Ledger;
 }
 
+/** The workers of a node may each have their own copy of the data, so one complete read does not show that all have caught up. */
+const confirmations = 30;
+
 export function lastReads(): Generator {
 	return limit(3, repeat(read));
 }
@@ -73,7 +76,9 @@ function wrap(client: Client, { eventually }: ClientContext, { f, subject }: Fin
 				if (givesUp) complete(completion);
 				else report(completion.type === 'ok' ? missingIn(completion.value) : Number.POSITIVE_INFINITY);
 			});
-		eventually({ subject, look }, () => complete(f === 'drain' ? allDrained(completions) : completions.at(-1)!));
+		eventually({ subject, look, ...(f === 'read' && { confirmations }) }, () =>
+			complete(f === 'drain' ? allDrained(completions) : completions.at(-1)!),
+		);
 	};
 	return {
 		invoke: (invocation, complete) =>

@@ -53,6 +53,8 @@ export interface ClientWait {
 	readonly subject: string;
 	/** Replaces the deadline of the run, in milliseconds. Nothing before it is late. */
 	readonly limitMs?: number | undefined;
+	/** After a look that has missed things, a complete one counts only if this many more follow it. They have no pauses. Default: 0. */
+	readonly confirmations?: number;
 	/** Reports how many things are missing: 0 if the condition is met, and `Infinity` if the look has failed. */
 	look(report: (missing: number) => void): void;
 }

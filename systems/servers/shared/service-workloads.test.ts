@@ -260,6 +260,33 @@ it.each([
 	expect(await checkersOf('queue', 5, shard)).toEqual(expected);
 });
 
+describe.each([
+	['counter', 'wrong-sum'],
+	['inventory', 'lost-sale'],
+])('%s, with three workers of which one misses the first change', (workload, type) => {
+	it.each([
+		[4_000, [true]],
+		[Infinity, [false, type]],
+	])('for %d ms', async (repairedAtMs, expected) => {
+		const workers = (node: NodeContext) => {
+			let total = 0;
+			let first: number | undefined;
+			let reads = 0;
+			return (f: string, amount: number) => {
+				if (f !== 'read') {
+					first ??= amount;
+					total += amount;
+					return amount;
+				}
+				const isBehind = reads++ % 3 === 2 && node.monotonic() < repairedAtMs;
+				const seen = total - (isBehind ? (first ?? 0) : 0);
+				return workload === 'counter' ? seen : { stock: 100_000 - seen, sold: seen };
+			};
+		};
+		expect(await checkersOf(workload, 1, workers)).toEqual(expected);
+	});
+});
+
 it('account finds money that the first transfer loses', async () => {
 	const bank = () => {
 		let a = 10;

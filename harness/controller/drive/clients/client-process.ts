@@ -154,18 +154,25 @@ export class ClientProcess {
 		const { cluster, waits } = this.#environment;
 		const { clock } = cluster;
 		const schedule = new Eventually(waits?.deadlineMsOf(wait) ?? 0, clock.now());
+		let unconfirmed = 0;
 		const afterLook = (missing: number, beganAt: number): void => {
 			if (this.#closed) return;
+			this.#cancelTimeout();
+			if (missing === 0 && unconfirmed > 0) {
+				unconfirmed--;
+				this.#setTimeout(0);
+				this.#enter(() => look(beganAt));
+				return;
+			}
+			if (Number.isFinite(missing)) unconfirmed = wait.confirmations ?? 0;
 			const pause = schedule.afterLook(missing, beganAt, clock.now());
 			waits?.update(wait, schedule.waited);
-			this.#cancelTimeout();
 			this.#setTimeout(pause ?? 0);
 			this.#isPausing = pause !== undefined;
 			if (pause === undefined) this.#enter(done);
 			else this.#timers.set('eventually', pause, () => this.#enter(look));
 		};
-		const look = (): void => {
-			const beganAt = clock.now();
+		const look = (beganAt = clock.now()): void => {
 			this.#isPausing = false;
 			wait.look((missing) => outside(() => afterLook(missing, beganAt)));
 		};
