@@ -15,7 +15,7 @@ import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
 import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
-import { errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
+import { type Events, errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
 export const failedStartsMin = 3;
@@ -97,8 +97,9 @@ export function faultsBehind(outages: readonly Outage[], faults: readonly FaultE
 class RecoveryWait {
 	readonly #run: RecoveringRun;
 	readonly #task: RecoveryTask;
+	readonly #events: Events;
 	readonly #outages: readonly OutageProbes[];
-	readonly #refusedKeys: readonly OutageProbes[];
+	readonly #refusedKeys: OutageProbes[];
 	readonly #unfinished: readonly ErrorProbes[];
 	readonly #startingUntil = new Map<NodeId, number>();
 	readonly #prober: Prober;
@@ -115,6 +116,7 @@ class RecoveryWait {
 		const unfinished = suspects.filter((errors) => errors.type === 'unfinished' && !unprobed.includes(errors));
 		this.#run = run;
 		this.#task = task;
+		this.#events = events;
 		this.#prober = new Prober(test, cluster, history, attempts);
 		const outages = [...findOutages(test, events, spec.standby), ...findKeyOutages(test, events)];
 		this.#outages = outages.map((outage) => new OutageProbes(outage));
@@ -256,12 +258,23 @@ class RecoveryWait {
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
 		const open = all.filter(isOpen);
+		const ofKeys = this.#outages.filter((one) => one.result.scope === 'key' && open.includes(one));
 		for (let first = 0; first < open.length; first += probedAtOnceMax) {
 			const batch = open.slice(first, first + probedAtOnceMax);
 			let left = batch.length;
 			await this.#prober.drive((finish) => {
 				for (const one of batch) one.round(this.#prober, this.#run.cluster.clock, () => --left === 0 && finish());
 			});
+		}
+		this.#suspectKeysOf(ofKeys.flatMap(({ result }) => result.refusal ?? []));
+	}
+
+	/** A probe that ends the failures of a key with a refusal may have met a lock. It counts like a refusal in the history. */
+	#suspectKeysOf(refusals: readonly RecoveryAttempt[]): void {
+		if (refusals.length === 0) return;
+		const attempts = [...this.#events.attempts, ...refusals];
+		for (const outage of findRefusedKeys(this.#run.test, { ...this.#events, attempts })) {
+			if (refusals.includes(outage.failed.at(-1)!)) this.#refusedKeys.push(new OutageProbes(outage));
 		}
 	}
 

@@ -46,6 +46,8 @@ export interface ProbedOutage extends Outage, ProbeResult {
 	readonly confirmations: number;
 	/** When the first round began in which a probe worked, even if that has not ended the outage. */
 	readonly workedAt?: number;
+	/** The probe whose refusal has ended it, with its own node and times. */
+	readonly refusal?: RecoveryAttempt | undefined;
 }
 
 export interface ProbedErrors extends SuspectErrors, ProbeResult {
@@ -94,7 +96,7 @@ export class OutageProbes {
 			...(rounds === 0 ? refusedEarlier : []),
 		]);
 		const stillFailing = new Set<NodeId>();
-		let { last, isAwaited, hasAnswer } = this.result;
+		let { last, isAwaited, hasAnswer, refusal } = this.result;
 		let works = false;
 		// The key may have recovered between two probes, so the failed requests get one more round.
 		if (this.#answersOldRequest) isAwaited = false;
@@ -108,6 +110,7 @@ export class OutageProbes {
 					else {
 						works = true;
 						hasAnswer ||= isAnswered(end);
+						if (mayBeLock(end)) refusal = { ...probe, ...end, node, from: beganAt, to: clock.now() };
 					}
 					if (this.#showsFailure(probe, end)) stillFailing.add(node);
 					// A fixed number of probes may stay in step with a node that sheds every other request.
@@ -118,7 +121,7 @@ export class OutageProbes {
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;
 				const news = works
-					? { endedAt: clock.now(), hasAnswer }
+					? { endedAt: clock.now(), hasAnswer, refusal }
 					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt, confirmations: confirmations + 1 }) };
 				const worked = (works || this.#answersOldRequest) && { workedAt: this.result.workedAt ?? beganAt };
 				this.result = { ...this.result, ...news, ...worked, rounds: rounds + 1 };

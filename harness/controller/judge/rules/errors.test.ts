@@ -726,9 +726,13 @@ describe('a key that the clients have left behind', () => {
 		['status 409', true],
 		['status 500', 'unknown'],
 	])('may only refuse the duplicate of a request that had got no reply: %s', async (error, valid) => {
-		const errorOf = (key: number, { value, isRepeated, since = -1 }: Request) => {
-			if (key === 1 && since >= 0 && value > 56) return since < 2 ? 'hangs' : error;
-			return isRepeated && error;
+		// All nodes know which requests have had their effect.
+		const applied = new Set<number>();
+		const errorOf = (key: number, { value, since }: Request) => {
+			if (value === 0) applied.clear();
+			if (applied.has(value)) return error;
+			applied.add(value);
+			return key === 1 && value > 56 && between(0, 2, since) && 'hangs';
 		};
 		const [verdict] = await outcomeWith(errorOf, { schedule: 'at 100ms crash all for 10ms; at 1s clock-skew' });
 		expect(verdict).toBe(valid);
@@ -955,6 +959,22 @@ describe('a rare key that a crash has locked', () => {
 			);
 		expect(await until(Infinity)).toBe('unknown');
 		expect(await until(9)).toBe(true);
+	});
+
+	it.each(['hangs', 'status 500'])('is reported if only the probes meet it, after its request `%s`', async (error) => {
+		const until = (end: number) => verdictWith((one) => one.value === 400 && (one.now < 9 ? error : lock(end, one)));
+		expect(await until(Infinity)).toBe('unknown');
+		expect(await until(9)).toBe(true);
+	});
+
+	it('is not mistaken for a key that refuses the probe of a hanging request as a duplicate', async () => {
+		let isDone = false;
+		const valid = await verdictWith(({ value }) => {
+			const isDuplicate = value === 400 && isDone;
+			isDone = value > 0 && (isDone || value === 400);
+			return isDuplicate ? 'status 409' : value === 400 && 'hangs';
+		});
+		expect(valid).toBe(true);
 	});
 
 	it('gets no more time from a wait for ordinary errors', async () => {
