@@ -34,6 +34,25 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('an interruption', () => {
 		expect([exitCode, stderr]).toEqual([130, expect.stringContaining('Interrupted in code that does not yield')]);
 	});
 
+	it('keeps the exit code of the verdict if shrinking never yields', async () => {
+		const config = write(
+			'endless-shrinking.config.mjs',
+			"import { existsSync, writeFileSync, writeSync } from 'node:fs';",
+			'const check = () => {',
+			"	if (existsSync('checked')) { writeSync(1, 'checking again\\n'); for (;;); }",
+			"	writeFileSync('checked', '');",
+			"	return { valid: false, anomalies: [{ type: 'planted', message: 'planted', operations: [] }] };",
+			'};',
+			"export default { checkers: [{ name: 'linearizability', description: 'fails once', check }] };",
+		);
+		const running = start('run', 'raft', '--config', config, '--nemesis', 'none', '--time', '1s', '--recovery', '1s');
+		await outputOf(running, /checking again/);
+		running.kill('SIGINT');
+		const { exitCode, stdout, stderr } = await running;
+		expect(stdout).toContain('INVALID');
+		expect([exitCode, stderr]).toEqual([1, expect.stringContaining('Interrupted in code that does not yield')]);
+	});
+
 	it('of the story prints the failure', async () => {
 		write('forgets.py', 'import sys', 'for line in sys.stdin: print("ok", flush=True)');
 		const short = ['--nemesis', 'none', '--time', '1s', '--recovery', '100ms', '--rate', '50', '--seed', '1'];

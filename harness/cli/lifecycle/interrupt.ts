@@ -1,6 +1,6 @@
 import { AbortedError } from '../../controller/run-test.ts';
 import { watchInterruption } from '../../model/support/interruption.ts';
-import { handleSignals, takeSignal, untilWatched } from './signal-watchdog.ts';
+import { handleSignals, type KnownResult, takeSignal, untilWatched } from './signal-watchdog.ts';
 
 type Note = (text: string) => void;
 type Task<T> = (signal: AbortSignal) => Promise<T>;
@@ -58,13 +58,13 @@ export async function interruptible<T>(
 /**
  * Runs a task that has an intermediate result at any time. Ctrl-C or SIGTERM requests that result.
  *
- * @param known what is printed instead if the task does not yield
+ * @param known the result of the command if the task does not yield
  */
 export function untilInterrupted<T>(
 	note: Note,
 	task: Task<T>,
 	result = 'the smallest run',
-	known?: string,
+	known?: KnownResult,
 ): Promise<Interruptible<T>> {
 	return withSignal(task, note, { first: `Interrupted: keeping ${result} so far.`, known });
 }
@@ -72,7 +72,7 @@ export function untilInterrupted<T>(
 interface Notes {
 	readonly first: string;
 	readonly further?: string;
-	readonly known?: string | undefined;
+	readonly known?: KnownResult | undefined;
 }
 
 async function withSignal<T>(task: Task<T>, note: Note, { first, further, known }: Notes): Promise<Interruptible<T>> {

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { createTerminationLock, lockForTermination } from '../../runtimes/shared/linux-abi/termination-lock.ts';
 import { ownMachinesPrefix } from '../../runtimes/simulation/linux/machine/folders.ts';
-import { exitCodes } from '../exit-codes.ts';
+import { type ExitCode, exitCodes } from '../exit-codes.ts';
 
 const intervalMs = 50;
 /** The main thread is stuck if it has not noticed a signal after this real time, during which the process has used this CPU time. */
@@ -16,11 +16,19 @@ const stuck = { realMs: 1_500, cpuMs: 750 } as const;
 const slot = { arrived: 0, noticed: 1, handlers: 2 } as const;
 const slots = new Int32Array(new SharedArrayBuffer(12));
 
-const settings = { slots, slot, stuck, intervalMs, exitCode: exitCodes.interrupted };
+/** What the watchdog prints and exits with if it has to end the process. */
+export interface KnownResult {
+	readonly text?: string;
+	readonly exitCode: ExitCode;
+}
+
+const noResult: KnownResult = { exitCode: exitCodes.interrupted };
+
+const settings = { slots, slot, stuck, intervalMs, noResult };
 type Data = typeof settings & { readonly lock: Int32Array; readonly koffi: string; readonly machines: string };
 
 /** Runs in the watchdog's thread. */
-function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Data, require: NodeJS.Require): void {
+function watch({ slots, slot, stuck, intervalMs, noResult, lock, ...paths }: Data, require: NodeJS.Require): void {
 	const { readdirSync, rmSync, writeSync } = require('node:fs') as typeof import('node:fs');
 	const { basename, dirname, join } = require('node:path') as typeof import('node:path');
 	const { SIGINT, SIGTERM } = (require('node:os') as typeof import('node:os')).constants.signals;
@@ -39,9 +47,9 @@ function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Dat
 		const { user, system } = process.cpuUsage();
 		return { realMs: performance.now(), cpuMs: (user + system) / 1000 };
 	};
-	let lastWords = '';
-	parentPort!.on('message', (text: string) => {
-		lastWords = text;
+	let known = noResult;
+	parentPort!.on('message', (result: KnownResult) => {
+		known = result;
 	});
 	locked(() => {
 		const koffi = require(paths.koffi) as typeof import('koffi');
@@ -70,13 +78,14 @@ function watch({ slots, slot, stuck, intervalMs, exitCode, lock, ...paths }: Dat
 		// The kernel kills the traced programs. The next command removes whatever else is left.
 		const exit = (): void => {
 			try {
-				writeSync(2, `${lastWords}faultline: Interrupted in code that does not yield.\n`);
+				if (known.text !== undefined) writeSync(2, `${known.text}\n`);
+				writeSync(2, 'faultline: Interrupted in code that does not yield.\n');
 				const folder = dirname(paths.machines);
 				const prefix = basename(paths.machines);
 				for (const name of readdirSync(folder))
 					if (name.startsWith(prefix)) rmSync(join(folder, name), { recursive: true, force: true });
 			} finally {
-				node.func('void _exit(int)')(exitCode);
+				node.func('void _exit(int)')(known.exitCode);
 			}
 		};
 		let since = times();
@@ -124,12 +133,10 @@ function koffiPath(): string {
 /**
  * Handles SIGINT and SIGTERM until the returned function is called. If the main thread is stuck, for example in an endless loop of a
  * node or a client, the watchdog ends the process.
- *
- * @param lastWords lines that the watchdog prints before that
  */
-export function handleSignals(handler: () => void, lastWords = ''): () => void {
+export function handleSignals(handler: () => void, known: KnownResult = noResult): () => void {
 	worker ??= start();
-	worker.postMessage(lastWords && `${lastWords}\n`);
+	worker.postMessage(known);
 	process.on('SIGINT', handler).on('SIGTERM', handler);
 	Atomics.add(slots, slot.handlers, 1);
 	return () => {

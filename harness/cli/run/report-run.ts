@@ -15,6 +15,7 @@ import {
 	traitsOf,
 } from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
+import { exitCodeOf } from '../exit-codes.ts';
 import { untilInterrupted, wasInterrupted } from '../lifecycle/interrupt.ts';
 import type { Output } from '../print/output.ts';
 import { printRun } from '../print/print-verdict.ts';
@@ -56,7 +57,10 @@ export async function printSmallestRun(
 	signature: Signature,
 	{ registry, output }: ReportEnvironment,
 ): Promise<Outcome> {
-	const known = output.short ? shortText(registry.reports.outcome(run)) : undefined;
+	const known = {
+		exitCode: exitCodeOf(run.verdict.valid),
+		...(output.short && { text: shortText(registry.reports.outcome(run)) }),
+	};
 	const print = storyPrinter({ registry, output });
 	const line = (text: string): void => (output.short ? undefined : output.line(text));
 	const task = async (signal: AbortSignal, show: (text: string) => void): Promise<Outcome> => {
