@@ -24,7 +24,7 @@ import {
 	unexpectedElement,
 	unexpectedOf,
 } from './rules.ts';
-import { stuckDequeuesOf } from './stuck-dequeues.ts';
+import { skippingDequeuesOf, stuckDequeuesOf } from './stuck-dequeues.ts';
 
 /**
  * The checker `total-queue`, after Jepsen's: every enqueued element is dequeued, in any order. Operations are
@@ -38,11 +38,12 @@ import { stuckDequeuesOf } from './stuck-dequeues.ts';
  *   with at-least-once delivery, which Jepsen assumes for every queue.
  * - `unexpected-element`: it was dequeued but never enqueued.
  *
- * It is to review if the dequeues at a node keep missing elements that wait.
+ * It is to review if the dequeues at a node keep missing elements that wait, or if only a drain finds old elements.
  */
 export const totalQueue: Checker = defineChecker({
 	name: 'total-queue',
-	description: 'every enqueued element is dequeued once, and nothing else; also measures delivery latency',
+	description:
+		'every enqueued element is dequeued once or at least once, and nothing else; also measures delivery latency',
 	prepare(options) {
 		const resolved = resolve(options);
 		return (input) =>
@@ -70,7 +71,12 @@ function judge(input: CheckerInput, { duplicatesAllowed, drained }: Options): Om
 	}
 	if (!duplicatesAllowed) collector.addEach(duplicated, duplicatedElement);
 	collector.addEach(strange, ({ element, taken }) => unexpectedElement(element, taken));
-	const toReview = refusalItemsOf(evidence.queues.flatMap((queue) => stuckDequeuesOf(queue, elements, input)));
+	const toReview = refusalItemsOf(
+		evidence.queues.flatMap((queue) => [
+			...skippingDequeuesOf(queue, elements, input),
+			...stuckDequeuesOf(queue, elements, input),
+		]),
+	);
 	const acknowledged = sum(elements, acknowledgedOf);
 	return {
 		...verdictOf(collector, whyUnknown(missing, acknowledged)),

@@ -1,9 +1,11 @@
 import type { CheckerInput, Operation } from '../../../harness/model/index.ts';
-import { formatSeconds } from '../../../harness/model/support/words.ts';
+import { countOf, formatSeconds } from '../../../harness/model/support/words.ts';
 import { groupOperations } from '../../shared/group-operations.ts';
 import { healedAtOf } from '../../shared/healed-at.ts';
 import type { LastingRefusal } from '../../shared/refusal-items.ts';
 import { isEmpty, type ObservedQueue, type QueueElement } from './evidence.ts';
+
+const subject = 'dequeue while elements wait';
 
 /** A replica that lags explains a few empty answers, and a stuck queue may deliver a few elements. */
 const streakMin = 10;
@@ -42,7 +44,32 @@ export function stuckDequeuesOf(
 		const first = misses[0]!;
 		const where = nodeOf(first) === undefined ? '' : ` at ${nodeOf(first)}`;
 		const message = `From ${formatSeconds(first.invokedAt)} on, ${misses.length} of ${misses.length + deliveries} dequeues${where} found no new element, although the queue had one.`;
-		return misses.map((operation) => ({ subject: 'dequeue while elements wait', operation, message }));
+		return misses.map((operation) => ({ subject, operation, message }));
+	});
+}
+
+/**
+ * The last dequeue before a drain, if every node has found nothing and the drain returns elements from before the healing. Delivered
+ * newer elements show that these are not merely delayed. Each crashed dequeue may hold the lease of one.
+ */
+export function skippingDequeuesOf(
+	queue: ObservedQueue,
+	all: readonly QueueElement[],
+	input: CheckerInput,
+): readonly LastingRefusal[] {
+	const elements = all.filter((one) => one.queue === queue);
+	const healedAt = healedAtOf(input);
+	const isOld = ({ attempts }: QueueElement): boolean => attempts.some(({ invokedAt }) => invokedAt < healedAt);
+	if (!elements.some((one) => !isOld(one) && one.taken[0]?.f === 'dequeue')) return [];
+	const takes = elements.filter(isOld).flatMap(({ taken: [take] }) => (take?.f === 'drain' ? take : []));
+	return groupOperations(takes, ({ invoked }) => invoked).flatMap((skipped) => {
+		const before = queue.dequeues.filter(({ invoked }) => invoked < skipped[0]!.invoked);
+		const ofNodes = groupOperations(before, ({ process }) => input.homes?.get(process));
+		const operation = before.at(-1);
+		const seemsEmpty = operation !== undefined && ofNodes.every((dequeues) => isEmpty(dequeues.at(-1)!));
+		if (!seemsEmpty || skipped.length <= queue.crashedDequeues.length) return [];
+		const message = `The dequeues delivered newer elements, and found nothing at ${formatSeconds(operation.invokedAt)}. A drain then returned ${countOf(skipped.length, 'element')} from before the last fault.`;
+		return { subject, operation, message };
 	});
 }
 

@@ -302,6 +302,31 @@ describe('a queue with a backlog', () => {
 	});
 });
 
+describe('an element from before a fault that only the drain returns', () => {
+	const crash = { id: 0, nemesis: 'crash', fault: { kind: 'crash', nodes: ['n1'] }, time: 2e6 } as const;
+	const faults = (['inject', 'heal'] as const).map((type) => ({ ...crash, type }));
+	const reviewOf = async (...events: Short[]) => {
+		const history = historyOf(...enqueue(0, 1), ...events, ...drain(1, 1));
+		return (await totalQueue.check({ history, faults }, { timeoutMs: 1000 })).toReview?.[0]?.anomaly.message;
+	};
+	const newer = [...enqueue(0, 2), ...dequeue(1, 2)];
+
+	it('is to review if dequeues deliver a newer one and then nothing', async () => {
+		expect(await reviewOf(...newer, ...dequeue(1, null))).toContain('A drain then returned 1 element');
+	});
+
+	it.each<[string, Short[]]>([
+		['the queue never seemed empty', newer],
+		['it may be delayed', dequeue(1, null)],
+		[
+			'a crashed dequeue may hold its lease',
+			[[2, 'invoke', 'dequeue', null], [2, 'info', 'dequeue', null], ...newer, ...dequeue(1, null)],
+		],
+	])('is not to review if %s', async (_, events) => {
+		expect(await reviewOf(...events)).toBeUndefined();
+	});
+});
+
 it('leaves it to review if the queue only repeats an element while others wait', async () => {
 	const repeats: Short[] = Array(11).fill(dequeue(1, 1)).flat();
 	const reviewOf = async (...end: Short[]) =>

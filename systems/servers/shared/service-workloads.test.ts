@@ -260,6 +260,38 @@ it.each([
 	expect(await checkersOf('queue', 5, shard)).toEqual(expected);
 });
 
+it.each([
+	['first', [true]],
+	['last', [true]],
+	['never', ['unknown']],
+])('queue, which delivers the messages from before a crash %s', async (order, expected) => {
+	let waiting: number[] = [];
+	const broker = (node: NodeContext) => {
+		const old = node.monotonic() > 100 ? waiting : [];
+		const recent: number[] = [];
+		waiting = recent;
+		return (f: string, message: number) => {
+			if (f === 'drain') return [...old.splice(0), ...recent.splice(0)];
+			if (f === 'enqueue') return recent.push(message) && message;
+			if (order === 'first') return old.shift() ?? recent.shift() ?? null;
+			return recent.shift() ?? (order === 'last' ? old.shift() : undefined) ?? null;
+		};
+	};
+	const settings = { schedule: 'at 1500ms crash n1 for 10ms', recovery: '6s' };
+	expect(await checkersOf('queue', 1, broker, settings)).toEqual(expected);
+});
+
+it('queue ends although the service repeats a message for ever', async () => {
+	const broker = () => {
+		const waiting: number[] = [];
+		return (f: string, message: number) => {
+			if (f === 'enqueue') return waiting.push(message) && message;
+			return f === 'drain' ? waiting.splice(0) : (waiting[0] ?? null);
+		};
+	};
+	expect(await checkersOf('queue', 1, broker)).toEqual(['unknown']);
+});
+
 describe.each([
 	['counter', 'wrong-sum'],
 	['inventory', 'lost-sale'],

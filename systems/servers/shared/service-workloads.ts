@@ -1,4 +1,15 @@
-import { fromFunction, once, repeat, sequence, untilOk } from '../../../harness/generator/index.ts';
+import {
+	eachProcess,
+	fromFunction,
+	nothing,
+	once,
+	phases,
+	repeat,
+	sequence,
+	staggerMs,
+	timeLimitMs,
+	untilOk,
+} from '../../../harness/generator/index.ts';
 import type { Generator, Invocation, JsonValue, Random, Workload } from '../../../harness/model/index.ts';
 import { counter } from '../../workloads/counter.ts';
 import { lastReads, read, withFinalReads } from '../../workloads/final-read.ts';
@@ -55,8 +66,29 @@ const setWithStaleReads: Workload = {
 	checkers: [{ checker: 'set-full', options: { linearizable: 'review' } }, ...set.checkers.slice(1)],
 };
 
-/** Only the built-in brokers get a minute for their recovery. */
-const queueOfService: Workload = { ...queue, checkers: queue.checkers.with(1, { checker: 'progress' }) };
+const dequeuesUntilEmpty: Generator = {
+	next(context) {
+		const next = once({ f: 'dequeue', value: null }).next(context);
+		return next.type === 'exhausted' ? next : { ...next, rest: dequeuesUntilEmpty };
+	},
+	update: (_context, { type, value }) =>
+		type === 'invoke' || (type === 'ok' && value !== null) ? dequeuesUntilEmpty : nothing,
+};
+
+/** A broken queue may never become empty. */
+const lastDequeuesMs = 10_000;
+
+const queueOfService: Workload = {
+	...queue,
+	// The `drain` of a service may find messages that its `dequeue` never delivers.
+	finalOperations: (options) =>
+		phases(
+			timeLimitMs(lastDequeuesMs, staggerMs(1000 / options.rate, eachProcess(dequeuesUntilEmpty))),
+			queue.finalOperations!(options),
+		),
+	// Only the built-in brokers get a minute for their recovery.
+	checkers: queue.checkers.with(1, { checker: 'progress' }),
+};
 
 /** An eventually consistent set. `delete element` must fail at a node that does not have the element. */
 const setWithDeletions: Workload = {
