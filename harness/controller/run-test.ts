@@ -120,6 +120,7 @@ async function executeTest(
 async function observe(spec: RunSpec, environment: CachingEnvironment): Promise<RecordedRun> {
 	using _ = enterPhase({ describe: () => 'control run' });
 	const run = await executeTest(spec, await prepare(spec, environment), environment);
+	if (run.abandonedWait !== undefined) throw run.abandonedWait.error;
 	return withoutCluster(run);
 }
 

@@ -82,6 +82,8 @@ export type RuntimeErrorReason =
 	| 'protocol-broken'
 	| 'event-storm'
 	| 'endless-loop'
+	/** A wait was given up before its deadline, because the nodes did too much work. */
+	| 'too-busy'
 	| 'fault-not-injected'
 	| 'fault-not-healed'
 	| 'log-not-written'

@@ -1,4 +1,5 @@
 /** What the executor does after the final checks: it waits for a system that does not work yet, and reads its replicas and backups. */
+import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { Driven } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
@@ -35,6 +36,8 @@ export interface AfterOperations extends Readonly<StepFacts> {
 	readonly staysOverloaded?: boolean;
 	/** Set if a program has ended the run during one of the steps. */
 	readonly laterFailure?: ProgramFailure & { readonly step: keyof StepFacts };
+	/** Set if the wait of a step has reached the `WorkLimit`. That step and the later ones have no facts. */
+	readonly abandonedWait?: { readonly step: keyof StepFacts; readonly error: RuntimeError };
 }
 
 interface DrivenRun {
@@ -74,6 +77,8 @@ export async function afterOperations(
 		await observe('backups', () => restoreBackups(run, operator));
 		return { attempts, ...facts };
 	} catch (error) {
+		if (error instanceof RuntimeError && error.reason === 'too-busy')
+			return { attempts, ...facts, abandonedWait: { step, error } };
 		const failure = programFailureOf(error, run.cluster.clock.now());
 		if (failure === undefined) throw error;
 		return { attempts, ...facts, laterFailure: { ...failure, step } };

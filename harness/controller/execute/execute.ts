@@ -27,6 +27,7 @@ import { awaitFinalReads } from '../recover/final-reads.ts';
 import { awaitedOutagesOf } from '../recover/outages.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { withShardRedirects } from '../recover/shards.ts';
+import { WorkLimit } from '../recover/work-limit.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';
@@ -131,7 +132,8 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		const hasStarted = cluster.hasStarted !== false;
 		const startLogs = logsOf(cluster);
 		const { history, faults, refusedFaults } = recorder;
-		const recovering = { test, cluster, history, faults, patience: environment.patience };
+		const workLimit = new WorkLimit(cluster, test.options);
+		const recovering = { test, cluster, history, faults, workLimit, patience: environment.patience };
 		using phases = new OperationPhases(test, history, cluster.clock);
 		const { end, operator, finalChecks } = await runOperations(run, plan, recovering, recorder, phases);
 		// The trace hash ends here, so that it does not depend on the chosen checkers.

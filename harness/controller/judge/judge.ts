@@ -9,6 +9,7 @@ import { exits, programFailures } from './rules/exits.ts';
 import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
 import { keyOutages } from './rules/key-outages.ts';
+import { abandonedWait } from './rules/late.ts';
 import { actions, backups, integrity, replicas, skippedMaintenance } from './rules/maintenance.ts';
 import { outages, starts } from './rules/outages.ts';
 import { overload } from './rules/overload.ts';
@@ -31,6 +32,7 @@ const rules: readonly JudgeRule[] = [
 	outages,
 	keyOutages,
 	furtherErrors,
+	abandonedWait,
 	untestedRecovery,
 	skippedMaintenance,
 	ordinaryErrors,

@@ -3,11 +3,13 @@ import { typeOutsideJson } from '../../model/support/json.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { enterWait, type Waiting, workDeadlineMsOf } from '../drive/deadline.ts';
 import { Eventually, type Waited } from '../drive/eventually.ts';
+import type { WorkLimit } from './work-limit.ts';
 
 /** A run whose faults are healed and whose operations have ended. Its cluster still runs. */
 export interface RecoveringRun extends Waiting {
 	readonly cluster: Cluster;
 	readonly history: History;
+	readonly workLimit: WorkLimit;
 }
 
 export interface AwaitedCondition {
@@ -23,7 +25,7 @@ export interface AwaitedCondition {
 	readonly deadlineMs?: number;
 }
 
-/** Lets the cluster's time pass until a condition is met, or its deadline is over. */
+/** Lets the cluster's time pass until a condition is met, or its deadline is over. Rejects at the run's `WorkLimit`. */
 export async function eventually(run: RecoveringRun, condition: AwaitedCondition): Promise<Waited> {
 	const { clock } = run.cluster;
 	const { since = clock.now(), deadlineMs = workDeadlineMsOf(run) } = condition;
@@ -33,6 +35,7 @@ export async function eventually(run: RecoveringRun, condition: AwaitedCondition
 		const beganAt = clock.now();
 		const pause = wait.afterLook(await condition.look(), beganAt, clock.now());
 		if (pause === undefined || condition.isHopeless?.()) return wait.waited;
+		run.workLimit.check(condition.what, since);
 		await sleep(run.cluster, pause);
 	}
 }

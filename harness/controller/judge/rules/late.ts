@@ -3,7 +3,23 @@ import { formatSeconds } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf, postponementMsOf } from '../../drive/deadline.ts';
 import type { Waited } from '../../drive/eventually.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { type DecidedFinding, type ReviewFinding, toReview, valid } from '../finding.ts';
+import { type DecidedFinding, type ReviewFinding, toReview, unknown, valid } from '../finding.ts';
+
+/** A wait that has ended before its deadline shows neither that the condition is met, nor that it never is. */
+export function abandonedWait({ abandonedWait: wait }: RecordedRun): readonly DecidedFinding[] {
+	if (wait === undefined) return [];
+	const anomaly = {
+		type: 'possible-livelock',
+		message: `${wait.error.message}.`,
+		meaning: 'The nodes keep working, but the system has not recovered so far.',
+		operations: [],
+	};
+	const reason = 'The system might still recover before the deadline';
+	return [
+		toReview(wait.step, { behavior: 'possible livelock', anomaly, reason }),
+		unknown(wait.step, 'the run has given up a wait, and skipped the checks after it'),
+	];
+}
 
 /** The finding for a condition that was met late. */
 export function late(

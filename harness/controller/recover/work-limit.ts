@@ -1,0 +1,41 @@
+import type { TestOptions } from '../../model/index.ts';
+import { formatSeconds } from '../../model/support/words.ts';
+import type { Cluster } from '../../runtimes/cluster.ts';
+import { RuntimeError } from '../../runtimes/runtime-error.ts';
+import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
+
+/** In the unit of the option `size`: minutes of CPU time for Linux programs, and more than a gigabyte of heap for nodes in TypeScript. */
+const workMax = 20_000_000;
+
+/**
+ * Limits the work that the nodes do in all waits of a run together. The simulation skips idle time, but a system in a livelock would
+ * use up the run's memory or its timeout before the deadline. A run with a `--recovery-limit` always waits that long.
+ */
+export class WorkLimit {
+	readonly #cluster: Cluster;
+	readonly #options: TestOptions;
+	#before: number | undefined;
+
+	constructor(cluster: Cluster, options: TestOptions) {
+		this.#cluster = cluster;
+		this.#options = options;
+	}
+
+	/**
+	 * Call it before each pause of a wait. Throws a `RuntimeError` with the reason `too-busy` if the wait cannot go on.
+	 *
+	 * @param what the condition: `the replicas to agree`
+	 * @param since when the condition became due, in nanoseconds
+	 */
+	check(what: string, since: number): void {
+		const cluster = this.#cluster;
+		if (!isDeterministic(cluster) || this.#options.recoveryLimitMs !== undefined) return;
+		this.#before ??= cluster.work();
+		if (cluster.work() - this.#before < workMax) return;
+		throw new RuntimeError(
+			'too-busy',
+			`Faultline waited ${formatSeconds(cluster.clock.now() - since)} for ${what}. The nodes were too busy to simulate until the deadline. ` +
+				'To set a deadline of your own, pass --recovery-limit',
+		);
+	}
+}
