@@ -8,7 +8,7 @@ import { choiceOf, isOwnSystem } from '../../options/system-choice.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { resolveDrawn } from '../prepare/exploration/resolve-drawn.ts';
-import { runTest } from '../run-test.ts';
+import { type RunEnvironment, runTest } from '../run-test.ts';
 import { drawSeed, versions } from '../store/versions.ts';
 
 /** Its nodes send each other a message ten times a millisecond. They refuse all requests from the second second until `servesAgainMs`. */
@@ -37,13 +37,16 @@ function busy(servesAgainMs: number, more: Pick<System, 'finalChecks'> = {}): Sy
 	});
 }
 
-/** It keeps no trace, which would take gigabytes. */
-function run(system: System | string, words: Parameters<typeof singleTestOptions>[1]) {
+function run(
+	system: System | string,
+	words: Parameters<typeof singleTestOptions>[1],
+	onDeployed?: RunEnvironment['onDeployed'],
+) {
 	const registry = registryWith({ systems: isOwnSystem(system) ? [system] : [], nemeses: [], checkers: [] });
-	const runtime = createSimulation({ keepTrace: false });
+	const runtime = createSimulation({ keepTrace: onDeployed !== undefined });
 	const given = singleTestOptions(choiceOf(system), words, registry);
 	const { options } = resolveDrawn(given, { registry, runtimeOf: () => runtime, drawSeed });
-	return runTest(options, { registry, runtime, versions });
+	return runTest(options, { registry, runtime, versions, ...(onDeployed && { onDeployed }) });
 }
 
 const settings = { seed: '1', time: '3s', recovery: '0s' };
@@ -56,6 +59,17 @@ it('a busy system that does not recover is to review, and its history is checked
 	expect(verdict.checkers['recovery']?.toReview).toMatchObject([
 		{ behavior: 'possible livelock', anomaly: { message } },
 	]);
+});
+
+it('its trace has only the beginning of the wait, and says so', async () => {
+	let trace = (): Iterable<string> => [];
+	await run(busy(never), settings, (cluster) => {
+		trace = () => cluster.trace();
+	});
+	const lines = [...trace()];
+	expect(lines.length).toBeLessThan(1_000_000);
+	expect(JSON.parse(lines.at(-2)!).time).toBeGreaterThan(3e9);
+	expect(JSON.parse(lines.at(-1)!)).toMatchObject({ kind: 'cut-off' });
 });
 
 it('allowing that does not make it valid', async () => {

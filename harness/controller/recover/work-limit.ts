@@ -6,6 +6,8 @@ import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster
 
 /** In the unit of the option `size`: minutes of CPU time for Linux programs, and more than a gigabyte of heap for nodes in TypeScript. */
 const workMax = 20_000_000;
+/** Storing and reading a trace takes several times as long as simulating it, so the trace has only this much of the waits. */
+const tracedWorkMax = workMax / 20;
 
 /**
  * Limits the work that the nodes do in all waits of a run together. The simulation skips idle time, but a system in a livelock would
@@ -29,9 +31,11 @@ export class WorkLimit {
 	 */
 	check(what: string, since: number): void {
 		const cluster = this.#cluster;
-		if (!isDeterministic(cluster) || this.#options.recoveryLimitMs !== undefined) return;
+		if (!isDeterministic(cluster)) return;
 		this.#before ??= cluster.work();
-		if (cluster.work() - this.#before < workMax) return;
+		const work = cluster.work() - this.#before;
+		if (work >= tracedWorkMax) cluster.cutOffTrace();
+		if (work < workMax || this.#options.recoveryLimitMs !== undefined) return;
 		throw new RuntimeError(
 			'too-busy',
 			`Faultline waited ${formatSeconds(cluster.clock.now() - since)} for ${what}. The nodes were too busy to simulate until the deadline. ` +

@@ -52,6 +52,8 @@ export interface DeterministicCluster extends Cluster {
 	usesBreakpoints(): boolean;
 	/** What the nodes and the network have done since the first start: see `workWeights`. */
 	work(): number;
+	/** Leaves all further events out of `trace()`, which then ends with a `cut-off` line. */
+	cutOffTrace(): void;
 	/** The syscalls, flags and options that the programs have used so far, and that were ignored or refused. */
 	unsimulated(): readonly UnsimulatedCall[];
 }

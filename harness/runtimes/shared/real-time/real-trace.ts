@@ -1,5 +1,6 @@
 import type { JsonValue, Link, Message, NodeId } from '../../../model/index.ts';
 import type { ConditionChange, LinkCondition } from '../../conditions.ts';
+import { cutOffLine } from '../cut-off-line.ts';
 
 /** One line of `trace.jsonl.gz`, in the format of the simulation. */
 export type RealTraceRow =
@@ -41,7 +42,6 @@ export class RealTrace {
 
 	*lines(): Generator<string> {
 		yield* this.#lines;
-		if (this.#dropped > 0)
-			yield JSON.stringify({ kind: 'cut-off', detail: `${this.#dropped} more events were not kept` });
+		if (this.#dropped > 0) yield cutOffLine(this.#dropped);
 	}
 }

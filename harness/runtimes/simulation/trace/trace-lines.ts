@@ -1,4 +1,5 @@
 import type { JsonValue } from '../../../model/index.ts';
+import { cutOffLine } from '../../shared/cut-off-line.ts';
 import type { TraceLabel } from './trace-label.ts';
 
 /** A page of a few thousand rows. A single growing list would be copied repeatedly. */
@@ -18,8 +19,15 @@ const pageRows = 8192;
 export class TraceLines implements Iterable<string> {
 	readonly #pages: Page[] = [];
 	#page: Page | undefined;
+	#dropped = 0;
+	/** While it is set, further events are only counted. */
+	isCutOff = false;
 
 	push(time: number, label: TraceLabel, detail: JsonValue): void {
+		if (this.isCutOff) {
+			this.#dropped++;
+			return;
+		}
 		let page = this.#page;
 		if (page === undefined || page.length === pageRows) page = this.#turnPage();
 		const row = page.length++;
@@ -37,6 +45,7 @@ export class TraceLines implements Iterable<string> {
 				yield JSON.stringify(rowOf(times[i]! - this.startsAt, labels[i]!, details[i] as JsonValue));
 			}
 		}
+		if (this.#dropped > 0) yield cutOffLine(this.#dropped);
 	}
 
 	#turnPage(): Page {

@@ -89,7 +89,7 @@ export class Trace {
 	/** `record` for a message. Returns the number of messages sent before. */
 	recordSending(time: number, label: TraceLabel, body: MessageBody): MessageBody {
 		const copy = this.record(time, label, body) as MessageBody;
-		if (this.#lines !== undefined) this.#bodies.push(this.#recorder.kept);
+		if (this.#lines?.isCutOff === false) this.#bodies.push(this.#recorder.kept);
 		return copy;
 	}
 
@@ -128,6 +128,11 @@ export class Trace {
 	/** Sets the time from which `lines` counts. */
 	startAt(time: number): void {
 		if (this.#lines !== undefined) this.#lines.startsAt = time;
+	}
+
+	/** Keeps no further lines. The events are still hashed and counted. */
+	cutOff(): void {
+		if (this.#lines !== undefined) this.#lines.isCutOff = true;
 	}
 
 	/** One JSON object per line; empty if the trace is not kept. */
