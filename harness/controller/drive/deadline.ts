@@ -16,6 +16,7 @@ import { countOf } from '../../model/support/words.ts';
 import type { Patience } from '../plan/steps/step.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { Waited } from './eventually.ts';
+import type { WorkLimit } from './work-limit.ts';
 
 /** The load after a missed deadline sends this many operations before it backs off. */
 const operationsAtFullRate = 3000;
@@ -84,11 +85,13 @@ export type EndedClientWait = Waited & Pick<ClientWait, 'subject' | 'limitMs'>;
 /** Gives the waits of operations their deadline, and records how they have ended. */
 export class ClientWaits {
 	readonly #run: Waiting;
+	readonly #workLimit: WorkLimit;
 	readonly #waits = new Map<ClientWait, Waited>();
 	#phase: Disposable | undefined;
 
-	constructor(run: Waiting) {
+	constructor(run: Waiting, workLimit: WorkLimit) {
 		this.#run = run;
+		this.#workLimit = workLimit;
 	}
 
 	get all(): readonly EndedClientWait[] {
@@ -101,9 +104,13 @@ export class ClientWaits {
 
 	/** Call it after each look. */
 	update(wait: ClientWait, waited: Waited): void {
-		if (!waited.isMet)
-			this.#phase ??= enterWait(`the ${wait.subject} to take effect`, this.deadlineMsOf(wait), this.#run.test);
+		if (!waited.isMet) this.#phase ??= enterWait(conditionOf(wait), this.deadlineMsOf(wait), this.#run.test);
 		this.#waits.set(wait, waited);
+	}
+
+	/** See `WorkLimit`. */
+	allowsPause(wait: ClientWait, since: number): boolean {
+		return this.#workLimit.allowsPause(conditionOf(wait), since);
 	}
 
 	/** Call it when the operations have ended. */
@@ -111,6 +118,10 @@ export class ClientWaits {
 		this.#phase?.[Symbol.dispose]();
 		this.#phase = undefined;
 	}
+}
+
+function conditionOf({ subject }: ClientWait): string {
+	return `the ${subject} to take effect`;
 }
 
 /** The most that a wall clock was wrong at any time, in milliseconds. The offsets of overlapping faults add up. */

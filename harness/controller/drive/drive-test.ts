@@ -40,9 +40,11 @@ import { QuorumWatch, type WatchedRun } from './quorum-watch.ts';
 import { Reconnection } from './reconnection.ts';
 import { TriggerWatch } from './trigger-watch.ts';
 import { UsageMeter } from './usage-meter.ts';
+import type { WorkLimit } from './work-limit.ts';
 
 export interface DriveEnvironment extends WatchedRun {
 	readonly cluster: Cluster;
+	readonly workLimit: WorkLimit;
 	recordEvent(event: Omit<HistoryEvent, 'index'>): void;
 	recordFault(event: FaultEvent | RefusedFault): void;
 	/** Called before the first operation. */
@@ -120,7 +122,7 @@ class Drive {
 		this.#plan = plan;
 		this.#environment = environment;
 		this.#triggeredFaults = plan.triggeredFaults ?? new TriggeredFaults();
-		this.#waits = new ClientWaits(environment);
+		this.#waits = new ClientWaits(environment, environment.workLimit);
 		this.operator = new Operator(system, options, cluster, failed);
 		this.#membership =
 			system.membership && new MembershipChanges({ cluster, create, operations: system.membership, load, failed });

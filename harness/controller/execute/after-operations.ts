@@ -1,5 +1,5 @@
 /** What the executor does after the final checks: it waits for a system that does not work yet, and reads its replicas and backups. */
-import { RuntimeError } from '../../runtimes/runtime-error.ts';
+import type { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { Driven } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
@@ -36,8 +36,8 @@ export interface AfterOperations extends Readonly<StepFacts> {
 	readonly staysOverloaded?: boolean;
 	/** Set if a program has ended the run during one of the steps. */
 	readonly laterFailure?: ProgramFailure & { readonly step: keyof StepFacts };
-	/** Set if the wait of a step has reached the `WorkLimit`. That step and the later ones have no facts. */
-	readonly abandonedWait?: { readonly step: keyof StepFacts; readonly error: RuntimeError };
+	/** Set if a wait has reached the `WorkLimit`, in a step or before the first one. That step and the later ones have no facts. */
+	readonly abandonedWait?: { readonly step: keyof StepFacts | 'background-work'; readonly error: RuntimeError };
 }
 
 interface DrivenRun {
@@ -54,6 +54,9 @@ export async function afterOperations(
 	run: RecoveringRun,
 	{ spec, environment, driven, operator, isComplete }: DrivenRun,
 ): Promise<AfterOperations> {
+	const { workLimit } = run;
+	if (workLimit.error !== undefined)
+		return { attempts: [], abandonedWait: { step: 'background-work', error: workLimit.error } };
 	if (spec.timetable !== undefined) return { attempts: [] };
 	const recorded = isWanted(environment, 'recovery') ? attemptsIn(run.history, run.test, driven.homes) : [];
 	const attempts = withShardRedirects(recorded, run.faults);
@@ -64,7 +67,10 @@ export async function afterOperations(
 	let step: keyof StepFacts = 'recovery';
 	const observe = async <Step extends keyof StepFacts>(name: Step, task: () => Promise<StepFacts[Step]>) => {
 		step = name;
-		if (isWanted(environment, name)) facts[name] = await task();
+		if (!isWanted(environment, name)) return;
+		const observed = await task();
+		if (workLimit.error !== undefined) throw workLimit.error;
+		facts[name] = observed;
 	};
 	try {
 		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete }));
@@ -77,8 +83,8 @@ export async function afterOperations(
 		await observe('backups', () => restoreBackups(run, operator));
 		return { attempts, ...facts };
 	} catch (error) {
-		if (error instanceof RuntimeError && error.reason === 'too-busy')
-			return { attempts, ...facts, abandonedWait: { step, error } };
+		if (workLimit.error !== undefined && error === workLimit.error)
+			return { attempts, ...facts, abandonedWait: { step, error: workLimit.error } };
 		const failure = programFailureOf(error, run.cluster.clock.now());
 		if (failure === undefined) throw error;
 		return { attempts, ...facts, laterFailure: { ...failure, step } };

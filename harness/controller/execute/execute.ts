@@ -18,6 +18,7 @@ import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster
 import { type Driven, driveTest } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
+import { WorkLimit } from '../drive/work-limit.ts';
 import { planRun, type RunPlan } from '../plan/plan-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
@@ -27,7 +28,6 @@ import { awaitFinalReads } from '../recover/final-reads.ts';
 import { awaitedOutagesOf } from '../recover/outages.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { withShardRedirects } from '../recover/shards.ts';
-import { WorkLimit } from '../recover/work-limit.ts';
 import type { RunFolder } from '../store/run-folder.ts';
 import { type AfterOperations, afterOperations } from './after-operations.ts';
 import { deploy, type EventLimits } from './deploy.ts';

@@ -7,6 +7,7 @@ import {
 	UsageError,
 } from '../../model/index.ts';
 import { type ClientScriptResult, driveCall } from '../drive/clients/call-once.ts';
+import { workDeadlineMsOf } from '../drive/deadline.ts';
 import type { Waited } from '../drive/eventually.ts';
 import { eventually, type RecoveringRun } from './recovering-run.ts';
 
@@ -20,6 +21,8 @@ type Attempt = ClientScriptResult<readonly unknown[]>;
 export interface CheckAttempts extends Pick<NamedFinalCheck, 'name' | 'kind'> {
 	readonly attempts: readonly Attempt[];
 	readonly waited: Waited;
+	/** Why the violations of the last attempt may still go away: the wait has reached the `WorkLimit`, or none of them has lasted. */
+	readonly unsettled: 'abandoned' | 'changing' | undefined;
 	/** A node that had not come up at the last attempt. */
 	readonly starting: NodeId | undefined;
 }
@@ -78,9 +81,21 @@ export class FinalChecks {
 			if (attempt.type !== 'returned') return Number.POSITIVE_INFINITY;
 			return kind === 'always' ? 0 : attempt.value.length;
 		};
-		const waited = await eventually(this.#run, { what: `the final check \`${name}\` to pass`, look });
-		const [starting] = this.#run.cluster.startingNodes().keys();
-		return { name, kind, attempts, waited, starting };
+		const { test, cluster, workLimit } = this.#run;
+		const condition = { what: `the final check \`${name}\` to pass`, look };
+		let waited = await eventually(this.#run, condition);
+		let unsettled: CheckAttempts['unsettled'];
+		// A violation that has appeared during the wait gets the whole deadline too, unless the user has set it.
+		if (!waited.isMet && areAllNew(attempts.slice(earlier.length)) && test.options.recoveryLimitMs === undefined) {
+			const first = attempts.length;
+			const since = cluster.clock.now() - waited.unmetMs * 1e6;
+			const deadlineMs = waited.unmetMs + workDeadlineMsOf(this.#run);
+			waited = await eventually(this.#run, { ...condition, since, deadlineMs });
+			if (areAllNew(attempts.slice(first))) unsettled = 'changing';
+		}
+		if (!waited.isMet && workLimit.error !== undefined) unsettled = 'abandoned';
+		const [starting] = cluster.startingNodes().keys();
+		return { name, kind, attempts, waited, unsettled, starting };
 	}
 
 	#attempt(check: NamedFinalCheck): Promise<Attempt> {
@@ -103,10 +118,24 @@ async function listOf({ name, find }: NamedFinalCheck, context: FinalCheckContex
 	);
 }
 
+/** Whether the last attempt of a wait has violations, but none of those from the attempt with which its deadline began. */
+function areAllNew(attempts: readonly Attempt[]): boolean {
+	const lists = attempts.filter(({ type }) => type === 'returned').map(violationsOf);
+	const fewest = Math.min(...lists.map(({ length }) => length));
+	const old = new Set(lists.find(({ length }) => length === fewest)?.map(textOfViolation));
+	const last = violationsOf(attempts.at(-1)!);
+	return last.length > 0 && !last.some((violation) => old.has(textOfViolation(violation)));
+}
+
 function hasPassed(attempt: Attempt): boolean {
 	return attempt.type === 'returned' && attempt.value.length === 0;
 }
 
 export function violationsOf(attempt: Attempt): readonly unknown[] {
 	return attempt.type === 'returned' ? attempt.value : [];
+}
+
+/** Database drivers return large integers as `bigint`, which JSON does not have. */
+export function textOfViolation(violation: unknown): string {
+	return JSON.stringify(violation, (_, part) => (typeof part === 'bigint' ? String(part) : part)) ?? String(violation);
 }

@@ -3,7 +3,7 @@ import { typeOutsideJson } from '../../model/support/json.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 import { enterWait, type Waiting, workDeadlineMsOf } from '../drive/deadline.ts';
 import { Eventually, type Waited } from '../drive/eventually.ts';
-import type { WorkLimit } from './work-limit.ts';
+import type { WorkLimit } from '../drive/work-limit.ts';
 
 /** A run whose faults are healed and whose operations have ended. Its cluster still runs. */
 export interface RecoveringRun extends Waiting {
@@ -25,7 +25,7 @@ export interface AwaitedCondition {
 	readonly deadlineMs?: number;
 }
 
-/** Lets the cluster's time pass until a condition is met, or its deadline is over. Rejects at the run's `WorkLimit`. */
+/** Lets the cluster's time pass until a condition is met, its deadline is over, or the run has reached its `WorkLimit`. */
 export async function eventually(run: RecoveringRun, condition: AwaitedCondition): Promise<Waited> {
 	const { clock } = run.cluster;
 	const { since = clock.now(), deadlineMs = workDeadlineMsOf(run) } = condition;
@@ -35,7 +35,7 @@ export async function eventually(run: RecoveringRun, condition: AwaitedCondition
 		const beganAt = clock.now();
 		const pause = wait.afterLook(await condition.look(), beganAt, clock.now());
 		if (pause === undefined || condition.isHopeless?.()) return wait.waited;
-		run.workLimit.check(condition.what, since);
+		if (!run.workLimit.allowsPause(condition.what, since)) return wait.waited;
 		await sleep(run.cluster, pause);
 	}
 }

@@ -153,7 +153,8 @@ export class ClientProcess {
 	#eventually(wait: ClientWait, done: () => void): void {
 		const { cluster, waits } = this.#environment;
 		const { clock } = cluster;
-		const schedule = new Eventually(waits?.deadlineMsOf(wait) ?? 0, clock.now());
+		const since = clock.now();
+		const schedule = new Eventually(waits?.deadlineMsOf(wait) ?? 0, since);
 		let unconfirmed = 0;
 		const afterLook = (missing: number, beganAt: number): void => {
 			if (this.#closed) return;
@@ -167,6 +168,10 @@ export class ClientProcess {
 			if (Number.isFinite(missing)) unconfirmed = wait.confirmations ?? 0;
 			const pause = schedule.afterLook(missing, beganAt, clock.now());
 			waits?.update(wait, schedule.waited);
+			if (pause !== undefined && waits?.allowsPause(wait, since) === false) {
+				this.#giveUp('the nodes were too busy to simulate until the deadline');
+				return;
+			}
 			this.#setTimeout(pause ?? 0);
 			this.#isPausing = pause !== undefined;
 			if (pause === undefined) this.#enter(done);

@@ -4,7 +4,7 @@ import { formatSeconds } from '../../../model/support/words.ts';
 import { deadlineMsOf } from '../../drive/deadline.ts';
 import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { type CheckAttempts, violationsOf } from '../../recover/final-checks.ts';
+import { type CheckAttempts, textOfViolation, violationsOf } from '../../recover/final-checks.ts';
 import { invalid, type RuleContext, type RunFinding, toReview, unknown, valid } from '../finding.ts';
 import { ifLate, ifPostponed } from './late.ts';
 
@@ -22,7 +22,7 @@ export function finalChecks(run: RecordedRun, context: RuleContext): readonly Ru
 }
 
 function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding[] {
-	const { name, kind, attempts, waited, starting } = check;
+	const { name, kind, attempts, waited, unsettled, starting } = check;
 	const last = attempts.at(-1)!;
 	const subject = `the final check \`${name}\``;
 	if (last.type === 'threw') return [unknown(checker, `${subject} threw: ${last.error}`)];
@@ -30,12 +30,12 @@ function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding
 	if (last.value.length === 0) return ofPassed(check, run);
 	if (kind === 'always') return [invalid(checker, anomalyOf(check, last.value, 'failed'))];
 	if (starting !== undefined) return [unknown(checker, `${subject} failed while ${starting} was still starting`)];
-	return [
-		invalid(
-			checker,
-			anomalyOf(check, last.value, `still failed after ${Math.round(waited.unmetMs / 1000)} s of retries`),
-		),
-	];
+	if (unsettled === 'abandoned') return [unknown(checker, `${subject} still failed when the run gave up its wait`)];
+	const anomaly = anomalyOf(check, last.value, `still failed after ${Math.round(waited.unmetMs / 1000)} s of retries`);
+	if (unsettled === undefined) return [invalid(checker, anomaly)];
+	const reason =
+		'Its violations kept changing, so the system may be working off a backlog. Return the ids of all violations, without a `LIMIT`, a count or fields that change';
+	return [toReview(checker, { behavior: `unfinished work: ${name}`, anomaly, reason })];
 }
 
 function ofPassed(check: CheckAttempts, run: RecordedRun): readonly RunFinding[] {
@@ -111,7 +111,7 @@ function woken(name: string, waitedMs: number, furtherSilenceMs: number): RunFin
 }
 
 function anomalyOf({ name, kind }: CheckAttempts, violations: readonly unknown[], failed: string): Anomaly {
-	const shown = violations.slice(0, shownMax).map((one) => truncate(textOf(one), 200));
+	const shown = violations.slice(0, shownMax).map((one) => truncate(textOfViolation(one), 200));
 	const more = violations.length > shownMax ? `, and ${violations.length - shownMax} more` : '';
 	return {
 		type: kind === 'always' ? 'safety-check-failed' : 'final-check-failed',
@@ -120,9 +120,4 @@ function anomalyOf({ name, kind }: CheckAttempts, violations: readonly unknown[]
 		operations: [],
 		details: { check: name, checkKind: kind, violations: violations.length },
 	};
-}
-
-/** Database drivers return large integers as `bigint`, which JSON does not have. */
-function textOf(value: unknown): string {
-	return JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part)) ?? String(value);
 }

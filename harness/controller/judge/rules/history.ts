@@ -17,7 +17,7 @@ import { isQuiet } from '../../prepare/recovery-limit.ts';
 import { isAnswered } from '../../recover/attempts.ts';
 import { type AnswersInput, whyTooLittleWasTested } from '../answers/judge-answers.ts';
 import { check } from '../check.ts';
-import { findingsIn, type RuleContext, type RunFinding, unknown } from '../finding.ts';
+import { findingsIn, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { describeEnd } from './describe-outage.ts';
 import { firstCrashIn } from './exits.ts';
 
@@ -37,8 +37,21 @@ export async function historyCheckers(run: RecordedRun, context: RuleContext): P
 	const results = await check(input, chosen, test.options.checkTimeoutMs);
 	return Object.entries(results).flatMap(([name, result]) =>
 		result.unconfirmed === undefined || test.workload.controlRun === undefined
-			? findingsIn(name, result)
+			? findingsOf(name, result, run)
 			: withControlRun(name, result, input, run),
+	);
+}
+
+/** Final operations that have run before the background work was done may have missed its effects. */
+function findingsOf(name: string, result: CheckerResult, { test, finalChecks }: RecordedRun): readonly RunFinding[] {
+	const findings = findingsIn(name, result);
+	const unsettled = finalChecks?.checks.find((one) => one.kind !== 'always' && one.unsettled !== undefined);
+	if (unsettled === undefined || test.workload.finalOperations === undefined) return findings;
+	const reason = `The final operations ran before the final check \`${unsettled.name}\` had passed`;
+	return findings.map((one) =>
+		one.level === 'invalid'
+			? toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason })
+			: one,
 	);
 }
 
@@ -98,7 +111,7 @@ function withControlRun(name: string, result: CheckerResult, input: CheckerInput
 			if (crash !== undefined) return unconfirmed(crash);
 			const again = checks.filter((one) => one.name === name);
 			const results = await check({ ...input, controlRun: control.history }, again, options.checkTimeoutMs);
-			return findingsIn(name, results[name]!);
+			return findingsOf(name, results[name]!, run);
 		},
 	};
 }

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { defineSystem } from '../../../index.ts';
 import { registryWith } from '../../../library/own-parts.ts';
+import { counter } from '../../../systems/workloads/counter.ts';
 import { repeat } from '../../generator/index.ts';
-import type { Message, System } from '../../model/index.ts';
+import type { Message, MessageBody, NodeContext, System } from '../../model/index.ts';
 import { wordsOfSpec } from '../../model/run/replay-command.ts';
 import { choiceOf, isOwnSystem } from '../../options/system-choice.ts';
 import { singleTestOptions } from '../../options/test-options.ts';
@@ -11,23 +12,29 @@ import { resolveDrawn } from '../prepare/exploration/resolve-drawn.ts';
 import { type RunEnvironment, runTest } from '../run-test.ts';
 import { drawSeed, versions } from '../store/versions.ts';
 
-/** Its nodes send each other a message ten times a millisecond. They refuse all requests from the second second until `servesAgainMs`. */
+/** Sends the other node ten messages a millisecond. */
+function gossip(node: Pick<NodeContext, 'send' | 'peers' | 'setTimer'>): { millis: number } {
+	const clock = { millis: 0 };
+	const tick = (): void => {
+		clock.millis++;
+		for (let i = 0; i < 10; i++) node.send(node.peers[0]!, { type: 'gossip' });
+		node.setTimer('tick', 1, tick);
+	};
+	node.setTimer('tick', 1, tick);
+	return clock;
+}
+
+/** Its nodes refuse all requests from the second second until `servesAgainMs`. */
 function busy(servesAgainMs: number, more: Pick<System, 'finalChecks'> = {}): System {
 	return defineSystem({
 		name: 'busy',
 		nodeCount: 2,
 		nemeses: [],
 		createNode(node) {
-			let millis = 0;
-			const tick = (): void => {
-				millis++;
-				for (let i = 0; i < 10; i++) node.send(node.peers[0]!, { type: 'gossip' });
-				node.setTimer('tick', 1, tick);
-			};
-			node.setTimer('tick', 1, tick);
+			const clock = gossip(node);
 			return (message: Message) => {
 				if (message.body.type === 'gossip') return;
-				if (millis < 1_000 || millis >= servesAgainMs) node.reply(message, { type: 'read_ok', value: 0 });
+				if (clock.millis < 1_000 || clock.millis >= servesAgainMs) node.reply(message, { type: 'read_ok', value: 0 });
 				else node.reply(message, { type: 'error', code: 11, text: 'not ready' });
 			};
 		},
@@ -87,7 +94,40 @@ it('a deadline of the user is awaited, however much work that takes', async () =
 	const system = busy(0, { finalChecks: { drained: { eventually: async () => ['job 1'] } } });
 	const { verdict } = await run(system, { ...settings, 'recovery-limit': '5m' });
 	expect(verdict.checkers['final-checks']?.anomalies).toMatchObject([{ type: 'final-check-failed' }]);
-	await expect(run(system, settings)).rejects.toThrow(/the final check `drained` to pass.*too busy/);
+});
+
+it('a final check that is given up accuses nobody, and the other checks keep their verdict', async () => {
+	const finalChecks = { drained: { eventually: async () => ['job 1'] }, once: { always: async () => ['job 2'] } };
+	const { checkers } = (await run(busy(0, { finalChecks }), settings)).verdict;
+	expect(checkers['linearizability']?.valid).toBe(true);
+	expect(checkers['final-checks']?.anomalies).toMatchObject([{ type: 'safety-check-failed' }]);
+	expect(checkers['background-work']?.toReview).toMatchObject([
+		{ behavior: 'possible livelock', anomaly: { message: expect.stringContaining('`drained` to pass') } },
+	]);
+});
+
+it('a final read that is given up has an unknown result, and loses nothing', async () => {
+	const system = defineSystem({
+		name: 'busy-counter',
+		nodeCount: 2,
+		nemeses: [],
+		workloads: [counter],
+		createNode(node) {
+			gossip(node);
+			let own = 0;
+			return (message: Message) => {
+				const { type, value } = message.body as MessageBody & { readonly value: number };
+				if (type === 'read') node.reply(message, { type: 'read_ok', value: own });
+				if (type !== 'add') return;
+				own += value;
+				node.reply(message, { type: 'add_ok' });
+			};
+		},
+	});
+	const { verdict } = await run(system, settings);
+	expect(verdict.valid).toBe('unknown');
+	expect(verdict.checkers['background-work']?.toReview).toMatchObject([{ behavior: 'possible livelock' }]);
+	expect((await run(system, { ...settings, 'recovery-limit': '10s' })).verdict.valid).toBe(false);
 });
 
 it('a busy system that recovers after a minute is only to review', async () => {

@@ -14,6 +14,8 @@ const tracedWorkMax = workMax / 20;
  * use up the run's memory or its timeout before the deadline. A run with a `--recovery-limit` always waits that long.
  */
 export class WorkLimit {
+	/** Describes the first wait that has reached the limit. */
+	error: RuntimeError | undefined;
 	readonly #cluster: Cluster;
 	readonly #options: TestOptions;
 	#before: number | undefined;
@@ -24,22 +26,23 @@ export class WorkLimit {
 	}
 
 	/**
-	 * Call it before each pause of a wait. Throws a `RuntimeError` with the reason `too-busy` if the wait cannot go on.
+	 * Call it before each pause of a wait. If it returns false, the wait ends although its deadline is not over.
 	 *
 	 * @param what the condition: `the replicas to agree`
 	 * @param since when the condition became due, in nanoseconds
 	 */
-	check(what: string, since: number): void {
+	allowsPause(what: string, since: number): boolean {
 		const cluster = this.#cluster;
-		if (!isDeterministic(cluster)) return;
+		if (!isDeterministic(cluster)) return true;
 		this.#before ??= cluster.work();
 		const work = cluster.work() - this.#before;
 		if (work >= tracedWorkMax) cluster.cutOffTrace();
-		if (work < workMax || this.#options.recoveryLimitMs !== undefined) return;
-		throw new RuntimeError(
+		if (work < workMax || this.#options.recoveryLimitMs !== undefined) return true;
+		this.error ??= new RuntimeError(
 			'too-busy',
 			`Faultline waited ${formatSeconds(cluster.clock.now() - since)} for ${what}. The nodes were too busy to simulate until the deadline. ` +
 				'To set a deadline of your own, pass --recovery-limit',
 		);
+		return false;
 	}
 }

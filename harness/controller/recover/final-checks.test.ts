@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import { defineSystem, run } from '../../../index.ts';
+import { once, repeat } from '../../generator/index.ts';
+import type { Message } from '../../model/index.ts';
+
+type Violations = (seconds: number) => readonly unknown[];
+
+/** A counter that shows its increments only after `appliedAtMs`. Its final check returns the violations at each time. */
+async function verdictOf(violations: Violations, more: { recoveryLimit?: string } = {}, appliedAtMs = 0) {
+	const system = defineSystem({
+		name: 'backlog',
+		nodeCount: 1,
+		nemeses: [],
+		createNode(node) {
+			let count = 0;
+			let isApplied = false;
+			node.setTimer('apply', appliedAtMs, () => {
+				isApplied = true;
+			});
+			return (message: Message) => {
+				if (message.body.type === 'read') node.reply(message, { type: 'read_ok', value: isApplied ? count : 0 });
+				else node.reply(message, { type: 'increment_ok', value: ++count });
+			};
+		},
+		operations: () => repeat({ f: 'increment', value: null }),
+		finalOperations: () => once({ f: 'read', value: null }),
+		check: [{ checker: 'linearizability', options: { model: 'counter' } }],
+		finalChecks: { done: { eventually: async ({ now }) => violations(now() / 1000) } },
+	});
+	return (await run({ system, time: '1s', recovery: '0s', seed: 1, ...more })).verdict;
+}
+
+/** A worker finishes one of `size` jobs every 8 s. */
+function pending(size: number, seconds: number): readonly number[] {
+	return Array.from({ length: size }, (_, id) => id).slice(Math.floor(seconds / 8));
+}
+
+const firstTen: Violations = (seconds) => pending(200, seconds).slice(0, 10);
+const count: Violations = (seconds) => [{ pending: pending(200, seconds).length }].filter((row) => row.pending > 0);
+
+describe('a backlog that outlasts the deadline', () => {
+	it('is valid if the check lists all of it', async () => {
+		expect((await verdictOf((seconds) => pending(100, seconds))).valid).toBe(true);
+	});
+
+	it.each([firstTen, count])('is to review if the check shows only a change', async (violations) => {
+		expect(await verdictOf(violations)).toMatchObject({
+			valid: 'unknown',
+			checkers: { 'final-checks': { toReview: [{ behavior: 'unfinished work: done' }] } },
+		});
+	});
+
+	it('is late if it ends during the further wait', async () => {
+		const { checkers } = await verdictOf((seconds) => pending(70, seconds).slice(0, 10));
+		expect(checkers['final-checks']?.toReview).toMatchObject([{ anomaly: { type: 'late-work' } }]);
+	});
+
+	it('is invalid with a deadline of the user', async () => {
+		expect((await verdictOf(count, { recoveryLimit: '30s' })).checkers['final-checks']?.valid).toBe(false);
+	});
+
+	it('makes a final read that has missed its effects to review', async () => {
+		const verdict = await verdictOf(count, {}, 1_600_000);
+		expect(verdict.valid).toBe('unknown');
+		expect(verdict.checkers['linearizability']?.toReview).toHaveLength(1);
+		expect((await verdictOf(() => [], {}, 1_600_000)).checkers['linearizability']?.valid).toBe(false);
+	});
+});
+
+it.each<[string, Violations]>([
+	['among jobs that come and go', (seconds) => ['stuck', `job ${seconds}`]],
+	['behind a backlog', (seconds) => [...pending(30, seconds), 'stuck'].slice(0, 1)],
+	['after a change of its state', (seconds) => [{ id: 1, state: seconds < 60 ? 'running' : 'failed' }]],
+])('a job that is stuck %s is invalid', async (_, violations) => {
+	expect((await verdictOf(violations)).checkers['final-checks']?.anomalies).toMatchObject([
+		{ type: 'final-check-failed' },
+	]);
+});
