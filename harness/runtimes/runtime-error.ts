@@ -85,6 +85,5 @@ export type RuntimeErrorReason =
 	/** A wait was given up before its deadline, because the nodes did too much work. */
 	| 'too-busy'
 	| 'fault-not-injected'
-	| 'fault-not-healed'
 	| 'log-not-written'
 	| 'stalled';

@@ -32,9 +32,6 @@ export interface HuntResult {
 
 const runtime = createSimulation({ keepTrace: false });
 
-/** A mutant may fail on its own bug, or never accept a member again. */
-const ownFailures = new Set(['program-failed', 'fault-not-healed']);
-
 interface Run {
 	readonly seed: string;
 	/** Undefined if the run could not be executed because of the mutant, which is not a finding. */
@@ -101,7 +98,7 @@ export class MutantHunt {
 			try {
 				yield { seed, verdict: (await runTest(options, environment)).verdict };
 			} catch (error) {
-				if (!(error instanceof RuntimeError && ownFailures.has(error.reason))) throw error;
+				if (!(error instanceof RuntimeError && error.reason === 'program-failed')) throw error;
 				yield { seed, verdict: undefined };
 			}
 		}

@@ -14,7 +14,7 @@ import {
 	type Usage,
 } from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
-import { AbortedError, RuntimeError } from '../../runtimes/runtime-error.ts';
+import { AbortedError, type RuntimeError } from '../../runtimes/runtime-error.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { minorityName } from '../plan/heal-quorum.ts';
 import type { FaultWorth } from '../plan/pace/fault-turns.ts';
@@ -73,6 +73,7 @@ export interface Driven {
 export interface DrivenTest {
 	readonly driven: Driven;
 	readonly operator?: Operator;
+	readonly membership?: MembershipChanges | undefined;
 	/** Runs the workload's final operations once more, with new clients. */
 	repeatFinalOperations?(earlier: readonly GeneratorEvent[]): Promise<Driven>;
 }
@@ -92,6 +93,7 @@ export async function driveTest(plan: TestPlan, environment: DriveEnvironment): 
 	return {
 		driven,
 		operator: drive.operator,
+		membership: drive.membership,
 		repeatFinalOperations: async (earlier) => ({ ...driven, ...(await drive.repeatFinalOperations(earlier)) }),
 	};
 }
@@ -99,11 +101,11 @@ export async function driveTest(plan: TestPlan, environment: DriveEnvironment): 
 /** Connects the driver, the nemesis process and the listeners of one run. */
 class Drive {
 	readonly operator: Operator;
+	readonly membership: MembershipChanges | undefined;
 	readonly #plan: TestPlan;
 	readonly #environment: DriveEnvironment;
 	readonly #listeners: RunListener[] = [];
 	readonly #triggeredFaults: TriggeredFaults;
-	readonly #membership: MembershipChanges | undefined;
 	readonly #nemesisProcess: NemesisProcess;
 	readonly #missed: MissedFaults;
 	readonly #usage: UsageMeter;
@@ -124,7 +126,7 @@ class Drive {
 		this.#triggeredFaults = plan.triggeredFaults ?? new TriggeredFaults();
 		this.#waits = new ClientWaits(environment, environment.workLimit);
 		this.operator = new Operator(system, options, cluster, failed);
-		this.#membership =
+		this.membership =
 			system.membership && new MembershipChanges({ cluster, create, operations: system.membership, load, failed });
 		this.#nemesisProcess = this.#createNemesisProcess(load);
 		this.#missed = this.#listen(new MissedFaults(options, cluster));
@@ -147,11 +149,9 @@ class Drive {
 	}
 
 	async run(): Promise<void> {
-		const { test, cluster } = this.#environment;
 		await this.#drive((finish) => this.#begin(finish));
 		if (!this.#driver.hasEnded) await this.#continueAfterSilence();
 		this.#triggeredFaults.end();
-		await awaitMembers(this.#membership, cluster, 2 * test.options.operationTimeoutMs);
 	}
 
 	async repeatFinalOperations(earlier: readonly GeneratorEvent[]): Promise<Pick<Driven, 'homes' | 'waits'>> {
@@ -255,7 +255,7 @@ class Drive {
 		return new NemesisProcess({
 			cluster,
 			targets: targetsOf(test.program, test.nodes),
-			injector: new FaultInjector({ cluster, load, membership: this.#membership, failed: this.#failed }),
+			injector: new FaultInjector({ cluster, load, membership: this.membership, failed: this.#failed }),
 			nemeses,
 			traitorsMax: Math.max(1, test.system.traitorsMax?.(nodeCount) ?? 0),
 			recovery,
@@ -320,23 +320,4 @@ class Drive {
 	};
 
 	readonly #failed = (error: Error): void => this.#driver.stop(error);
-}
-
-/** At the end of a run, every removed node must be a member again. After a short recovery this can take a little longer. */
-async function awaitMembers(
-	membership: MembershipChanges | undefined,
-	cluster: Cluster,
-	timeoutMs: number,
-): Promise<void> {
-	const { clock } = cluster;
-	const deadline = clock.now() + timeoutMs * 1e6;
-	const missing = (): readonly string[] => membership?.missing ?? [];
-	while (missing().length > 0 && clock.now() < deadline) {
-		await cluster.drive((finish) => void clock.setTimer(100e6, finish));
-	}
-	if (missing().length === 0) return;
-	throw new RuntimeError(
-		'fault-not-healed',
-		`The system was asked to add ${missing().join(', ')} again, but had not done so by the end of the run. Increase --recovery, or omit the nemeses that change the membership`,
-	);
 }

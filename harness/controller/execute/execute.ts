@@ -25,6 +25,7 @@ import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { attemptsIn } from '../recover/attempts.ts';
 import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
 import { awaitFinalReads } from '../recover/final-reads.ts';
+import { awaitMembers, type MemberFacts } from '../recover/members.ts';
 import { awaitedOutagesOf } from '../recover/outages.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { withShardRedirects } from '../recover/shards.ts';
@@ -45,6 +46,7 @@ export interface RecordedRun extends RecordedEvents, ClusterFacts, AfterOperatio
 	readonly end: Driven | ProgramFailure;
 	/** Undefined if the system has no final checks, or the run has ended before them. */
 	readonly finalChecks: FinalCheckFacts | undefined;
+	readonly members: MemberFacts | undefined;
 	/** The exits that no fault has ordered, from the deployment until the last check. */
 	readonly exits: readonly Exit[];
 	/** False if servers had not come up after a fault in their first start, so that no operation was run. */
@@ -135,7 +137,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		const workLimit = new WorkLimit(cluster, test.options);
 		const recovering = { test, cluster, history, faults, workLimit, patience: environment.patience };
 		using phases = new OperationPhases(test, history, cluster.clock);
-		const { end, operator, finalChecks } = await runOperations(run, plan, recovering, recorder, phases);
+		const { end, operator, members, finalChecks } = await runOperations(run, plan, recovering, recorder, phases);
 		// The trace hash ends here, so that it does not depend on the chosen checkers.
 		const facts = factsOf(cluster);
 		const isComplete = plan.recordingRun?.isComplete !== false;
@@ -151,6 +153,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 			refusedFaults,
 			assertions,
 			end,
+			members,
 			finalChecks,
 			hasStarted,
 			isComplete,
@@ -170,6 +173,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 interface OperationsEnd {
 	readonly end: Driven | ProgramFailure;
 	readonly operator?: Operator | undefined;
+	readonly members?: MemberFacts | undefined;
 	readonly finalChecks?: FinalCheckFacts | undefined;
 }
 
@@ -184,7 +188,7 @@ async function runOperations(
 	const { cluster } = recovering;
 	const checks = new FinalChecks(recovering);
 	try {
-		const { driven, operator, repeatFinalOperations } = await driveTest(plan, {
+		const { driven, operator, membership, repeatFinalOperations } = await driveTest(plan, {
 			...recovering,
 			recordEvent(event) {
 				phases.saw(event.f);
@@ -198,6 +202,7 @@ async function runOperations(
 		});
 		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
 		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator };
+		const members = membership && (await awaitMembers(recovering, membership));
 		let end = driven;
 		const readAgain = async (): Promise<void> => {
 			end = await repeatFinalOperations([...recorder.history.events()]);
@@ -206,7 +211,7 @@ async function runOperations(
 		const finalChecks = await checks.run();
 		// The work for which a check has waited may have changed what the final operations have read.
 		if (finalChecks?.checks.some(({ attempts, waited }) => attempts.length > 1 && waited.isMet)) await readAgain();
-		return { end, operator, finalChecks };
+		return { end, operator, members, finalChecks };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);
 		const failure = programFailureOf(error, cluster.clock.now());

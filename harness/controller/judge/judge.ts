@@ -10,7 +10,7 @@ import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
 import { keyOutages } from './rules/key-outages.ts';
 import { abandonedWait } from './rules/late.ts';
-import { actions, backups, integrity, replicas, skippedMaintenance } from './rules/maintenance.ts';
+import { actions, backups, integrity, members, replicas, skippedMaintenance } from './rules/maintenance.ts';
 import { outages, starts } from './rules/outages.ts';
 import { overload } from './rules/overload.ts';
 import { quorum } from './rules/quorum.ts';
@@ -37,6 +37,7 @@ const rules: readonly JudgeRule[] = [
 	skippedMaintenance,
 	ordinaryErrors,
 	actions,
+	members,
 	invariants,
 	exits,
 ];

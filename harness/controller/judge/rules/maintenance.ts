@@ -11,11 +11,12 @@ import {
 import { formatSeconds, listOf } from '../../../model/support/words.ts';
 import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyFailed } from '../../drive/faults/operator.ts';
+import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { RestoredBackup, RetriedAction } from '../../recover/maintenance.ts';
 import { differingKeys, isAtOnePosition, type ReplicaAnswer, type ReplicaPair } from '../../recover/replicas.ts';
 import { withoutFaults } from '../control-runs.ts';
-import { invalid, type RunFinding, toReview, unknown, valid } from '../finding.ts';
+import { invalid, type RuleContext, type RunFinding, toReview, unknown, valid } from '../finding.ts';
 import { ifLate } from './late.ts';
 import { findMissingWrite, writesOf } from './missing-write.ts';
 
@@ -117,6 +118,21 @@ export function actions(run: RecordedRun): readonly RunFinding[] {
 		if (!action.waited.isMet) return failedAction(action, run);
 		return ifLate('actions', `action ${name}`, `The action \`${name}\` succeeded`, action.waited, run);
 	});
+}
+
+/** The system adds each removed node again. */
+export function members(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
+	if (run.members === undefined || !isWanted(context, 'actions')) return [];
+	const { awaited, waited } = run.members;
+	const nodes = listOf(awaited);
+	if (waited.isMet) return ifLate('actions', 'new members', `The system added ${nodes} again`, waited, run);
+	const anomaly = {
+		type: 'member-not-added',
+		message: `The system was asked to add ${nodes} again, but had not done so ${formatSeconds(waited.unmetMs * 1e6)} after the last operation.`,
+		meaning: 'The cluster no longer accepts a change of its members, although no fault is active.',
+		operations: [],
+	};
+	return [invalid('actions', anomaly)];
 }
 
 /** An attempt without an answer may have had its effect. So the control run repeats all actions of the run, and then this one. */
