@@ -774,6 +774,18 @@ describe('a write that is refused after a fault', () => {
 		expect(await behaviorsOf((h) => locked(h).change(1, { color: 'green' }))).toBeUndefined();
 	});
 
+	it('is explained by a write with an unknown result only until it is repeated', async () => {
+		const once: Steps = (h) =>
+			restarted(h)
+				.begin('PATCH /items/1', { color: 'red' })(unavailable)
+				.change(1, { color: 'blue' }, conflict)
+				.read(1);
+		expect(await behaviorsOf(once)).toBeUndefined();
+		expect(await behaviorsOf((h) => once(h).change(1, { color: 'green' }, conflict).read(1))).toEqual([
+			'refusals of PATCH in items: status 409',
+		]);
+	});
+
 	it('is to review with status 404 if the object still exists', async () => {
 		const notFound = new Error('status 404');
 		const undeletable: Steps = (h) => {

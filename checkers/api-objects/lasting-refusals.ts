@@ -79,7 +79,11 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 	// A write that fails in another way may have held the object or its stock for a while.
 	const isAlike = (one: ObjectRequest): boolean => isRefused(one) && one.operation.status === refused.operation.status;
 	const writes = ofObject.filter((one) => one.kind !== 'read' && !isAlike(one));
-	if (writes.some((write) => overlap(write, refused))) return true;
+	// One with an unknown result overlaps all later requests. It does not explain a refusal that has been repeated since.
+	const earlier = ofObject.filter((one) => isAlike(one) && one.operation.completed < refused.operation.invoked);
+	const isOutlasted = ({ operation }: ObjectRequest): boolean =>
+		operation.type === 'info' && earlier.some((one) => one.operation.invoked > operation.invoked);
+	if (writes.some((write) => overlap(write, refused) && !isOutlasted(write))) return true;
 	if (refused.kind !== 'add' || !refused.bounded) return false;
 	const mayRefill = (write: ObjectRequest): boolean =>
 		write.kind === 'add' ? write.amount > 0 : writtenTo(write, refused.field) !== undefined;
