@@ -43,6 +43,8 @@ interface Reading {
 
 /** The number of values from which a reading is rated. */
 const sampleMax = 200;
+/** The values of a run take about 400 bytes each. Replicas that exchange their whole state send millions of them. */
+const valuesMax = 1_000_000;
 
 /** All exchanges in the order of their requests, as yet without jobs. */
 export function hopsOf(conversations: readonly Conversation[]): readonly Hop[] {
@@ -63,21 +65,31 @@ export function roleOf(node: string): string {
 /**
  * Fills in the jobs of each hop. Ids are small numbers, so an equal number proves nothing. A column or a field has the ids of jobs only
  * if all its values in the run are such ids, and its senders had seen these jobs before. Another id in the same row, such as the id of
- * the row, stands for the job from then on.
+ * the row, stands for the job from then on. Throws if the hops have too many values for the memory.
  *
  * @param jobs the operation that has submitted each job, by its id
  */
 export function markJobs(hops: readonly Hop[], jobs: ReadonlyMap<string, Operation>): void {
 	const marker = new JobMarker(jobs);
 	const groups = new Map<string, Row[]>();
-	const rows = hops.flatMap(rowsOf).filter(({ values }) => values.length > 0);
-	for (const row of rows.sort((a, b) => a.time - b.time))
-		append(groups, `${row.item === undefined} ${row.hop.shape}`, row);
+	for (const row of rowsInOrder(hops)) append(groups, `${row.item === undefined} ${row.hop.shape}`, row);
 	const open = new Set(groups.values());
 	for (let before = Infinity; open.size < before; ) {
 		before = open.size;
 		for (const group of open) if (marker.mark(group)) open.delete(group);
 	}
+}
+
+/** The rows that have values. */
+function rowsInOrder(hops: readonly Hop[]): readonly Row[] {
+	let count = 0;
+	const rows = hops.flatMap((hop) => {
+		const ofHop = rowsOf(hop).filter(({ values }) => values.length > 0);
+		for (const { values } of ofHop) count += values.length;
+		if (count > valuesMax) throw new Error('the nodes have exchanged too much data');
+		return ofHop;
+	});
+	return rows.sort((a, b) => a.time - b.time);
 }
 
 function rowsOf(hop: Hop): readonly Row[] {
