@@ -774,11 +774,12 @@ describe('a write that is refused after a fault', () => {
 		expect(await behaviorsOf((h) => locked(h).change(1, { color: 'green' }))).toBeUndefined();
 	});
 
-	it('is explained by a write with an unknown result only until it is repeated', async () => {
+	it('is explained by a write with an unknown result only until it is repeated after a read', async () => {
 		const once: Steps = (h) =>
 			restarted(h)
 				.begin('PATCH /items/1', { color: 'red' })(unavailable)
 				.change(1, { color: 'blue' }, conflict)
+				.change(1, { color: 'pink' }, conflict)
 				.read(1);
 		expect(await behaviorsOf(once)).toBeUndefined();
 		expect(await behaviorsOf((h) => once(h).change(1, { color: 'green' }, conflict).read(1))).toEqual([

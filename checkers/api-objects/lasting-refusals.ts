@@ -5,7 +5,7 @@ import { groupById } from './lifetimes.ts';
 import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quoteWithTime } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
-import { mayComeBetween, overlap } from './violation.ts';
+import { isDoneBefore, mayComeBetween, overlap } from './violation.ts';
 
 /**
  * One item for each kind of write that an object or the collection has refused, and has not accepted since.
@@ -79,8 +79,11 @@ function isExplainedByObject(refused: ObjectRequest, ofObject: readonly ObjectRe
 	// A write that fails in another way may have held the object or its stock for a while.
 	const isAlike = (one: ObjectRequest): boolean => isRefused(one) && one.operation.status === refused.operation.status;
 	const writes = ofObject.filter((one) => one.kind !== 'read' && !isAlike(one));
-	// One with an unknown result overlaps all later requests. It does not explain a refusal that has been repeated since.
-	const earlier = ofObject.filter((one) => isAlike(one) && one.operation.completed < refused.operation.invoked);
+	// One with an unknown result overlaps all later requests. It does not explain a refusal that is repeated after a read.
+	const lastRead = ofObject.findLast((one) => one.kind === 'read' && isDoneBefore(one, refused));
+	const earlier = ofObject.filter(
+		(one) => isAlike(one) && one.operation.completed < (lastRead?.operation.invoked ?? 0),
+	);
 	const isOutlasted = ({ operation }: ObjectRequest): boolean =>
 		operation.type === 'info' && earlier.some((one) => one.operation.invoked > operation.invoked);
 	if (writes.some((write) => overlap(write, refused) && !isOutlasted(write))) return true;
