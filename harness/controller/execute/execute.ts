@@ -46,6 +46,8 @@ export interface RecordedRun extends RecordedEvents, ClusterFacts, AfterOperatio
 	readonly end: Driven | ProgramFailure;
 	/** Undefined if the system has no final checks, or the run has ended before them. */
 	readonly finalChecks: FinalCheckFacts | undefined;
+	/** When the final operations have begun, in nanoseconds. Undefined in a run with `steps` or without final checks. */
+	readonly finalPhaseAt: number | undefined;
 	readonly members: MemberFacts | undefined;
 	/** The exits that no fault has ordered, from the deployment until the last check. */
 	readonly exits: readonly Exit[];
@@ -155,6 +157,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 			end,
 			members,
 			finalChecks,
+			finalPhaseAt: plan.finalPhase?.reachedAt,
 			hasStarted,
 			isComplete,
 			...facts,

@@ -1,6 +1,6 @@
 /** Turns the plain data of a spec into the generators, nemeses and settings of one run. */
 
-import { clients, nothing, timetable } from '../../generator/index.ts';
+import { clients, nothing, phases, timetable } from '../../generator/index.ts';
 import { scripted } from '../../generator/scripted.ts';
 import {
 	changeOf,
@@ -22,6 +22,7 @@ import type { DiskObserver, ObservedCrash } from '../../runtimes/disk-observer.t
 import type { DiskChange, LaterCrash } from '../../runtimes/run-change.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
+import { FinalPhaseMark } from './final-phase.ts';
 import { idleKill, idlePowerFailure } from './idle-crashes.ts';
 import { historyUntil, type RecordedCrash } from './recorded-crash.ts';
 import { replayScript } from './replay-script.ts';
@@ -41,6 +42,8 @@ export interface RunPlan extends TestPlan {
 	readonly settings?: SimulationSettings;
 	/** The events of the run that this one continues. */
 	readonly past?: { readonly history: readonly Omit<HistoryEvent, 'index'>[]; readonly faults: readonly FaultEvent[] };
+	/** Part of the generator, in a system with final checks. */
+	readonly finalPhase?: FinalPhaseMark | undefined;
 	/** See `RecordedRun`. */
 	postponedCrashAt?(): number | undefined;
 }
@@ -62,10 +65,13 @@ function planOperations(spec: RunSpec, test: PreparedTest, patience: Patience | 
 	// Stalls would distort the figures of a benchmark.
 	const settings = schedule && { settings: { withoutStalls: true } };
 	const silence = silenceOf(spec, test);
+	const finalPhase = test.system.finalChecks && new FinalPhaseMark();
+	const beforeFinal = finalPhase && phases(silence?.generator ?? nothing, finalPhase);
 	return {
 		test,
-		...planTest(test, { schedule, patience, beforeFinal: silence?.generator, furtherLoadMs: spec.furtherLoadMs }),
+		...planTest(test, { schedule, patience, beforeFinal, furtherLoadMs: spec.furtherLoadMs }),
 		silence,
+		finalPhase,
 		...settings,
 	};
 }

@@ -28,9 +28,9 @@ import { createRandom } from '../../model/support/seeded-random.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { silenceUntilMs } from '../prepare/schedule/orders.ts';
 import type { PlannedSchedule } from '../prepare/schedule/plan-schedule.ts';
+import { afterOpenRequests } from './final-phase.ts';
 import type { QuorumWait } from './heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
-import { afterOpenRequests } from './open-requests.ts';
 import { endingAt, type Pace } from './pace/pace.ts';
 
 /** Long faults decide themselves when they end, long before this time. */

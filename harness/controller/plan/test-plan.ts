@@ -1,4 +1,3 @@
-import { nothing } from '../../generator/index.ts';
 import { contactsOf, type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { FaultTrigger } from '../prepare/schedule/plan-schedule.ts';
@@ -72,10 +71,9 @@ export function planTest(
 	const { options, workload, nemeses, program, schedule: planned } = test;
 	const { scenario, recoveryMs } = options;
 	if (scenario !== undefined) {
-		const final = beforeFinal ?? (test.system.finalChecks && nothing);
 		return {
 			nemeses: scenarioNemeses(scenario),
-			generator: scenarioGenerator(scenario, recoveryMs, workload.objects, final),
+			generator: scenarioGenerator(scenario, recoveryMs, workload.objects, beforeFinal),
 			triggers: [],
 			triggeredFaults: new TriggeredFaults(triggeredFaultsOfScenario(scenario)),
 			waiting: [],

@@ -1,12 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { defineSystem, run } from '../../../index.ts';
-import { once, repeat } from '../../generator/index.ts';
+import { mix, once, repeat } from '../../generator/index.ts';
 import type { Message } from '../../model/index.ts';
 
 type Violations = (seconds: number) => readonly unknown[];
 
-/** A counter that shows its increments only after `appliedAtMs`. Its final check returns the violations at each time. */
-async function verdictOf(violations: Violations, more: { recoveryLimit?: string } = {}, appliedAtMs = 0) {
+const increments = repeat({ f: 'increment', value: null });
+
+interface Counter {
+	/** Reads show the increments only from this time on. */
+	readonly appliedAtMs?: number;
+	/** It loses an increment, which the clients can read before the final operations. */
+	readonly losesIncrement?: boolean;
+}
+
+/** Runs a counter whose final check returns the violations at each time. */
+async function verdictOf(
+	violations: Violations,
+	more: { recoveryLimit?: string } = {},
+	{ appliedAtMs = 0, losesIncrement = false }: Counter = {},
+) {
 	const system = defineSystem({
 		name: 'backlog',
 		nodeCount: 1,
@@ -14,6 +27,7 @@ async function verdictOf(violations: Violations, more: { recoveryLimit?: string 
 		createNode(node) {
 			let count = 0;
 			let isApplied = false;
+			if (losesIncrement) node.setTimer('lose', 500, () => void count--);
 			node.setTimer('apply', appliedAtMs, () => {
 				isApplied = true;
 			});
@@ -22,7 +36,7 @@ async function verdictOf(violations: Violations, more: { recoveryLimit?: string 
 				else node.reply(message, { type: 'increment_ok', value: ++count });
 			};
 		},
-		operations: () => repeat({ f: 'increment', value: null }),
+		operations: () => (losesIncrement ? mix([increments, repeat({ f: 'read', value: null })]) : increments),
 		finalOperations: () => once({ f: 'read', value: null }),
 		check: [{ checker: 'linearizability', options: { model: 'counter' } }],
 		finalChecks: { done: { eventually: async ({ now }) => violations(now() / 1000) } },
@@ -60,10 +74,15 @@ describe('a backlog that outlasts the deadline', () => {
 	});
 
 	it('makes a final read that has missed its effects to review', async () => {
-		const verdict = await verdictOf(count, {}, 1_600_000);
+		const verdict = await verdictOf(count, {}, { appliedAtMs: 1_600_000 });
 		expect(verdict.valid).toBe('unknown');
 		expect(verdict.checkers['linearizability']?.toReview).toHaveLength(1);
-		expect((await verdictOf(() => [], {}, 1_600_000)).checkers['linearizability']?.valid).toBe(false);
+		const settled = await verdictOf(() => [], {}, { appliedAtMs: 1_600_000 });
+		expect(settled.checkers['linearizability']?.valid).toBe(false);
+	});
+
+	it('does not excuse an anomaly from before the final operations', async () => {
+		expect((await verdictOf(count, {}, { losesIncrement: true })).checkers['linearizability']?.valid).toBe(false);
 	});
 });
 

@@ -1,13 +1,18 @@
 /** Rules for the history: enough was tested, the client did what it was asked, and the checkers of the workload accept it. */
+import { isDeepStrictEqual } from 'node:util';
 import {
+	type Anomaly,
 	type CheckerInput,
 	type CheckerResult,
 	contactsOf,
+	History,
+	isFinalRead,
 	type Registry,
 	systemOf,
 	textOfError,
 	timed,
 } from '../../../model/index.ts';
+import { throwIfInterrupted } from '../../../model/support/interruption.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { Driven } from '../../drive/drive-test.ts';
 import { isWanted } from '../../execute/environment.ts';
@@ -35,24 +40,56 @@ export async function historyCheckers(run: RecordedRun, context: RuleContext): P
 	if (contradictions !== undefined) return findingsIn('client-answers', contradictions);
 	const chosen = test.checks.filter(({ name }) => isWanted(context, name));
 	const results = await check(input, chosen, test.options.checkTimeoutMs);
-	return Object.entries(results).flatMap(([name, result]) =>
-		result.unconfirmed === undefined || test.workload.controlRun === undefined
-			? findingsOf(name, result, run)
-			: withControlRun(name, result, input, run),
+	const findings: RunFinding[] = [];
+	for (const [name, result] of Object.entries(results)) {
+		if (result.unconfirmed === undefined || test.workload.controlRun === undefined)
+			findings.push(...(await findingsOf(name, result, input, run)));
+		else findings.push(withControlRun(name, result, input, run));
+	}
+	return findings;
+}
+
+/**
+ * Final operations that have run before the background work was done may have missed its effects. An anomaly is then proven only if
+ * the history has it without them.
+ */
+async function findingsOf(
+	name: string,
+	result: CheckerResult,
+	input: CheckerInput,
+	run: RecordedRun,
+): Promise<readonly RunFinding[]> {
+	const findings = findingsIn(name, result);
+	const unsettled = run.finalChecks?.checks.find((one) => one.kind !== 'always' && one.unsettled !== undefined);
+	if (unsettled === undefined || result.valid !== false) return findings;
+	const history = withoutFinalOperations(run);
+	if (history.length === input.history.length) return findings;
+	// A checker of the user may throw if the final read is missing.
+	const earlier = await checkAgain(name, { ...input, history }, run).catch(throwIfInterrupted);
+	const proven = (earlier ? findingsIn(name, earlier) : []).filter((one) => one.level === 'invalid');
+	const reason = `The final operations ran before the final check \`${unsettled.name}\` had passed`;
+	return findings.map((one) =>
+		one.level !== 'invalid' || proven.some(({ anomaly }) => isSame(anomaly, one.anomaly))
+			? one
+			: toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason }),
 	);
 }
 
-/** Final operations that have run before the background work was done may have missed its effects. */
-function findingsOf(name: string, result: CheckerResult, { test, finalChecks }: RecordedRun): readonly RunFinding[] {
-	const findings = findingsIn(name, result);
-	const unsettled = finalChecks?.checks.find((one) => one.kind !== 'always' && one.unsettled !== undefined);
-	if (unsettled === undefined || test.workload.finalOperations === undefined) return findings;
-	const reason = `The final operations ran before the final check \`${unsettled.name}\` had passed`;
-	return findings.map((one) =>
-		one.level === 'invalid'
-			? toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason })
-			: one,
-	);
+/** The message of an anomaly may also describe later operations than its proof. */
+function isSame(a: Anomaly, b: Anomaly): boolean {
+	if (a.type !== b.type) return false;
+	return a.operations.length === 0 ? a.message === b.message : isDeepStrictEqual(a.operations, b.operations);
+}
+
+function withoutFinalOperations({ history, finalPhaseAt = Number.POSITIVE_INFINITY }: RecordedRun): History {
+	const events = [...history.events()];
+	const first = events.findIndex(({ type, f, time }) => type === 'invoke' && (time >= finalPhaseAt || isFinalRead(f)));
+	return first === -1 ? history : History.of(events.slice(0, first));
+}
+
+async function checkAgain(name: string, input: CheckerInput, { test }: RecordedRun): Promise<CheckerResult> {
+	const chosen = test.checks.filter((one) => one.name === name);
+	return (await check(input, chosen, test.options.checkTimeoutMs))[name]!;
 }
 
 /** A system that has recovered only after its last operation was not tested after the faults. */
@@ -95,7 +132,7 @@ function isChecked({ test, end, hasStarted }: RecordedRun, { checkers }: RuleCon
 
 /** An anomaly that rests on a learned rule needs the workload's `controlRun`. If that fails, it stays unconfirmed. */
 function withControlRun(name: string, result: CheckerResult, input: CheckerInput, run: RecordedRun): RunFinding {
-	const { checks, options } = run.test;
+	const { options } = run.test;
 	const unconfirmed = (failure: string): readonly RunFinding[] => {
 		const reason = `a learned rule is broken, but the control run failed (${failure}). ${result.unconfirmed?.[0]?.message}`;
 		return findingsIn(name, { ...result, reason });
@@ -109,9 +146,8 @@ function withControlRun(name: string, result: CheckerResult, input: CheckerInput
 			if (control instanceof Error) return unconfirmed(textOfError(control));
 			const crash = await firstCrashIn(control);
 			if (crash !== undefined) return unconfirmed(crash);
-			const again = checks.filter((one) => one.name === name);
-			const results = await check({ ...input, controlRun: control.history }, again, options.checkTimeoutMs);
-			return findingsOf(name, results[name]!, run);
+			const controlled = { ...input, controlRun: control.history };
+			return findingsOf(name, await checkAgain(name, controlled, run), controlled, run);
 		},
 	};
 }

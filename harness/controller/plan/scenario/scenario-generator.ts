@@ -17,7 +17,7 @@ import {
 	unmask,
 } from '../../../model/index.ts';
 import type { TriggeredFault } from '../../prepare/schedule/plan-triggered-fault.ts';
-import { afterOpenRequests } from '../open-requests.ts';
+import { afterOpenRequests } from '../final-phase.ts';
 import { renameNodes } from './rename-nodes.ts';
 import { relativeTimetable, type TimedOperation, timetable } from './timetable.ts';
 
