@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { registry } from '../../../../registry.ts';
 import { versions } from '../../../controller/store/versions.ts';
-import { UsageError } from '../../../model/index.ts';
+import { type Scenario, UsageError } from '../../../model/index.ts';
 import { type CartBug, cartWith } from '../fixtures/cart.ts';
 import { replayRepro } from './replay-repro.ts';
 import { formatRepro, type Repro, readRepro } from './repro.ts';
@@ -70,6 +70,12 @@ describe('repro.json', () => {
 			options: { ...repro.options, scenario: { ...repro.options.scenario, faults: [] } },
 		};
 		expect(JSON.parse(formatRepro(bare))).toEqual(bare);
+	});
+
+	it('keeps every field of the scenario', () => {
+		const scenario: Required<Scenario> = { ...repro.options.scenario, preparation: [], giveUpMs: 200 };
+		const text = formatRepro({ ...repro, options: { ...repro.options, scenario } });
+		expect(readRepro(fileOf(text), versions.faultline).options.scenario).toEqual(scenario);
 	});
 
 	it.each([

@@ -332,13 +332,9 @@ export function formatRepro(repro: Repro): string {
 		items.length === 0 ? '[]' : `[\n${items.map((item) => `\t\t\t\t${JSON.stringify(item)}`).join(',\n')}\n\t\t\t]`;
 	const fields = (object: object, indent: string): string[] =>
 		Object.entries(object).map(([name, value]) => `${indent}"${name}": ${JSON.stringify(value)}`);
-	const course = [
-		...(scenario.preparation === undefined ? [] : [`\t\t\t"preparation": ${rows(scenario.preparation)}`]),
-		`\t\t\t"operations": ${rows(scenario.operations)}`,
-		`\t\t\t"finalOperations": ${rows(scenario.finalOperations)}`,
-		`\t\t\t"faults": ${rows(scenario.faults)}`,
-		`\t\t\t"endMs": ${scenario.endMs}`,
-	];
+	const course = Object.entries(scenario)
+		.filter(([, value]) => value !== undefined)
+		.map(([name, value]) => `\t\t\t"${name}": ${Array.isArray(value) ? rows(value) : JSON.stringify(value)}`);
 	const story = `\t"story": [\n${repro.story.map((line) => `\t\t${JSON.stringify(line)}`).join(',\n')}\n\t]`;
 	const head = fields(rest, '\t').map((line) =>
 		line.startsWith('\t"story"') && repro.story.length > 0 ? story : line,
