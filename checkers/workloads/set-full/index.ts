@@ -18,7 +18,7 @@ import { refuseOptions } from '../../shared/refuse-options.ts';
 import { verdictOf } from '../../shared/verdict.ts';
 import { duplicatedElement, lostElement, staleElement, unexpectedElement } from './anomalies.ts';
 import { deletedElements, mayBeDeleted, resurrectionOf, staleReadOf } from './deletions.ts';
-import { evidenceOf, type SetElement } from './elements.ts';
+import { evidenceOf, type SetElement, type SetRead } from './elements.ts';
 import { firstMissed } from './first-miss.ts';
 import { type ElementOutcome, outcomeOf } from './outcomes.ts';
 
@@ -35,7 +35,8 @@ const worstMax = 8;
  * An element that is added once may also have a `delete`. It must then be absent in the end. A read that has it after the deletion
  * is stale. Without `linearizable`, that is to review if the same node had already removed the element.
  *
- * `unknown` if no element was ever permanently visible, because nothing was tested.
+ * `unknown` if no element was ever permanently visible, because nothing was tested. Without `linearizable: true`, a
+ * loss is `unknown` too if the history has final reads and none has succeeded.
  */
 export const setFull: Checker = defineChecker({
 	name: 'set-full',
@@ -70,12 +71,14 @@ function judge(
 		reads,
 	);
 	const collector = new AnomalyCollector();
-	collector.addEach(missed, lostElement);
+	// If reads may be stale, only the final ones show what is missing for good.
+	const lacksEnd = linearizable !== true && hasOnlyFailedFinalReads(history, reads);
+	collector.addEach(lacksEnd ? [] : missed, lostElement);
 	const deleted = deletedElements(elements, reads);
 	const resurrected = deleted.flatMap((one) => resurrectionOf(one) ?? []);
 	const replicaOf = ({ process }: Operation) => (linearizable === false ? (homes?.get(process) ?? process) : 'all');
 	const staleDeleted = resurrected.length > 0 ? [] : deleted.flatMap((one) => staleReadOf(one, replicaOf) ?? []);
-	collector.addEach(resurrected, (anomaly) => anomaly);
+	collector.addEach(lacksEnd ? [] : resurrected, (anomaly) => anomaly);
 	collector.addEach(duplicated, ({ element }) => duplicatedElement(element));
 	collector.addEach(unexpected, ({ element }) => unexpectedElement(element));
 	if (linearizable === true) {
@@ -91,8 +94,9 @@ function judge(
 			? 'nothing was tested: nothing was added'
 			: 'nothing was tested: no element was read after it was added';
 	const untested = stable.length > 0 ? undefined : nothingRead;
+	const isOpen = lacksEnd && missed.length + resurrected.length > 0;
 	return {
-		...verdictOf(collector, untested),
+		...verdictOf(collector, isOpen ? 'the last reads lack a change, and no `final-read` succeeded' : untested),
 		...(toReview.length > 0 && { toReview }),
 		statistics: {
 			attempted: attempted.length,
@@ -110,6 +114,10 @@ function judge(
 			lostLatencyMs: quantilesOf(lost.map(latencyOf)),
 		},
 	};
+}
+
+function hasOnlyFailedFinalReads(history: History, reads: readonly SetRead[]): boolean {
+	return history.columns.functions.includes('final-read') && !reads.some(({ read }) => read.f === 'final-read');
 }
 
 function staleReads(stale: readonly Judged[]): ReviewItem {

@@ -41,6 +41,16 @@ describe('set-full', () => {
 		expect(statistics).toMatchObject({ lost: 1, stable: 1, lostLatencyMs: { max: 3 } });
 	});
 
+	it('does not take a stale read for the last word if the final reads have failed', async () => {
+		const failed: Short[] = [
+			[1, 'invoke', 'final-read', null],
+			[1, 'info', 'final-read', null],
+		];
+		const history = historyOf(...add(0, 1), ...add(0, 2), ...read(1, [1]), ...failed);
+		expect(await check(history)).toMatchObject({ valid: 'unknown', anomalies: [] });
+		expect((await check(history, { linearizable: true })).valid).toBe(false);
+	});
+
 	it('names the first read that misses a lost element, and begins with the element that was missed first', async () => {
 		const events = [...add(0, 1), ...add(0, 2), ...read(1, [1, 2]), ...read(1, [1]), ...read(1, []), ...read(1, [])];
 		const { anomalies } = await check(historyOf(...add(0, 3), ...events, ...read(1, [])));
