@@ -23,7 +23,7 @@ import { planRun, type RunPlan } from '../plan/plan-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import { attemptsIn } from '../recover/attempts.ts';
-import { type FinalCheckFacts, FinalChecks } from '../recover/final-checks.ts';
+import { type FinalCheckFacts, FinalChecks, hasPassedAfterWait } from '../recover/final-checks.ts';
 import { awaitFinalReads } from '../recover/final-reads.ts';
 import { awaitMembers, type MemberFacts } from '../recover/members.ts';
 import { awaitedOutagesOf } from '../recover/outages.ts';
@@ -213,7 +213,7 @@ async function runOperations(
 		await awaitFinalReads(recovering, readAgain);
 		const finalChecks = await checks.run();
 		// The work for which a check has waited may have changed what the final operations have read.
-		if (finalChecks?.checks.some(({ attempts, waited }) => attempts.length > 1 && waited.isMet)) await readAgain();
+		if (finalChecks?.checks.some(hasPassedAfterWait)) await readAgain();
 		return { end, operator, members, finalChecks };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);

@@ -33,6 +33,8 @@ export interface FinalCheckFacts {
 	readonly unfinishedAfterSilence: readonly string[];
 	/** How long the run went on after that, in milliseconds. */
 	readonly sinceSilenceMs: number;
+	/** When the last check has ended, in nanoseconds. */
+	readonly endedAt: number;
 }
 
 /** Runs the `finalChecks` of a system. */
@@ -67,8 +69,9 @@ export class FinalChecks {
 			if (index < lastWait && kind !== 'eventually' && hasPassed(attempts.at(-1)!))
 				checks[index] = await this.#await(this.#checks[index]!, attempts);
 		}
-		const sinceSilenceMs = Math.ceil((this.#run.cluster.clock.now() - this.#silentUntil) / 1e6);
-		return { checks, unfinishedAfterSilence: this.#unfinished, sinceSilenceMs };
+		const endedAt = this.#run.cluster.clock.now();
+		const sinceSilenceMs = Math.ceil((endedAt - this.#silentUntil) / 1e6);
+		return { checks, unfinishedAfterSilence: this.#unfinished, sinceSilenceMs, endedAt };
 	}
 
 	/** A safety check is retried only until it has an answer. */
@@ -125,6 +128,10 @@ function areAllNew(attempts: readonly Attempt[]): boolean {
 	const old = new Set(lists.find(({ length }) => length === fewest)?.map(textOfViolation));
 	const last = violationsOf(attempts.at(-1)!);
 	return last.length > 0 && !last.some((violation) => old.has(textOfViolation(violation)));
+}
+
+export function hasPassedAfterWait({ attempts, waited }: CheckAttempts): boolean {
+	return attempts.length > 1 && waited.isMet;
 }
 
 function hasPassed(attempt: Attempt): boolean {

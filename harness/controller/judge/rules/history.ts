@@ -1,12 +1,8 @@
 /** Rules for the history: enough was tested, the client did what it was asked, and the checkers of the workload accept it. */
-import { isDeepStrictEqual } from 'node:util';
 import {
-	type Anomaly,
 	type CheckerInput,
 	type CheckerResult,
 	contactsOf,
-	History,
-	isFinalRead,
 	type Registry,
 	systemOf,
 	textOfError,
@@ -22,6 +18,7 @@ import { isQuiet } from '../../prepare/recovery-limit.ts';
 import { isAnswered } from '../../recover/attempts.ts';
 import { type AnswersInput, whyTooLittleWasTested } from '../answers/judge-answers.ts';
 import { check } from '../check.ts';
+import { earlyReadsOf } from '../early-reads.ts';
 import { findingsIn, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { describeEnd } from './describe-outage.ts';
 import { firstCrashIn } from './exits.ts';
@@ -49,10 +46,7 @@ export async function historyCheckers(run: RecordedRun, context: RuleContext): P
 	return findings;
 }
 
-/**
- * Final operations that have run before the background work was done may have missed its effects. An anomaly is then proven only if
- * the history has it without them.
- */
+/** If final operations have come too early, only the history without their results can prove an anomaly. */
 async function findingsOf(
 	name: string,
 	result: CheckerResult,
@@ -60,31 +54,17 @@ async function findingsOf(
 	run: RecordedRun,
 ): Promise<readonly RunFinding[]> {
 	const findings = findingsIn(name, result);
-	const unsettled = run.finalChecks?.checks.find((one) => one.kind !== 'always' && one.unsettled !== undefined);
-	if (unsettled === undefined || result.valid !== false) return findings;
-	const history = withoutFinalOperations(run);
-	if (history.length === input.history.length) return findings;
-	// A checker of the user may throw if the final read is missing.
-	const earlier = await checkAgain(name, { ...input, history }, run).catch(throwIfInterrupted);
-	const proven = (earlier ? findingsIn(name, earlier) : []).filter((one) => one.level === 'invalid');
-	const reason = `The final operations ran before the final check \`${unsettled.name}\` had passed`;
+	const early = result.valid === false ? earlyReadsOf(run) : undefined;
+	if (early === undefined) return findings;
+	// A checker of the user may throw if no final read has succeeded.
+	const without = await checkAgain(name, { ...input, history: early.history }, run).catch(throwIfInterrupted);
+	if (without?.valid === false) return findingsIn(name, without);
+	const reason = `The final operations ran before the final check \`${early.check}\` had passed`;
 	return findings.map((one) =>
-		one.level !== 'invalid' || proven.some(({ anomaly }) => isSame(anomaly, one.anomaly))
-			? one
-			: toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason }),
+		one.level === 'invalid'
+			? toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason })
+			: one,
 	);
-}
-
-/** The message of an anomaly may also describe later operations than its proof. */
-function isSame(a: Anomaly, b: Anomaly): boolean {
-	if (a.type !== b.type) return false;
-	return a.operations.length === 0 ? a.message === b.message : isDeepStrictEqual(a.operations, b.operations);
-}
-
-function withoutFinalOperations({ history, finalPhaseAt = Number.POSITIVE_INFINITY }: RecordedRun): History {
-	const events = [...history.events()];
-	const first = events.findIndex(({ type, f, time }) => type === 'invoke' && (time >= finalPhaseAt || isFinalRead(f)));
-	return first === -1 ? history : History.of(events.slice(0, first));
 }
 
 async function checkAgain(name: string, input: CheckerInput, { test }: RecordedRun): Promise<CheckerResult> {
