@@ -2,7 +2,7 @@ import { type CheckerInput, type Operation, UsageError } from '../../../harness/
 
 /** A `put` or a `delete` that may have taken effect. */
 export interface StoreChange extends Operation {
-	/** The position in the history after which it cannot be executed any more; `Infinity` if there is none. */
+	/** An operation that begins after this position in the history is executed after it. `Infinity` if there is no such position. */
 	readonly ended: number;
 }
 
@@ -24,14 +24,14 @@ export function historiesByKey({ history, faults }: CheckerInput, isOrdered: boo
 	const crashes = faults
 		.filter(({ type, fault }) => type === 'inject' && fault.kind === 'crash')
 		.map(({ time }) => time);
-	const endOf = ({ type, invoked, completed }: Operation): number => {
+	const lastAt = (time: number): number => countWhile(history.length, (index) => history.event(index).time <= time) - 1;
+	const endOf = ({ type, invoked, invokedAt }: Operation): number => {
+		const completed = history.columns.partners[invoked]!;
+		if (completed < 0) return Number.POSITIVE_INFINITY;
+		if (isOrdered) return Math.min(completed, lastAt(invokedAt));
 		if (type === 'ok') return completed;
-		const givenUp = history.columns.partners[invoked]!;
-		if (givenUp < 0) return Number.POSITIVE_INFINITY;
-		if (isOrdered) return givenUp;
-		const crash = crashes.find((time) => time >= history.event(givenUp).time);
-		if (crash === undefined) return Number.POSITIVE_INFINITY;
-		return countWhile(history.length, (index) => history.event(index).time <= crash) - 1;
+		const crash = crashes.find((time) => time >= history.event(completed).time);
+		return crash === undefined ? Number.POSITIVE_INFINITY : lastAt(crash);
 	};
 	const keys = new Map<string, KeyHistory>();
 	for (const operation of history.operations()) {

@@ -11,13 +11,14 @@ export function anomalyOf(get: Operation, violation: GetViolation, refused: read
 		missed: { change: missed.invoked, by: get.invoked },
 	};
 	const acknowledged = `\`${describe(missed)}\` was acknowledged at ${formatSeconds(missed.completedAt)}`;
+	const order = get.invoked < missed.completed ? ' The store executed that request afterwards.' : '';
 	if (source === undefined)
-		return { type: 'lost-write', message: `${acknowledged}, but ${returned(get, 'nothing')}.`, ...proof };
+		return { type: 'lost-write', message: `${acknowledged}, but ${returned(get, 'nothing')}.${order}`, ...proof };
 	const what = missed.f === 'delete' ? 'the deleted value' : 'the older value';
 	return {
 		type: 'stale-value',
 		meaning: 'An acknowledged put or delete was undone: the key has an older value again.',
-		message: `${acknowledged}, but ${returned(get, `${what} ${text(get.output)}`)}.`,
+		message: `${acknowledged}, but ${returned(get, `${what} ${text(get.output)}`)}.${order}`,
 		...proof,
 	};
 }

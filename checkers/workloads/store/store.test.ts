@@ -125,22 +125,21 @@ function isValidByDefinition({ history, faults }: CheckerInput, ordered: boolean
 	const initial = { f: 'delete', input: null, type: 'ok', invoked: -2, completed: -1 } as Operation;
 	const changes = [initial, ...operations.filter(({ f }) => f !== 'get')];
 	const endOf = (change: Operation): number => {
-		if (change.type === 'ok') return change.completed;
+		if (change.type === 'ok') return ordered ? change.invoked : change.completed;
 		const givenUp = [...history.events()].find(({ process, type }) => process === change.process && type === 'info');
-		if (ordered || givenUp === undefined) return givenUp?.index ?? Number.POSITIVE_INFINITY;
+		if (givenUp === undefined) return Number.POSITIVE_INFINITY;
+		if (ordered) return change.invoked;
 		return faults.find(({ time }) => time >= givenUp.time)?.time ?? Number.POSITIVE_INFINITY;
 	};
 	const between = (change: Operation, later: Operation): Operation[] =>
-		changes.filter(
-			({ type, invoked, completed }) => type === 'ok' && invoked > endOf(change) && completed < later.invoked,
-		);
+		changes.filter((other) => other.type === 'ok' && other.invoked > endOf(change) && endOf(other) < later.invoked);
 	const isPut = ({ f }: Operation): boolean => f === 'put';
 	const isInDoubt = (deletion: Operation): boolean =>
 		changes.some(
 			(other) =>
 				!isPut(other) &&
 				other.type === 'info' &&
-				other.invoked < deletion.completed &&
+				other.invoked < endOf(deletion) &&
 				!between(other, deletion).some(isPut),
 		);
 	const isReplaced = (change: Operation, get: Operation): boolean =>
