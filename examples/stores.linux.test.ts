@@ -45,6 +45,13 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('the workload store', () =
 		expect(await outcomeOf(unsynced, { schedule: 'at 500ms crash n1 for 10ms' })).toBe('valid');
 	});
 
+	it.skipIf(lacks('python3'))('checks an answer that a slow sync has delayed beyond the timeout', async () => {
+		const program = fileURLToPath(new URL('testing/impatient-store.py', import.meta.url));
+		const options = { time: '12s', schedule: 'once when n1 reaches "serving sync new": slow for 8s' };
+		expect(await outcomeOf(`python3 ${program} error`, options)).toBe('valid');
+		expect(await outcomeOf(`python3 ${program} ok`, options)).toMatch(/^invalid/);
+	});
+
 	it.for(['sim', 'process'] as const)('the example in Node is valid in the runtime %s', async (runtime) => {
 		const options = { runtime, ...(runtime === 'process' && { schedule: 'at 500ms crash n1 for 10ms', time: '4s' }) };
 		expect(await outcomeOf(`${process.execPath} ${example('store.mjs')}`, options)).toBe('valid');

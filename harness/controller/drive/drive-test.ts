@@ -33,6 +33,7 @@ import { Operator } from './faults/operator.ts';
 import { RecoveryTimer } from './faults/recovery.ts';
 import { RefusalWatch } from './faults/refusal-watch.ts';
 import { RunningActions } from './faults/running-actions.ts';
+import { LateAnswers } from './late-answers.ts';
 import type { RunListener } from './listener.ts';
 import { LostRequests } from './lost-requests.ts';
 import { errorOfMissedDamage, MissedFaults } from './missed-faults.ts';
@@ -133,12 +134,25 @@ class Drive {
 		this.#usage = this.#listen(new UsageMeter(cluster, plan.nemeses.length > 0));
 		this.#listen({ onHealed: environment.onHealed });
 		this.#listenForPlan(contacts);
+		const late =
+			create.cannotCancel && this.#listen(new LateAnswers(cluster.clock, operationTimeoutMs * 1e6, this.#moveOn));
+		const keepsOpen = (process: number): boolean => late?.keepsOpen(process) ?? false;
 		this.#driverEnvironment = {
 			clock: cluster.clock,
 			concurrency,
 			firstProcess: plan.firstProcess,
 			random: cluster.random('generator'),
-			clients: { cluster, create, operationTimeoutMs, concurrency, load, contacts, waits: this.#waits, failed },
+			clients: {
+				cluster,
+				create,
+				operationTimeoutMs,
+				concurrency,
+				load,
+				contacts,
+				waits: this.#waits,
+				keepsOpen,
+				failed,
+			},
 			nemesisProcess: this.#nemesisProcess,
 			triggeredFaults: this.#triggeredFaults,
 			load,
@@ -217,9 +231,8 @@ class Drive {
 				lacksFault: () =>
 					this.#missed.wouldFail(this.#nemesisProcess.idle().filter(({ name }) => name !== minorityName)),
 			});
-		const moveOn = (invocation: ClientEvent): void => this.#driver.moveOn(invocation.process, invocation);
-		this.#listen(new SteadyLoad(clock, test.options, moveOn));
-		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, moveOn));
+		this.#listen(new SteadyLoad(clock, test.options, this.#moveOn));
+		if (giveUpMs !== undefined) this.#listen(new LostRequests(clock, giveUpMs * 1e6, this.#moveOn));
 		if (recordingRun) this.#listeners.push(recordingRun.injections, recordingRun.actions);
 		const replaceClients = (error: string): void => this.#driver.replaceClients(error);
 		const moving = { contacts, homes: () => this.#homes, drain: () => this.#driver.drainClients() };
@@ -318,6 +331,8 @@ class Drive {
 		this.#environment.recordFault(event);
 		if (event.type !== 'refused') for (const listener of this.#listeners) listener.onFault?.(event);
 	};
+
+	readonly #moveOn = (invocation: ClientEvent): void => this.#driver.moveOn(invocation.process, invocation);
 
 	readonly #failed = (error: Error): void => this.#driver.stop(error);
 }

@@ -35,6 +35,8 @@ export interface ClientEnvironment {
 	readonly contacts?: readonly NodeId[];
 	/** For `ClientContext.eventually`. Without it, a wait has only one look. */
 	readonly waits?: ClientWaits;
+	/** See `LateAnswers`. */
+	keepsOpen?(process: number): boolean;
 	/** Aborts the run because the client itself is broken. */
 	failed(error: Error): void;
 }
@@ -144,10 +146,11 @@ export class ClientProcess {
 
 	/** @param afterNanos when the timeout begins to run */
 	#setTimeout(afterNanos: number): void {
-		const { cluster, operationTimeoutMs } = this.#environment;
-		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + operationTimeoutMs * 1e6, () =>
-			this.#giveUp(`no answer within ${operationTimeoutMs} ms`),
-		);
+		const { cluster, operationTimeoutMs, keepsOpen } = this.#environment;
+		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + operationTimeoutMs * 1e6, () => {
+			if (keepsOpen?.(this.#process)) this.#setTimeout(0);
+			else this.#giveUp(`no answer within ${operationTimeoutMs} ms`);
+		});
 	}
 
 	#eventually(wait: ClientWait, done: () => void): void {
