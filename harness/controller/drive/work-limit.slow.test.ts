@@ -102,7 +102,7 @@ it('a final check that is given up accuses nobody, and the other checks keep the
 	expect(checkers['linearizability']?.valid).toBe(true);
 	expect(checkers['final-checks']?.anomalies).toMatchObject([{ type: 'safety-check-failed' }]);
 	expect(checkers['background-work']?.toReview).toMatchObject([
-		{ behavior: 'possible livelock', anomaly: { message: expect.stringContaining('`drained` to pass') } },
+		{ behavior: 'possible livelock', anomaly: { message: expect.stringContaining('the final checks to pass') } },
 	]);
 });
 

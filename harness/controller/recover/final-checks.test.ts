@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineSystem, run } from '../../../index.ts';
 import { mix, once, repeat } from '../../generator/index.ts';
-import type { Message } from '../../model/index.ts';
+import type { FinalCheckContext, Message } from '../../model/index.ts';
 
 type Violations = (seconds: number) => readonly unknown[];
 
@@ -16,10 +16,11 @@ interface Counter {
 
 /** Runs a counter whose final check returns the violations at each time. */
 async function verdictOf(
-	violations: Violations,
+	violations: Violations | Record<string, Violations>,
 	more: { recoveryLimit?: string } = {},
 	{ appliedAtMs = 0, losesIncrement = false }: Counter = {},
 ) {
+	const checks = Object.entries(typeof violations === 'function' ? { done: violations } : violations);
 	const system = defineSystem({
 		name: 'backlog',
 		nodeCount: 1,
@@ -39,7 +40,9 @@ async function verdictOf(
 		operations: () => (losesIncrement ? mix([increments, repeat({ f: 'read', value: null })]) : increments),
 		finalOperations: () => once({ f: 'read', value: null }),
 		check: [{ checker: 'linearizability', options: { model: 'counter' } }],
-		finalChecks: { done: { eventually: async ({ now }) => violations(now() / 1000) } },
+		finalChecks: Object.fromEntries(
+			checks.map(([name, at]) => [name, { eventually: async ({ now }: FinalCheckContext) => at(now() / 1000) }]),
+		),
 	});
 	return (await run({ system, time: '1s', recovery: '0s', seed: 1, ...more })).verdict;
 }
@@ -94,4 +97,39 @@ it.each<[string, Violations]>([
 	expect((await verdictOf(violations)).checkers['final-checks']?.anomalies).toMatchObject([
 		{ type: 'final-check-failed' },
 	]);
+});
+
+describe.each(['first', 'last'])('a check that is listed %s', (place) => {
+	const backlog: Violations = (seconds) => pending(70, seconds);
+	const resultOf = async (check: Violations, other = backlog) =>
+		(await verdictOf(place === 'first' ? { check, other } : { other, check })).checkers['final-checks'];
+
+	it('may wait for the backlog of another one', async () => {
+		expect(
+			(
+				await resultOf((seconds) =>
+					backlog(seconds)
+						.map(() => 'report')
+						.slice(0, 1),
+				)
+			)?.valid,
+		).toBe(true);
+	});
+
+	it('is invalid if it still fails a deadline after that backlog', async () => {
+		expect((await resultOf(() => ['report']))?.anomalies).toMatchObject([{ details: { check: 'check' } }]);
+	});
+
+	it('is invalid if the work of another one breaks it', async () => {
+		const result = await resultOf((seconds) => (backlog(seconds).length === 0 ? ['row'] : []));
+		expect(result?.anomalies).toMatchObject([{ details: { check: 'check' } }]);
+	});
+
+	it('is not late because another one is', async () => {
+		const result = await resultOf(
+			(seconds) => (seconds < 3 ? ['job'] : []),
+			(seconds) => (seconds < 200 ? ['job'] : []),
+		);
+		expect(result?.toReview?.map(({ behavior }) => behavior)).toEqual([expect.stringMatching(/^other /)]);
+	});
 });

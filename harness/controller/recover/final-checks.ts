@@ -8,7 +8,7 @@ import {
 } from '../../model/index.ts';
 import { type ClientScriptResult, driveCall } from '../drive/clients/call-once.ts';
 import { workDeadlineMsOf } from '../drive/deadline.ts';
-import type { Waited } from '../drive/eventually.ts';
+import { Eventually, type Waited } from '../drive/eventually.ts';
 import { eventually, type RecoveringRun } from './recovering-run.ts';
 
 const attemptTimeoutMs = 10_000;
@@ -21,7 +21,7 @@ type Attempt = ClientScriptResult<readonly unknown[]>;
 export interface CheckAttempts extends Pick<NamedFinalCheck, 'name' | 'kind'> {
 	readonly attempts: readonly Attempt[];
 	readonly waited: Waited;
-	/** Why the violations of the last attempt may still go away: the wait has reached the `WorkLimit`, or none of them has lasted. */
+	/** Why the violations of the last attempt may still go away: the wait has reached the `WorkLimit`, or those of a check keep changing. */
 	readonly unsettled: 'abandoned' | 'changing' | undefined;
 	/** A node that had not come up at the last attempt. */
 	readonly starting: NodeId | undefined;
@@ -59,46 +59,64 @@ export class FinalChecks {
 			if (violationsOf(await this.#attempt(check)).length > 0) this.#unfinished.push(check.name);
 	}
 
-	/** Undefined if the system has no checks. A duplicate may come late, so safety is checked again after a check has waited. */
+	/** Undefined if the system has no checks. */
 	async run(): Promise<FinalCheckFacts | undefined> {
 		if (this.#checks.length === 0) return undefined;
-		const checks: CheckAttempts[] = [];
-		for (const check of this.#checks) checks.push(await this.#await(check));
-		const lastWait = checks.findLastIndex(({ attempts }) => attempts.length > 1);
-		for (const [index, { kind, attempts }] of checks.entries()) {
-			if (index < lastWait && kind !== 'eventually' && hasPassed(attempts.at(-1)!))
-				checks[index] = await this.#await(this.#checks[index]!, attempts);
-		}
-		const endedAt = this.#run.cluster.clock.now();
+		const { cluster } = this.#run;
+		const watches = this.#checks.map((check) => new CheckWatch(check));
+		const unsettled = await this.#awaitAll(watches);
+		// A duplicate may come late, also while the run waits in vain.
+		if (watches.some(({ isDone }) => !isDone))
+			for (const watch of watches.filter(({ check, passes }) => check.kind === 'always' && passes))
+				watch.add(await this.#attempt(watch.check));
+		const [starting] = cluster.startingNodes().keys();
+		const checks = watches.map(({ check: { name, kind }, attempts, waited, isDone }) => ({
+			name,
+			kind,
+			attempts,
+			waited,
+			unsettled: isDone ? undefined : unsettled,
+			starting,
+		}));
+		const endedAt = cluster.clock.now();
 		const sinceSilenceMs = Math.ceil((endedAt - this.#silentUntil) / 1e6);
 		return { checks, unfinishedAfterSilence: this.#unfinished, sinceSilenceMs, endedAt };
 	}
 
-	/** A safety check is retried only until it has an answer. */
-	async #await(check: NamedFinalCheck, earlier: readonly Attempt[] = []): Promise<CheckAttempts> {
-		const { name, kind } = check;
-		const attempts = [...earlier];
-		const look = async (): Promise<number> => {
-			const attempt = await this.#attempt(check);
-			attempts.push(attempt);
-			if (attempt.type !== 'returned') return Number.POSITIVE_INFINITY;
-			return kind === 'always' ? 0 : attempt.value.length;
-		};
+	/** The checks share one wait, because the work of one may wait for that of another. */
+	async #awaitAll(watches: readonly CheckWatch[]): Promise<CheckAttempts['unsettled']> {
 		const { test, cluster, workLimit } = this.#run;
-		const condition = { what: `the final check \`${name}\` to pass`, look };
-		let waited = await eventually(this.#run, condition);
-		let unsettled: CheckAttempts['unsettled'];
+		const condition = { what: 'the final checks to pass', look: () => this.#look(watches) };
+		const waited = await eventually(this.#run, condition);
+		let isChanging = false;
 		// A violation that has appeared during the wait gets the whole deadline too, unless the user has set it.
-		if (!waited.isMet && areAllNew(attempts.slice(earlier.length)) && test.options.recoveryLimitMs === undefined) {
-			const first = attempts.length;
+		if (test.options.recoveryLimitMs === undefined && watches.some((watch) => watch.hasOnlyNewViolations(0))) {
+			const firsts = watches.map(({ attempts }) => attempts.length);
 			const since = cluster.clock.now() - waited.unmetMs * 1e6;
-			const deadlineMs = waited.unmetMs + workDeadlineMsOf(this.#run);
-			waited = await eventually(this.#run, { ...condition, since, deadlineMs });
-			if (areAllNew(attempts.slice(first))) unsettled = 'changing';
+			await eventually(this.#run, { ...condition, since, deadlineMs: waited.unmetMs + workDeadlineMsOf(this.#run) });
+			isChanging = watches.some((watch, index) => watch.hasOnlyNewViolations(firsts[index]!));
 		}
-		if (!waited.isMet && workLimit.error !== undefined) unsettled = 'abandoned';
-		const [starting] = cluster.startingNodes().keys();
-		return { name, kind, attempts, waited, unsettled, starting };
+		if (workLimit.error !== undefined) return 'abandoned';
+		return isChanging ? 'changing' : undefined;
+	}
+
+	/** The work for which one check has waited may have broken another one, so that one runs again. */
+	async #look(watches: readonly CheckWatch[]): Promise<number> {
+		const open = watches.filter(({ isDone }) => !isDone);
+		const hasWaited = open.some(({ attempts }) => attempts.length > 0);
+		await this.#attemptEach(open, watches);
+		if (hasWaited && open.every(({ isDone }) => isDone)) {
+			const earlier = watches.filter((watch) => watch.passes && watch !== open.at(-1));
+			await this.#attemptEach(earlier, watches);
+		}
+		return watches.every(({ isDone }) => isDone) ? 0 : missingIn(watches);
+	}
+
+	async #attemptEach(chosen: readonly CheckWatch[], all: readonly CheckWatch[]): Promise<void> {
+		const { clock } = this.#run.cluster;
+		const beganAt = clock.now();
+		for (const watch of chosen) watch.add(await this.#attempt(watch.check));
+		for (const watch of chosen) watch.time(missingIn(all), beganAt, clock.now());
 	}
 
 	#attempt(check: NamedFinalCheck): Promise<Attempt> {
@@ -113,6 +131,59 @@ export class FinalChecks {
 	}
 }
 
+/** The attempts of one check. */
+class CheckWatch {
+	readonly check: NamedFinalCheck;
+	readonly attempts: Attempt[] = [];
+	/** The fewest violations that it has returned. Before its first answer, it may have as many as a list can hold. */
+	fewest = 2 ** 32;
+	waited: Waited = { isMet: false, unmetMs: 0, tookMs: 0 };
+	#wait: Eventually | undefined;
+
+	constructor(check: NamedFinalCheck) {
+		this.check = check;
+	}
+
+	/** A safety check is retried only until it has an answer. */
+	get isDone(): boolean {
+		const last = this.attempts.at(-1);
+		return last?.type === 'returned' && (this.check.kind === 'always' || last.value.length === 0);
+	}
+
+	get passes(): boolean {
+		return this.isDone && hasPassed(this.attempts.at(-1)!);
+	}
+
+	add(attempt: Attempt): void {
+		this.attempts.push(attempt);
+		if (attempt.type === 'returned') this.fewest = Math.min(this.fewest, attempt.value.length);
+	}
+
+	/** Measures how long it has failed while no check came closer. Times are in nanoseconds. */
+	time(missing: number, beganAt: number, now: number): void {
+		if (this.isDone && this.waited.isMet) return;
+		if (this.#wait === undefined || this.waited.isMet) this.#wait = new Eventually(0, beganAt);
+		this.#wait.afterLook(this.isDone ? 0 : missing, beganAt, now);
+		const { waited } = this.#wait;
+		this.waited = waited.unmetMs >= this.waited.unmetMs ? waited : { ...this.waited, isMet: waited.isMet };
+	}
+
+	/** Whether it still fails, but with none of the violations with which the deadline of its attempts from `first` on began. */
+	hasOnlyNewViolations(first: number): boolean {
+		const attempts = this.attempts.slice(first).filter(({ type }) => type === 'returned');
+		const lists = attempts.map(violationsOf);
+		const fewest = Math.min(...lists.map(({ length }) => length));
+		const old = new Set(lists.find(({ length }) => length === fewest)?.map(textOfViolation));
+		const last = this.isDone ? [] : violationsOf(this.attempts.at(-1)!);
+		return last.length > 0 && !last.some((violation) => old.has(textOfViolation(violation)));
+	}
+}
+
+/** A positive number that falls whenever a check returns fewer violations than ever before. */
+function missingIn(watches: readonly CheckWatch[]): number {
+	return watches.reduce((sum, { fewest }) => sum + fewest, 1);
+}
+
 async function listOf({ name, find }: NamedFinalCheck, context: FinalCheckContext): Promise<readonly unknown[]> {
 	const violations = await find(context);
 	if (Array.isArray(violations)) return violations;
@@ -121,17 +192,8 @@ async function listOf({ name, find }: NamedFinalCheck, context: FinalCheckContex
 	);
 }
 
-/** Whether the last attempt of a wait has violations, but none of those from the attempt with which its deadline began. */
-function areAllNew(attempts: readonly Attempt[]): boolean {
-	const lists = attempts.filter(({ type }) => type === 'returned').map(violationsOf);
-	const fewest = Math.min(...lists.map(({ length }) => length));
-	const old = new Set(lists.find(({ length }) => length === fewest)?.map(textOfViolation));
-	const last = violationsOf(attempts.at(-1)!);
-	return last.length > 0 && !last.some((violation) => old.has(textOfViolation(violation)));
-}
-
 export function hasPassedAfterWait({ attempts, waited }: CheckAttempts): boolean {
-	return attempts.length > 1 && waited.isMet;
+	return waited.isMet && !attempts.slice(0, -1).every(hasPassed);
 }
 
 function hasPassed(attempt: Attempt): boolean {

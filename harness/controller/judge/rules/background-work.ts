@@ -34,7 +34,7 @@ function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding
 	const anomaly = anomalyOf(check, last.value, `still failed after ${Math.round(waited.unmetMs / 1000)} s of retries`);
 	if (unsettled === undefined) return [invalid(checker, anomaly)];
 	const reason =
-		'Its violations kept changing, so the system may be working off a backlog. Return the ids of all violations, without a `LIMIT`, a count or fields that change';
+		'The violations of a check kept changing, so the system may be working off a backlog. Return the ids of all violations, without a `LIMIT`, a count or fields that change';
 	return [toReview(checker, { behavior: `unfinished work: ${name}`, anomaly, reason })];
 }
 
