@@ -101,6 +101,7 @@ export type {
 	ClientWait,
 	CreateClient,
 } from './client/client.ts';
+export { confirmations } from './client/client.ts';
 export {
 	type ByteConnection,
 	ConnectionError,

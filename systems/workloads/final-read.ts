@@ -1,13 +1,14 @@
 /** The last read of a workload whose system may apply or replicate a change after it has acknowledged it. */
 import { eachProcess, limit, nothing, once, phases, repeat, staggerMs } from '../../harness/generator/index.ts';
-import type {
-	Client,
-	ClientContext,
-	Completion,
-	Generator,
-	Invocation,
-	JsonValue,
-	Workload,
+import {
+	type Client,
+	type ClientContext,
+	type Completion,
+	confirmations,
+	type Generator,
+	type Invocation,
+	type JsonValue,
+	type Workload,
 } from '../../harness/model/index.ts';
 
 export const read: Invocation = { f: 'read', value: null };
@@ -27,9 +28,6 @@ export interface FinalRead {
 	readonly subject: string;
 	createLedger(): Ledger;
 }
-
-/** The workers of a node may each have their own copy of the data, so one complete read does not show that all have caught up. */
-const confirmations = 30;
 
 export function lastReads(): Generator {
 	return limit(3, repeat(read));

@@ -133,3 +133,41 @@ describe.each(['first', 'last'])('a check that is listed %s', (place) => {
 		expect(result?.toReview?.map(({ behavior }) => behavior)).toEqual([expect.stringMatching(/^other /)]);
 	});
 });
+
+describe('a check that passes after a violation', () => {
+	/** The requests go to two workers in turn, of which one lacks a row until a time. */
+	function lagging(untilSeconds: number): Violations {
+		let requests = 0;
+		return (seconds) => (requests++ % 2 === 0 && seconds < untilSeconds ? ['row 7'] : []);
+	}
+
+	it.each([{}, { recoveryLimit: '30s' }])('is to review if the violation keeps coming back, with %o', async (more) => {
+		expect(await verdictOf(lagging(Number.POSITIVE_INFINITY), more)).toMatchObject({
+			valid: 'unknown',
+			checkers: { 'final-checks': { toReview: [{ behavior: 'flapping check: done' }] } },
+		});
+	});
+
+	it('is valid if all workers catch up in time', async () => {
+		expect((await verdictOf(lagging(3))).valid).toBe(true);
+	});
+
+	it('is late if one of them needs long', async () => {
+		const { checkers } = await verdictOf(lagging(100));
+		expect(checkers['final-checks']?.toReview).toMatchObject([{ anomaly: { type: 'late-work' } }]);
+	});
+
+	it('is valid if a rate limit interrupts the confirmation', async () => {
+		let requests = 0;
+		const limited: Violations = () => {
+			if (++requests % 10 === 0) throw new Error('too many requests');
+			return requests === 1 ? ['row 7'] : [];
+		};
+		expect((await verdictOf(limited)).valid).toBe(true);
+	});
+
+	it('does not excuse another check that is stuck', async () => {
+		const { checkers } = await verdictOf({ rows: lagging(Number.POSITIVE_INFINITY), stuck: () => ['job 1'] });
+		expect(checkers['final-checks']?.anomalies).toMatchObject([{ details: { check: 'stuck' } }]);
+	});
+});

@@ -1,4 +1,5 @@
 import {
+	confirmations,
 	contactsOf,
 	type FinalCheckContext,
 	finalChecksOf,
@@ -21,6 +22,8 @@ type Attempt = ClientScriptResult<readonly unknown[]>;
 export interface CheckAttempts extends Pick<NamedFinalCheck, 'name' | 'kind'> {
 	readonly attempts: readonly Attempt[];
 	readonly waited: Waited;
+	/** Whether it has passed, and failed again before that was confirmed. Such a pass is not among the attempts. */
+	readonly hasFlapped: boolean;
 	/** Why the violations of the last attempt may still go away: the wait has reached the `WorkLimit`, or those of a check keep changing. */
 	readonly unsettled: 'abandoned' | 'changing' | undefined;
 	/** A node that had not come up at the last attempt. */
@@ -63,18 +66,18 @@ export class FinalChecks {
 	async run(): Promise<FinalCheckFacts | undefined> {
 		if (this.#checks.length === 0) return undefined;
 		const { cluster } = this.#run;
-		const watches = this.#checks.map((check) => new CheckWatch(check));
+		const watches = this.#checks.map((check) => new CheckWatch(check, () => this.#attempt(check)));
 		const unsettled = await this.#awaitAll(watches);
 		// A duplicate may come late, also while the run waits in vain.
 		if (watches.some(({ isDone }) => !isDone))
-			for (const watch of watches.filter(({ check, passes }) => check.kind === 'always' && passes))
-				watch.add(await this.#attempt(watch.check));
+			for (const watch of watches.filter(({ check, passes }) => check.kind === 'always' && passes)) await watch.look();
 		const [starting] = cluster.startingNodes().keys();
-		const checks = watches.map(({ check: { name, kind }, attempts, waited, isDone }) => ({
+		const checks = watches.map(({ check: { name, kind }, attempts, waited, hasFlapped, isDone }) => ({
 			name,
 			kind,
 			attempts,
 			waited,
+			hasFlapped,
 			unsettled: isDone ? undefined : unsettled,
 			starting,
 		}));
@@ -115,7 +118,7 @@ export class FinalChecks {
 	async #attemptEach(chosen: readonly CheckWatch[], all: readonly CheckWatch[]): Promise<void> {
 		const { clock } = this.#run.cluster;
 		const beganAt = clock.now();
-		for (const watch of chosen) watch.add(await this.#attempt(watch.check));
+		for (const watch of chosen) await watch.look();
 		for (const watch of chosen) watch.time(missingIn(all), beganAt, clock.now());
 	}
 
@@ -138,10 +141,15 @@ class CheckWatch {
 	/** The fewest violations that it has returned. Before its first answer, it may have as many as a list can hold. */
 	fewest = 2 ** 32;
 	waited: Waited = { isMet: false, unmetMs: 0, tookMs: 0 };
+	hasFlapped = false;
+	/** The number of passes since its last violation. */
+	#passes = Number.POSITIVE_INFINITY;
 	#wait: Eventually | undefined;
+	readonly #attempt: () => Promise<Attempt>;
 
-	constructor(check: NamedFinalCheck) {
+	constructor(check: NamedFinalCheck, attempt: () => Promise<Attempt>) {
 		this.check = check;
+		this.#attempt = attempt;
 	}
 
 	/** A safety check is retried only until it has an answer. */
@@ -154,9 +162,24 @@ class CheckWatch {
 		return this.isDone && hasPassed(this.attempts.at(-1)!);
 	}
 
-	add(attempt: Attempt): void {
+	/** Whether it has passed after a violation, but not yet often enough. */
+	get #isUnconfirmed(): boolean {
+		return this.#passes > 0 && this.#passes <= confirmations;
+	}
+
+	/** Attempts the check. A pass that follows a violation counts only when it is confirmed. */
+	async look(): Promise<void> {
+		let attempt: Attempt;
+		do {
+			attempt = await this.#attempt();
+			if (hasPassed(attempt)) this.#passes++;
+		} while (hasPassed(attempt) && this.#isUnconfirmed);
 		this.attempts.push(attempt);
-		if (attempt.type === 'returned') this.fewest = Math.min(this.fewest, attempt.value.length);
+		if (attempt.type !== 'returned') return;
+		this.fewest = Math.min(this.fewest, attempt.value.length);
+		if (hasPassed(attempt)) return;
+		this.hasFlapped ||= this.#isUnconfirmed;
+		this.#passes = 0;
 	}
 
 	/** Measures how long it has failed while no check came closer. Times are in nanoseconds. */
@@ -192,8 +215,8 @@ async function listOf({ name, find }: NamedFinalCheck, context: FinalCheckContex
 	);
 }
 
-export function hasPassedAfterWait({ attempts, waited }: CheckAttempts): boolean {
-	return waited.isMet && !attempts.slice(0, -1).every(hasPassed);
+export function hasPassedAfterWait({ attempts, waited, hasFlapped }: CheckAttempts): boolean {
+	return hasFlapped || (waited.isMet && !attempts.slice(0, -1).every(hasPassed));
 }
 
 function hasPassed(attempt: Attempt): boolean {

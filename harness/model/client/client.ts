@@ -49,6 +49,12 @@ export interface ClientProgramEvents {
 	ended(how: string): void;
 }
 
+/**
+ * How many more looks must agree before a condition that was unmet counts as met. The workers of a node may each have their own copy
+ * of the data, so one look does not show that all have caught up.
+ */
+export const confirmations = 30;
+
 /** A condition that an operation waits for, such as the end of all jobs. */
 export interface ClientWait {
 	/** Its name in a behavior to review: `jobs` in `jobs within 30s`. */

@@ -22,7 +22,7 @@ export function finalChecks(run: RecordedRun, context: RuleContext): readonly Ru
 }
 
 function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding[] {
-	const { name, kind, attempts, waited, unsettled, starting } = check;
+	const { name, kind, attempts, waited, hasFlapped, unsettled, starting } = check;
 	const last = attempts.at(-1)!;
 	const subject = `the final check \`${name}\``;
 	if (last.type === 'threw') return [unknown(checker, `${subject} threw: ${last.error}`)];
@@ -32,6 +32,11 @@ function findingsOf(check: CheckAttempts, run: RecordedRun): readonly RunFinding
 	if (starting !== undefined) return [unknown(checker, `${subject} failed while ${starting} was still starting`)];
 	if (unsettled === 'abandoned') return [unknown(checker, `${subject} still failed when the run gave up its wait`)];
 	const anomaly = anomalyOf(check, last.value, `still failed after ${Math.round(waited.unmetMs / 1000)} s of retries`);
+	if (hasFlapped) {
+		const reason =
+			'The check passed at times, but never for long. Either the workers of a node have different data, or the system keeps creating work. Return only violations that must go away';
+		return [toReview(checker, { behavior: `flapping check: ${name}`, anomaly, reason })];
+	}
 	if (unsettled === undefined) return [invalid(checker, anomaly)];
 	const reason =
 		'The violations of a check kept changing, so the system may be working off a backlog. Return the ids of all violations, without a `LIMIT`, a count or fields that change';
