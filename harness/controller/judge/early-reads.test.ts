@@ -14,7 +14,7 @@ interface Backlog {
 }
 
 /** The node works off a backlog for longer than the deadline. Reads show nothing until it has finished. */
-async function verdictOf({ workload, read, violations }: Backlog) {
+async function verdictOf({ workload, read, violations }: Backlog, allow: readonly string[] = []) {
 	const system = defineSystem({
 		name: 'backlog',
 		nodeCount: 1,
@@ -37,7 +37,7 @@ async function verdictOf({ workload, read, violations }: Backlog) {
 			done: { eventually: async ({ now }) => violations(Math.max(0, Math.ceil((publishedAtMs - now()) / 8000))) },
 		},
 	});
-	return (await run({ system, time: '1s', recovery: '0s', seed: 1 })).verdict;
+	return (await run({ system, time: '1s', recovery: '0s', seed: 1, allow })).verdict;
 }
 
 const sum = (added: readonly number[]): number => added.reduce((a, b) => a + b, 0);
@@ -63,5 +63,16 @@ describe.each([
 		const { valid, checkers } = await verdictOf({ workload, read, violations: () => [round++] });
 		expect(valid).toBe('unknown');
 		expect(checkers[checker]?.toReview?.[0]?.behavior).toMatch(/during unfinished work$/);
+	});
+});
+
+it('stays unknown after an acceptance if the history cannot be checked without the early final reads', async () => {
+	let round = 0;
+	const backlog = { workload: 'set', read: (added: readonly number[]) => [...added], violations: () => [round++] };
+	const { checkers } = await verdictOf(backlog);
+	const allow = Object.values(checkers).flatMap(({ toReview = [] }) => toReview.map(({ behavior }) => behavior));
+	expect((await verdictOf(backlog, allow)).checkers['set-full']).toMatchObject({
+		valid: 'unknown',
+		reason: expect.stringContaining('could not be checked without its early final reads'),
 	});
 });

@@ -57,14 +57,24 @@ async function findingsOf(
 	const early = result.valid === false ? earlyReadsOf(run) : undefined;
 	if (early === undefined) return findings;
 	// A checker of the user may throw if no final read has succeeded.
-	const without = await checkAgain(name, { ...input, history: early.history }, run).catch(throwIfInterrupted);
-	if (without?.valid === false) return findingsIn(name, without);
+	const without = await checkAgain(name, { ...input, history: early.history }, run).catch(unknownResultOf);
+	if (without.valid === false) return findingsIn(name, without);
 	const reason = `The final operations ran before the final check \`${early.check}\` had passed`;
-	return findings.map((one) =>
+	const suspicions = findings.map((one) =>
 		one.level === 'invalid'
 			? toReview(name, { behavior: `${one.anomaly.type} during unfinished work`, anomaly: one.anomaly, reason })
 			: one,
 	);
+	if (without.valid === true) return suspicions;
+	return [
+		...suspicions,
+		unknown(name, `the history could not be checked without its early final reads: ${without.reason}`),
+	];
+}
+
+function unknownResultOf(error: unknown): CheckerResult {
+	throwIfInterrupted();
+	return { valid: 'unknown', anomalies: [], millis: 0, reason: textOfError(error) };
 }
 
 async function checkAgain(name: string, input: CheckerInput, { test }: RecordedRun): Promise<CheckerResult> {
