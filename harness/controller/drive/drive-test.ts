@@ -18,7 +18,6 @@ import { AbortedError, type RuntimeError } from '../../runtimes/runtime-error.ts
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
 import { minorityName } from '../plan/heal-quorum.ts';
 import type { FaultWorth } from '../plan/pace/fault-turns.ts';
-import type { ClientEvent } from '../plan/pace/progress.ts';
 import type { TestPlan } from '../plan/test-plan.ts';
 import { TriggeredFaults } from '../plan/triggered-faults.ts';
 import { Load } from './clients/load.ts';
@@ -134,9 +133,6 @@ class Drive {
 		this.#usage = this.#listen(new UsageMeter(cluster, plan.nemeses.length > 0));
 		this.#listen({ onHealed: environment.onHealed });
 		this.#listenForPlan(contacts);
-		const late =
-			create.cannotCancel && this.#listen(new LateAnswers(cluster.clock, operationTimeoutMs * 1e6, this.#moveOn));
-		const keepsOpen = (process: number): boolean => late?.keepsOpen(process) ?? false;
 		this.#driverEnvironment = {
 			clock: cluster.clock,
 			concurrency,
@@ -150,7 +146,7 @@ class Drive {
 				load,
 				contacts,
 				waits: this.#waits,
-				keepsOpen,
+				lateAnswers: this.#listen(new LateAnswers(cluster.clock, options, this.#moveOn)),
 				failed,
 			},
 			nemesisProcess: this.#nemesisProcess,
@@ -332,7 +328,7 @@ class Drive {
 		if (event.type !== 'refused') for (const listener of this.#listeners) listener.onFault?.(event);
 	};
 
-	readonly #moveOn = (invocation: ClientEvent): void => this.#driver.moveOn(invocation.process, invocation);
+	readonly #moveOn = (process: number): void => this.#driver.moveOn(process);
 
 	readonly #failed = (error: Error): void => this.#driver.stop(error);
 }

@@ -53,6 +53,8 @@ export class Driver implements LoadTarget {
 	/** The idle processes of `#processes`; undefined after a change. */
 	#free: readonly ProcessId[] | undefined;
 	readonly #clients = new Map<number, ClientProcess>();
+	/** The operations for which a thread waits, by process. */
+	readonly #awaited = new Map<number, Invocation>();
 	/** The processes that still wait for an answer, although their threads have moved on. */
 	readonly #leftOpen = new Set<number>();
 	/** The processes that are replaced when their pending operation has ended. */
@@ -123,8 +125,10 @@ export class Driver implements LoadTarget {
 	}
 
 	/** Gives the thread of a pending operation a new process. The generator sees an `info`, and the history gets the real completion. */
-	moveOn(process: number, invocation: Invocation): void {
-		if (this.#ended) return;
+	moveOn(process: number): void {
+		const invocation = this.#awaited.get(process);
+		if (this.#ended || invocation === undefined) return;
+		this.#awaited.delete(process);
 		this.#leftOpen.add(process);
 		this.#release(process);
 		this.#replace(process);
@@ -199,7 +203,10 @@ export class Driver implements LoadTarget {
 
 	#invoke(process: ProcessId, invocation: Invocation): void {
 		this.#environment.triggeredFaults.checkpoint();
-		if (process !== 'nemesis') this.#occupy(process);
+		if (process !== 'nemesis') {
+			this.#occupy(process);
+			this.#awaited.set(process, invocation);
+		}
 		const event = this.#eventOf(process, 'invoke', invocation);
 		if (isOfClient(event)) this.#environment.record(event);
 		this.#tell(event);
@@ -212,7 +219,7 @@ export class Driver implements LoadTarget {
 
 	#completed(process: number, invocation: Invocation, completion: Completion): void {
 		if (this.#ended) return;
-		const isAwaited = !this.#leftOpen.has(process);
+		const isAwaited = this.#awaited.delete(process);
 		this.#release(process);
 		if (this.#leaving.delete(process) || completion.type === 'info' || !isAwaited) this.#retire(process);
 		const event = { ...this.#eventOf(process, completion.type, invocation), process, ...detailsOf(completion) };

@@ -1,43 +1,61 @@
-import { type FaultEvent, faultTraits } from '../../model/index.ts';
+import type { FaultEvent, TestOptions } from '../../model/index.ts';
 import type { Clock } from '../../runtimes/cluster.ts';
-import type { ClientEvent } from '../plan/pace/progress.ts';
+
+interface OpenRequest {
+	/** The ids of the faults that were active at its timeout, and still are. */
+	readonly faults: Set<number>;
+	readonly giveUp: () => void;
+	cancelTimeout?: () => void;
+}
 
 /**
- * A client that cannot cancel a request gets its answer however late it is, and the answer must be checked. So while a fault delays a
- * running node, only the thread moves on at the operation timeout. The request stays open until that much time after the healing.
+ * A program's own timeout may be longer than that of an operation, and the answer that follows it must be checked. So a request that
+ * times out during a fault stays open until one timeout after the healing, while its thread moves on. Each thread keeps only one such
+ * request, so that connections do not pile up, and programs also meet clients that give up.
  */
 export class LateAnswers {
 	readonly #clock: Clock;
 	readonly #timeoutNanos: number;
-	readonly #moveOn: (invocation: ClientEvent) => void;
-	/** The invocations for which a thread waits, by process. */
-	readonly #awaited = new Map<number, ClientEvent>();
+	readonly #concurrency: number;
+	readonly #moveOn: (process: number) => void;
 	readonly #activeFaults = new Set<number>();
-	#healedAt = Number.NEGATIVE_INFINITY;
+	/** By thread. */
+	readonly #requests = new Map<number, OpenRequest>();
 
 	/** @param moveOn gives the thread of an operation a new process */
-	constructor(clock: Clock, timeoutNanos: number, moveOn: (invocation: ClientEvent) => void) {
+	constructor(
+		clock: Clock,
+		{ concurrency, operationTimeoutMs }: Pick<TestOptions, 'concurrency' | 'operationTimeoutMs'>,
+		moveOn: (process: number) => void,
+	) {
 		this.#clock = clock;
-		this.#timeoutNanos = timeoutNanos;
+		this.#timeoutNanos = operationTimeoutMs * 1e6;
+		this.#concurrency = concurrency;
 		this.#moveOn = moveOn;
 	}
 
-	onEvent(event: ClientEvent): void {
-		if (event.type === 'invoke') this.#awaited.set(event.process, event);
-		else this.#awaited.delete(event.process);
-	}
-
-	onFault({ type, id, fault, time }: FaultEvent): void {
-		if (faultTraits[fault.kind].restart !== 'never') return;
+	onFault({ type, id }: FaultEvent): void {
 		if (type === 'inject') this.#activeFaults.add(id);
-		else if (this.#activeFaults.delete(id)) this.#healedAt = time;
+		else this.#endFault(id);
 	}
 
-	/** Call it when the operation of a process times out. Returns whether its request stays open for another timeout. */
-	keepsOpen(process: number): boolean {
-		if (this.#activeFaults.size === 0 && this.#clock.now() >= this.#healedAt + this.#timeoutNanos) return false;
-		const invocation = this.#awaited.get(process);
-		if (invocation !== undefined) this.#moveOn(invocation);
-		return true;
+	/** Call it when the operation of a process times out. Returns the function to call when it has ended, or undefined if it must end now. */
+	keepOpen(process: number, giveUp: () => void): (() => void) | undefined {
+		const thread = process % this.#concurrency;
+		if (this.#activeFaults.size === 0 || this.#requests.has(thread)) return undefined;
+		const request: OpenRequest = { faults: new Set(this.#activeFaults), giveUp };
+		this.#requests.set(thread, request);
+		this.#moveOn(process);
+		return () => {
+			request.cancelTimeout?.();
+			if (this.#requests.get(thread) === request) this.#requests.delete(thread);
+		};
+	}
+
+	#endFault(id: number): void {
+		this.#activeFaults.delete(id);
+		for (const request of this.#requests.values())
+			if (request.faults.delete(id) && request.faults.size === 0)
+				request.cancelTimeout = this.#clock.setTimer(this.#timeoutNanos, request.giveUp);
 	}
 }

@@ -13,7 +13,7 @@ it('gives up a request only once, also if the driver has stopped', () => {
 		},
 	};
 	const givenUp: number[] = [];
-	const requests = new LostRequests(clock, 5, ({ process }) => givenUp.push(process));
+	const requests = new LostRequests(clock, 5, (process) => givenUp.push(process));
 	requests.onEvent({ time: 0, process: 0, type: 'invoke', f: 'add', value: 1 });
 	requests.onEvent({ time: 1, process: 0, type: 'ok', f: 'add', value: 1 });
 	requests.onEvent({ time: 10, process: 1, type: 'invoke', f: 'add', value: 2 });

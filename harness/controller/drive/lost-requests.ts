@@ -10,7 +10,7 @@ import type { ClientEvent } from '../plan/pace/progress.ts';
 export class LostRequests {
 	readonly #clock: Clock;
 	readonly #margin: number;
-	readonly #moveOn: (invocation: ClientEvent) => void;
+	readonly #moveOn: (process: number) => void;
 	/** The invocations that have not ended, by process. */
 	readonly #pending = new Map<number, ClientEvent>();
 	/** By function: the longest time from the invocation, or from a later healing, to a success. */
@@ -23,7 +23,7 @@ export class LostRequests {
 	 * @param margin is added to the longest latency
 	 * @param moveOn gives the thread of an operation a new process
 	 */
-	constructor(clock: Clock, margin: number, moveOn: (invocation: ClientEvent) => void) {
+	constructor(clock: Clock, margin: number, moveOn: (process: number) => void) {
 		this.#clock = clock;
 		this.#margin = margin;
 		this.#moveOn = moveOn;
@@ -55,7 +55,7 @@ export class LostRequests {
 		this.#cancelWait = this.#clock.setTimer(Math.max(0, Math.ceil(at - this.#clock.now())), () => {
 			const lost = [...this.#pending.values()].filter((one) => this.#deadlineOf(one) <= this.#clock.now());
 			for (const invocation of lost) {
-				this.#moveOn(invocation);
+				this.#moveOn(invocation.process);
 				// A driver that has stopped reports no event.
 				this.#pending.delete(invocation.process);
 			}

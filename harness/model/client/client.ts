@@ -27,8 +27,6 @@ export interface CreateClient {
 	readonly needsRealTime?: string;
 	/** True if the client passes requests and replies through unchanged. A wrong reply is then the system's fault. */
 	readonly repeatsReplies?: true;
-	/** True if the system still answers a request that has timed out, as on a pipe. During a fault, that answer is then recorded. */
-	readonly cannotCancel?: true;
 }
 
 /** A subprocess of a client. */

@@ -52,8 +52,8 @@ export function defineStore({ name, command, env, ...promise }: StoreDefinition)
 }
 
 /** Requests carry their time, so that the runtime can keep them in order. It also replaces labels by values. */
-const createClient: CreateClient = Object.assign<CreateClient, Pick<CreateClient, 'repeatsReplies' | 'cannotCancel'>>(
+const createClient: CreateClient = Object.assign<CreateClient, Pick<CreateClient, 'repeatsReplies'>>(
 	(context) =>
 		createRpcClient({ ...context, send: (node, body) => context.send(node, { ...body, sent: context.now() }) }),
-	{ repeatsReplies: true, cannotCancel: true },
+	{ repeatsReplies: true },
 );

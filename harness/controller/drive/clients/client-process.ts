@@ -17,6 +17,7 @@ import type { Clock, Cluster } from '../../../runtimes/cluster.ts';
 import { isDeterministic } from '../../../runtimes/simulation/deterministic-cluster.ts';
 import type { ClientWaits } from '../deadline.ts';
 import { Eventually } from '../eventually.ts';
+import type { LateAnswers } from '../late-answers.ts';
 import { ClientNetwork } from './client-network.ts';
 import type { Load } from './load.ts';
 
@@ -35,8 +36,8 @@ export interface ClientEnvironment {
 	readonly contacts?: readonly NodeId[];
 	/** For `ClientContext.eventually`. Without it, a wait has only one look. */
 	readonly waits?: ClientWaits;
-	/** See `LateAnswers`. */
-	keepsOpen?(process: number): boolean;
+	/** Without it, an operation always ends at its timeout. */
+	readonly lateAnswers?: LateAnswers;
 	/** Aborts the run because the client itself is broken. */
 	failed(error: Error): void;
 }
@@ -146,10 +147,12 @@ export class ClientProcess {
 
 	/** @param afterNanos when the timeout begins to run */
 	#setTimeout(afterNanos: number): void {
-		const { cluster, operationTimeoutMs, keepsOpen } = this.#environment;
+		const { cluster, operationTimeoutMs, lateAnswers } = this.#environment;
+		const giveUp = (): void => this.#giveUp(`no answer within ${operationTimeoutMs} ms`);
 		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + operationTimeoutMs * 1e6, () => {
-			if (keepsOpen?.(this.#process)) this.#setTimeout(0);
-			else this.#giveUp(`no answer within ${operationTimeoutMs} ms`);
+			const cancel = lateAnswers?.keepOpen(this.#process, giveUp);
+			if (cancel === undefined) giveUp();
+			else this.#cancelTimeout = cancel;
 		});
 	}
 

@@ -7,12 +7,12 @@ export class SteadyLoad {
 	readonly #clock: Clock;
 	/** The time between two operations of one thread, in nanoseconds. */
 	readonly #interval: number;
-	readonly #moveOn: (invocation: ClientEvent) => void;
+	readonly #moveOn: (process: number) => void;
 	/** The invocations that have not ended, by process. */
 	readonly #pending = new Map<number, ClientEvent>();
 	#pauses = 0;
 
-	constructor(clock: Clock, { concurrency, rate }: TestOptions, moveOn: (invocation: ClientEvent) => void) {
+	constructor(clock: Clock, { concurrency, rate }: TestOptions, moveOn: (process: number) => void) {
 		this.#clock = clock;
 		this.#interval = Math.floor((1e9 * concurrency) / rate);
 		this.#moveOn = moveOn;
@@ -34,7 +34,7 @@ export class SteadyLoad {
 	#watch(invocation: ClientEvent): void {
 		if (this.#pauses === 0) return;
 		this.#clock.setTimer(this.#interval, () => {
-			if (this.#pauses > 0 && this.#pending.get(invocation.process) === invocation) this.#moveOn(invocation);
+			if (this.#pauses > 0 && this.#pending.get(invocation.process) === invocation) this.#moveOn(invocation.process);
 		});
 	}
 }

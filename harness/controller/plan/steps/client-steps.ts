@@ -1,5 +1,6 @@
 import { clients, cycle, nothing, sequence, sleepMs } from '../../../generator/index.ts';
 import { type Generator, type GeneratorEvent, isAnswer, isFinalRead, outcomeOf } from '../../../model/index.ts';
+import { afterOpenRequests } from '../final-phase.ts';
 import type { RecordingScript, StepContext } from './step.ts';
 
 /** After this many operations the clients pause, so that background work such as a compaction can finish. */
@@ -98,5 +99,5 @@ function readRound(
 			return round;
 		},
 	};
-	return round;
+	return isLast ? afterOpenRequests(round) : round;
 }
