@@ -38,6 +38,8 @@ interface State {
 	readonly rules: readonly LearnedRules[];
 	/** The current object of each resource, by route. */
 	readonly targets: ReadonlyMap<string, Target>;
+	/** The routes of the resources that have answered a deletion. */
+	readonly deleted: ReadonlySet<string>;
 	/** Requests of this round that have not started. */
 	readonly waiting: readonly Invocation[];
 	/** The number of requests in flight. */
@@ -65,6 +67,7 @@ export function rounds(rules: readonly LearnedRules[]): Generator {
 	return from({
 		rules,
 		targets: new Map(),
+		deleted: new Set(),
 		waiting: [],
 		open: 0,
 		sent: new Map(),
@@ -103,7 +106,9 @@ function afterEvent(state: State, event: GeneratorEvent): State {
 		return { ...state, open: state.open + 1, sent };
 	}
 	const wasAnswered = state.wasAnswered || !isUnavailable(event);
-	return { ...state, open: state.open - 1, wasAnswered, targets: targetsAfter(state, event) };
+	const isDeletion = event.f === 'DELETE' && isAnswer(outcomeOf(event, {}));
+	const deleted = isDeletion ? new Set(state.deleted).add(state.readNext!) : state.deleted;
+	return { ...state, open: state.open - 1, wasAnswered, deleted, targets: targetsAfter(state, event) };
 }
 
 /** A new object becomes the target of its resource. */
@@ -135,9 +140,11 @@ function nextRound(state: State, context: GeneratorContext): State {
 	const isDue = old === undefined || old.age >= ageMax;
 	const size = random.integer(2, Math.max(2, Math.min(context.concurrency, 8)));
 	const numbers = Array.from({ length: size }, (_, index) => state.number + index);
-	const round = isDue ? creations(known, numbers, random) : requestsFor(known, old, numbers, random);
+	// Even the smallest run must have a deletion before its faults, so the first object has only one round.
+	const isFirst = known.resource.removes && !state.deleted.has(route);
+	const round = isDue ? creations(known, numbers, random) : requestsFor(known, old, numbers, random, isFirst);
 	const creating = isDue ? known.resource : undefined;
-	if (old !== undefined) targets.set(route, { ...old, age: old.age + 1 });
+	if (old !== undefined) targets.set(route, { ...old, age: isFirst ? ageMax : old.age + 1 });
 	return { ...base, targets, creating, waiting: round, number: state.number + round.length, readNext: route };
 }
 
@@ -162,10 +169,11 @@ function requestsFor(
 	target: Target,
 	numbers: readonly number[],
 	random: Random,
+	isFirst: boolean,
 ): readonly Invocation[] {
 	const each = (make: (n: number) => Invocation): readonly Invocation[] => numbers.map(make);
 	const { object } = target;
-	if (effects.length > 0 && random.chance(0.5)) {
+	if (effects.length > 0 && !isFirst && random.chance(0.5)) {
 		const effect = random.pick(effects);
 		return each((n) => effectOn(effect, object, n, random));
 	}
@@ -174,6 +182,7 @@ function requestsFor(
 		if (changes.length === 0 || random.chance(0.3)) return read(resource, object);
 		return changeOf(random.pick(changes), resource, object, n, random);
 	};
-	if (!resource.removes || target.age < ageMax - 1 || target.hasFailed) return each(change);
+	const isLast = isFirst || target.age === ageMax - 1;
+	if (!resource.removes || !isLast || target.hasFailed) return each(change);
 	return random.shuffle([{ f: 'DELETE', key: pathOf(resource.item, object), value: null }, ...each(change).slice(1)]);
 }

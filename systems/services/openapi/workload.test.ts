@@ -69,6 +69,11 @@ describe('objects that may show a failure', () => {
 		const deletions = (fails: boolean) =>
 			withMethod('DELETE', requestsOf(objectsWorkload.operations(options, learned), fails));
 		expect(deletions(false).length).toBeGreaterThan(10);
-		expect(deletions(true)).toEqual([]);
+		expect(deletions(true).slice(1)).toEqual([]);
+	});
+
+	it('include a deleted one from the first rounds on', () => {
+		const first = requestsOf(objectsWorkload.operations(options, learned)).slice(0, 6);
+		expect(withMethod('DELETE', first)).toHaveLength(1);
 	});
 });
