@@ -183,14 +183,18 @@ export class FaultTurns implements Generator {
 		this.#period = { ...this.#period, from: now };
 	}
 
-	/** The nemeses that the run's size still allows. Each gets its first turn. Where starts are expensive, the other faults get more. */
-	#affordable(): readonly Turn[] {
+	/**
+	 * The nemeses that the run's size still allows. Each gets its first turn. Where starts are expensive, the other faults get more,
+	 * and come first: an early restart would have no data to lose.
+	 */
+	#affordable(now: number): readonly Turn[] {
 		const size = this.#size();
 		if (size?.endsFaults) return this.#turns.filter(({ hasHadTurn }) => !hasHadTurn);
-		if (!size?.isMostlyRestarts) return this.#turns;
+		if (size?.affordsRestart ?? true) return this.#turns;
 		const isCheap = ({ nemesis }: Turn): boolean =>
 			nemesis.waitForCall !== undefined || !nemesis.kinds.some(takesNodesDown);
-		return this.#turns.some(isCheap) ? this.#turns.filter((turn) => isCheap(turn) || !turn.hasHadTurn) : this.#turns;
+		if (!this.#turns.some(isCheap)) return this.#turns;
+		return this.#turns.filter((turn) => isCheap(turn) || now >= this.#firstTurnBy(turn));
 	}
 
 	#turnOf(name: unknown): Turn | undefined {
@@ -203,17 +207,23 @@ export class FaultTurns implements Generator {
 		const isInjecting = this.#turns.some(
 			(turn) => isAtFaultPoints(turn) && turn.state !== 'free' && turn.state !== 'healing',
 		);
-		const free = this.#affordable().filter((turn) => turn.state === 'free' && !(isInjecting && isAtFaultPoints(turn)));
+		const free = this.#affordable(now).filter(
+			(turn) => turn.state === 'free' && !(isInjecting && isAtFaultPoints(turn)),
+		);
 		return free.find(({ at }) => at <= now) ?? free.toSorted((a, b) => a.at - b.at)[0];
 	}
 
-	/** Even without progress, all nemeses have their first turn well before the end. */
 	#injectionTime(turn: Turn): number {
+		const overdueAt = Math.max(this.#pausedUntil, this.#progress.changedAt) + this.#patience;
+		return Math.min(this.#dueAt, overdueAt, this.#firstTurnBy(turn));
+	}
+
+	/** Even without progress, all nemeses have their first turn well before the end. */
+	#firstTurnBy(turn: Turn): number {
+		if (turn.hasHadTurn) return never;
 		const { from, until } = this.#period;
 		const waiting = this.#turns.filter(({ hasHadTurn }) => !hasHadTurn).length;
-		const firstTurnBy = turn.hasHadTurn ? never : until - (until - from) * (1 / 4 + waiting / this.#turns.length / 3);
-		const overdueAt = Math.max(this.#pausedUntil, this.#progress.changedAt) + this.#patience;
-		return Math.min(this.#dueAt, overdueAt, firstTurnBy);
+		return until - (until - from) * (1 / 4 + waiting / this.#turns.length / 3);
 	}
 
 	/** A long fault ends early if it keeps the system down: nothing more would happen. */

@@ -52,9 +52,9 @@ export class RunSize {
 		return this.#used >= this.#size;
 	}
 
-	/** Whether restarts have taken more than half of the work so far. */
-	get isMostlyRestarts(): boolean {
-		return this.#restarts * this.#start > this.#used / 2;
+	/** Whether restarts would take at most half of the work so far, after one more. */
+	get affordsRestart(): boolean {
+		return (this.#restarts + 1) * this.#start <= (this.#used + this.#start) / 2;
 	}
 
 	countRestarts(nodes: number): void {
