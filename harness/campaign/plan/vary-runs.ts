@@ -44,6 +44,7 @@ import {
 	replicaGroupsOf,
 	type System,
 	type TestOptions,
+	takesNodesDown,
 	traitsOf,
 	type Workload,
 } from '../../model/index.ts';
@@ -64,7 +65,7 @@ export interface Experience {
 }
 
 /** `faultPoints`: all faults are at fault points. `mixed`: only the crashes are. `times`: all come at random times. */
-const faultModes = ['faultPoints', 'times', 'mixed'] as const;
+const faultModes = ['mixed', 'faultPoints', 'times'] as const;
 /** Runs without faults are rare, because the others have concurrent clients and calm stretches too. */
 const faultDeck: readonly boolean[] = [false, ...Array(7).fill(true)];
 
@@ -308,8 +309,12 @@ export class RunVariation {
 		if (drawn.some(movesNode)) return options;
 		const promised = promisedNemeses(system, registry, runtimeOf(options.runtime), options.nodeCount);
 		const added: string[] = [];
-		for (const nemesis of createRandom(options.seed, 'new kinds').shuffle(promised)) {
-			if (added.length === newKindsPerRun || this.#triedKinds.has(kindOf(nemesis)) || movesNode(nemesis)) continue;
+		// The kinds that stop a node are few, and each finds other bugs. So one of them comes first.
+		const shuffled = createRandom(options.seed, 'new kinds').shuffle(promised);
+		const isNew = (nemesis: Nemesis): boolean => !this.#triedKinds.has(kindOf(nemesis)) && !movesNode(nemesis);
+		const restart = shuffled.find((nemesis) => isNew(nemesis) && nemesis.kinds.some(takesNodesDown));
+		for (const nemesis of restart === undefined ? shuffled : [restart, ...shuffled]) {
+			if (added.length === newKindsPerRun || !isNew(nemesis)) continue;
 			this.#triedKinds.add(kindOf(nemesis));
 			added.push(nemesis.name);
 		}
