@@ -91,9 +91,6 @@ export function sharedRunOf(options: TestOptions, own: Partial<TestOptions>, reg
 	return resolveOptions({ ...shared, ...own, system: options.system, nemeses: [] }, registry, () => '1');
 }
 
-/** A step of a task may have to wait for a restart. */
-const taskStepMs = 600_000;
-
 function learningSpecOf(
 	test: PreparedTest,
 	{ registry, runtime }: RunEnvironment,
@@ -101,7 +98,7 @@ function learningSpecOf(
 ): RunSpec {
 	const options = sharedRunOf(test.options, { learning: 'complete' }, registry);
 	if (task === undefined) return { options, learnsWith: idleCrashNames(test, runtime) };
-	return { options: { ...options, operationTimeoutMs: taskStepMs }, learnsWith: [], learningTask: task };
+	return { options, learnsWith: [], learningTask: task };
 }
 
 /** They do not depend on the nemeses of a run, so that one learning run serves every mix. */

@@ -27,6 +27,8 @@ export interface CreateClient {
 	readonly needsRealTime?: string;
 	/** True if the client passes requests and replies through unchanged. A wrong reply is then the system's fault. */
 	readonly repeatsReplies?: true;
+	/** How many times `operationTimeoutMs` an operation may take, if it consists of many requests. Default: 1. */
+	readonly timeoutFactorOf?: (invocation: Invocation) => number;
 }
 
 /** A subprocess of a client. */

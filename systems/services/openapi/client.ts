@@ -114,13 +114,22 @@ export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOpti
 		if (yield* learnCalls(open, task, learning)) yield { called: [] };
 	}
 
-	return asyncClient((context) => {
-		const once = requestsOf(
-			context,
-			() => currentUser().headers,
-			() => operations,
-		);
-		const send: SendApiRequest = (one) => currentUser().withRenewal(once, context.now)(one);
+	/** A step of learning and a call consist of many requests. A step that learns a call may also have to wait for a restart. */
+	function timeoutFactorOf({ f, key }: Invocation): number {
+		if (f === learn && key === allCalls) return 120;
+		return f === learn || caller !== undefined ? 6 : 1;
+	}
+
+	const create = asyncClient((context) => {
+		const headers = () => currentUser().headers;
+		const once = requestsOf(context, headers, () => operations, context.operationTimeoutMs);
+		const withRenewal =
+			(plain: SendApiRequest): SendApiRequest =>
+			(one) =>
+				currentUser().withRenewal(plain, context.now)(one);
+		const send = withRenewal(once);
+		// The controller times a single request, so that it can leave it open during a fault.
+		const sendSingle = withRenewal(requestsOf(context, headers, () => operations));
 		let steps: Lessons | undefined;
 		let recall: Recall | undefined;
 
@@ -145,10 +154,11 @@ export function apiClient({ readApi, hints: givenHints, examine }: ApiClientOpti
 			async invoke(invocation) {
 				if (invocation.f === learn) return { type: 'ok', value: asJson(await nextLesson(invocation)) };
 				const client = { send, sleep: context.sleep, now: context.now };
-				return caller === undefined ? request(invocation, send) : call(invocation, caller, client);
+				return caller === undefined ? request(invocation, sendSingle) : call(invocation, caller, client);
 			},
 		};
 	});
+	return Object.assign(create, { timeoutFactorOf });
 }
 
 /** A call has no result: nothing checks the response, and it may have new credentials. */

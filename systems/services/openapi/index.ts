@@ -106,7 +106,7 @@ export function describedService({
 			'client-crash',
 		],
 		mutants: [],
-		defaults: { timeMs: 20_000, recoveryMs: 2_000, rate: 2_000, operationTimeoutMs: 30_000 },
+		defaults: { timeMs: 20_000, recoveryMs: 2_000, rate: 2_000, operationTimeoutMs: 5_000 },
 		hasLeader: false,
 	};
 }

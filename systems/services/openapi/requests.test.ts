@@ -7,7 +7,7 @@ it.each([
 ])('takes a redirect to %s for status %d', async (location, status) => {
 	const http = async () => ({ status: 302, headers: { location }, text: '', json: () => null });
 	const send = requestsOf(
-		{ home: 'n1', http, operationTimeoutMs: 1000 },
+		{ home: 'n1', http },
 		() => ({}),
 		() => [],
 	);

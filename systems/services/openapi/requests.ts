@@ -47,11 +47,13 @@ export type SendApiRequest = (request: ApiRequest) => Promise<ApiResponse>;
  *
  * @param headers called before each request, because a user may sign in meanwhile
  * @param operations the described operations, which say how a body is encoded
+ * @param timeoutMs the timeout of each request. Without it, a request is open until the controller ends its operation
  */
 export function requestsOf(
-	{ home, http, operationTimeoutMs }: Pick<ClientContext, 'home' | 'http' | 'operationTimeoutMs'>,
+	{ home, http }: Pick<ClientContext, 'home' | 'http'>,
 	headers: () => Readonly<Record<string, string>>,
 	operations: () => readonly ApiOperation[],
+	timeoutMs?: number,
 ): SendApiRequest {
 	return async ({ method, path, body, contentType: ownType, headers: own, operation: named, parameters }) => {
 		const operation = body === undefined ? undefined : (named ?? operationAt(method, path, operations()));
@@ -59,7 +61,7 @@ export function requestsOf(
 		const content = body === undefined ? undefined : encode(body, contentType, operation);
 		try {
 			const response = await http(home, method, path, content, {
-				timeoutMs: Math.min(requestTimeoutMs, operationTimeoutMs),
+				...(timeoutMs !== undefined && { timeoutMs }),
 				headers: {
 					Accept: 'application/json',
 					...parameters,
@@ -92,8 +94,6 @@ export function requestsOf(
 		}
 	};
 }
-
-const requestTimeoutMs = 5000;
 
 const boundary = 'FaultlineBoundary7MA4YWxk';
 

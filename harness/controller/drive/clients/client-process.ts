@@ -54,6 +54,8 @@ export class ClientProcess {
 	/** Abandons the pending operation. */
 	#giveUp: (error: string) => void = () => {};
 	#cancelTimeout: () => void = () => {};
+	/** The timeout of the pending operation. */
+	#timeoutMs = 0;
 	/** Whether the operation is between two looks of `eventually`. */
 	#isPausing = false;
 	#closed = false;
@@ -109,7 +111,7 @@ export class ClientProcess {
 
 	/** Calls `complete` exactly once: with the client's result, or with `info` after the timeout. */
 	invoke(invocation: Invocation, complete: (completion: Completion) => void): void {
-		const { cluster } = this.#environment;
+		const { cluster, create, operationTimeoutMs } = this.#environment;
 		const operations = isDeterministic(cluster) ? cluster.clientOperations : undefined;
 		operations?.began(`c${this.#process}`, invocation.f);
 		let open = true;
@@ -127,6 +129,7 @@ export class ClientProcess {
 			if (delay === 0) finish(completion);
 			else cluster.clock.setTimer(delay, () => finish(completion));
 		};
+		this.#timeoutMs = operationTimeoutMs * (create.timeoutFactorOf?.(invocation) ?? 1);
 		this.#setTimeout(0);
 		this.#giveUp = (error) => finish({ type: 'info', outcome: 'unavailable', error });
 		this.#enter(() => this.#client.invoke(invocation, (completion) => outside(() => answer(completion))));
@@ -147,9 +150,9 @@ export class ClientProcess {
 
 	/** @param afterNanos when the timeout begins to run */
 	#setTimeout(afterNanos: number): void {
-		const { cluster, operationTimeoutMs, lateAnswers } = this.#environment;
-		const giveUp = (): void => this.#giveUp(`no answer within ${operationTimeoutMs} ms`);
-		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + operationTimeoutMs * 1e6, () => {
+		const { cluster, lateAnswers } = this.#environment;
+		const giveUp = (): void => this.#giveUp(`no answer within ${this.#timeoutMs} ms`);
+		this.#cancelTimeout = cluster.clock.setTimer(afterNanos + this.#timeoutMs * 1e6, () => {
 			const cancel = lateAnswers?.keepOpen(this.#process, giveUp);
 			if (cancel === undefined) giveUp();
 			else this.#cancelTimeout = cancel;
