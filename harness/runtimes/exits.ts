@@ -15,7 +15,7 @@ export interface ProcessEnd {
 	readonly lastLines: readonly string[];
 	/** Where a signal killed it. Only the simulation knows that. */
 	readonly stack?: CapturedStack | undefined;
-	/** The nanoseconds since it received an injected disk error. Absent if it received none, or if the runtime cannot see that. */
+	/** The nanoseconds since its program received an injected disk error. Absent without one, or if the runtime cannot see that. */
 	readonly sinceDiskError?: number | undefined;
 }
 

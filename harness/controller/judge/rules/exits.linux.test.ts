@@ -152,6 +152,10 @@ describe.skipIf(lacksLogStore())('an exit', () => {
 			expect(await verdictOf('panic restart', schedule, { rate: 4, time: '6s' })).toMatchObject(toReview(panic));
 		});
 
+		it('is listed if another process of the program has received the disk error', async () => {
+			expect(await verdictOf('panic writer', fullDisk)).toMatchObject(listed(/^1 exit after a disk error/));
+		});
+
 		it('is listed if a start fails while a dependency is down, but not if that is up', async () => {
 			const db = { db: { port: 8080, command: server('none never') } };
 			const api = (words: string) => ({ command: server(words), dependsOn: ['db'] });

@@ -20,7 +20,7 @@ import { causeOfExit, type ExitCause } from './exit-causes.ts';
 
 /** Why an exit is only to review. */
 const doubts = {
-	'crash-on-disk': 'The process had just received a disk error, or its files were damaged',
+	'crash-on-disk': 'The program had just received a disk error, or its files were damaged',
 	'crash-report':
 		'The log may only quote the report of a crash: it does not begin its line, or the process did not fail right after it',
 	'first-start': 'A later start worked. If the node needs another one, name that in its `dependsOn`',

@@ -46,7 +46,6 @@ interface Conduct {
 	/** A crash signal whose handler has ended it. */
 	exitedIn?: number;
 	stack?: ProcessEnd['stack'];
-	diskErrorAt?: number;
 }
 
 /** The parts of a `ProgramState` that are needed here. */
@@ -62,6 +61,7 @@ export class ProcessExits {
 	readonly #program: Program;
 	readonly #conducts = new WeakMap<Process, Conduct>();
 	#isStopping = false;
+	#diskErrorAt: number | undefined;
 	#lastFailure: { readonly process: Process; readonly time: number; readonly exit: NodeExit } | undefined;
 
 	constructor(program: Program) {
@@ -93,8 +93,9 @@ export class ProcessExits {
 		this.#of(process).output.add(line, this.#program.now / 1e6);
 	}
 
-	diskFailed(process: Process): void {
-		this.#of(process).diskErrorAt = this.#program.now;
+	/** The error counts for all processes, because one may write for the others and tell them the result. */
+	diskFailed(): void {
+		this.#diskErrorAt = this.#program.now;
 	}
 
 	/** Another process of the program has sent it a signal. */
@@ -131,8 +132,6 @@ export class ProcessExits {
 			this.ofFirst = { ...end, cause };
 			return;
 		}
-		// A shell exits because its child could not write.
-		if (end.code !== 0 && conduct.diskErrorAt !== undefined) this.#of(parent).diskErrorAt = conduct.diskErrorAt;
 		const isFailure = cause === undefined && this.#isFailure(process, end, status & 0x7f);
 		if (isFailure === false) return;
 		const age = now - process.startedAt;
@@ -169,7 +168,7 @@ export class ProcessExits {
 		if ((blocked & signalBit(signal)) !== 0n) conduct.exitedIn = signal;
 	}
 
-	#endOf({ exitedIn, output, stack, diskErrorAt }: Conduct, status: number): ProcessEnd {
+	#endOf({ exitedIn, output, stack }: Conduct, status: number): ProcessEnd {
 		const { now } = this.#program;
 		const killer = status & 0x7f;
 		const signal = exitedIn ?? killer;
@@ -178,7 +177,7 @@ export class ProcessExits {
 			signal: signal === 0 ? undefined : signalName(signal),
 			...output.at(now / 1e6),
 			stack,
-			sinceDiskError: diskErrorAt === undefined ? undefined : now - diskErrorAt,
+			sinceDiskError: this.#diskErrorAt === undefined ? undefined : now - this.#diskErrorAt,
 		};
 	}
 

@@ -148,8 +148,8 @@ export class ProgramState {
 	}
 
 	/** Call it when a process gets an injected disk error. */
-	diskFailed(reason: DiskRefusal, { process }: Thread = this.running!): void {
-		this.exits.diskFailed(process);
+	diskFailed(reason: DiskRefusal): void {
+		this.exits.diskFailed();
 		this.host.diskRefused?.(reason);
 	}
 

@@ -38,7 +38,7 @@ export function waitForSync(
 		if (refusal !== undefined) spreadSyncErrors(program);
 		const hasFailed = (fd !== undefined && takeSyncError(thread.process, fd)) || refusal !== undefined;
 		thread.syncResult = hasFailed ? -linux.EIO : 0;
-		if (hasFailed) program.diskFailed('EIO', thread);
+		if (hasFailed) program.diskFailed('EIO');
 		thread.isWoken = true;
 		program.host.wake();
 	});
