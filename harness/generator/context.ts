@@ -64,6 +64,7 @@ export function withProcesses(
 		random: context.random,
 		rateFactor: context.rateFactor ?? 1,
 		hasOpenRequests: context.hasOpenRequests ?? false,
+		lateCompletions: context.lateCompletions,
 	};
 }
 

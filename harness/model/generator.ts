@@ -55,6 +55,8 @@ export interface GeneratorContext {
 	readonly random: Random;
 	/** Whether a retired process still waits for an answer. @internal */
 	readonly hasOpenRequests?: boolean;
+	/** The real completions of such requests, by process. The generator has seen an `info` instead. @internal */
+	readonly lateCompletions?: ReadonlyMap<ProcessId, GeneratorEvent> | undefined;
 	/** The factor by which a burst speeds up clients; 1 by default. */
 	readonly rateFactor?: number;
 }

@@ -57,6 +57,7 @@ export class Driver implements LoadTarget {
 	readonly #awaited = new Map<number, Invocation>();
 	/** The processes that still wait for an answer, although their threads have moved on. */
 	readonly #leftOpen = new Set<number>();
+	readonly #lateCompletions = new Map<number, GeneratorEvent>();
 	/** The processes that are replaced when their pending operation has ended. */
 	readonly #leaving = new Set<number>();
 	#generator: Generator;
@@ -225,6 +226,7 @@ export class Driver implements LoadTarget {
 		const event = { ...this.#eventOf(process, completion.type, invocation), process, ...detailsOf(completion) };
 		this.#environment.record(event);
 		if (isAwaited) this.#tell(event);
+		else this.#lateCompletions.set(process, event);
 		this.#advance();
 	}
 
@@ -297,6 +299,7 @@ export class Driver implements LoadTarget {
 			random,
 			rateFactor: load.rateFactor,
 			hasOpenRequests: this.#leftOpen.size > 0,
+			lateCompletions: this.#lateCompletions,
 		};
 	}
 

@@ -62,8 +62,9 @@ export function testGenerator(
 		return mainPhase(timed, lasting, hasFaults ? schedule : undefined, beganMs, pace);
 	};
 	const final = (events: readonly GeneratorEvent[]): Generator | undefined => {
-		const operations = workload.finalOperations?.(options, events);
-		const last = operations && afterOpenRequests(clients(generatorOf('finalOperations', operations)));
+		const operationsAfter = (earlier: readonly GeneratorEvent[]): Generator =>
+			clients(generatorOf('finalOperations', workload.finalOperations!(options, earlier)));
+		const last = workload.finalOperations && afterOpenRequests(operationsAfter, events);
 		return beforeFinal === undefined ? last : phases(beforeFinal, last ?? nothing);
 	};
 	if (workload.preparation !== undefined) {

@@ -122,17 +122,19 @@ describe.skipIf(isMissing)('a service that is learned in a separate run (needs P
 
 describe.skipIf(whyNoLinuxSimulation() !== undefined)('an answer after the timeout (needs the simulation)', () => {
 	it.each([
-		['200', false],
-		['503', true],
-	])('is checked if a fault has delayed it: status %s', async (status, isValid) => {
+		['DELETE', '200', 5, false],
+		['DELETE', '503', 5, true],
+		['POST', '201', 30, false],
+		['POST', '503', 30, true],
+	])('is checked if a fault has delayed it: %s, status %s', async (method, status, write, isValid) => {
 		const service = fileURLToPath(new URL('fixtures/slow-commit.mjs', import.meta.url));
-		const program = { command: () => [process.execPath, service, status], port: 8080 };
+		const program = { command: () => [process.execPath, service, method, status], port: 8080 };
 		const { verdict, history } = await run({
 			system: describedService({ name: 'things', program, description: 'served' }),
 			runtime: 'sim',
 			time: '16s',
 			rate: 20,
-			schedule: 'when n1 reaches "serving write journal" 5 times: slow for 9s',
+			schedule: `when n1 reaches "serving write journal" ${write} times: slow for 9s`,
 			seed: 1,
 		});
 		expect(verdict.checkers['api-objects']?.valid).toBe(isValid);

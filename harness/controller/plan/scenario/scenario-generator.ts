@@ -60,7 +60,7 @@ function phasesOf(scenario: Scenario, recoveryMs: number, beforeFinal: Generator
 		main,
 		...(healsInTime ? [] : [nemesis(once({ f: 'heal-all', value: '' })), ...recovery]),
 		...(beforeFinal === undefined ? [] : [beforeFinal]),
-		afterOpenRequests(clients(finalPhase(finalOperations))),
+		afterOpenRequests(() => clients(finalPhase(finalOperations))),
 	);
 }
 

@@ -71,13 +71,19 @@ export function* read(run: StepContext, isLast: boolean): RecordingScript<boolea
 	return (yield { generator: readRound(run, isLast, () => false) }).some(isOk);
 }
 
-function readRound(
-	{ workload, options, work }: StepContext,
-	isLast: boolean,
-	endsRound: (completion: GeneratorEvent) => boolean,
-): Generator {
-	const earlier = workload.preparation === undefined ? [] : [...work.events];
-	let rest = clients(workload.finalOperations?.(options, earlier, work.readRounds++) ?? nothing);
+type EndsRound = (completion: GeneratorEvent) => boolean;
+
+function readRound(run: StepContext, isLast: boolean, endsRound: EndsRound): Generator {
+	const { workload, options, work } = run;
+	const number = work.readRounds++;
+	const roundAfter = (earlier: readonly GeneratorEvent[]): Generator =>
+		roundOf(workload.finalOperations?.(options, earlier, number) ?? nothing, run, isLast, endsRound);
+	const events = workload.preparation === undefined ? [] : [...work.events];
+	return isLast ? afterOpenRequests(roundAfter, events) : roundAfter(events);
+}
+
+function roundOf(operations: Generator, { work }: StepContext, isLast: boolean, endsRound: EndsRound): Generator {
+	let rest = clients(operations);
 	const round: Generator = {
 		next(context) {
 			const next = rest.next(context);
@@ -99,5 +105,5 @@ function readRound(
 			return round;
 		},
 	};
-	return isLast ? afterOpenRequests(round) : round;
+	return round;
 }
