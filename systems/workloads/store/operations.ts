@@ -4,8 +4,13 @@ import type { Generator, Invocation, Random } from '../../../harness/model/index
 
 /** These keys are written once, at the beginning. Only a compaction moves them, so they show what it loses. */
 const keptKeys = ['kept1', 'kept2'];
-const changedKeys = ['key1', 'key2', 'key3', 'key4'];
-const keys = [...keptKeys, ...changedKeys];
+/** Each round writes these several times, which hides what the store has lost of earlier rounds. */
+const hotKeys = ['key1', 'key2', 'key3', 'key4'];
+/**
+ * Each round reads and then writes one of these, in the Tower of Hanoi rotation of backups: each key half as often as the one before.
+ * So their values have all ages, and show a lost memtable or log segment of any size.
+ */
+const coldKeys = ['cold1', 'cold2', 'cold3', 'cold4', 'cold5', 'cold6', 'cold7', 'cold8'];
 
 /** Sizes of values in bytes: a fraction of a sector, a fraction of a page, several pages. */
 const small = [20, 100] as const;
@@ -27,6 +32,8 @@ interface State {
 	readonly style: Style | undefined;
 	/** The rest of the current round. */
 	readonly planned: readonly Invocation[];
+	/** The number of rounds that were planned. */
+	readonly roundCount: number;
 	/** The number of values that were planned. */
 	readonly valueCount: number;
 	/** The keys to read before the next change. */
@@ -36,15 +43,16 @@ interface State {
 }
 
 /**
- * Rounds of about ten operations, each with writes, "write, write, delete" of one key, a read and a compaction. An
+ * Rounds of about a dozen operations, each with writes, "write, write, delete" of one key, reads and a compaction. An
  * operation that does not succeed is the sign of a crash, so all keys are read next: a write would hide what was lost.
  */
 export function storeOperations(): Generator {
-	return generatorOf({ style: undefined, planned: [], valueCount: 0, unread: [], failedReads: 0 });
+	return generatorOf({ style: undefined, planned: [], roundCount: 0, valueCount: 0, unread: [], failedReads: 0 });
 }
 
 /** Reads all keys. If a read fails, it reads all again, so that the checker can tell one bad key from a store that is down. */
 export function readAllKeys(rounds: number = finalRoundsMax): Generator {
+	const keys = [...keptKeys, ...hotKeys, ...coldKeys];
 	return followedBy(sequence(keys.map((key) => once(get(key)))), (events) =>
 		rounds > 1 && events.some(({ type }) => type === 'fail' || type === 'info') ? readAllKeys(rounds - 1) : nothing,
 	);
@@ -62,10 +70,20 @@ function generatorOf(state: State): Generator {
 			if (type === 'ok')
 				return f === 'get' || state.failedReads === 0 ? self : generatorOf({ ...state, failedReads: 0 });
 			if (f === 'get' && state.failedReads >= failedReadsMax) return self;
-			return generatorOf({ ...state, unread: keys, failedReads: f === 'get' ? state.failedReads + 1 : 0 });
+			return generatorOf({ ...state, unread: keysInUse(state), failedReads: f === 'get' ? state.failedReads + 1 : 0 });
 		},
 	};
 	return self;
+}
+
+function keysInUse({ style, roundCount }: State): readonly string[] {
+	const isWritten = (_key: string, level: number): boolean => roundCount >= 2 ** level;
+	return [...keptKeys, ...(style?.keys ?? []), ...coldKeys.filter(isWritten)];
+}
+
+/** @param round from 1 */
+function coldKeyOf(round: number): string {
+	return coldKeys.findLast((_key, level) => round % 2 ** level === 0)!;
 }
 
 function step(state: State, random: Random): readonly [Invocation, State] {
@@ -77,6 +95,7 @@ function step(state: State, random: Random): readonly [Invocation, State] {
 
 function withRound(state: State, random: Random): State {
 	const style = state.style ?? drawStyle(random);
+	const roundCount = state.roundCount + 1;
 	let { valueCount } = state;
 	const anyKey = (): string => random.pick(style.keys);
 	const put = (key: string): Invocation => ({
@@ -90,16 +109,17 @@ function withRound(state: State, random: Random): State {
 		(key = anyKey()) => [put(key), put(key), remove(key)],
 		() => [random.chance(0.5) ? remove(anyKey()) : put(anyKey())],
 		() => [get(random.pick([...keptKeys, ...style.keys]))],
+		(key = coldKeyOf(roundCount)) => [get(key), put(key)],
 		() => [{ f: 'compact', value: null }],
 	];
 	const opening = state.style === undefined ? [...keptKeys, anyKey()].map(put) : [];
 	const planned = [...opening, ...random.shuffle(episodes).flatMap((episode) => episode())];
-	return { ...state, style, planned, valueCount };
+	return { ...state, style, planned, roundCount, valueCount };
 }
 
 function drawStyle(random: Random): Style {
 	return {
-		keys: changedKeys.slice(0, random.integer(2, changedKeys.length)),
+		keys: hotKeys.slice(0, random.integer(2, hotKeys.length)),
 		sizes: random.pick([
 			[small, medium, large],
 			[small, small, medium, large],

@@ -1,7 +1,13 @@
 import { deflateSync } from 'node:zlib';
 import { expect, test } from 'vitest';
 import { storeLabelOf, storeValueOf } from '../../../harness/model/client/store-values.ts';
-import { createRpcClient, defineSystem, type Generator, type Invocation } from '../../../harness/model/index.ts';
+import {
+	createRpcClient,
+	defineSystem,
+	type Generator,
+	type Invocation,
+	type System,
+} from '../../../harness/model/index.ts';
 import { createRandom } from '../../../harness/model/support/seeded-random.ts';
 import { run } from '../../../library/run.ts';
 import { storeWorkload } from './index.ts';
@@ -24,12 +30,13 @@ function operationsOf(first: Generator, seed: number, count: number, fails = (_i
 
 const textOf = (operations: readonly Invocation[]): string =>
 	operations.map(({ f, key = '' }) => `${f} ${key}`).join(', ');
-const allKeys = 'get kept1, get kept2, get key1, get key2, get key3, get key4';
+const keysOf = (operations: readonly Invocation[], wanted: string): Set<unknown> =>
+	new Set(operations.filter(({ f }) => f === wanted).map(({ key }) => key));
 
-test('40 steps have compactions, "write, write, delete", and unique values of all sizes', () => {
+test('50 steps have compactions, "write, write, delete", and unique values of all sizes', () => {
 	const texts = new Set<string>();
 	for (let seed = 1; seed <= 20; seed++) {
-		const operations = operationsOf(storeWorkload.operations(options), seed, 40);
+		const operations = operationsOf(storeWorkload.operations(options), seed, 50);
 		const text = textOf(operations);
 		texts.add(text);
 		expect(text.match(/compact/g)?.length).toBeGreaterThanOrEqual(3);
@@ -46,16 +53,20 @@ test('40 steps have compactions, "write, write, delete", and unique values of al
 });
 
 test('all keys are read after operations have failed, and changes continue if reads keep failing', () => {
-	const operations = operationsOf(storeWorkload.operations(options), 1, 30, (index) => index >= 10 && index < 14);
-	expect(textOf(operations.slice(14, 20))).toBe(allKeys);
+	const operations = operationsOf(storeWorkload.operations(options), 1, 130, (index) => index >= 100 && index < 104);
+	const after = operations.slice(104);
+	const firstChange = after.findIndex(({ f }) => f !== 'get');
+	expect(keysOf(after.slice(0, firstChange), 'get')).toEqual(keysOf(operations.slice(0, 100), 'put'));
 	expect(textOf(operationsOf(storeWorkload.operations(options), 1, 60, () => true).slice(1))).toContain('put');
 });
 
-test('the final reads are repeated twice at most if one fails', () => {
+test('the final reads cover all keys, and are repeated twice at most if one fails', () => {
 	const final = storeWorkload.finalOperations!(options);
-	expect(textOf(operationsOf(final, 1, 100))).toBe(allKeys);
-	expect(operationsOf(final, 1, 100, (index) => index === 2)).toHaveLength(12);
-	expect(operationsOf(final, 1, 100, () => true)).toHaveLength(18);
+	const written = keysOf(operationsOf(storeWorkload.operations(options), 1, 3_000), 'put');
+	const reads = operationsOf(final, 1, 100);
+	expect([...keysOf(reads, 'get')]).toEqual(expect.arrayContaining([...written]));
+	expect(operationsOf(final, 1, 100, (index) => index === 2)).toHaveLength(2 * reads.length);
+	expect(operationsOf(final, 1, 100, () => true)).toHaveLength(3 * reads.length);
 });
 
 const inMemory = defineSystem({
@@ -82,4 +93,30 @@ test('a system gets one node and whole values, and the history has labels', asyn
 test('a store in memory loses writes in a crash', async () => {
 	const { verdict } = await run({ system: inMemory, seed: 1 });
 	expect(verdict.checkers['store']?.anomalies[0]?.type).toBe('lost-write');
+});
+
+/** Each `segmentSize` changes form a segment. The store forgets the fifth one when the seventh begins. */
+function segmented(segmentSize: number, losesSegment: boolean): System {
+	return defineSystem({
+		name: 'segmented',
+		createClient: createRpcClient,
+		workloads: [storeWorkload],
+		createNode(node) {
+			const changes: { key?: string; value?: string }[] = [];
+			return ({ src, body }) => {
+				const { type, key, value } = body as { type: string; key?: string; value?: string };
+				if (type === 'put' || type === 'delete') changes.push({ key, value });
+				if (losesSegment && changes.length === 6 * segmentSize) changes.fill({}, 4 * segmentSize, 5 * segmentSize);
+				const current = changes.findLast((change) => change.key === key)?.value ?? null;
+				node.send(src, { type: `${type}_ok`, in_reply_to: body.msg_id!, value: current });
+			};
+		},
+	});
+}
+
+test.each([30, 100])('a lost segment of %i changes shows, although later changes follow it', async (segmentSize) => {
+	const given = { nemesis: 'none', seed: 1, time: '30s' };
+	const { verdict } = await run({ system: segmented(segmentSize, true), ...given });
+	expect(verdict.checkers['store']?.anomalies[0]?.type).toMatch(/^(stale-value|lost-write)$/);
+	expect((await run({ system: segmented(segmentSize, false), ...given })).result).toBe('valid');
 });
