@@ -17,6 +17,7 @@ const users = [
 	{ name: isRoot ? 'root' : 'this user', uid, gid, prefix: [] },
 	...(isRoot ? [{ name: 'an ordinary user', uid: 65_534, gid: 65_534, prefix: nobody }] : []),
 ];
+const limitedNode = ['prlimit', '--nofile=1024', process.execPath];
 const runner = fileURLToPath(new URL('fixtures/run-attacks.ts', import.meta.url));
 
 describe.skipIf(whyNoPython !== undefined).each(users)('hostile programs as $name', (user) => {
@@ -27,7 +28,7 @@ describe.skipIf(whyNoPython !== undefined).each(users)('hostile programs as $nam
 	beforeAll(async () => {
 		using victims = await makeVictims(user.uid, user.gid);
 		before = victims.state();
-		const [file = '', ...args] = [...user.prefix, process.execPath, ...loadSources, runner, victims.folder];
+		const [file = '', ...args] = [...user.prefix, ...limitedNode, ...loadSources, runner, victims.folder];
 		// Detached, so that a signal to the process group could hit only the runner.
 		const { stdout } = await execa(file, args, { env: { HOME: '/nonexistent', ...attackLimits }, detached: true });
 		outcomes = JSON.parse(stdout);

@@ -1,11 +1,13 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename } from 'node:path';
+import { linux } from '../../../shared/linux-abi/errno.ts';
 import { PATH_MAX } from '../../../shared/linux-abi/fs.ts';
-import { close, syscall, vectors } from '../../../shared/linux-abi/libc.ts';
+import { close, errno, syscall, vectors } from '../../../shared/linux-abi/libc.ts';
 import { RLIMIT_FSIZE } from '../../../shared/linux-abi/process.ts';
 import { PTRACE_CONT } from '../../../shared/linux-abi/ptrace.ts';
 import { descriptorKinds } from '../../../shared/linux-abi/stubs/layout.generated.ts';
 import { call } from '../../../shared/linux-abi/syscall-numbers.ts';
+import { SimulationLimit } from '../../os/simulation-limit.ts';
 import { CpuClock } from '../clock/cpu-clock.ts';
 import type { Timer } from '../clock/timers.ts';
 import { kindOf, SharedConnections, type SharedDescriptors } from '../descriptors/descriptor-kinds.ts';
@@ -105,7 +107,7 @@ export class Process {
 		this.pid = pid;
 		this.parent = parent;
 		this.credentials = parent?.credentials ?? rootCredentials;
-		this.#pidfd = syscall(call.pidfd_open, pid, 0);
+		this.#pidfd = this.#checkDescriptor(syscall(call.pidfd_open, pid, 0));
 		if (parent === undefined) return;
 		this.startedAs = parent.startedAs;
 		this.sites = sharesMemory ? parent.sites : new Map(parent.sites);
@@ -142,13 +144,19 @@ export class Process {
 		if (file === undefined) {
 			const path = this.pathOf(fd);
 			if (path === undefined) return undefined;
-			file = new KernelFile(
-				syscall(call.pidfd_getfd, this.#pidfd, fd, 0),
-				path.startsWith('/') && !path.startsWith('/dev/'),
-			);
+			const handle = this.#checkDescriptor(syscall(call.pidfd_getfd, this.#pidfd, fd, 0));
+			file = new KernelFile(handle, path.startsWith('/') && !path.startsWith('/dev/'));
 			this.#files.set(fd, file);
 		}
 		return file;
+	}
+
+	/** Ends the run if the tracer has no descriptor left. The descriptors of all processes count against its one limit. */
+	#checkDescriptor(result: number): number {
+		if (result >= 0 || (errno() !== linux.EMFILE && errno() !== linux.ENFILE)) return result;
+		// The shutdown needs descriptors too.
+		this.forgetFiles();
+		throw new SimulationLimit('uses more file descriptors than Faultline may open for all nodes. Raise `ulimit -Hn`');
 	}
 
 	/** As the program sees it. For what is no file: `pipe:[4711]`. */
