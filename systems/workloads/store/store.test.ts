@@ -102,7 +102,7 @@ function segmented(segmentSize: number, losesSegment: boolean): System {
 		createClient: createRpcClient,
 		workloads: [storeWorkload],
 		createNode(node) {
-			const changes: { key?: string; value?: string }[] = [];
+			const changes: { key?: string | undefined; value?: string | undefined }[] = [];
 			return ({ src, body }) => {
 				const { type, key, value } = body as { type: string; key?: string; value?: string };
 				if (type === 'put' || type === 'delete') changes.push({ key, value });
