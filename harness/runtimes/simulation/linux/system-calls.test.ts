@@ -6,6 +6,7 @@ describe.skipIf(whyNoPython !== undefined)('syscalls in the simulation', () => {
 	it.each([
 		'timers.py',
 		'processes.py',
+		'killed_children.py',
 		'spinning.py',
 		'sockets.py',
 		'socket_probes.py',

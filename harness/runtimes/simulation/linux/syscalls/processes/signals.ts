@@ -38,6 +38,8 @@ function send(program: ProgramState, thread: Thread, targets: readonly Process[]
 	const { process: sender, tracee } = thread;
 	const signal = tracee.int(argument);
 	if (signal === 0) return passthrough;
+	// Meanwhile a target could end, or start a child that gets the signal too.
+	thread.isUrgent = true;
 	if (signal === SIGSTOP) {
 		// The kernel only says whether the process may do it.
 		thread.changed = tracee.save();
