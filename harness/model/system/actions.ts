@@ -106,8 +106,9 @@ export function isPossibleWith({ nodeCountMin = 1, nodeCountMax = Infinity }: Ac
  * The actions of the server of a role, for its nodes: `vacuum` of the role `db` becomes `db-vacuum`. Backups are left out,
  * because the history of a deployment does not say what its servers must contain.
  */
-export function actionsOfRole(role: string, server: HasActions): Readonly<Record<string, Action>> {
-	const fitsRole = ({ restore, isInherited = true }: Action): boolean => restore === undefined && isInherited;
+export function actionsOfRole(role: string, server: HasActions, nodeCount: number): Readonly<Record<string, Action>> {
+	const fitsRole = (action: Action): boolean =>
+		action.restore === undefined && action.isInherited !== false && isPossibleWith(action, nodeCount);
 	const names = Object.keys(server.actions ?? {}).filter((name) => fitsRole(actionOf(server, name)));
 	return Object.fromEntries(names.map((name) => [`${role}-${name}`, { ...actionOf(server, name), role }]));
 }

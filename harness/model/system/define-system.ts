@@ -130,8 +130,10 @@ function withRoles({ nodes, ...definition }: SystemDefinition & { readonly nodes
 	const inherited = [...knownServersOf(nodes)]
 		.filter(([role]) => program.roles.some(({ name, isExternal }) => name === role && !isExternal))
 		.map(([role, server]) => {
-			const { standby } = program.roles.find(({ name }) => name === role)!;
-			return standby === undefined ? actionsOfRole(role, server) : actionsWithStandby(role, server, standby);
+			const { standby, nodes } = program.roles.find(({ name }) => name === role)!;
+			return standby === undefined
+				? actionsOfRole(role, server, nodes.length)
+				: actionsWithStandby(role, server, standby);
 		});
 	const withClients = [definition, ...knownServersOf(nodes).values()];
 	return {

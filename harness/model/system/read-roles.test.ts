@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { memcached, postgresql, raft } from '../../../systems/index.ts';
+import { memcached, postgresql, raft, redis } from '../../../systems/index.ts';
 import { parseNodeChoice } from '../fault/node-choice.ts';
 import { upgradedCommand } from './changed-commands.ts';
+import { defineSystem } from './define-system.ts';
 import type { ServerContext } from './program.ts';
 import { contactsOf, ownNodesOf } from './program-traits.ts';
 import { readRoles } from './read-roles.ts';
@@ -61,4 +62,12 @@ it.each<[unknown, string]>([
 	[{ db: raft }, 'a built-in server'],
 ])('refuses invalid roles, case %#', (nodes, message) => {
 	expect(() => readRoles(nodes as RoleDefinitions)).toThrow(message);
+});
+
+it('gives a role only the actions that are possible with its nodes', () => {
+	const actionsWith = (db: RoleDefinitions[string]) =>
+		Object.keys(defineSystem({ name: 'shop', nodes: { db }, finalChecks: { none: { always: async () => [] } } }).actions!);
+	expect(actionsWith(redis)).toContain('db-snapshot');
+	expect(actionsWith(redis)).not.toContain('db-failover');
+	expect(actionsWith({ server: redis, standby: true })).toContain('db-failover');
 });

@@ -2,7 +2,7 @@
 
 import type { Address } from '../client/address.ts';
 import type { NodeId } from '../node/message.ts';
-import { type Action, type ActionContext, type Actions, actionsOfRole, isPossibleWith } from './actions.ts';
+import { type Action, type ActionContext, type Actions, actionsOfRole } from './actions.ts';
 import type { Program, ServerProgram } from './program.ts';
 
 /** `synchronous`: a failover loses no acknowledged write. `asynchronous`: it loses the latest ones. */
@@ -51,7 +51,7 @@ export function primariesOf(program: Program): Map<string, NodeId> {
 
 /** The actions of a role with a standby: its `failover`, and those of a single server, which run on the current primary. */
 export function actionsWithStandby(role: string, server: StandbyServer, kind: Replication): Actions {
-	const ofOneNode = Object.entries(actionsOfRole(role, server)).filter(([, action]) => isPossibleWith(action, 1));
+	const ofOneNode = Object.entries(actionsOfRole(role, server, 1));
 	const onPrimary = ofOneNode.map(([name, { nodeCountMax: _, ...action }]): [string, Action] => [
 		name,
 		{
