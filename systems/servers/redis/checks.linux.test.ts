@@ -31,6 +31,20 @@ describeInSimulation(redis, () => {
 		]);
 	});
 
+	it('fails its own check if its snapshot lacks a key', async () => {
+		// An expired key stays in the memory and in the log, and is dropped when a snapshot is loaded.
+		const system = damagedAtEnd(redis, ({ address, home, signal }) =>
+			ask(address(home), signal, async (server) => {
+				await server.call('DEBUG', 'SET-ACTIVE-EXPIRE', 0);
+				await server.set('expired', 'value', 'PX', 1);
+			}),
+		);
+		const { verdict } = await run({ ...options, system });
+		expect(verdict.checkers['integrity']?.anomalies).toMatchObject([
+			{ message: expect.stringContaining('its snapshot has other data than its memory') },
+		]);
+	});
+
 	it('is accused if the id of an entry goes back, although its value stays', async () => {
 		const script = `local last = redis.call('XREVRANGE', 'k0', '+', '-')[1]
 			if last then redis.call('DEL', 'k0') redis.call('XADD', 'k0', '1-1', unpack(last[2])) end`;
