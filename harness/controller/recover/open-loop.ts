@@ -11,7 +11,9 @@ import { type AttemptEnd, hasFailed, isServed, type RecoveryAttempt } from './at
 import { Prober } from './prober.ts';
 import { type RecoveringRun, sleep } from './recovering-run.ts';
 
-/** The share of served operations is measured over a second, or over this many operations. */
+/** The share of served operations is measured over this time. An overloaded system passes a short sample by chance. */
+export const sampleMs: number = usualRecoveryMs;
+/** At a low rate, a sample still has this many operations. */
 const sampleMin = 20;
 /** The load repeats this many of the last successful operations. */
 const repeatedMax = 1_000;
@@ -26,7 +28,7 @@ export async function staysOverloaded(
 	const probes = attempts.filter(isServed).slice(-repeatedMax);
 	if (probes.length === 0 || (await serves(load, probes, loaded, 'once'))) return false;
 	await sleep(cluster, deadlineMsOf({ test, faults }) * 1e6);
-	return serves({ ...load, forMs: usualRecoveryMs }, probes, loaded, 'at the end');
+	return serves({ ...load, forMs: usualRecoveryMs + sampleMs }, probes, loaded, 'at the end');
 }
 
 /** A node that redirects its clients is not overloaded. */
@@ -40,7 +42,7 @@ async function serves(
 	{ clock, prober }: { readonly clock: Clock; readonly prober: Prober },
 	when: 'once' | 'at the end',
 ): Promise<boolean> {
-	const sample = Math.max(sampleMin, Math.ceil(rate));
+	const sample = Math.max(sampleMin, Math.ceil((rate * sampleMs) / 1000));
 	const total = sample * Math.ceil((rate * forMs) / 1000 / sample);
 	const beganAt = clock.now();
 	let served = 0;

@@ -25,8 +25,12 @@ function fieldsOf(error: string): OutcomeFields {
 	return error === 'moved' ? { outcome: 'redirected' } : {};
 }
 
-/** Three nodes that answer with an error whenever `errorOf` returns one. Each client stays at its node. */
-function failing(errorOf: (request: Request) => string | false) {
+/**
+ * Three nodes that answer with an error whenever `errorOf` returns one. Each client stays at its node.
+ *
+ * @param errorType with `info`, an operation takes effect despite its error
+ */
+function failing(errorOf: (request: Request) => string | false, errorType: 'fail' | 'info' = 'fail') {
 	return defineSystem({
 		name: 'failing',
 		nodeCount: 3,
@@ -54,7 +58,7 @@ function failing(errorOf: (request: Request) => string | false) {
 						now: now / 1000,
 						chance,
 					});
-					if (!error) served.add(value);
+					if (!error || errorType === 'info') served.add(value);
 					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
 					if (error !== 'hangs') node.reply(message, { type: 'answer', error } as Message['body']);
 				},
@@ -65,7 +69,7 @@ function failing(errorOf: (request: Request) => string | false) {
 			let done: (error: string | false) => void = () => {};
 			return {
 				invoke({ f, value }, complete) {
-					done = (error) => complete(error ? { type: 'fail', error, ...fieldsOf(error) } : { type: 'ok', value });
+					done = (error) => complete(error ? { type: errorType, error, ...fieldsOf(error) } : { type: 'ok', value });
 					send(home, { type: f, value } as Message['body']);
 				},
 				receive: ({ body }) => done((body as { readonly error?: string }).error ?? false),
@@ -552,6 +556,46 @@ describe('errors that never end are invalid', () => {
 			'unknown',
 			'errors of add without end: full',
 		]);
+	});
+});
+
+describe.each([1, 3])('one of %d operations takes effect, but fails', (share) => {
+	function outcomeWith(failsDuplicates: boolean, end: number) {
+		const errorOf = ({ value, since, isRepeated }: Request) =>
+			((isRepeated && failsDuplicates) || (between(0, end, since) && value % share === 0)) && 'status 500';
+		return outcomeOf(errorOf, { system: failing(errorOf, 'info'), schedule: 'at 1s crash all for 10ms' });
+	}
+
+	it('for a while, which is not invalid although the probes fail as duplicates', async () => {
+		expect((await outcomeWith(true, 15))[0]).toBe('unknown');
+	});
+
+	it('for good, which is invalid if duplicates work without faults', async () => {
+		expect((await outcomeWith(false, Infinity)).slice(0, 2)).toEqual([false, 'no-recovery']);
+	});
+});
+
+describe('an overload that serves some operations', () => {
+	/** After its restart, a node fails most operations until it has had a rest, or until `end`. */
+	function outcomeWith(end: number, settings: Partial<TestDefinition>) {
+		const nodes = new Map<string, { readonly askedAt: number; readonly hasRested: boolean }>();
+		const errorOf = ({ node, since, chance }: Request) => {
+			const { askedAt = 0, hasRested = false } = nodes.get(node) ?? {};
+			const isCalm = since === undefined || hasRested || since - askedAt > 2;
+			if (since === undefined) nodes.clear();
+			else nodes.set(node, { askedAt: since, hasRested: isCalm });
+			return chance(isCalm || since > end ? 0.05 : 0.7) && 'status 503';
+		};
+		return outcomeOf(errorOf, { schedule: 'at 1s crash all for 10ms', rate: 20, recovery: '3s', ...settings });
+	}
+
+	it.each([1, 2, 3])('does not end with a lucky second (seed %d)', async (seed) => {
+		expect(await outcomeWith(Infinity, { seed })).toEqual([false, 'no-recovery']);
+		expect(await outcomeWith(100, { seed })).not.toContain(false);
+	});
+
+	it('is to review if the rate is too high for a long load', async () => {
+		expect(await outcomeWith(Infinity, { rate: 2_000, concurrency: 60 })).toContain('recovery only without load');
 	});
 });
 

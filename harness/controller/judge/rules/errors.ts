@@ -19,6 +19,7 @@ import {
 import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
+import { mayBeDuplicates, unlessDuplicatesFail } from './duplicates.ts';
 import { ifRateHasRisen } from './error-rates.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
@@ -216,7 +217,7 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 	const broken = further.filter(
 		(errors) => (isEndless(errors) && !ofKeys.includes(errors)) || breaksLimit(errors, run),
 	);
-	if (broken.length > 0) return broken.map((errors) => accusationOf(anomalyOf(errors, run), errors.failed, run));
+	if (broken.length > 0) return broken.flatMap((errors) => accuseErrors(errors, run));
 	const [slowest] = further.filter((errors) => isSlow(errors, run)).sort((a, b) => lastedMs(b) - lastedMs(a));
 	const others = further
 		.filter((errors) => !isSlow(errors, run))
@@ -224,6 +225,13 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 	if (slowest === undefined) return others;
 	const tookMs = lastedMs(slowest);
 	return [...others, late(checker, 'recovery', { unmetMs: tookMs, tookMs }, anomalyOf(slowest, run))];
+}
+
+function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
+	const accused = [accusationOf(anomalyOf(errors, run), errors.failed, run)];
+	if (!isEndless(errors)) return accused;
+	const latest = errors.failed.at(-1)!;
+	return unlessDuplicatesFail([{ latest, last: latest }], accused, [itemOf(errors, run, mayBeDuplicates)], run);
 }
 
 function isProbed(errors: SuspectErrors): errors is ProbedErrors {

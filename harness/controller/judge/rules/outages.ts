@@ -29,6 +29,7 @@ import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutF
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
+import { mayBeDuplicates, unlessDuplicatesFail } from './duplicates.ts';
 import { ifItStartsWithoutFaults } from './exits.ts';
 import { freshStartWith, sinceFirstServed } from './fresh-start.ts';
 import { late } from './late.ts';
@@ -232,8 +233,14 @@ function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boo
 }
 
 export function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
-	const latest = proven.map(({ failed }) => failed.at(-1)!);
-	return [accusationOf(noRecovery(proven, run, needsFault), latest, run)];
+	const failures = proven.map(({ failed, last }) => ({ latest: failed.at(-1)!, last }));
+	const accusation = accusationOf(
+		noRecovery(proven, run, needsFault),
+		failures.map(({ latest }) => latest),
+		run,
+	);
+	const doubtful = proven.map((outage) => lasting(outage, mayBeDuplicates, run));
+	return unlessDuplicatesFail(failures, [accusation], doubtful, run);
 }
 
 /** A control run shows whether these failures are how nodes decline the shards of others. */

@@ -1,14 +1,15 @@
 /** A system that recovers only after its clients have stopped may stay down for as long as they send requests. */
-import { type Anomaly, textOfError, usualDeadlineMs, usualRecoveryMs } from '../../../model/index.ts';
+import { type Anomaly, textOfError, usualDeadlineMs } from '../../../model/index.ts';
 import { formatSeconds } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { OpenLoop } from '../../plan/run-spec.ts';
 import { groupBy, hasFailed, kindAtNode, mayBeRefusal, type RecoveryAttempt } from '../../recover/attempts.ts';
-import { mayBeOverload } from '../../recover/open-loop.ts';
+import { mayBeOverload, sampleMs } from '../../recover/open-loop.ts';
 import { invalid, type RunFinding, toReview, unknown } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf, lastInjection } from './describe-outage.ts';
 
 const checker = 'recovery';
+const behavior = 'recovery only without load';
 /** Each operation of an open loop may need a client of its own, and the simulation has addresses for 65,000. */
 const operationsMax = 30_000;
 
@@ -31,7 +32,12 @@ export function overload(run: RecordedRun): readonly RunFinding[] {
 	const withoutLoadMs = (Math.max(probed.length > 0 ? recovery!.endedAt : 0, failed.at(-1)!.to) - healedAt) / 1e6;
 	const openLoop = openLoopFor(attempts, run);
 	// A longer wait than without load rules out a timer as the reason.
-	if (openLoop.forMs < withoutLoadMs + usualRecoveryMs) return [];
+	if (openLoop.forMs < withoutLoadMs + sampleMs) {
+		const reason =
+			'The load was too high, or the recovery too slow, to test whether the system also recovers under load';
+		const summary = `Most operations failed until the clients stopped: ${errorsOf(failed, run)}. ${recoveryIn(withoutLoadMs)}`;
+		return [toReview(checker, { behavior, anomaly: anomalyOf(summary, failed, run), reason })];
+	}
 	const conclude = (loaded: RecordedRun | Error): readonly RunFinding[] => {
 		if (loaded instanceof Error)
 			return [
@@ -40,7 +46,11 @@ export function overload(run: RecordedRun): readonly RunFinding[] {
 					`most operations failed until the clients stopped, and a longer run under load failed: ${textOfError(loaded)}`,
 				),
 			];
-		return loaded.staysOverloaded ? [findingOf(anomalyOf(failed, openLoop, withoutLoadMs, run), openLoop)] : [];
+		if (!loaded.staysOverloaded) return [];
+		const summary =
+			`The system recovers only when its clients stop. Under ${openLoop.rate} operations a second, most of them still failed ${formatSeconds(openLoop.forMs * 1e6)} ` +
+			`after the last fault: ${errorsOf(failed, run)}. ${recoveryIn(withoutLoadMs)} After a rest, it serves the same load.`;
+		return [findingOf(anomalyOf(summary, failed, run), openLoop)];
 	};
 	return [{ checker, level: 'open', control: { ...spec, openLoop }, steps: [checker], conclude }];
 }
@@ -65,18 +75,15 @@ function openLoopFor(attempts: readonly RecoveryAttempt[], { test }: RecordedRun
 	const served = attempts.filter((one) => !hasFailed(one));
 	const seconds = groupBy(served, ({ to }) => String(Math.floor(to / 1e9)));
 	const rate = Math.min(test.options.rate, Math.max(1, ...seconds.map(({ length }) => length)));
-	return { rate, forMs: Math.min(usualDeadlineMs, Math.floor((1000 * operationsMax) / rate)) };
+	const samples = Math.floor((1000 * operationsMax) / rate / sampleMs);
+	return { rate, forMs: Math.min(usualDeadlineMs, samples * sampleMs) };
 }
 
-function anomalyOf(
-	failed: readonly RecoveryAttempt[],
-	{ rate, forMs }: OpenLoop,
-	withoutLoadMs: number,
-	run: RecordedRun,
-): Anomaly {
-	const summary =
-		`The system recovers only when its clients stop. Under ${rate} operations a second, most of them still failed ${formatSeconds(forMs * 1e6)} ` +
-		`after the last fault: ${errorsOf(failed, run)}. Without load, it recovered within ${formatSeconds(withoutLoadMs * 1e6)}. After a rest, it serves the same load.`;
+function recoveryIn(withoutLoadMs: number): string {
+	return `Without load, it recovered within ${formatSeconds(withoutLoadMs * 1e6)}.`;
+}
+
+function anomalyOf(summary: string, failed: readonly RecoveryAttempt[], run: RecordedRun): Anomaly {
 	const cause = causeOf(lastInjection(run.faults), run);
 	return {
 		type: 'no-recovery',
@@ -93,5 +100,5 @@ function anomalyOf(
 function findingOf(anomaly: Anomaly, { forMs }: OpenLoop): RunFinding {
 	if (forMs >= usualDeadlineMs) return invalid(checker, anomaly);
 	const reason = 'The load was too high for a longer wait, so the system may only have been working off a backlog';
-	return toReview(checker, { behavior: 'recovery only without load', anomaly, reason });
+	return toReview(checker, { behavior, anomaly, reason });
 }
