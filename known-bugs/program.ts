@@ -30,7 +30,8 @@ export interface Bug {
 	readonly upgrade?: string;
 	/**
 	 * An invalid run shows this bug if all patterns match its text. The text has these lines: `replay: COMMAND`, `TYPE: MESSAGE`
-	 * for each anomaly, `fault: JSON` for each line of `faults.jsonl`, and `log: LINE` for the logs of all nodes.
+	 * for each anomaly, `fault: JSON` for each line of `faults.jsonl`, and `log: LINE` for the logs of all nodes. A pattern with a
+	 * negative lookahead says that a line is absent, so it never matches a run without a folder.
 	 */
 	readonly symptoms: readonly RegExp[];
 }

@@ -44,8 +44,6 @@ export interface ExecResult extends CommandResult {
  *
  * With `check`, it also rejects with a `UsageError` if the command or the check fails without a fault.
  *
- * Start no child process from this thread meanwhile: it would inherit the `rdtsc` trap and crash.
- *
  * ```ts
  * const { exitCode, stdout } = await exec(['./flaky.test', '-test.v'], { seed: 7 });
  * const { crashes } = await exec(['git', 'commit', '-m', 'x'], { data: '.git', check: 'git fsck' });

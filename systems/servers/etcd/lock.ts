@@ -41,7 +41,7 @@ export function etcdLockClient(holder: LockHolder): CreateClient {
 	}));
 }
 
-/** A holder whose own pause has cost it the lease tries again. Its error would look like one of etcd that never ends. */
+/** A holder whose own pause has cost it the lease tries again, without a pause. Otherwise each repetition of the operation would fail. */
 async function addUnderLock(
 	ask: Ask,
 	holder: LockHolder,

@@ -5,7 +5,10 @@ const cpuTime = 'CPU time counts syscalls and clock reads, but not computation.'
 export const time: Family = {
 	title: 'Clocks and timers',
 	rows: [
-		partial('clock_gettime', cpuTime),
+		partial(
+			'clock_gettime',
+			`${cpuTime} A thread that reads a clock thousands of times without a syscall sleeps in between.`,
+		),
 		simulated('gettimeofday time'),
 		passed('clock_getres'),
 		simulated('nanosleep clock_nanosleep', 'A `nanosleep` of less than 1 ms may take up to 20 ms, as on a busy host.'),
