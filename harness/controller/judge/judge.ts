@@ -4,6 +4,7 @@ import type { JudgeEnvironment } from './control-runs.ts';
 import { decide } from './decide.ts';
 import { type JudgeRule, type RunFinding, resultsOf, valid } from './finding.ts';
 import { finalChecks, lateWork, wokenWork } from './rules/background-work.ts';
+import { answeredDuplicates } from './rules/duplicates.ts';
 import { furtherErrors, ordinaryErrors } from './rules/errors.ts';
 import { exits, programFailures } from './rules/exits.ts';
 import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
@@ -32,6 +33,7 @@ const rules: readonly JudgeRule[] = [
 	outages,
 	keyOutages,
 	furtherErrors,
+	answeredDuplicates,
 	abandonedWait,
 	untestedRecovery,
 	skippedMaintenance,

@@ -575,6 +575,32 @@ describe.each([1, 3])('one of %d operations takes effect, but fails', (share) =>
 	});
 });
 
+describe.each([
+	[1, 'status 500'],
+	[5, 'status 500'],
+	[1, 'hangs'],
+	[5, 'hangs'],
+])('one of %d new operations takes effect and then gets `%s`', (share, error) => {
+	function outcomeWith(duplicate: string | false, end: number) {
+		const errorOf = ({ type, value, since, isRepeated }: Request) =>
+			isRepeated ? duplicate : type === 'add' && between(0, end, since) && value % share === 0 && error;
+		return outcomeOf(errorOf, { system: failing(errorOf, 'info'), recovery: '4s' });
+	}
+
+	it.each(['status 409', false] as const)(
+		'for good, which is not valid although a duplicate gets %s',
+		async (duplicate) => {
+			expect(await outcomeWith(duplicate, Infinity)).toContainEqual(
+				expect.stringMatching(/^errors of add without end/),
+			);
+		},
+	);
+
+	it('for a few seconds, which is valid', async () => {
+		expect(await outcomeWith('status 409', 7)).toEqual([true]);
+	});
+});
+
 describe('an overload that serves some operations', () => {
 	/** After its restart, a node fails most operations until it has had a rest, or until `end`. */
 	function outcomeWith(end: number, settings: Partial<TestDefinition>) {

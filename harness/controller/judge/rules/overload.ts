@@ -1,6 +1,7 @@
 /** A system that recovers only after its clients have stopped may stay down for as long as they send requests. */
 import { type Anomaly, textOfError, usualDeadlineMs } from '../../../model/index.ts';
 import { formatSeconds } from '../../../model/support/words.ts';
+import { deadlineMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import type { OpenLoop } from '../../plan/run-spec.ts';
 import { groupBy, hasFailed, kindAtNode, mayBeRefusal, type RecoveryAttempt } from '../../recover/attempts.ts';
@@ -30,6 +31,8 @@ export function overload(run: RecordedRun): readonly RunFinding[] {
 	const failed = failedUntilEnd(counted, healedAt, test.options.recoveryMs * 1e6);
 	if (failed.length === 0) return [];
 	const withoutLoadMs = (Math.max(probed.length > 0 ? recovery!.endedAt : 0, failed.at(-1)!.to) - healedAt) / 1e6;
+	// After the deadline, the probes have a load of their own.
+	if (withoutLoadMs > deadlineMsOf(run)) return [];
 	const openLoop = openLoopFor(attempts, run);
 	// A longer wait than without load rules out a timer as the reason.
 	if (openLoop.forMs < withoutLoadMs + sampleMs) {
