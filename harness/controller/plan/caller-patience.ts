@@ -1,6 +1,13 @@
 /** Measures how long a program waits for a request, by keeping a fault active until the program gives up. Times are in milliseconds. */
-import type { AimedFault } from '../../model/index.ts';
+import {
+	type AimedFault,
+	type ConnectionFault,
+	effectOfAction,
+	isConnectionFault,
+	type ReachedCall,
+} from '../../model/index.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
+import type { TriggeredFault } from '../prepare/schedule/plan-triggered-fault.ts';
 
 /** The experiment ends here if the caller never gives up. */
 const longestMs = 120_000;
@@ -46,7 +53,40 @@ export function awaitLastRetry(cluster: Cluster, fault: AimedFault, end: () => v
 	});
 }
 
-/** The delays that follow the experiment: just in time, and just too late. */
-export function delaysAround(timeoutMs: number | undefined): readonly number[] {
-	return timeoutMs === undefined ? [] : [0.9, 1.1].map((factor) => Math.round(factor * timeoutMs));
+/**
+ * The delays that follow the experiments of one nemesis: just in time, and just too late. They take turns, because a bug may need a race
+ * too. When each has been tried, another kind of message can get its experiment.
+ */
+export class MessageDelays {
+	readonly #choose: (call: ReachedCall) => AimedFault | undefined;
+	readonly #measuredTargets = new Set<string | undefined>();
+	readonly #delays: { readonly fault: AimedFault & ConnectionFault; readonly forMs: number }[] = [];
+	#untried = 0;
+
+	/** @param choose returns the fault of an experiment, or undefined to pass over a call */
+	constructor(choose: (call: ReachedCall) => AimedFault | undefined) {
+		this.#choose = choose;
+	}
+
+	/** @param timeoutMs undefined if the caller has never given up */
+	measured(fault: AimedFault, timeoutMs: number | undefined): void {
+		this.#measuredTargets.add(fault.at.target);
+		if (timeoutMs === undefined || !isConnectionFault(fault)) return;
+		const delays = [0.9, 1.1].map((factor) => ({ fault, forMs: Math.round(factor * timeoutMs) }));
+		this.#delays.unshift(...delays);
+		this.#untried = delays.length;
+	}
+
+	/** The fault for this call, if it gets one. Any node may get the next delay, because the last one may have moved a lease. */
+	at(call: ReachedCall): Pick<TriggeredFault, 'fault' | 'forMs'> | undefined {
+		const { node, at, connectionEffects } = call;
+		const experiment = this.#untried === 0 && !this.#measuredTargets.has(at.target) ? this.#choose(call) : undefined;
+		if (experiment !== undefined) return { fault: experiment, forMs: 'timeout' };
+		const [next] = this.#delays;
+		if (next === undefined || next.fault.at.target !== at.target) return undefined;
+		if (!connectionEffects?.includes(effectOfAction(next.fault))) return undefined;
+		this.#delays.push(this.#delays.shift()!);
+		this.#untried = Math.max(0, this.#untried - 1);
+		return { fault: { ...next.fault, nodes: [node], at }, forMs: next.forMs };
+	}
 }

@@ -2,18 +2,16 @@ import { describeFaultPoint } from '../../model/fault/fault-point.ts';
 import {
 	type AimedFault,
 	type ClusterFault,
-	effectOfAction,
 	type FaultEvent,
 	faultTraits,
 	isAimed,
-	isConnectionFault,
 	type NodeId,
 	type ReachedCall,
 } from '../../model/index.ts';
 import type { ArmedFault, Cluster } from '../../runtimes/cluster.ts';
 import { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { TriggeredFault } from '../prepare/schedule/plan-triggered-fault.ts';
-import { awaitLastRetry, awaitTimeout, delaysAround } from './caller-patience.ts';
+import { awaitLastRetry, awaitTimeout, MessageDelays } from './caller-patience.ts';
 
 /** A fault that was cancelled before it was injected. */
 export interface MissedFault {
@@ -28,10 +26,9 @@ export interface InjectionListener {
 	failed(error: Error): void;
 }
 
-/** A nemesis delays several messages at one fault point: see `delaysAround`. */
 interface ChosenFault extends TriggeredFault {
-	/** The delays of the further messages, in milliseconds. Absent if the fault does not repeat. */
-	readonly laterMs?: readonly number[] | undefined;
+	/** Set if further messages are delayed after it. */
+	readonly delays?: MessageDelays | undefined;
 }
 
 interface Waiting extends ChosenFault {
@@ -126,21 +123,19 @@ export class TriggeredFaults {
 			if (fault === undefined) return undefined;
 			chosen();
 			return faultTraits[fault.kind].needsMs === 'timeout'
-				? { name, fault, forMs: 'timeout', laterMs: [] }
+				? { name, fault, forMs: 'timeout', delays: new MessageDelays(choose) }
 				: { name, fault };
 		});
 	}
 
-	/** The delays take turns until the nemesis is healed. Any node may get the next one, because the last one may have moved a lease. */
-	#delayAgain({ name, fault }: Active, [forMs, ...laterMs]: readonly number[]): void {
-		if (forMs === undefined || !isAimed(fault) || !isConnectionFault(fault)) return;
+	/** The delays go on until the nemesis is healed. */
+	#delayAgain({ name, delays }: Active): void {
+		if (delays === undefined) return;
 		const { clock } = this.#cluster;
 		const from = clock.now() + (1 + this.#cluster.random('delays').next()) * betweenDelaysMs * 1e6;
-		this.#listen(name, ({ node, at, connectionEffects }) => {
-			const isAlike = at.target === fault.at.target && connectionEffects?.includes(effectOfAction(fault));
-			return isAlike && clock.now() >= from
-				? { name, fault: { ...fault, nodes: [node], at }, forMs, laterMs: [...laterMs, forMs] }
-				: undefined;
+		this.#listen(name, (call) => {
+			const next = clock.now() >= from ? delays.at(call) : undefined;
+			return next && { name, ...next, delays };
 		});
 	}
 
@@ -222,7 +217,7 @@ export class TriggeredFaults {
 	}
 
 	#fire(waiting: Waiting): void {
-		const { name, fault, forMs, laterMs, checkpoint } = waiting;
+		const { name, fault, forMs, delays, checkpoint } = waiting;
 		this.#waiting.delete(waiting);
 		this.#injectedNames.add(name);
 		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
@@ -231,7 +226,7 @@ export class TriggeredFaults {
 		if (waiting.trigger === 'once') this.#cancel((other) => other.name === name);
 		const next = waiting.trigger === 'always' && { next: { name, fault, forMs, trigger: waiting.trigger } };
 		this.#injected(
-			{ name, fault, forMs, laterMs, ...next },
+			{ name, fault, forMs, delays, ...next },
 			{ ...(fileSystems && { fileSystems }), ...(armed && { armed }), ...(file && { file }) },
 		);
 		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
@@ -246,16 +241,19 @@ export class TriggeredFaults {
 		this.#record('inject', active, details);
 		const { fault, forMs } = active;
 		const cluster = this.#cluster;
-		if (typeof forMs === 'number') cluster.clock.setTimer(forMs * 1e6, () => this.#expire(active, active.laterMs));
+		if (typeof forMs === 'number') cluster.clock.setTimer(forMs * 1e6, () => this.#expire(active));
 		if (forMs === 'retries' && isAimed(fault)) awaitLastRetry(cluster, fault, () => this.#expire(active));
 		if (forMs === 'timeout' && isAimed(fault))
-			awaitTimeout(cluster, fault, (timeoutMs) => this.#expire(active, active.laterMs && delaysAround(timeoutMs)));
+			awaitTimeout(cluster, fault, (timeoutMs) => {
+				active.delays?.measured(fault, timeoutMs);
+				this.#expire(active);
+			});
 	}
 
-	#expire(active: Active, laterMs: readonly number[] = []): void {
+	#expire(active: Active): void {
 		if (!this.#active.has(active)) return;
 		if (active.next !== undefined) this.arm(active.next);
-		this.#delayAgain(active, laterMs);
+		this.#delayAgain(active);
 		this.#heal(active);
 	}
 
