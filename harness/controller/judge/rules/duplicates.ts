@@ -9,21 +9,22 @@ import type { RecordedRun } from '../../execute/execute.ts';
 import {
 	type AttemptEnd,
 	groupBy,
-	hasFailed,
-	isAnswered,
+	isServed,
 	isTurnedAway,
 	kindAtNode,
 	type RecoveryAttempt,
 	type SomeAttempts,
 	symptomOf,
 } from '../../recover/attempts.ts';
-import { isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
+import { hasSymptom, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
 import { attemptsOf, furtherLoadMsOf, withoutFaults } from '../control-runs.ts';
 import { type RunFinding, toReview } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf, lastInjection } from './describe-outage.ts';
 import { freshStartWith, sinceFirstServed } from './fresh-start.ts';
 
 const checker = 'recovery';
+/** A fresh start gets this many operations twice, because ordinary errors may hit some of them. */
+const repeatedMax = 20;
 
 /** A failure that only probes have shown to last. */
 export interface ProbedFailure {
@@ -36,7 +37,7 @@ export interface ProbedFailure {
 export const mayBeDuplicates =
 	"Without faults, a repeated operation fails in this way too, so the probes prove nothing. Return `outcome: 'refused'` for a duplicate from the client, or pass a longer --recovery";
 
-/** Returns `doubtful` if a fresh start fails a duplicate as each of the probes has failed, and otherwise `accused`. */
+/** Returns `doubtful` if a fresh start fails all duplicates as the probes have failed, and otherwise `accused`. */
 export function unlessDuplicatesFail(
 	[failure, ...others]: readonly ProbedFailure[],
 	accused: readonly RunFinding[],
@@ -45,17 +46,19 @@ export function unlessDuplicatesFail(
 ): readonly RunFinding[] {
 	if (failure === undefined) return doubtful;
 	const { latest, last } = failure;
-	const [served] = sinceFirstServed(latest, run);
+	const operations = sinceFirstServed(latest, run).slice(1).slice(-repeatedMax);
 	const hadNoEffect = latest.type === 'fail' && last.type === 'fail';
-	if (served === undefined || hadNoEffect || isTurnedAway(last)) return accused;
+	if (operations.length === 0 || hadNoEffect || isTurnedAway(last)) return accused;
+	const twice = operations.flatMap((one) => [one, one]);
 	const conclude = (control: RecordedRun | Error): readonly RunFinding[] => {
-		const [duplicate, next] = control instanceof Error ? [] : sinceFirstServed(latest, control).slice(-2);
-		const failsAlike = duplicate !== undefined && hasFailed(duplicate) && symptomOf(duplicate) === symptomOf(last);
-		return failsAlike && next !== undefined && isAnswered(next)
-			? unlessDuplicatesFail(others, accused, doubtful, run)
-			: accused;
+		const answers = attemptsOf(control)
+			.filter((one) => kindAtNode(one) === kindAtNode(latest))
+			.slice(-twice.length);
+		const duplicates = answers.filter((_, i) => i % 2 === 1 && isServed(answers[i - 1]!));
+		const failAlike = duplicates.length > 0 && duplicates.every((one) => hasSymptom(one, symptomOf(last)));
+		return failAlike ? unlessDuplicatesFail(others, accused, doubtful, run) : accused;
 	};
-	return [{ checker, level: 'open', control: freshStartWith([served, latest], latest, run), conclude }];
+	return [{ checker, level: 'open', control: freshStartWith(twice, latest, run), conclude }];
 }
 
 /** The first probes may have ended a failure only because they were duplicates. A longer run shows whether new operations work. */

@@ -560,14 +560,19 @@ describe('errors that never end are invalid', () => {
 });
 
 describe.each([1, 3])('one of %d operations takes effect, but fails', (share) => {
-	function outcomeWith(failsDuplicates: boolean, end: number) {
-		const errorOf = ({ value, since, isRepeated }: Request) =>
-			((isRepeated && failsDuplicates) || (between(0, end, since) && value % share === 0)) && 'status 500';
-		return outcomeOf(errorOf, { system: failing(errorOf, 'info'), schedule: 'at 1s crash all for 10ms' });
+	function outcomeWith(failsDuplicates: boolean, end: number, { seed = 1, usualShare = 0 } = {}) {
+		const errorOf = ({ value, since, isRepeated, chance }: Request) =>
+			((isRepeated && failsDuplicates) || (between(0, end, since) && value % share === 0) || chance(usualShare)) &&
+			'status 500';
+		return outcomeOf(errorOf, { system: failing(errorOf, 'info'), schedule: 'at 1s crash all for 10ms', seed });
 	}
 
 	it('for a while, which is not invalid although the probes fail as duplicates', async () => {
 		expect((await outcomeWith(true, 15))[0]).toBe('unknown');
+	});
+
+	it.each([1, 2, 3, 4])('for a while, which is not invalid among ordinary errors either (seed %d)', async (seed) => {
+		expect((await outcomeWith(true, 15, { seed, usualShare: 0.3 }))[0]).not.toBe(false);
 	});
 
 	it('for good, which is invalid if duplicates work without faults', async () => {
