@@ -66,7 +66,9 @@ it.each<[unknown, string]>([
 
 it('gives a role only the actions that are possible with its nodes', () => {
 	const actionsWith = (db: RoleDefinitions[string]) =>
-		Object.keys(defineSystem({ name: 'shop', nodes: { db }, finalChecks: { none: { always: async () => [] } } }).actions!);
+		Object.keys(
+			defineSystem({ name: 'shop', nodes: { db }, finalChecks: { none: { always: async () => [] } } }).actions!,
+		);
 	expect(actionsWith(redis)).toContain('db-snapshot');
 	expect(actionsWith(redis)).not.toContain('db-failover');
 	expect(actionsWith({ server: redis, standby: true })).toContain('db-failover');
