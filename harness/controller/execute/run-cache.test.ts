@@ -5,7 +5,8 @@ import { AbortedError, type RunEnvironment, runTest } from '../run-test.ts';
 import { registry } from './fixtures/primary-system.ts';
 import { RunCache } from './run-cache.ts';
 
-const options = resolveOptions({ system: 'primary', timeMs: 500, recoveryMs: 500 }, registry, () => '1');
+/** The recovery is long enough to need no control run. */
+const options = resolveOptions({ system: 'primary', timeMs: 500, recoveryMs: 10_000 }, registry, () => '1');
 
 function counting(): { environment: RunEnvironment; deployed(): number } {
 	let count = 0;
