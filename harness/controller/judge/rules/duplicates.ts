@@ -64,14 +64,14 @@ export function unlessDuplicatesFail(
 /** The first probes may have ended a failure only because they were duplicates. A longer run shows whether new operations work. */
 export function answeredDuplicates(run: RecordedRun): readonly RunFinding[] {
 	const { recovery, attempts, faults } = run;
-	if (recovery?.hasRecovered !== true || faults.length === 0 || furtherLoadMsOf(run) === undefined) return [];
-	const loadEndedAt = attempts.at(-1)!.from;
+	const loadEndedAt = attempts.at(-1)?.from;
+	if (recovery?.hasRecovered !== true || faults.length === 0 || loadEndedAt === undefined) return [];
 	const expectedNanos = expectedRecoveryMsOf(run) * 1e6;
 	const doubtful = [...recovery.outages.filter(({ scope }) => scope !== 'key'), ...recovery.errors].filter(
 		({ failed, endedAt, seenAt }) =>
 			endedAt !== undefined && seenAt <= loadEndedAt + expectedNanos && failed.at(-1)!.type === 'info',
 	);
-	if (doubtful.length === 0) return [];
+	if (doubtful.length === 0 || furtherLoadMsOf(run) === undefined) return [];
 	const dueAt = Math.max(recovery.from + expectedNanos, ...doubtful.map(({ seenAt }) => seenAt));
 	const furtherLoadMs = Math.max(0, Math.ceil((dueAt - loadEndedAt) / 1e6)) + usualRecoveryMs;
 	const conclude = (longer: RecordedRun | Error): readonly RunFinding[] =>
