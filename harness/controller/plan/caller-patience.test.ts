@@ -2,8 +2,12 @@ import { expect, it } from 'vitest';
 import type { AimedFault, ReachedCall } from '../../model/index.ts';
 import { MessageDelays } from './caller-patience.ts';
 
-const callTo = (target: string) =>
-	({ node: 'n1', at: { call: 'request', target }, connectionEffects: ['late-answer'] }) as unknown as ReachedCall;
+const callTo = (target: string): ReachedCall => ({
+	node: 'n1',
+	at: { phase: 'serving', call: 'request', target, occurrence: 1 },
+	errors: [],
+	connectionEffects: ['late-answer'],
+});
 const lateAnswerAt = ({ node, at }: ReachedCall): AimedFault => ({
 	kind: 'connection-late-answer',
 	nodes: [node],
