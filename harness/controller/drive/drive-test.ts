@@ -3,6 +3,7 @@ import {
 	type AimedFault,
 	contactsOf,
 	type FaultEvent,
+	type Generator,
 	type GeneratorEvent,
 	type HistoryEvent,
 	infrastructureOf,
@@ -70,12 +71,23 @@ export interface Driven {
 	readonly waits?: readonly EndedClientWait[];
 }
 
+export interface Continuation {
+	/** Paces and ends the operations. */
+	limit(operations: Generator): Generator;
+	/** @param node the node that the client has contacted first */
+	onCompletion(event: Omit<HistoryEvent, 'index'>, node: NodeId): void;
+}
+
+/** Runs the operations of the workload that the run has not reached, with new clients and outside the history. */
+export type ContinueWorkload = (continuation: Continuation) => Promise<void>;
+
 export interface DrivenTest {
 	readonly driven: Driven;
 	readonly operator?: Operator;
 	readonly membership?: MembershipChanges | undefined;
 	/** Runs the workload's final operations once more, with new clients. */
 	repeatFinalOperations?(earlier: readonly GeneratorEvent[]): Promise<Driven>;
+	readonly continueWorkload?: ContinueWorkload | undefined;
 }
 
 /**
@@ -90,11 +102,13 @@ export async function driveTest(plan: TestPlan, environment: DriveEnvironment): 
 	if (cluster.hasStarted === false) return { driven: drive.withoutOperations() };
 	await drive.run();
 	const driven = drive.result();
+	const { remainingOperations } = plan;
 	return {
 		driven,
 		operator: drive.operator,
 		membership: drive.membership,
 		repeatFinalOperations: async (earlier) => ({ ...driven, ...(await drive.repeatFinalOperations(earlier)) }),
+		continueWorkload: remainingOperations && ((how) => drive.continueWorkload(remainingOperations(), how)),
 	};
 }
 
@@ -166,17 +180,15 @@ class Drive {
 
 	async repeatFinalOperations(earlier: readonly GeneratorEvent[]): Promise<Pick<Driven, 'homes' | 'waits'>> {
 		const { workload, options } = this.#environment.test;
-		const homes = this.#homes;
-		const operations = clients(workload.finalOperations?.(options, earlier, 1) ?? nothing);
-		const lastProcess = [...homes.keys()].reduce((a, b) => Math.max(a, b), 0);
-		const firstProcess = (Math.floor(lastProcess / options.concurrency) + 1) * options.concurrency;
-		this.#earlierHomes = homes;
-		this.#driver = new Driver(operations, { ...this.#driverEnvironment, firstProcess, listeners: [] });
-		await this.#drive((finish) => {
-			this.#driver.attach(finish);
-			this.#driver.advance();
-		});
+		const operations = workload.finalOperations?.(options, earlier, 1) ?? nothing;
+		await this.#withNewClients(operations, this.#environment.recordEvent);
 		return { homes: this.#homes, waits: this.#waits.all };
+	}
+
+	async continueWorkload(operations: Generator, { limit, onCompletion }: Continuation): Promise<void> {
+		await this.#withNewClients(limit(operations), (event) => {
+			if (event.type !== 'invoke') onCompletion(event, this.#driver.homes.get(event.process)!);
+		});
 	}
 
 	/** Only records the faults of the first start. */
@@ -204,6 +216,19 @@ class Drive {
 
 	get #homes(): ReadonlyMap<number, NodeId> {
 		return new Map([...this.#earlierHomes, ...this.#driver.homes]);
+	}
+
+	async #withNewClients(operations: Generator, record: DriverEnvironment['record']): Promise<void> {
+		const { concurrency } = this.#driverEnvironment;
+		const homes = this.#homes;
+		const lastProcess = [...homes.keys()].reduce((a, b) => Math.max(a, b), 0);
+		const firstProcess = (Math.floor(lastProcess / concurrency) + 1) * concurrency;
+		this.#earlierHomes = homes;
+		this.#driver = new Driver(clients(operations), { ...this.#driverEnvironment, firstProcess, listeners: [], record });
+		await this.#drive((finish) => {
+			this.#driver.attach(finish);
+			this.#driver.advance();
+		});
 	}
 
 	/** The listeners that only some plans have. */

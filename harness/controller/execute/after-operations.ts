@@ -1,6 +1,6 @@
 /** What the executor does after the final checks: it waits for a system that does not work yet, and reads its replicas and backups. */
 import type { RuntimeError } from '../../runtimes/runtime-error.ts';
-import type { Driven } from '../drive/drive-test.ts';
+import type { ContinueWorkload, Driven } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
@@ -14,6 +14,7 @@ import {
 	restoreBackups,
 	retryActions,
 } from '../recover/maintenance.ts';
+import { sendNewOperations } from '../recover/new-operations.ts';
 import { staysOverloaded } from '../recover/open-loop.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { type ReplicaFacts, readReplicas } from '../recover/replicas.ts';
@@ -45,14 +46,15 @@ interface DrivenRun {
 	readonly environment: RunEnvironment;
 	readonly driven: Driven;
 	/** Undefined if the cluster has not started. */
-	readonly operator: Operator | undefined;
+	readonly operator?: Operator | undefined;
+	readonly continueWorkload?: ContinueWorkload | undefined;
 	/** False if a run with `steps` has given up its remaining steps. */
 	readonly isComplete: boolean;
 }
 
 export async function afterOperations(
 	run: RecoveringRun,
-	{ spec, environment, driven, operator, isComplete }: DrivenRun,
+	{ spec, environment, driven, operator, continueWorkload, isComplete }: DrivenRun,
 ): Promise<AfterOperations> {
 	const { workLimit } = run;
 	if (workLimit.error !== undefined)
@@ -74,9 +76,16 @@ export async function afterOperations(
 	};
 	try {
 		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete }));
-		const isWhole = isComplete && facts.recovery?.hasRecovered !== false;
-		if (operator === undefined || !isWhole) return { attempts, ...facts };
-		await observe('replicas', () => readReplicas(run, operator));
+		const { recovery } = facts;
+		const isWhole = operator !== undefined && isComplete && recovery?.hasRecovered !== false;
+		if (isWhole) await observe('replicas', () => readReplicas(run, operator));
+		// New operations may overwrite a difference between the replicas.
+		if (recovery && continueWorkload)
+			await observe('recovery', async () => ({
+				...recovery,
+				newAttempts: await sendNewOperations(run, recovery, attempts, continueWorkload),
+			}));
+		if (!isWhole) return { attempts, ...facts };
 		await observe('integrity', () => checkIntegrity(run, operator));
 		await observe('actions', () => retryActions(run, operator, spec.finalActions ?? operator.failing()));
 		// A restore may replace the data, so it comes last.

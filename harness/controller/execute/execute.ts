@@ -15,7 +15,7 @@ import type { Exit } from '../../runtimes/exits.ts';
 import { AbortedError, EventStarvedError, RuntimeError } from '../../runtimes/runtime-error.ts';
 import { hostProcessor } from '../../runtimes/shared/host/processor.ts';
 import { isDeterministic } from '../../runtimes/simulation/deterministic-cluster.ts';
-import { type Driven, driveTest } from '../drive/drive-test.ts';
+import { type ContinueWorkload, type Driven, driveTest } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import { WorkLimit } from '../drive/work-limit.ts';
@@ -139,14 +139,14 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		const workLimit = new WorkLimit(cluster, test.options);
 		const recovering = { test, cluster, history, faults, workLimit, patience: environment.patience };
 		using phases = new OperationPhases(test, history, cluster.clock);
-		const { end, operator, members, finalChecks } = await runOperations(run, plan, recovering, recorder, phases);
+		const { end, members, finalChecks, ...access } = await runOperations(run, plan, recovering, recorder, phases);
 		// The trace hash ends here, so that it does not depend on the chosen checkers.
 		const facts = factsOf(cluster);
 		const isComplete = plan.recordingRun?.isComplete !== false;
 		const after =
 			'error' in end
 				? { attempts: [] }
-				: await afterOperations(recovering, { spec, environment, driven: end, operator, isComplete });
+				: await afterOperations(recovering, { spec, environment, driven: end, isComplete, ...access });
 		return {
 			spec,
 			test,
@@ -176,6 +176,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 interface OperationsEnd {
 	readonly end: Driven | ProgramFailure;
 	readonly operator?: Operator | undefined;
+	readonly continueWorkload?: ContinueWorkload | undefined;
 	readonly members?: MemberFacts | undefined;
 	readonly finalChecks?: FinalCheckFacts | undefined;
 }
@@ -191,7 +192,7 @@ async function runOperations(
 	const { cluster } = recovering;
 	const checks = new FinalChecks(recovering);
 	try {
-		const { driven, operator, membership, repeatFinalOperations } = await driveTest(plan, {
+		const { driven, operator, membership, repeatFinalOperations, continueWorkload } = await driveTest(plan, {
 			...recovering,
 			recordEvent(event) {
 				phases.saw(event.f);
@@ -204,7 +205,7 @@ async function runOperations(
 			afterSilence: () => checks.lookAfterSilence(),
 		});
 		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
-		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator };
+		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator, continueWorkload };
 		const members = membership && (await awaitMembers(recovering, membership));
 		let end = driven;
 		const readAgain = async (): Promise<void> => {
@@ -214,7 +215,7 @@ async function runOperations(
 		const finalChecks = await checks.run();
 		// The work for which a check has waited may have changed what the final operations have read.
 		if (finalChecks?.checks.some(hasPassedAfterWait)) await readAgain();
-		return { end, operator, members, finalChecks };
+		return { end, operator, continueWorkload, members, finalChecks };
 	} catch (thrown) {
 		const error = await withStackOfLoop(thrown, run);
 		const failure = programFailureOf(error, cluster.clock.now());

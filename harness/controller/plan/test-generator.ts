@@ -32,9 +32,21 @@ import { afterOpenRequests } from './final-phase.ts';
 import type { QuorumWait } from './heal-quorum.ts';
 import { idleCrashes, idleCrashesOf } from './idle-crashes.ts';
 import { endingAt, type Pace } from './pace/pace.ts';
+import type { RemainingOperations } from './remaining-operations.ts';
 
 /** Long faults decide themselves when they end, long before this time. */
 const openEndMs = 1e9;
+
+interface TestParts {
+	readonly nemeses: readonly Nemesis[];
+	readonly planned: PlannedSchedule | undefined;
+	/** Replaces the operations of the nemesis. */
+	readonly given: Generator | undefined;
+	readonly beforeFinal: Generator | undefined;
+	readonly pace: Pace | undefined;
+	readonly quorum: QuorumWait | undefined;
+	readonly remaining: RemainingOperations;
+}
 
 /**
  * The phases of a run. For `timeMs` clients work while nemeses inject and heal faults. Then everything is healed, and
@@ -44,18 +56,13 @@ const openEndMs = 1e9;
 export function testGenerator(
 	options: TestOptions,
 	workload: Workload,
-	nemeses: readonly Nemesis[],
-	planned: PlannedSchedule | undefined,
-	given?: Generator,
-	beforeFinal?: Generator,
-	pace?: Pace,
-	quorum?: QuorumWait,
+	{ nemeses, planned, given, beforeFinal, pace, quorum, remaining }: TestParts,
 ): Generator {
 	const main = (events: readonly GeneratorEvent[], beganMs: number, extended = options): Generator => {
 		const timed = options.pace === 'long' && nemeses.length > 0 ? { ...extended, timeMs: openEndMs } : extended;
 		const schedule = given ?? wholeSchedule(timed, nemeses, planned, beganMs, pace);
 		const hasFaults = nemeses.length > 0 || planned !== undefined;
-		const operations = generatorOf('operations', workload.operations(options, events));
+		const operations = remaining.track(generatorOf('operations', workload.operations(options, events)));
 		const lasting = workload.hasNoClients ? silenceUntilMs(timed.timeMs + timed.recoveryMs) : operations;
 		if (quorum)
 			return mainPhase(timed, quorum.operations(lasting), sequence([schedule, quorum.faults()]), beganMs, pace);

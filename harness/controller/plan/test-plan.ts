@@ -1,3 +1,4 @@
+import { nothing } from '../../generator/index.ts';
 import { contactsOf, type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { FaultTrigger } from '../prepare/schedule/plan-schedule.ts';
@@ -6,6 +7,7 @@ import { idleCrashesOf } from './idle-crashes.ts';
 import { LongPace } from './pace/long-pace.ts';
 import type { Pace } from './pace/pace.ts';
 import { ProgressPace } from './pace/progress-pace.ts';
+import { RemainingOperations } from './remaining-operations.ts';
 import { scenarioGenerator, scenarioNemeses, triggeredFaultsOfScenario } from './scenario/scenario-generator.ts';
 import type { Silence } from './silence.ts';
 import { RecordingRun } from './steps/recording-run.ts';
@@ -31,6 +33,8 @@ export interface TestPlan {
 	readonly quorum?: QuorumWait | undefined;
 	/** The generator, in a run with `--steps`. */
 	readonly recordingRun?: RecordingRun;
+	/** The operations of the workload that the run has not reached. Call it after the run. A scenario has none. */
+	remainingOperations?(): Generator;
 	/** Part of the generator, in a quiet run with final checks. */
 	readonly silence?: Silence | undefined;
 	/** The number of the first client process, a multiple of the concurrency. Default: 0. */
@@ -47,6 +51,7 @@ function planRecordingRun(test: PreparedTest, patience: Patience | undefined): T
 		nemeses: all,
 		generator: recordingRun,
 		recordingRun,
+		remainingOperations: () => recordingRun.work.state.generator ?? nothing,
 		triggers: [],
 		triggeredFaults: new TriggeredFaults(planned?.triggeredFaults),
 		waiting: [],
@@ -88,9 +93,12 @@ export function planTest(
 	pace?.prolong(furtherLoadMs);
 	const prolonged = { ...options, recoveryMs: recoveryMs + furtherLoadMs };
 	const quorum = options.heal && new QuorumWait(options.recoveryMs);
+	const remaining = new RemainingOperations();
+	const parts = { nemeses, planned, given: schedule, beforeFinal, pace, quorum, remaining };
 	return {
 		nemeses: [...chosen, ...(quorum ? [minority(test)] : []), ...idleCrashesOf(workload, chosen)],
-		generator: testGenerator(prolonged, workload, nemeses, planned, schedule, beforeFinal, pace, quorum),
+		generator: testGenerator(prolonged, workload, parts),
+		remainingOperations: () => remaining.generator,
 		pace,
 		quorum,
 		triggers: planned?.triggers ?? [],

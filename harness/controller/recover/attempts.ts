@@ -16,7 +16,7 @@ import {
 	truncate,
 	type Workload,
 } from '../../model/index.ts';
-import { routerOf } from '../../wire/route.ts';
+import { type Router, routerOf } from '../../wire/route.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 
 /** How an operation or a probe has ended. */
@@ -40,6 +40,9 @@ export interface RecoveryAttempt extends AttemptEnd {
 	/** When its thread stopped waiting for it. `Infinity` if it is still pending. */
 	readonly to: number;
 }
+
+/** How an operation after the end of the history has ended. */
+export type NewAttempt = AttemptEnd & Pick<RecoveryAttempt, 'kind' | 'node'>;
 
 export type SomeAttempts = readonly [RecoveryAttempt, ...RecoveryAttempt[]];
 
@@ -73,7 +76,7 @@ export function attemptsIn(
 		attempts.push({
 			invoked,
 			f,
-			kind: isRequest(f, key) ? router(`${f} ${key}`) : f,
+			kind: kindOf({ f, key }, router),
 			key,
 			node: homes?.get(process) ?? homeOf(process, options.concurrency, contacts),
 			process,
@@ -84,6 +87,11 @@ export function attemptsIn(
 		nextOfThread[thread] = times[invoked]!;
 	}
 	return attempts.reverse();
+}
+
+/** See `RecoveryAttempt`. */
+export function kindOf({ f, key }: Pick<RecoveryAttempt, 'f' | 'key'>, router: Router): string {
+	return isRequest(f, key) ? router(`${f} ${key}`) : f;
 }
 
 export function endOf(

@@ -8,7 +8,7 @@ import { deadlineMsOf, expectedRecoveryMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
-import { groupBy, isServed, type RecoveryAttempt } from './attempts.ts';
+import { groupBy, isServed, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
 import { findKeyOutages, findRefusedKeys, wasRetried } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
@@ -36,6 +36,8 @@ export interface RecoveryFacts {
 	readonly errors: readonly ProbedErrors[];
 	/** See `Prober`. */
 	readonly servedProbes: readonly RecoveryAttempt[];
+	/** See `sendNewOperations`. */
+	readonly newAttempts?: readonly NewAttempt[];
 	/** The nodes that were starting during the wait, with the last time at which they were. */
 	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */

@@ -1,4 +1,5 @@
 import {
+	type AttemptEnd,
 	betweenAnswers,
 	codeOf,
 	groupBy,
@@ -229,11 +230,11 @@ export class ErrorBaseline {
 	}
 }
 
-export function rateOf(symptom: string, attempts: readonly RecoveryAttempt[]): ErrorCount {
+export function rateOf(symptom: string, attempts: readonly AttemptEnd[]): ErrorCount {
 	return { errors: attempts.filter((one) => hasSymptom(one, symptom)).length, attempts: attempts.length };
 }
 
-export function hasSymptom(attempt: RecoveryAttempt, symptom: string): boolean {
+export function hasSymptom(attempt: AttemptEnd, symptom: string): boolean {
 	return !isServed(attempt) && symptomOf(attempt) === symptom;
 }
 

@@ -12,6 +12,8 @@ interface Request {
 	readonly value: number;
 	/** Whether the node has already served this operation. */
 	readonly isRepeated: boolean;
+	/** The error of the first response to this operation, or false for a success. Undefined for a new operation. */
+	readonly firstResponse: string | false | undefined;
 	/** The seconds since the node's restart; undefined before it. */
 	readonly since: number | undefined;
 	readonly now: number;
@@ -39,6 +41,7 @@ function failing(errorOf: (request: Request) => string | false, errorType: 'fail
 			const isRestart = node.storage.list().length > 0;
 			const startedAt = node.monotonic();
 			const served = new Set<unknown>();
+			const responses = new Map<number, string | false>();
 			return {
 				start() {
 					node.storage.replace('started', [true]);
@@ -54,11 +57,13 @@ function failing(errorOf: (request: Request) => string | false, errorType: 'fail
 						type,
 						value,
 						isRepeated: served.has(value),
+						firstResponse: responses.get(value),
 						since,
 						now: now / 1000,
 						chance,
 					});
 					if (!error || errorType === 'info') served.add(value);
+					if (!responses.has(value)) responses.set(value, error);
 					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
 					if (error !== 'hangs') node.reply(message, { type: 'answer', error } as Message['body']);
 				},
@@ -575,8 +580,38 @@ describe.each([1, 3])('one of %d operations takes effect, but fails', (share) =>
 		expect((await outcomeWith(true, 15, { seed, usualShare: 0.3 }))[0]).not.toBe(false);
 	});
 
-	it('for good, which is invalid if duplicates work without faults', async () => {
-		expect((await outcomeWith(false, Infinity)).slice(0, 2)).toEqual([false, 'no-recovery']);
+	it.each([false, true])('for good, which is invalid (duplicates fail too: %s)', async (failsDuplicates) => {
+		expect((await outcomeWith(failsDuplicates, Infinity)).slice(0, 2)).toEqual([false, 'no-recovery']);
+	});
+});
+
+describe.each([
+	[1, 'status 503', 'fail'],
+	[1, 'status 503', 'info'],
+	[1, 'status 500', 'info'],
+	[3, 'status 503', 'info'],
+	[3, 'status 500', 'fail'],
+] as const)('a system that stores its responses fails one of %d operations with `%s` (%s)', (share, error, type) => {
+	function outcomeWith(end: number, settings: Partial<TestDefinition> = {}, usualShare = 0) {
+		const errorOf = ({ value, since, firstResponse, chance }: Request) =>
+			firstResponse ?? (((between(0, end, since) && value % share === 0) || chance(usualShare)) && error);
+		return outcomeOf(errorOf, { system: failing(errorOf, type), schedule: 'at 1s crash all for 10ms', ...settings });
+	}
+
+	it('until after the last operation, which is to review', async () => {
+		expect((await outcomeWith(15))[0]).toBe('unknown');
+	});
+
+	it('the same among ordinary errors, which is not invalid', async () => {
+		expect((await outcomeWith(15, {}, 0.1))[0]).not.toBe(false);
+	});
+
+	it('the same with a quiet recovery, which is not invalid', async () => {
+		expect((await outcomeWith(5, { recoveryLoad: 'off' }))[0]).not.toBe(false);
+	});
+
+	it.each([0, 0.02])('for good, which is invalid (ordinary errors: %d)', async (usualShare) => {
+		expect((await outcomeWith(Infinity, {}, usualShare)).slice(0, 2)).toEqual([false, 'no-recovery']);
 	});
 });
 
@@ -600,6 +635,13 @@ describe.each([
 			);
 		},
 	);
+
+	it('for good and without any fault, which is not valid either', async () => {
+		const errorOf = ({ type, value, now, isRepeated }: Request) =>
+			!isRepeated && type === 'add' && now > 5 && value % share === 0 && error;
+		const { verdict } = await run({ system: failing(errorOf, 'info'), seed: 1, successMin: 0 });
+		expect(verdict.valid).not.toBe(true);
+	});
 
 	it('for a few seconds, which is valid', async () => {
 		expect(await outcomeWith('status 409', 7)).toEqual([true]);
@@ -879,9 +921,7 @@ describe.each([409, 423, 503])('a key among others that get status %i now and th
 	it.each([[['n1']], [['n1', 'n2', 'n3']]])('is reported if it stays locked at %j', async (nodes) => {
 		const until = (end: number) =>
 			outcomeWith((key, { node, since }) => key === 3 && nodes.includes(node) && between(0, end, since));
-		// These errors also raise the error rate of their node for good.
-		const verdict = status === 503 && nodes.length === 1 ? [false, 'no-recovery'] : ['unknown'];
-		expect(await until(Infinity)).toEqual([...verdict, `errors of put without end: status ${status}`]);
+		expect(await until(Infinity)).toEqual(['unknown', `errors of put without end: status ${status}`]);
 		expect(await until(2)).toEqual([true]);
 	});
 

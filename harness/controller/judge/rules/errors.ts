@@ -19,7 +19,7 @@ import {
 import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
-import { mayBeDuplicates, unlessDuplicatesFail } from './duplicates.ts';
+import { unlessOnlyDuplicatesFail } from './duplicates.ts';
 import { ifRateHasRisen } from './error-rates.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
@@ -229,9 +229,8 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
 	const accused = [accusationOf(anomalyOf(errors, run), errors.failed, run)];
-	if (!isEndless(errors)) return accused;
-	const latest = errors.failed.at(-1)!;
-	return unlessDuplicatesFail([{ latest, last: latest }], accused, [itemOf(errors, run, mayBeDuplicates)], run);
+	if (!isProbed(errors) || !isEndless(errors)) return accused;
+	return unlessOnlyDuplicatesFail([errors], accused, (_, reason) => itemOf(errors, run, reason), run);
 }
 
 function isProbed(errors: SuspectErrors): errors is ProbedErrors {

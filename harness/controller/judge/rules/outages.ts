@@ -29,7 +29,7 @@ import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutF
 import { invalid, type RuleContext, type RunFinding, toReview, unknown } from '../finding.ts';
 import { roleNameOf } from './describe-exit.ts';
 import { failedStart, lateRecovery, lateStart, noRecovery, type RecoveredRun } from './describe-outage.ts';
-import { mayBeDuplicates, unlessDuplicatesFail } from './duplicates.ts';
+import { unlessOnlyDuplicatesFail } from './duplicates.ts';
 import { ifItStartsWithoutFaults } from './exits.ts';
 import { freshStartWith, sinceFirstServed } from './fresh-start.ts';
 import { late } from './late.ts';
@@ -233,14 +233,9 @@ function endsAlike({ kind, last }: ProbedOutage, { attempts }: RecordedRun): boo
 }
 
 export function accuse(proven: readonly ProbedOutage[], run: RecoveredRun, needsFault = true): readonly RunFinding[] {
-	const failures = proven.map(({ failed, last }) => ({ latest: failed.at(-1)!, last }));
-	const accusation = accusationOf(
-		noRecovery(proven, run, needsFault),
-		failures.map(({ latest }) => latest),
-		run,
-	);
-	const doubtful = proven.map((outage) => lasting(outage, mayBeDuplicates, run));
-	return unlessDuplicatesFail(failures, [accusation], doubtful, run);
+	const latest = proven.map(({ failed }) => failed.at(-1)!);
+	const accusation = accusationOf(noRecovery(proven, run, needsFault), latest, run);
+	return unlessOnlyDuplicatesFail(proven, [accusation], (outage, reason) => lasting(outage, reason, run), run);
 }
 
 /** A control run shows whether these failures are how nodes decline the shards of others. */

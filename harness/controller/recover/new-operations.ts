@@ -1,0 +1,111 @@
+/**
+ * A probe repeats an operation, so it may be a duplicate. A working system may fail it, as one does that stores its responses by
+ * idempotency key, and a broken one may answer it. So the workload goes on where probes alone would decide. Its new operations are
+ * not part of the history.
+ */
+import { limit, staggerMs, timeLimitMs } from '../../generator/index.ts';
+import { exhausted, rewrap, updateInner } from '../../generator/next.ts';
+import { type Generator, hasNoReply, type NodeId } from '../../model/index.ts';
+import { routerOf } from '../../wire/route.ts';
+import { expectedRecoveryMsOf } from '../drive/deadline.ts';
+import type { ContinueWorkload } from '../drive/drive-test.ts';
+import { type AttemptEnd, endOf, kindOf, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
+import type { RecoveryFacts } from './await-recovery.ts';
+import type { ProbedErrors, ProbedOutage } from './probe-series.ts';
+import { type RecoveringRun, sleep } from './recovering-run.ts';
+import { redirectStatusesIn, withRedirect } from './shards.ts';
+
+/** Each node of a failure gets at least this many new operations of its kind, if the workload has them. */
+const sampleMin = 50;
+
+export type ProbedFailure = ProbedOutage | ProbedErrors;
+
+/** Sends at most as many operations as the history has, for at most as long. They begin when the recovery is due. */
+export async function sendNewOperations(
+	run: RecoveringRun,
+	recovery: RecoveryFacts,
+	attempts: readonly RecoveryAttempt[],
+	continueWorkload: ContinueWorkload,
+): Promise<readonly NewAttempt[]> {
+	const { test, cluster, history } = run;
+	const failures = [...endedByDuplicates(recovery), ...shownOnlyByProbes(recovery)];
+	if (failures.length === 0) return [];
+	const dueAt = recovery.from + expectedRecoveryMsOf(run) * 1e6;
+	if (cluster.clock.now() < dueAt) await sleep(cluster, Math.ceil(dueAt - cluster.clock.now()));
+	const missing = failures.flatMap((failure) =>
+		nodesOf(failure).map((node) => ({ node, kind: failure.kind, count: sampleSizeOf(failure) })),
+	);
+	const router = routerOf(history);
+	const redirects = redirectStatusesIn(attempts);
+	const sent: NewAttempt[] = [];
+	await continueWorkload({
+		limit(operations) {
+			const paced = staggerMs(1000 / test.options.rate, limit(attempts.length, operations));
+			const isDone = (): boolean => missing.every(({ count }) => count <= 0);
+			return timeLimitMs(Math.ceil(attempts.at(-1)!.from / 1e6), until(isDone, paced));
+		},
+		onCompletion(event, node) {
+			const kind = kindOf(event, router);
+			sent.push({ ...withRedirect(endOf(event, test.workload), redirects), kind, node });
+			for (const one of missing) if (one.kind === kind && one.node === node) one.count--;
+		},
+	});
+	return sent;
+}
+
+/** The failures that probes have ended, although the repeated operations may have had their effect before. */
+export function endedByDuplicates(recovery: RecoveryFacts): readonly ProbedFailure[] {
+	if (!recovery.hasRecovered) return [];
+	return failuresOfNodes(recovery).filter(
+		({ failed, endedAt }) => endedAt !== undefined && failed.at(-1)!.type === 'info',
+	);
+}
+
+/** The endless failures whose probes got a reply. With a limit of the user, the history itself lasts until the deadline. */
+export function shownOnlyByProbes(recovery: RecoveryFacts): readonly ProbedFailure[] {
+	if (recovery.limitMs !== undefined || recovery.notStarted.size > 0) return [];
+	return failuresOfNodes(recovery).filter(
+		(failure) =>
+			failure.endedAt === undefined &&
+			failure.isConfirmed &&
+			(!isOutage(failure) || failure.isAwaited) &&
+			!hasNoReply(lastEndOf(failure)),
+	);
+}
+
+/** The new operations of its kind at its nodes. */
+export function sampleOf(failure: ProbedFailure, sent: readonly NewAttempt[]): readonly NewAttempt[] {
+	const nodes = nodesOf(failure);
+	return sent.filter(({ kind, node }) => kind === failure.kind && nodes.includes(node));
+}
+
+export function isOutage(failure: ProbedFailure): failure is ProbedOutage {
+	return 'nodes' in failure;
+}
+
+/** How it has failed last. */
+export function lastEndOf(failure: ProbedFailure): AttemptEnd {
+	return isOutage(failure) ? failure.last : failure.failed.at(-1)!;
+}
+
+export function nodesOf(failure: ProbedFailure): readonly NodeId[] {
+	return isOutage(failure) ? failure.nodes : [failure.failed[0].node];
+}
+
+/** A workload may never return to a key. */
+function failuresOfNodes({ outages, errors }: RecoveryFacts): readonly ProbedFailure[] {
+	return [...outages.filter(({ scope }) => scope !== 'key'), ...errors];
+}
+
+function sampleSizeOf(failure: ProbedFailure): number {
+	return isOutage(failure) ? sampleMin : Math.max(sampleMin, failure.proof!.successes);
+}
+
+function until(isDone: () => boolean, generator: Generator): Generator {
+	const wrap = (rest: Generator): Generator => until(isDone, rest);
+	const self: Generator = {
+		next: (context) => (isDone() ? exhausted : rewrap(generator.next(context), wrap)),
+		update: (context, event) => updateInner(self, generator, wrap, context, event),
+	};
+	return self;
+}
