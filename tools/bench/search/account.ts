@@ -58,9 +58,10 @@ export function jobsIn(notes: readonly Note[], endSeconds: number): readonly Acc
 	return jobs;
 }
 
-function kindOf({ phase, options: { nemeses } }: JobNote): string {
+function kindOf({ phase, options: { nemeses, pace } }: JobNote): string {
 	if (phase !== 'running') return phase;
 	if (nemeses.length === 0) return 'runs without faults';
+	if (pace === 'long') return 'runs with long faults';
 	return nemeses.some((name) => name.startsWith('fault-point-')) ? 'runs at fault points' : 'runs with timed faults';
 }
 
