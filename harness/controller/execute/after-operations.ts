@@ -14,7 +14,7 @@ import {
 	restoreBackups,
 	retryActions,
 } from '../recover/maintenance.ts';
-import { sendNewOperations } from '../recover/new-operations.ts';
+import { testDuplicates } from '../recover/new-operations.ts';
 import { staysOverloaded } from '../recover/open-loop.ts';
 import type { RecoveringRun } from '../recover/recovering-run.ts';
 import { type ReplicaFacts, readReplicas } from '../recover/replicas.ts';
@@ -83,7 +83,7 @@ export async function afterOperations(
 		if (recovery && continueWorkload)
 			await observe('recovery', async () => ({
 				...recovery,
-				newAttempts: await sendNewOperations(run, recovery, attempts, continueWorkload),
+				...(await testDuplicates(run, recovery, attempts, continueWorkload)),
 			}));
 		if (!isWhole) return { attempts, ...facts };
 		await observe('integrity', () => checkIntegrity(run, operator));

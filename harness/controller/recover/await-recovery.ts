@@ -36,8 +36,10 @@ export interface RecoveryFacts {
 	readonly errors: readonly ProbedErrors[];
 	/** See `Prober`. */
 	readonly servedProbes: readonly RecoveryAttempt[];
-	/** See `sendNewOperations`. */
+	/** See `testDuplicates`. */
 	readonly newAttempts?: readonly NewAttempt[];
+	/** For an endless failure without new operations: how the operations that had succeeded end if they are repeated. */
+	readonly repeatedSuccesses?: readonly NewAttempt[];
 	/** The nodes that were starting during the wait, with the last time at which they were. */
 	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */

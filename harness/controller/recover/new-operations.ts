@@ -5,13 +5,14 @@
  */
 import { limit, staggerMs, timeLimitMs } from '../../generator/index.ts';
 import { exhausted, rewrap, updateInner } from '../../generator/next.ts';
-import { type Generator, hasNoReply, type NodeId } from '../../model/index.ts';
+import { type Generator, hasNoReply, isFinalRead, type NodeId } from '../../model/index.ts';
 import { routerOf } from '../../wire/route.ts';
 import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { ContinueWorkload } from '../drive/drive-test.ts';
-import { type AttemptEnd, endOf, kindOf, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
+import { type AttemptEnd, endOf, isServed, kindOf, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
 import type { RecoveryFacts } from './await-recovery.ts';
 import type { ProbedErrors, ProbedOutage } from './probe-series.ts';
+import { Prober } from './prober.ts';
 import { type RecoveringRun, sleep } from './recovering-run.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
 
@@ -20,18 +21,31 @@ const sampleMin = 50;
 
 export type ProbedFailure = ProbedOutage | ProbedErrors;
 
-/** Sends at most as many operations as the history has, for at most as long. They begin when the recovery is due. */
-export async function sendNewOperations(
+/** The new operations begin when the recovery is due. */
+export async function testDuplicates(
 	run: RecoveringRun,
 	recovery: RecoveryFacts,
 	attempts: readonly RecoveryAttempt[],
 	continueWorkload: ContinueWorkload,
-): Promise<readonly NewAttempt[]> {
-	const { test, cluster, history } = run;
-	const failures = [...endedByDuplicates(recovery), ...shownOnlyByProbes(recovery)];
-	if (failures.length === 0) return [];
+): Promise<Pick<RecoveryFacts, 'newAttempts' | 'repeatedSuccesses'>> {
+	const { cluster } = run;
+	const endless = shownOnlyByProbes(recovery);
+	const failures = [...endedByDuplicates(recovery), ...endless];
+	if (failures.length === 0) return {};
 	const dueAt = recovery.from + expectedRecoveryMsOf(run) * 1e6;
 	if (cluster.clock.now() < dueAt) await sleep(cluster, Math.ceil(dueAt - cluster.clock.now()));
+	const newAttempts = await sendNewOperations(failures, run, attempts, continueWorkload);
+	const untested = endless.filter((failure) => sampleOf(failure, newAttempts).length === 0);
+	return { newAttempts, repeatedSuccesses: await repeatSuccesses(untested, run, attempts) };
+}
+
+/** Sends at most as many operations as the history has, for at most as long. */
+async function sendNewOperations(
+	failures: readonly ProbedFailure[],
+	{ test, history }: RecoveringRun,
+	attempts: readonly RecoveryAttempt[],
+	continueWorkload: ContinueWorkload,
+): Promise<readonly NewAttempt[]> {
 	const missing = failures.flatMap((failure) =>
 		nodesOf(failure).map((node) => ({ node, kind: failure.kind, count: sampleSizeOf(failure) })),
 	);
@@ -51,6 +65,27 @@ export async function sendNewOperations(
 		},
 	});
 	return sent;
+}
+
+/** A system that only repeats its stored responses serves these again. It stores none for a final read. */
+async function repeatSuccesses(
+	failures: readonly ProbedFailure[],
+	{ test, cluster, history }: RecoveringRun,
+	attempts: readonly RecoveryAttempt[],
+): Promise<readonly NewAttempt[]> {
+	const served = attempts.filter((one) => isServed(one) && !isFinalRead(one.f));
+	const probes = failures.flatMap((failure) => sampleOf(failure, served).slice(-sampleSizeOf(failure)));
+	const prober = new Prober(test, cluster, history, attempts);
+	const repeated: NewAttempt[] = [];
+	for (const probe of probes) {
+		await prober.drive((finish) =>
+			prober.send(probe, probe.node, (end) => {
+				repeated.push({ ...end, kind: probe.kind, node: probe.node });
+				finish();
+			}),
+		);
+	}
+	return repeated;
 }
 
 /** The failures that probes have ended, although the repeated operations may have had their effect before. */
@@ -73,8 +108,11 @@ export function shownOnlyByProbes(recovery: RecoveryFacts): readonly ProbedFailu
 	);
 }
 
-/** The new operations of its kind at its nodes. */
-export function sampleOf(failure: ProbedFailure, sent: readonly NewAttempt[]): readonly NewAttempt[] {
+/** The operations of its kind at its nodes. */
+export function sampleOf<Attempt extends NewAttempt>(
+	failure: ProbedFailure,
+	sent: readonly Attempt[] = [],
+): readonly Attempt[] {
 	const nodes = nodesOf(failure);
 	return sent.filter(({ kind, node }) => kind === failure.kind && nodes.includes(node));
 }

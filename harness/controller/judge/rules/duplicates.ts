@@ -33,6 +33,8 @@ const repeatedMax = 20;
 const reasons = {
 	newOnesWork:
 		'Only repeated operations kept failing, and new ones worked after the wait. The system may store its responses or reject duplicates. A longer --recovery shows when it recovers',
+	oldOnesWork:
+		'Repeated operations end as they did at first, so the system may store its responses. The workload had no new operation of this kind',
 	duplicatesFail:
 		"Without faults, a repeated operation fails in this way too, so the probes prove nothing. Return `outcome: 'refused'` for a duplicate from the client, or pass a longer --recovery",
 } as const;
@@ -54,23 +56,37 @@ export function unlessOnlyDuplicatesFail<Failure extends ProbedFailure>(
 	if (failure === undefined) return items;
 	const cleared = (reason: string): Findings =>
 		unlessOnlyDuplicatesFail(others, accused, doubtful, run, [...items, doubtful(failure, reason)]);
-	const isSampled = shownOnlyByProbes(run.recovery!).some(({ failed }) => failed === failure.failed);
-	const sample = isSampled ? sampleOf(failure, run.recovery!.newAttempts ?? []) : [];
-	if (sample.length === 0) return byFreshStart(failure, accused, () => cleared(reasons.duplicatesFail), run);
-	if (isOutage(failure)) return sample.some((one) => endsOutage(one, failure)) ? cleared(reasons.newOnesWork) : accused;
+	const recovery = run.recovery!;
+	const isSampled = shownOnlyByProbes(recovery).some(({ failed }) => failed === failure.failed);
+	const { newAttempts, repeatedSuccesses } = isSampled ? recovery : {};
+	const ofNew = sampleOf(failure, newAttempts);
+	if (ofNew.length > 0)
+		return bySample(failure, ofNew, (works) => (works ? cleared(reasons.newOnesWork) : accused), run);
+	const unlessAllFail = () => byFreshStart(failure, accused, () => cleared(reasons.duplicatesFail), run);
+	const ofOld = sampleOf(failure, repeatedSuccesses);
+	if (ofOld.length === 0) return unlessAllFail();
+	return bySample(failure, ofOld, (works) => (works ? cleared(reasons.oldOnesWork) : unlessAllFail()), run);
+}
+
+/** Concludes from whether the sample is free of the failure, apart from the errors of a run without faults. */
+function bySample(
+	failure: ProbedFailure,
+	sample: readonly NewAttempt[],
+	conclude: (works: boolean) => Findings,
+	run: RecordedRun,
+): Findings {
+	if (isOutage(failure)) return conclude(sample.some((one) => endsOutage(one, failure)));
 	const rate = rateOf(failure.symptom, sample);
-	if (rate.errors === 0) return cleared(reasons.newOnesWork);
-	if (!isMoreFrequent(failure.probes, rate, significance)) return accused;
-	return withBaseline(failure, run, (baseline) =>
-		baseline.hasBurstOf(failure, significance, rate) ? cleared(reasons.newOnesWork) : accused,
-	);
+	if (rate.errors === 0) return conclude(true);
+	if (!isMoreFrequent(failure.probes, rate, significance)) return conclude(false);
+	return withBaseline(failure, run, (baseline) => conclude(baseline.hasBurstOf(failure, significance, rate)));
 }
 
 /** Probes may have ended a failure only because they were duplicates. */
 export function answeredDuplicates(run: RecordedRun): Findings {
 	if (run.recovery === undefined) return [];
 	return endedByDuplicates(run.recovery).flatMap((failure) => {
-		const sample = sampleOf(failure, run.recovery!.newAttempts ?? []);
+		const sample = sampleOf(failure, run.recovery!.newAttempts);
 		const errors = sample.filter((one) => hasFailed(one) && one.outcome !== 'redirected' && !mayBeRefusal(one));
 		if (errors.length === 0) return [];
 		const { kind, failed } = failure;

@@ -610,6 +610,22 @@ describe.each([
 		expect((await outcomeWith(5, { recoveryLoad: 'off' }))[0]).not.toBe(false);
 	});
 
+	it('until after the end of a finite workload, which is invalid only if earlier successes fail too', async () => {
+		const finiteOutcomeOf = (errorOf: Parameters<typeof failing>[0]) => {
+			const system = failing(errorOf, type);
+			const operations = () =>
+				limit(
+					300,
+					fromFunction((_, value) => ({ f: 'add', value })),
+				);
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			return outcomeOf(errorOf, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
+		};
+		const fails = ({ value, since }: Request, end: number) => between(1, end, since) && value % share === 0 && error;
+		expect((await finiteOutcomeOf((one) => one.firstResponse ?? fails(one, 8)))[0]).toBe('unknown');
+		expect((await finiteOutcomeOf((one) => fails(one, Infinity))).slice(0, 2)).toEqual([false, 'no-recovery']);
+	});
+
 	it.each([0, 0.02])('for good, which is invalid (ordinary errors: %d)', async (usualShare) => {
 		expect((await outcomeWith(Infinity, {}, usualShare)).slice(0, 2)).toEqual([false, 'no-recovery']);
 	});
