@@ -94,20 +94,21 @@ describe.skipIf(whyNoPython !== undefined)('the judge', () => {
 	});
 
 	it.each([
-		[[1], [true]],
-		[
-			[1, 1],
-			[false, 'doubled-effect'],
-		],
-	])('reads the effects of jobs again after a final check has waited: %j', async (later, expected) => {
+		[[], [true]],
+		[[1], [false, 'doubled-effect']],
+	])('reads the effects of jobs again after a final check has waited: %j', async (doubled, expected) => {
+		const charged = new Set<number>();
 		const isLate = ({ now }: { now(): number }) => now() > 9_000;
 		const system = defineSystem({
 			name: 'retries',
 			nodes: { worker: { command: ['sleep', '1000'] } },
 			workloads: [
 				jobsWorkload({
-					submit: async (_, id) => id === 1,
-					effects: { charge: async (context) => (isLate(context) ? later : [1]) },
+					async submit(_, id) {
+						charged.add(id);
+						return true;
+					},
+					effects: { charge: async (context) => [...charged, ...(isLate(context) ? doubled : [])] },
 				}),
 			],
 			finalChecks: { 'every job is done': { eventually: async (context) => (isLate(context) ? [] : [1]) } },
