@@ -5,6 +5,7 @@ import {
 	type FaultEvent,
 	type Generator,
 	type GeneratorEvent,
+	type History,
 	type HistoryEvent,
 	infrastructureOf,
 	isAimed,
@@ -45,6 +46,7 @@ import type { WorkLimit } from './work-limit.ts';
 
 export interface DriveEnvironment extends WatchedRun {
 	readonly cluster: Cluster;
+	readonly history: History;
 	readonly workLimit: WorkLimit;
 	recordEvent(event: Omit<HistoryEvent, 'index'>): void;
 	recordFault(event: FaultEvent | RefusedFault): void;
@@ -108,7 +110,8 @@ export async function driveTest(plan: TestPlan, environment: DriveEnvironment): 
 		operator: drive.operator,
 		membership: drive.membership,
 		repeatFinalOperations: async (earlier) => ({ ...driven, ...(await drive.repeatFinalOperations(earlier)) }),
-		continueWorkload: remainingOperations && ((how) => drive.continueWorkload(remainingOperations(), how)),
+		continueWorkload:
+			remainingOperations && ((how) => drive.continueWorkload(remainingOperations(environment.history), how)),
 	};
 }
 

@@ -1,5 +1,5 @@
 import { nothing } from '../../generator/index.ts';
-import { contactsOf, type Generator, type Nemesis, programTraitsOf } from '../../model/index.ts';
+import { contactsOf, type Generator, type History, type Nemesis, programTraitsOf } from '../../model/index.ts';
 import type { PreparedTest } from '../prepare/prepare-test.ts';
 import type { FaultTrigger } from '../prepare/schedule/plan-schedule.ts';
 import { minority, QuorumWait } from './heal-quorum.ts';
@@ -9,6 +9,7 @@ import type { Pace } from './pace/pace.ts';
 import { ProgressPace } from './pace/progress-pace.ts';
 import { RemainingOperations } from './remaining-operations.ts';
 import { scenarioGenerator, scenarioNemeses, triggeredFaultsOfScenario } from './scenario/scenario-generator.ts';
+import { unusedOperations } from './scenario/unused-operations.ts';
 import type { Silence } from './silence.ts';
 import { RecordingRun } from './steps/recording-run.ts';
 import type { Patience } from './steps/step.ts';
@@ -33,8 +34,8 @@ export interface TestPlan {
 	readonly quorum?: QuorumWait | undefined;
 	/** The generator, in a run with `--steps`. */
 	readonly recordingRun?: RecordingRun;
-	/** The operations of the workload that the run has not reached. Call it after the run. A scenario has none. */
-	remainingOperations?(): Generator;
+	/** The operations of the workload that the run has not reached. Call it after the run, with its history. */
+	remainingOperations?(history: History): Generator;
 	/** Part of the generator, in a quiet run with final checks. */
 	readonly silence?: Silence | undefined;
 	/** The number of the first client process, a multiple of the concurrency. Default: 0. */
@@ -79,6 +80,10 @@ export function planTest(
 		return {
 			nemeses: scenarioNemeses(scenario),
 			generator: scenarioGenerator(scenario, recoveryMs, workload.objects, beforeFinal),
+			remainingOperations(history) {
+				const events = [...history.events()];
+				return unusedOperations(workload.operations(options, events), events);
+			},
 			triggers: [],
 			triggeredFaults: new TriggeredFaults(triggeredFaultsOfScenario(scenario)),
 			waiting: [],

@@ -4,11 +4,11 @@
  * not part of the history.
  */
 import { limit, staggerMs, timeLimitMs } from '../../generator/index.ts';
-import { exhausted, rewrap, updateInner } from '../../generator/next.ts';
-import { type Generator, hasNoReply, isFinalRead, type NodeId } from '../../model/index.ts';
+import { hasNoReply, isFinalRead, type NodeId } from '../../model/index.ts';
 import { routerOf } from '../../wire/route.ts';
 import { expectedRecoveryMsOf } from '../drive/deadline.ts';
 import type { ContinueWorkload } from '../drive/drive-test.ts';
+import { endingAt } from '../plan/pace/pace.ts';
 import { type AttemptEnd, endOf, isServed, kindOf, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
 import type { RecoveryFacts } from './await-recovery.ts';
 import type { ProbedErrors, ProbedOutage } from './probe-series.ts';
@@ -16,7 +16,7 @@ import { Prober } from './prober.ts';
 import { type RecoveringRun, sleep } from './recovering-run.ts';
 import { redirectStatusesIn, withRedirect } from './shards.ts';
 
-/** Each node of a failure gets at least this many new operations of its kind, if the workload has them. */
+/** Each node of a failure gets at least this many new operations of its kind. They show an error that hits one in ten with 99%. */
 const sampleMin = 50;
 
 export type ProbedFailure = ProbedOutage | ProbedErrors;
@@ -39,7 +39,7 @@ export async function testDuplicates(
 	return { newAttempts, repeatedSuccesses: await repeatSuccesses(untested, run, attempts) };
 }
 
-/** Sends at most as many operations as the history has, for at most as long. */
+/** The operations go on at most as long as those of the history, or for the recovery time if the history is shorter. */
 async function sendNewOperations(
 	failures: readonly ProbedFailure[],
 	{ test, history }: RecoveringRun,
@@ -49,14 +49,17 @@ async function sendNewOperations(
 	const missing = failures.flatMap((failure) =>
 		nodesOf(failure).map((node) => ({ node, kind: failure.kind, count: sampleSizeOf(failure) })),
 	);
+	const { rate, recoveryMs } = test.options;
+	const durationMs = Math.max(recoveryMs, Math.ceil(attempts.at(-1)!.from / 1e6));
+	const countMax = Math.max(Math.ceil((rate * recoveryMs) / 1000), attempts.length);
 	const router = routerOf(history);
 	const redirects = redirectStatusesIn(attempts);
 	const sent: NewAttempt[] = [];
 	await continueWorkload({
 		limit(operations) {
-			const paced = staggerMs(1000 / test.options.rate, limit(attempts.length, operations));
-			const isDone = (): boolean => missing.every(({ count }) => count <= 0);
-			return timeLimitMs(Math.ceil(attempts.at(-1)!.from / 1e6), until(isDone, paced));
+			const paced = staggerMs(1000 / rate, limit(countMax, operations));
+			const doneAt = (now: number) => (missing.every(({ count }) => count <= 0) ? now : undefined);
+			return timeLimitMs(durationMs, endingAt(doneAt, paced));
 		},
 		onCompletion(event, node) {
 			const kind = kindOf(event, router);
@@ -137,13 +140,4 @@ function failuresOfNodes({ outages, errors }: RecoveryFacts): readonly ProbedFai
 
 function sampleSizeOf(failure: ProbedFailure): number {
 	return isOutage(failure) ? sampleMin : Math.max(sampleMin, failure.proof!.successes);
-}
-
-function until(isDone: () => boolean, generator: Generator): Generator {
-	const wrap = (rest: Generator): Generator => until(isDone, rest);
-	const self: Generator = {
-		next: (context) => (isDone() ? exhausted : rewrap(generator.next(context), wrap)),
-		update: (context, event) => updateInner(self, generator, wrap, context, event),
-	};
-	return self;
 }
