@@ -1,5 +1,5 @@
 /** Decides what probes have shown, by the new operations that followed them. See `new-operations.ts`. */
-import type { Anomaly } from '../../../model/index.ts';
+import { type Anomaly, isFinalRead } from '../../../model/index.ts';
 import { listOf } from '../../../model/support/words.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import {
@@ -35,6 +35,8 @@ const reasons = {
 		'Only repeated operations kept failing, and new ones worked after the wait. The system may store its responses or reject duplicates. A longer --recovery shows when it recovers',
 	oldOnesWork:
 		'Repeated operations end as they did at first, so the system may store its responses. The workload had no new operation of this kind',
+	noOthers:
+		'Only repeated operations show it, and the system may store its responses. The workload had no other operation of this kind',
 	duplicatesFail:
 		"Without faults, a repeated operation fails in this way too, so the probes prove nothing. Return `outcome: 'refused'` for a duplicate from the client, or pass a longer --recovery",
 } as const;
@@ -63,8 +65,9 @@ export function unlessOnlyDuplicatesFail<Failure extends ProbedFailure>(
 	if (ofNew.length > 0)
 		return bySample(failure, ofNew, (works) => (works ? cleared(reasons.newOnesWork) : accused), run);
 	const unlessAllFail = () => byFreshStart(failure, accused, () => cleared(reasons.duplicatesFail), run);
+	if (!isSampled || isFinalRead(failure.failed[0].f)) return unlessAllFail();
 	const ofOld = sampleOf(failure, repeatedSuccesses);
-	if (ofOld.length === 0) return unlessAllFail();
+	if (ofOld.length === 0) return cleared(reasons.noOthers);
 	return bySample(failure, ofOld, (works) => (works ? cleared(reasons.oldOnesWork) : unlessAllFail()), run);
 }
 

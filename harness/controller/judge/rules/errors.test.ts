@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { defineSystem, type Message, run, type TestDefinition } from '../../../../index.ts';
+import { defineSystem, type Message, replay, run, shrink, type TestDefinition } from '../../../../index.ts';
 import { fromFunction, limit, once } from '../../../generator/index.ts';
 import { type Invocation, type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
 
@@ -631,6 +631,18 @@ describe.each([
 	});
 });
 
+it('a shrunk outage of a system that stores its responses is invalid only until the bug is fixed', async () => {
+	let end = Infinity;
+	const system = failing(({ since, firstResponse }) => firstResponse ?? (between(0, end, since) && 'status 503'));
+	const found = await run({ system, seed: 1, nodes: 1, schedule: 'at 1s crash all for 10ms' });
+	const { after, run: smallest } = await shrink(found);
+	expect([after.operations, smallest.result]).toEqual([1, 'invalid']);
+	end = 20;
+	expect(reviewItemsOf((await replay(smallest)).run.verdict)).toMatchObject([
+		{ reason: expect.stringContaining('new ones worked') },
+	]);
+});
+
 describe.each([
 	[1, 'status 500'],
 	[5, 'status 500'],
@@ -705,7 +717,7 @@ it('probes a rare operation whose only attempt has failed during the recovery', 
 		return outcomeOf(() => false, { system: { ...system, workloads }, schedule: 'at 1s crash all for 10ms' });
 	};
 	expect(await until(1)).toEqual([true]);
-	expect(await until(Infinity)).toEqual([false, 'no-recovery']);
+	expect(await until(Infinity)).toEqual(['unknown', 'errors of drop without end: status 503']);
 });
 
 describe('the run without faults is the standard', () => {
