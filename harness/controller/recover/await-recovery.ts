@@ -79,8 +79,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	let restartedAt: number | undefined;
 	if (restarted.length > 0) {
 		restartedAt = cluster.clock.now();
-		await restart(cluster, restarted);
-		await wait.untilDeadline(cluster.clock.now());
+		await wait.afterRestartOf(restarted);
 	}
 	const endedAt = cluster.clock.now();
 	await wait.untilKeysAreRetried();
@@ -143,8 +142,7 @@ class RecoveryWait {
 		this.#countFromNow();
 	}
 
-	async untilDeadline(since: number = this.#dueAt): Promise<void> {
-		const { cluster, patience } = this.#run;
+	async untilDeadline(since: number = this.#dueAt, deadlineMs: number = this.#deadlineMs): Promise<void> {
 		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
 		const starting = [...this.#starting.keys()];
 		const conditions: string[] = [];
@@ -153,7 +151,7 @@ class RecoveryWait {
 		await eventually(this.#run, {
 			what: conditions.join(' and '),
 			since,
-			deadlineMs: patience?.startWaitMs ?? deadlineMsOf(this.#run, (startFactor * cluster.startNanos) / 1e6),
+			deadlineMs,
 			look: () => this.#look(),
 			isHopeless: () => this.#isBeyondBound || this.#hasUsedUpStarts || this.#isOnlyToReview,
 		});
@@ -173,6 +171,25 @@ class RecoveryWait {
 		await this.#prober.withLoad(failing, () => this.untilDeadline(this.#run.cluster.clock.now()));
 		// The load itself may have made the probes fail.
 		await this.#look();
+	}
+
+	/**
+	 * Keys get no new operations, and a node that is still recovering may store its error for a probe. So if only keys fail, the first
+	 * probe after the restart comes at the deadline.
+	 */
+	async afterRestartOf(nodes: readonly NodeId[]): Promise<void> {
+		const { cluster } = this.#run;
+		const onlyKeysFail = this.#servesAgain;
+		await restart(cluster, nodes);
+		const since = cluster.clock.now();
+		if (!onlyKeysFail) return this.untilDeadline(since);
+		await eventually(this.#run, {
+			what: 'keys to work again',
+			since,
+			deadlineMs: this.#deadlineMs,
+			look: async () => 1,
+		});
+		await this.untilDeadline(cluster.clock.now(), this.#run.test.expectedRecoveryMs);
 	}
 
 	/** A key that may be meant to fail gets some retries instead of a wait until the deadline. */
@@ -302,6 +319,11 @@ class RecoveryWait {
 	#countFromNow(): void {
 		this.#from = this.#run.cluster.clock.now();
 		for (const one of this.#outages) one.result = { ...one.result, from: this.#from, seenAt: this.#from };
+	}
+
+	get #deadlineMs(): number {
+		const { cluster, patience } = this.#run;
+		return patience?.startWaitMs ?? deadlineMsOf(this.#run, (startFactor * cluster.startNanos) / 1e6);
 	}
 
 	/** Each failure gets the whole wait. */

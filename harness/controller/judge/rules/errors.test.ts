@@ -631,6 +631,27 @@ describe.each([
 	});
 });
 
+it.each([60, 200])(
+	'some of %d keys are invalid only if they fail for good, although a node stores its errors',
+	async (keys) => {
+		const verdictUntil = async (end: number) => {
+			const system = failing(
+				({ value, since, firstResponse }) =>
+					firstResponse ?? (between(0, end, since) && (value % keys) % 5 === 0 && 'status 503'),
+			);
+			const operations = () => fromFunction((_, value) => ({ f: 'put', key: value % keys, value }));
+			const workloads = system.workloads.map((workload) => ({ ...workload, operations }));
+			const settings = { seed: 1, nodes: 1, time: '6s', schedule: 'at 5s crash all for 10ms' };
+			return (await run({ system: { ...system, workloads }, ...settings })).verdict.valid;
+		};
+		expect([await verdictUntil(9), await verdictUntil(200), await verdictUntil(Infinity)]).toEqual([
+			'unknown',
+			'unknown',
+			false,
+		]);
+	},
+);
+
 it('a shrunk outage of a system that stores its responses is invalid only until the bug is fixed', async () => {
 	let end = Infinity;
 	const system = failing(({ since, firstResponse }) => firstResponse ?? (between(0, end, since) && 'status 503'));
