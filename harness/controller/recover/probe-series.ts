@@ -14,6 +14,7 @@ import {
 	isTurnedAway,
 	kindAtNode,
 	mayBeLock,
+	type NewAttempt,
 	type RecoveryAttempt,
 	symptomOf,
 } from './attempts.ts';
@@ -38,6 +39,8 @@ export interface ProbeResult {
 export interface ProbedOutage extends Outage, ProbeResult {
 	/** How its last attempt or probe has failed. */
 	readonly last: AttemptEnd;
+	/** The probes that have not worked. */
+	readonly retries: readonly NewAttempt[];
 	/** Whether an answer has ended it, and not an ordinary failure. */
 	readonly hasAnswer: boolean;
 	/** How many rounds of probes it has got. */
@@ -77,6 +80,7 @@ export class OutageProbes {
 		this.result = {
 			...outage,
 			last,
+			retries: [],
 			seenAt: Math.max(from, last.from),
 			endedAt: undefined,
 			isConfirmed: false,
@@ -89,14 +93,15 @@ export class OutageProbes {
 	/** Asks all its nodes at once. Each round begins with another probe. */
 	round(prober: Prober, clock: Clock, done: () => void): void {
 		const beganAt = clock.now();
-		const { scope, nodes, lastServed, refusedEarlier = [], rounds, confirmations } = this.result;
+		const { scope, kind, nodes, lastServed, refusedEarlier = [], rounds, confirmations } = this.result;
 		const probes = new Set([
 			...this.#probes,
 			...(lastServed ? [lastServed] : []),
 			...(rounds === 0 ? refusedEarlier : []),
 		]);
 		const stillFailing = new Set<NodeId>();
-		let { last, isAwaited, hasAnswer, refusal } = this.result;
+		const retries = [...this.result.retries];
+		let { isAwaited, hasAnswer, refusal } = this.result;
 		let works = false;
 		// The key may have recovered between two probes, so the failed requests get one more round.
 		if (this.#answersOldRequest) isAwaited = false;
@@ -105,7 +110,7 @@ export class OutageProbes {
 			if (probe !== undefined && !works && errors < repeatedMax) {
 				prober.send(probe, node, (end) => {
 					if (refusedEarlier.includes(probe)) works ||= isServed(end);
-					else if (!this.#isOrdinary(end)) last = end;
+					else if (!this.#isOrdinary(end)) retries.push({ ...end, kind, node });
 					else if (scope === 'key' && probe === lastServed) this.#answersOldRequest = true;
 					else {
 						works = true;
@@ -120,11 +125,12 @@ export class OutageProbes {
 				});
 			} else if (--left === 0) {
 				const isConfirmed = stillFailing.size === nodes.length;
+				const last = retries.at(-1) ?? this.result.last;
 				const news = works
 					? { endedAt: clock.now(), hasAnswer, refusal }
 					: { last, isAwaited, isConfirmed, ...(isConfirmed && { seenAt: beganAt, confirmations: confirmations + 1 }) };
 				const worked = (works || this.#answersOldRequest) && { workedAt: this.result.workedAt ?? beganAt };
-				this.result = { ...this.result, ...news, ...worked, rounds: rounds + 1 };
+				this.result = { ...this.result, ...news, ...worked, retries, rounds: rounds + 1 };
 				done();
 			}
 		};

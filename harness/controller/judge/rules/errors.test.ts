@@ -1409,6 +1409,22 @@ describe.each(['status 409', 'declined'])('a last `%s`', (error) => {
 		expect(await outcomeAfterCrash(rareKey, ({ value, now }) => isRare(value) && now > 5 && error)).toEqual([true]);
 	});
 
+	describe.each(['status 500', 'status 423', 'hangs'])('that a replay has too, whose retries get `%s`', (ofRetry) => {
+		const outcomeWith = (fails: (request: Request) => boolean) =>
+			outcomeAfterCrash(rareKey, (one) => one.value === 400 && (fails(one) ? ofRetry : error));
+		const isRetry = ({ firstResponse, now }: Request): boolean => firstResponse !== undefined || now > 9;
+
+		it.each([[['n3']], [['n1', 'n2', 'n3']]])('is to review if they get it at %j after the crash', async (nodes) => {
+			const outcome = await outcomeWith((one) => nodes.includes(one.node) && one.since !== undefined && isRetry(one));
+			expect(outcome).toEqual(['unknown', expect.stringMatching(/^errors of put without end/)]);
+		});
+
+		it('is valid if they get it without faults too, or only now and then', async () => {
+			expect(await outcomeWith(({ firstResponse }) => firstResponse !== undefined)).toEqual([true]);
+			expect(await outcomeWith((one) => one.since !== undefined && isRetry(one) && one.chance(0.3))).toEqual([true]);
+		});
+	});
+
 	it('is not cleared by a replay that never serves its key', async () => {
 		const errorOf = ({ value, since }: Request) => isRare(value) && (since === undefined || value === 400) && error;
 		expect(await outcomeAfterCrash(rareKey, errorOf)).toContain(stuck);

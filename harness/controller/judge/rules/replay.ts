@@ -7,6 +7,7 @@ import type { RecordedRun } from '../../execute/execute.ts';
 import type { ReplayStep } from '../../plan/replay-script.ts';
 import type { RunSpec } from '../../plan/run-spec.ts';
 import {
+	type AttemptEnd,
 	codeOf,
 	groupBy,
 	hasFailed,
@@ -131,19 +132,24 @@ function probeTimeOf(outages: readonly ProbedOutage[], { attempts }: RecordedRun
 }
 
 /** Whether the replay has the data of the key, and never serves the request either. The key may have another id there. */
-function failsAlike(
-	{ failed, nodes, last }: ProbedOutage,
-	answers: Attempts,
-	control: RecordedRun,
-	run: RecordedRun,
-): boolean {
+function failsAlike(outage: ProbedOutage, answers: Attempts, control: RecordedRun, run: RecordedRun): boolean {
+	const { failed, nodes, last } = outage;
 	const request = failed.at(-1)!;
 	// Since the request, a node may have become a standby, or the data may have changed.
 	const hasNewReason = hasFailed(last) ? nodes.length === 1 : !isRefusedRegardlessOfData(last);
 	const codes = (hasNewReason ? [request, last] : [request]).map(codeOf);
 	const alike = answers.find((one) => codes.includes(codeOf(one)));
-	if (alike === undefined || answers.some(isServed)) return false;
+	if (alike === undefined || answers.some(isServed) || !explainsRetries(outage, answers)) return false;
 	return servesKeyOf(alike, control) || !servesKeyOf(request, run);
+}
+
+/** A request may have been refused for a good reason, while its retries meet errors or a lock. The replay must then meet these too. */
+function explainsRetries({ nodes, retries }: ProbedOutage, answers: Attempts): boolean {
+	const codes = new Set(answers.map(codeOf));
+	const isUnexplained = (retry: AttemptEnd): boolean =>
+		(hasFailed(retry) || isRefusedRegardlessOfData(retry)) && !codes.has(codeOf(retry));
+	const latest = nodes.map((node) => retries.filter((one) => one.node === node).slice(-keyRetries));
+	return !latest.some((ofNode) => ofNode.length > 0 && ofNode.every(isUnexplained));
 }
 
 function servesKeyOf(request: RecoveryAttempt, run: RecordedRun): boolean {
