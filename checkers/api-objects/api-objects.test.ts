@@ -4,6 +4,7 @@ import {
 	acceptedResult,
 	apiAnomalyTypes,
 	type CheckerResult,
+	type Fields,
 	type JsonValue,
 } from '../../harness/model/index.ts';
 import { apiObjects } from './index.ts';
@@ -738,11 +739,7 @@ describe('data that a successful response lacks', () => {
 		[
 			'stale list of items',
 			(h) => h.create(1).change(1, { color: 'blue' }).list(1).read(1, { color: 'blue' }),
-			(h) =>
-				h
-					.create(1)
-					.list(item(1, { color: 'r…' }))
-					.read(1),
+			(h) => h.create(1).change(1, { color: 'blue' }, unavailable).list(1).read(1, { color: 'blue' }),
 		],
 		[
 			'stale list of items',
@@ -757,6 +754,45 @@ describe('data that a successful response lacks', () => {
 	it('shows that writes have stopped working', async () => {
 		const { toReview } = await check((h) => h.create(1).read(1).begin('POST /items', { name: 'last' })(error));
 		expect(toReview?.map(({ behavior }) => behavior)).toContain('refusals of creations in items: unfamiliar response');
+	});
+});
+
+describe('a response that contradicts the others', () => {
+	const withoutId = { name: 'item 1', color: 'red', stock: 1 };
+	const listing = (h: ApiHistory, fields: Fields) => h.list(item(1, fields)).read(1);
+
+	it.each<[string, Steps]>([
+		['wrong id in items', (h) => h.create(1).read(1, { id: 2 })],
+		['wrong id in items', (h) => h.create(1).begin('GET /items/1')(withoutId)],
+		['list without id in items', (h) => h.create(1).list(withoutId).read(1)],
+		['wrong list of items.color', (h) => listing(h.create(1), { color: 'r…' })],
+		['wrong list of items.stock', (h) => listing(h.create(1), { stock: -9 })],
+	])('is to review unless the control run has it too: %s', async (behavior, steps) => {
+		expect((await check(steps, null)).unconfirmed).toMatchObject([{ type: 'contradicting-answer' }]);
+		expect(await toReviewOf(steps)).toEqual([behavior]);
+		expect(await toReviewOf(steps, steps)).toEqual([]);
+	});
+
+	it.each<[string, Steps]>([
+		['an id as a URL', (h) => h.create(1).read(1, { id: 'http://n1/items/1/' })],
+		[
+			'reads that never have an id',
+			(h) => h.begin('POST /items', withoutId)({ id: 1 }).begin('GET /items/1')(withoutId),
+		],
+		['a list that omits fields', (h) => h.create(1).list({ id: 1 }).read(1)],
+		[
+			'a purchase that takes effect after the list',
+			(h) =>
+				h
+					.create(1, 'item 1', 2)
+					.buy(1)
+					.buy(1, unavailable)
+					.list(item(1, { stock: 1 }))
+					.read(1, { stock: 0 }),
+		],
+	])('is not suspected in %s', async (_, steps) => {
+		const { valid, unconfirmed, toReview } = await check(steps, null);
+		expect([valid, unconfirmed, toReview]).toEqual([true, undefined, undefined]);
 	});
 });
 

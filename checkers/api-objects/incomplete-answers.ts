@@ -9,7 +9,7 @@ import {
 	responseIn,
 	truncate,
 } from '../../harness/model/index.ts';
-import { listOf } from './lists.ts';
+import { listedObjectsOf } from './listed-objects.ts';
 import { type ObjectRequest, writtenTo } from './object-requests.ts';
 import { quote } from './quote.ts';
 import type { ResourceHistory } from './resource-history.ts';
@@ -67,21 +67,13 @@ function withoutItems({ resource, lists }: ResourceHistory, objects: Objects): R
 
 /** A list may summarize its objects, so only a value that the object once had counts, or an object that was deleted. */
 function withOldItem(fields: readonly string[], history: ResourceHistory): ReviewItem | undefined {
-	const { resource, lists, requests } = history;
-	const list = lists.length === 0 || resource.requirements?.eventual ? undefined : listOf(lists.at(-1)!, history);
-	if (list === undefined) return undefined;
-	const beganAt = lists[0]!.invoked;
-	for (const [id, item] of list.items) {
-		const own = requests.filter((one) => one.id === id);
-		const read = own.at(-1);
-		const writes = own.filter(({ kind }) => kind !== 'read');
-		if (read?.kind !== 'read' || read.operation.invoked < beganAt) continue;
-		if (writes.some(({ operation }) => operation.invoked > beganAt)) continue;
+	const { resource } = history;
+	for (const { list, listed, read, writes } of listedObjectsOf(history)) {
 		const compared = read.fields === null ? resource.identifying : fields.filter((field) => field in read.fields!);
-		const old = compared.find((field) => isOldValue(field, item, read.fields, writes));
+		const old = compared.find((field) => isOldValue(field, listed, read.fields, writes));
 		if (old === undefined) continue;
 		const found = read.fields === null ? 'finds nothing' : `returns ${old} ${JSON.stringify(read.fields[old])}`;
-		const review = itemOf(`stale list of ${resource.name}`, { ...list.operation, output: item }, read, found);
+		const review = itemOf(`stale list of ${resource.name}`, list, read, found);
 		return { ...review, reason: 'A list may come from an index or a cache that is updated later' };
 	}
 	return undefined;

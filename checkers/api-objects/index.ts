@@ -15,6 +15,7 @@ import { refuseOptions } from '../shared/refuse-options.ts';
 import { verdictOf } from '../shared/verdict.ts';
 import { judgeCalls } from './calls.ts';
 import { recomputedFieldsOf } from './computed-fields.ts';
+import { contradictionsOf } from './contradictions.ts';
 import { type Classification, classificationsOf, reasonsToReview } from './control-run.ts';
 import { lostDataOf, lostFieldsOf } from './durability.ts';
 import { incompleteAnswersOf } from './incomplete-answers.ts';
@@ -91,11 +92,9 @@ function classifyViolations(
 		// A creation may need an object of another resource.
 		const lastCreation = emptied.length > 0 ? undefined : judged.lastCreation;
 		const refusals = emptied.includes(judged) ? [] : lastingRefusalsOf({ ...judged, lastCreation }, control);
-		return {
-			...judged,
-			suspicions: [...refusals, ...recomputedFieldsOf(judged, control)],
-			rulings: judged.violations.map((violation) => ({ ...ruleOn(violation), violation })),
-		};
+		const rulings = judged.violations.map((violation) => ({ ...ruleOn(violation), violation }));
+		const contradictions = contradictionsOf(judged, control, volatileFieldsIn({ ...judged, rulings }));
+		return { ...judged, rulings, suspicions: [...refusals, ...recomputedFieldsOf(judged, control), ...contradictions] };
 	});
 }
 

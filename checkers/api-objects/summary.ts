@@ -81,7 +81,7 @@ function hasLearnedAll(history: History): boolean {
 }
 
 /** The fields that have changed without a request, during learning or in the control run. */
-export function volatileFieldsIn({ resource, rulings }: ClassifiedResource): ReadonlySet<string> {
+export function volatileFieldsIn({ resource, rulings }: Omit<ClassifiedResource, 'suspicions'>): ReadonlySet<string> {
 	return new Set([...resource.volatile, ...rulings.flatMap((one) => (one.kind === 'volatile' ? one.field : []))]);
 }
 

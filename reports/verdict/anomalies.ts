@@ -49,6 +49,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['lost-data', 'The service lost all objects of a resource in a crash, and it is not declared to keep none.'],
 	['lasting-refusal', 'The system keeps declining a request that its data permits.'],
 	['lost-field', 'The service does not keep a field across a restart.'],
+	['contradicting-answer', 'A successful response contradicts the other responses of the service.'],
 	['incomplete-answer', 'A successful response lacks data that the service should have.'],
 	['nothing-checked', 'Faultline called the operations of the API, but could not check any answer against a model.'],
 	['unwritten-value', 'A read returned a value that no client had written.'],
