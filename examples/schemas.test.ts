@@ -95,17 +95,20 @@ describe('docs/schemas/campaign.schema.json', () => {
 			reason: 'The time limit passed',
 			seed: String(2n ** 64n - 1n),
 		};
+		const at = { phase: 'serving', call: 'sync', target: 'journal', occurrence: 1 } as const;
+		const fault = { node: 'n1', at, effect: 'kill' } as const;
 		for (const runs of [
 			[],
 			[valid],
 			[invalid],
+			[{ ...invalid, fault, knownBug: { title: 'it loses a write', link: 'https://example.com/1' } }],
 			[error, unknown, valid],
 			[{ ...error, nondeterministic: true as const }],
 		]) {
 			const summary = { runs, millis: 5, thresholds: defaultThresholds, missing: ['There is no blob of shard 2/3'] };
 			const json = asJson(campaignJson(summary));
 			expect(schema.safeParse(json).error).toBeUndefined();
-			for (const [what, wrong] of spoiled(json, ['project', 'reason', 'assertions'])) {
+			for (const [what, wrong] of spoiled(json, ['project', 'reason', 'assertions', 'fault', 'knownBug'])) {
 				expect(schema.safeParse(wrong).success, what).toBe(false);
 			}
 		}

@@ -20,7 +20,7 @@ import { formatSeconds } from './text/format.ts';
 import { legible } from './text/format-value.ts';
 import { stackLabel } from './text/stack-label.ts';
 import { AnomalyOperations } from './verdict/anomaly-operations.ts';
-import { explainVerdict, verdictWord } from './verdict/explain.ts';
+import { explainVerdict, knownBugSentences, verdictWord } from './verdict/explain.ts';
 import { reviewLines } from './verdict/to-review.ts';
 import { firstFound, witnessOf } from './verdict/witness.ts';
 
@@ -49,7 +49,10 @@ export function outcome(run: RunRecord): Outcome {
 	return outcomeWith({
 		...common,
 		anomaly: anomaly.kind ?? anomaly.type,
-		reason: found === undefined ? reasonWithoutAnomaly(run) : [accusation, ...loggedLines(run)].join('\n'),
+		reason:
+			found === undefined
+				? reasonWithoutAnomaly(run)
+				: [accusation, ...knownBugSentences(verdict), ...loggedLines(run)].join('\n'),
 		operations: operationLines(anomaly, operations),
 		steps: (story?.steps ?? []).map(stepLine),
 		story: story ?? null,

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { run } from '../../index.ts';
 import { registry } from '../../registry.ts';
-import { behaviorsToReview, lateItem } from '../model/index.ts';
-import { Shrinker, shrinkOne } from './shrink-failures.ts';
+import { behaviorsToReview, findingsOf, lateItem } from '../model/index.ts';
+import { firstOfEachKind, Shrinker, shrinkOne } from './shrink-failures.ts';
 import { endedRun } from './testing/runs.ts';
 
 it('reports an error of shrinking, also after its limit', async () => {
@@ -32,6 +32,16 @@ it('charges the campaign for the time that a confirmation waits', async () => {
 		return { isPaused: false, usedMs: 5 };
 	});
 	expect(tookMs).toBe(60_000);
+});
+
+it('leaves out a known bug, but not another failure with the same anomaly', () => {
+	const anomalies = [{ checker: 'store', type: 'lost-write', message: '' }];
+	const other = { ...endedRun(1), result: 'invalid', anomalies, directory: tmpdir() } as const;
+	const known = { ...other, seed: '0', knownBug: { title: 'it loses a write', link: 'https://example.com/1' } };
+	const shrinker = new Shrinker({ budgetMs: 1000 });
+	expect([known, other].map((one) => shrinker.wants({ run: one }))).toEqual([false, true]);
+	expect(firstOfEachKind([known, other])).toEqual([other]);
+	expect(findingsOf({ runs: [known, other] }).map(({ runs }) => runs)).toEqual([[known], [other]]);
 });
 
 it('gets only the longest of several delays of one kind', () => {

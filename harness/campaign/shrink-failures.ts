@@ -82,7 +82,7 @@ export class Shrinker {
 
 	/** Whether the failure is of a new kind, and the budget has time left. */
 	wants(failure: FailureOfRun): boolean {
-		return this.#leftMs > 0 && !this.#tried.has(keyOf(failure));
+		return this.#leftMs > 0 && needsCause(failure.run) && !this.#tried.has(keyOf(failure));
 	}
 
 	/**
@@ -166,10 +166,14 @@ function failuresToShrink(runs: readonly CampaignRun[]): readonly FailureOfRun[]
 	];
 }
 
+function needsCause({ result, knownBug }: CampaignRun): boolean {
+	return result === 'invalid' && knownBug === undefined;
+}
+
 /** Runs without a folder cannot be shrunk. */
 export function firstOfEachKind(runs: readonly CampaignRun[]): readonly CampaignRun[] {
 	const firsts = new Map<string, CampaignRun>();
-	for (const run of runs.filter(({ result }) => result === 'invalid').sort(comparePlanOrder)) {
+	for (const run of runs.filter(needsCause).sort(comparePlanOrder)) {
 		const isStored = run.directory !== null && existsSync(run.directory);
 		if (isStored && !firsts.has(kindOfFailure(run))) firsts.set(kindOfFailure(run), run);
 	}

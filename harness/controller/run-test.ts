@@ -4,10 +4,12 @@ import { storyOf } from '../explain/tell-story.ts';
 import {
 	contactsOf,
 	hasFailure,
+	knownBugOf,
 	learn,
 	maskError,
 	programTraitsOf,
 	type RunRecord,
+	serversOf,
 	type TestOptions,
 	traitsOf,
 	type Verdict,
@@ -184,6 +186,8 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 	const { system, workload, runtime, nemeses, mutant, seed } = spec.options;
 	const valid = worst(Object.values(checkers).map((result) => result.valid));
 	if ('idle' in end && end.missedDamage !== undefined && valid !== false) throw end.missedDamage;
+	const bugs = serversOf(run.test.program).flatMap(({ knownBugs = [] }) => knownBugs);
+	const knownBug = knownBugOf(bugs, checkers, run);
 	return {
 		valid,
 		system,
@@ -198,6 +202,7 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 		...('idle' in end && end.idle.length > 0 && { nemesesWithoutTarget: end.idle }),
 		...(unsimulated.length > 0 && { unsimulated }),
 		checkers,
+		...(knownBug && { knownBug }),
 		millis: Math.round(performance.now() - startedAt),
 	};
 }

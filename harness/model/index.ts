@@ -409,6 +409,7 @@ export { ControlRunError, type SuspectedRun } from './system/control-run.ts';
 export { defineSystem } from './system/define-system.ts';
 export type { FinalCheckContext } from './system/final-check.ts';
 export { type FinalCheck, finalChecksOf, type NamedFinalCheck } from './system/final-check.ts';
+export { type BugEvidence, type KnownBug, knownBugOf } from './system/known-bug.ts';
 export { assertSystemFields } from './system/known-fields.ts';
 export {
 	type Learn,

@@ -75,6 +75,7 @@ export function describeFindings(summary: CampaignSummary, options: TerminalOpti
 function titleOf({ result, run, runs, item }: CampaignFinding): string {
 	if (item !== undefined) return reviewTitle(item);
 	if (result === 'error') return run.nondeterministic ? 'Not deterministic' : 'Could not run';
+	if (run.knownBug !== undefined) return `Known bug: ${run.knownBug.title}`;
 	const anomaly = mainAnomaly(run);
 	if (anomaly === undefined) return result === 'unknown' ? 'No verdict' : 'Invalid';
 	if (anomaly.behavior !== undefined) return `Forbidden: ${anomaly.behavior}`;

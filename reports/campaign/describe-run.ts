@@ -28,14 +28,15 @@ export function describeResult({
 	anomalies,
 	nondeterministic,
 	fault,
-}: Pick<CampaignRun, 'result' | 'reason' | 'anomalies' | 'nondeterministic' | 'fault'>): string {
+	knownBug,
+}: Pick<CampaignRun, 'result' | 'reason' | 'anomalies' | 'nondeterministic' | 'fault' | 'knownBug'>): string {
 	if (result === 'valid') return 'valid';
 	const found = [
 		...new Set(anomalies.map(({ type, kind = type, behavior = kind, checker }) => `${behavior} (${checker})`)),
 	];
 	const words = result === 'invalid' && found.length > 0 ? found.join(', ') : (reason ?? '').split('\n', 1).join('');
 	const error = nondeterministic === true ? 'not deterministic' : 'could not run';
-	const name = result === 'error' ? error : result;
+	const name = result === 'error' ? error : knownBug === undefined ? result : 'invalid, a known bug';
 	const cause = fault === undefined ? '' : `, after ${describeTriggeredFault(fault)}`;
 	return escapeControl(`${words === '' ? name : `${name}: ${words}`}${cause}`);
 }

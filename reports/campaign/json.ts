@@ -36,6 +36,8 @@ export interface CampaignFailure {
 	readonly replay: string;
 	/** The fault at the earliest fault point that shows it, if it was found at a fault point. */
 	readonly fault?: FaultAtPoint;
+	/** See `Verdict`. */
+	readonly knownBug?: CampaignRun['knownBug'];
 	/** The reason for a missing verdict. */
 	readonly reason?: string;
 }
@@ -121,9 +123,10 @@ function failuresOf(run: CampaignRun): CampaignFailure[] {
 }
 
 function failure(run: CampaignRun, kind: Pick<CampaignFailure, 'checker' | 'type'>): CampaignFailure {
-	const { project, system, workload, nemeses, mutant, runtime, directory, replay, fault } = run;
+	const { project, system, workload, nemeses, mutant, runtime, directory, replay, fault, knownBug } = run;
 	const number = Number(run.seed);
 	const seed = Number.isSafeInteger(number) ? number : run.seed;
 	const where = { system, workload, nemeses, mutant, runtime, seed };
-	return { ...(project !== null && { project }), ...where, ...kind, dir: directory, replay, ...(fault && { fault }) };
+	const cause = { ...(fault && { fault }), ...(knownBug && { knownBug }) };
+	return { ...(project !== null && { project }), ...where, ...kind, dir: directory, replay, ...cause };
 }

@@ -23,7 +23,14 @@ export function explainVerdict(run: RunRecord): string {
 	const operations = `${formatCount(ok + fail + info)} operation${ok + fail + info === 1 ? '' : 's'}`;
 	const injected = faults.filter(({ type }) => type === 'inject').length;
 	const during = injected === 0 ? '' : ` during ${formatCount(injected)} fault${injected === 1 ? '' : 's'}`;
-	return `Clients ran ${operations}${during}. ${conclusionOf(verdict)}`;
+	return [`Clients ran ${operations}${during}.`, conclusionOf(verdict), ...knownBugSentences(verdict)].join(' ');
+}
+
+/** The sentences that name a known bug. Empty if the verdict has none. */
+export function knownBugSentences({ knownBug }: Verdict): readonly string[] {
+	return knownBug === undefined
+		? []
+		: [`The run has the symptoms of a known bug: ${knownBug.title}.`, `See ${knownBug.link}`];
 }
 
 function conclusionOf(verdict: Verdict): string {

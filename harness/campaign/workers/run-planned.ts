@@ -285,6 +285,7 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 		tested: testedIn(run),
 		traceHash: verdict.traceHash,
 		anomalies: anomaliesOf(verdict),
+		...(verdict.knownBug && { knownBug: verdict.knownBug }),
 		...(toReview.length > 0 && { toReview }),
 		...(verdict.unsimulated && { unsimulated: verdict.unsimulated }),
 		...(run.assertions && { assertions: run.assertions }),

@@ -187,7 +187,17 @@ export interface Verdict {
 	readonly checkers: { readonly [name: string]: CheckerResult };
 	/** If the run is not valid: the first logged error that ordinary operation does not have, and the most frequent one, as sentences. */
 	readonly loggedErrors?: readonly string[];
+	/** Set if known bugs of a built-in server explain all anomalies. */
+	readonly knownBug?: KnownBugReference;
 	readonly millis: number;
+}
+
+/** Names a known bug of a built-in server. */
+export interface KnownBugReference {
+	/** What happens, as a sentence without its period. */
+	readonly title: string;
+	/** The URL of a report or of the fix. */
+	readonly link: string;
 }
 
 /**

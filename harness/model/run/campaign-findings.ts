@@ -58,7 +58,8 @@ export function findingKeysOf(run: CampaignRun): readonly string[] {
 
 /** A key that is equal for runs that fail in the same way. Each repro is of a kind of its own. */
 export function kindOfFailure(run: CampaignRun): string {
-	const { options, result, fault, mix } = run;
+	const { options, result, fault, mix, knownBug } = run;
+	if (knownBug !== undefined) return JSON.stringify([subjectKey(run), knownBug.title]);
 	const group = fault && groupOf({ fault, type: '' });
 	return JSON.stringify([subjectKey(run), result, whatFailed(run), group, options.scenario && mix]);
 }

@@ -1,5 +1,5 @@
 import type { UnsimulatedCall } from '../checker/unsimulated.ts';
-import type { ReviewItem } from '../checker/verdict.ts';
+import type { KnownBugReference, ReviewItem } from '../checker/verdict.ts';
 import type { FaultAtPoint } from '../fault/fault-point.ts';
 import type { ReachedAssertions } from '../node/assertions.ts';
 import type { FaultPointReport, TrialBatch } from './fault-point-search.ts';
@@ -127,6 +127,8 @@ export interface CampaignRun extends Omit<PlannedRun, 'batch' | 'repeats' | 'sto
 	/** `null` if the runtime is not deterministic, or if there is no verdict. */
 	readonly traceHash: string | null;
 	readonly anomalies: readonly CampaignAnomaly[];
+	/** See `Verdict`. */
+	readonly knownBug?: KnownBugReference;
 	/** Absent if the test could not run. */
 	readonly tested?: Tested;
 	/** The behaviors that the user has neither allowed nor forbidden. Absent if there are none. */

@@ -1,7 +1,8 @@
 import type { JetStreamClient, NatsError, StoredMsg, StreamAPI } from 'nats';
 import { hasErrorCode, noMessage, noResponders, noStream } from './errors.ts';
 
-const name = 'bucket';
+/** The stream of the workload `store`. */
+export const bucketName = 'bucket';
 
 /**
  * A stream that works like a key-value bucket with a history of one: each key has a subject with one message, and a
@@ -17,11 +18,11 @@ export class Bucket {
 	}
 
 	async put(key: string, value: string): Promise<void> {
-		const publish = () => this.#publisher.publish(`${name}.${key}`, value);
+		const publish = () => this.#publisher.publish(`${bucketName}.${key}`, value);
 		await publish().catch(async (error: NatsError) => {
 			// No stream has received the message.
 			if (error.code !== noResponders) throw error;
-			await this.#streams.add({ name, subjects: [`${name}.*`], max_msgs_per_subject: 1 });
+			await this.#streams.add({ name: bucketName, subjects: [`${bucketName}.*`], max_msgs_per_subject: 1 });
 			await publish();
 		});
 	}
@@ -32,21 +33,21 @@ export class Bucket {
 	}
 
 	async get(key: string): Promise<string | null> {
-		return (await this.#last(`${name}.${key}`))?.string() || null;
+		return (await this.#last(`${bucketName}.${key}`))?.string() || null;
 	}
 
 	/** Removes the markers, as `nats kv compact` does. */
 	async purgeDeletes(): Promise<void> {
-		const { state } = await this.#streams.info(name, { subjects_filter: `${name}.*` });
+		const { state } = await this.#streams.info(bucketName, { subjects_filter: `${bucketName}.*` });
 		for (const filter of Object.keys(state.subjects ?? {})) {
 			const last = await this.#last(filter);
-			if (last?.data.length === 0) await this.#streams.purge(name, { filter, seq: last.seq + 1 });
+			if (last?.data.length === 0) await this.#streams.purge(bucketName, { filter, seq: last.seq + 1 });
 		}
 	}
 
 	async #last(subject: string): Promise<StoredMsg | undefined> {
 		try {
-			return await this.#streams.getMessage(name, { last_by_subj: subject });
+			return await this.#streams.getMessage(bucketName, { last_by_subj: subject });
 		} catch (error) {
 			if (hasErrorCode(error, noMessage) || hasErrorCode(error, noStream)) return undefined;
 			throw error;

@@ -37,6 +37,19 @@ describeInSimulation(nats, () => {
 		expect(verdict.checkers['set-full']?.anomalies).toMatchObject([{ type: expect.stringContaining('duplicate') }]);
 	});
 
+	it('names a known bug only if the log shows its cause', async () => {
+		const store = { ...options, workload: 'store', nodes: 1, time: '500ms' };
+		const crash = 'at 400ms crash n1 for 10ms';
+		const kill = 'when n1 reaches "serving rename jetstream/$G/streams/bucket/meta.inf": kill';
+		const known = await run({ ...store, system: nats, schedule: `${kill}; ${crash}` });
+		expect(known.verdict).toMatchObject({ valid: false, knownBug: { title: expect.stringContaining('checksum') } });
+
+		const system = damagedAtStart(nats, 'n1', 'rm -rf /data/jetstream/*G/streams/bucket');
+		const other = await run({ ...store, system, schedule: crash });
+		expect(other.verdict.checkers['store']?.anomalies[0]?.type).toBe('lost-write');
+		expect(other.verdict.knownBug).toBeUndefined();
+	});
+
 	it('is accused if its sequence numbers begin again', async () => {
 		const system = damagedAtStart(nats, 'n1', 'rm -rf /data/jetstream/*G/streams/store/msgs');
 		const { verdict } = await run({ ...options, system, nodes: 1, schedule: 'at 500ms crash n1 for 100ms' });

@@ -1,4 +1,5 @@
 import type { Address, Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
+import { failedStartWith } from '../shared/failed-start.ts';
 import { connect, disconnect } from './connection.ts';
 import { createIndex, createTable } from './statements.ts';
 
@@ -41,6 +42,13 @@ export function postgresqlServer(settings: PostgresqlSettings): ServerProgram {
 		// In the simulation all nodes begin with the same files, so replicas need no base backup.
 		setup: () => asOwner(`set -e\n${enterFolder}${initialize}`),
 		clonesSetup: true,
+		knownBugs: [
+			{
+				title: 'the server never starts again after a kill while it writes the file of a prepared transaction',
+				link: 'https://postgr.es/c/4b9009105',
+				explains: failedStartWith(/FATAL: +incorrect size of file "pg_twophase\//),
+			},
+		],
 		documentedExits: [
 			// The server does not repeat a recovery that has failed, for example on a disk error:
 			// `PostmasterStateMachine` in src/backend/postmaster/postmaster.c

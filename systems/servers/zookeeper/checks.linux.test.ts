@@ -17,6 +17,12 @@ describeInSimulation(zookeeper, () => {
 		});
 	});
 
+	it('has a known bug if it loses its first snapshot', async () => {
+		const system = damagedAtStart(zookeeper, 'n1', 'rm -f /data/state/version-2/snapshot.*');
+		const { verdict } = await run({ ...options, system, time: '500ms', schedule: 'at 400ms crash n1 for 10ms' });
+		expect(verdict).toMatchObject({ valid: false, knownBug: { title: expect.stringContaining('first snapshot') } });
+	});
+
 	it('has wrong digests and zxids if it loses its snapshots and both ends of its log', async () => {
 		const damage = 'cd /data/state/version-2 && rm snapshot.[1-9a-f]* log.1 && truncate -s 2000 log.*';
 		const { verdict } = await run({ ...options, system: damagedAtStart(zookeeper, 'n1', damage) });

@@ -1,0 +1,40 @@
+import { type Anomaly, type BugEvidence, type KnownBug, restartedBy } from '../../../harness/model/index.ts';
+import { bucketName } from './bucket.ts';
+import { streamName } from './program.ts';
+
+/** The anomalies that a missing stream causes. */
+const withoutStream: readonly string[] = ['lost-write', 'lost-element', 'no-recovery', 'failed-action'];
+const bucketOperations: readonly string[] = ['put', 'delete', 'get', 'compact'];
+
+export const natsBugs: readonly KnownBug[] = [
+	{
+		title: 'a purged subject has an older value again after a kill',
+		link: 'https://github.com/nats-io/nats-server/issues/8505',
+		explains: isBackAfterPurge,
+	},
+	{
+		title: 'a stream is missing after a kill between the writes of its metadata and their checksum',
+		link: 'https://github.com/kunalgoesbyken/seedfall/blob/01f0fd9ecb54b1647f9756284b3c87ed161a5361/docs/findings/nats-stream-meta-checksum-crash.md',
+		explains: isOfSkippedStream,
+	},
+];
+
+/** A deletion was missed after a purge of its marker and a restart. */
+function isBackAfterPurge({ type, missed }: Anomaly, { history, faults }: BugEvidence): boolean {
+	if (type !== 'stale-value' || missed === undefined) return false;
+	const deletion = history.operation(missed.change);
+	const read = history.operation(missed.by);
+	const restarts = faults.filter((event) => event.time < read.completedAt && restartedBy(event).length > 0);
+	const purge = [...history.operations()].find(({ f, completed }) => f === 'compact' && completed > deletion.invoked);
+	return deletion.f === 'delete' && purge !== undefined && restarts.some(({ time }) => time > purge.invokedAt);
+}
+
+/** A cluster repairs the stream from any server that still has it. */
+function isOfSkippedStream({ type, operations }: Anomaly, { history, logs }: BugEvidence): boolean {
+	if (!withoutStream.includes(type)) return false;
+	const isOfBucket = operations.some((index) => bucketOperations.includes(history.operation(index).f));
+	const stream = isOfBucket ? bucketName : streamName;
+	const isRefusal = (line: string): boolean =>
+		/Missing stream checksum file|checksums do not match/.test(line) && line.includes(`/streams/${stream}/meta.`);
+	return [...logs().values()].every((lines) => lines.some(isRefusal));
+}
