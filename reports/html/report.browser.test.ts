@@ -399,6 +399,17 @@ describe.runIf(hasBrowser)('a report in a browser', () => {
 		expect([...problems, ...requests]).toEqual([]);
 	});
 
+	it('fits a narrow screen if its summary has a long word', async () => {
+		const run = staleRead();
+		const knownBug = { title: 'it loses a write', link: `https://example.com/${'a'.repeat(200)}` };
+		const { page } = await open({ ...run, verdict: { ...run.verdict, knownBug } });
+		expect(await page.locator('.summary').textContent()).toContain(knownBug.link);
+		await page.setViewportSize({ width: 390, height: 800 });
+		await expect
+			.poll(() => page.evaluate('document.documentElement.scrollWidth - document.documentElement.clientWidth'))
+			.toBe(0);
+	});
+
 	it('runs no injected script and sends no request, even if the escaping failed', async () => {
 		let arrived = 0;
 		const server = createServer((_, response) => {
