@@ -4,7 +4,9 @@ import type { Replacements } from './replacements.ts';
 import { currentWorld, type World } from './world.ts';
 
 /** The global under which Node.js keeps the connection pool of `fetch`, an undici `Agent`. */
-const globalDispatcher = Symbol.for('undici.globalDispatcher.1');
+const globalDispatcher = Symbol.for('undici.globalDispatcher.2');
+/** The only such global up to Node.js 22. From Node.js 26 on, it is a wrapper of the pool. */
+const legacyGlobalDispatcher = Symbol.for('undici.globalDispatcher.1');
 
 interface Target {
 	readonly hostname: string;
@@ -38,7 +40,7 @@ function createDispatcher(): object {
 	// Node.js loads undici, and creates the global pool on the first use of one of its classes. A minifier may delete a
 	// bare reference.
 	Reflect.get(globalThis, 'Response');
-	const pool: object = Reflect.get(globalThis, globalDispatcher);
+	const pool: object = Reflect.get(globalThis, globalDispatcher) ?? Reflect.get(globalThis, legacyGlobalDispatcher);
 	const Agent = pool.constructor as new (options: object) => object;
 	return new Agent({ connect: open, headersTimeout: 0, bodyTimeout: 0 });
 }
