@@ -112,8 +112,8 @@ class JspiExecution implements Execution {
 }
 
 function createEngine(): Engine {
-	// On by default from Node 24.20.
-	setFlagsFromString('--experimental-wasm-jspi');
+	// It is on by default from Node 24.20, and later versions reject the flag.
+	if (!('promising' in WebAssembly)) setFlagsFromString('--experimental-wasm-jspi');
 	const context: Context = createContext({}, { microtaskMode: 'afterEvaluate' });
 	// A handler from another context would run in the queue of that context.
 	const api = runInContext(
