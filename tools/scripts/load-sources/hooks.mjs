@@ -2,6 +2,7 @@
 // imported function into a lookup, and transforms all sources again in each run.
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 
 const root = new URL('../../../', import.meta.url).href;
@@ -28,12 +29,12 @@ export function resolve(specifier, context, next) {
 	return next(new URL(path, root).href, context);
 }
 
-export async function load(url, context, next) {
+export function load(url, context, next) {
 	if (!isSource(url)) return next(url, context);
-	return { format: 'module', shortCircuit: true, source: await compiled(fileURLToPath(url)) };
+	return { format: 'module', shortCircuit: true, source: compiled(fileURLToPath(url)) };
 }
 
-async function compiled(file) {
+function compiled(file) {
 	const text = readFileSync(file, 'utf8');
 	const all = { ...options, loader: file.endsWith('x') ? 'tsx' : 'ts', sourcefile: file };
 	const cached =
@@ -44,8 +45,7 @@ async function compiled(file) {
 	try {
 		return readFileSync(cached, 'utf8');
 	} catch {
-		const { transform } = await import('esbuild');
-		const { code } = await transform(text, all);
+		const { code } = createRequire(import.meta.url)('esbuild').transformSync(text, all);
 		store(cached, code);
 		return code;
 	}
