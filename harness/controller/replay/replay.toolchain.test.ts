@@ -3,6 +3,7 @@ import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 import { afterAll, describe, expect, it } from 'vitest';
+import { hasNodeVersions, nodeOfVersion, nodeVersions } from '../../runtimes/fixtures/node-versions.ts';
 import { withRequire } from '../../runtimes/shared/host/user-code.ts';
 
 /** Prints the seed, the trace hash and a hash of the history, for Raft with a swarm of faults. */
@@ -43,21 +44,14 @@ async function bundleProgram(): Promise<void> {
 	});
 }
 
-const node24 = ['-y', '-p', 'node@24', 'node'];
-const hasNode24 = (await execa('npx', [...node24, '--version'], { reject: false, timeout: 120_000 })).stdout.startsWith(
-	'v24',
-);
-const required = process.env['FAULTLINE_REQUIRE_NODE_24'] === '1';
-if (!hasNode24) console.log('Node 24 is not available from the npm registry: the comparison with it is skipped');
-
-describe('the same seed', () => {
-	it.skipIf(!hasNode24 && !required)('gives the same trace hash and history, in two runs and on Node 24', async () => {
+describe.skipIf(!(await hasNodeVersions()))('the same seed', () => {
+	it('gives the same trace hash and history, in two runs and on each version of Node', async () => {
 		await bundleProgram();
 		const first = await execa(process.execPath, [file]);
-		const second = await execa(process.execPath, [file]);
-		const on24 = await execa('npx', [...node24, file]);
 		expect(first.stdout.split('\n')).toHaveLength(6);
-		expect(second.stdout).toBe(first.stdout);
-		expect(on24.stdout).toBe(first.stdout);
+		for (const version of nodeVersions) {
+			const { stdout } = await execa(await nodeOfVersion(version), [file]);
+			expect(stdout, `Node ${version}`).toBe(first.stdout);
+		}
 	});
 });

@@ -4,8 +4,9 @@ import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasNodeVersions, nodeOfVersion } from '../../fixtures/node-versions.ts';
 import { withRequire } from '../../shared/host/user-code.ts';
-import { compileGo, hasGo, hasNode24, node24 } from './fixtures/toolchains.ts';
+import { compileGo, hasGo } from './fixtures/toolchains.ts';
 
 /** Runs a Go program on each engine that this version of Node has, and prints the answers and the trace hash of each. */
 const program = `
@@ -37,7 +38,7 @@ const program = `
 	process.exit();
 `;
 
-const canRun = hasGo && (await hasNode24());
+const canRun = hasGo && (await hasNodeVersions());
 
 describe.skipIf(!canRun)('the engines', () => {
 	let module: string;
@@ -59,10 +60,10 @@ describe.skipIf(!canRun)('the engines', () => {
 	}, 300_000);
 	afterAll(() => rmSync(dirname(script), { recursive: true, force: true }));
 
-	it('run a program identically, on Node 20 and 24', async () => {
-		const here = await execa(process.execPath, [script, module]);
-		const on24 = await execa('npx', [...node24, script, module]);
-		const runs = [here, on24].flatMap(({ stdout }) => stdout.split('\n').map((line) => JSON.parse(line)));
+	it('run a program identically, on Node 20 and 26', async () => {
+		const on20 = await execa(await nodeOfVersion(20), [script, module]);
+		const on26 = await execa(await nodeOfVersion(26), [script, module]);
+		const runs = [on20, on26].flatMap(({ stdout }) => stdout.split('\n').map((line) => JSON.parse(line)));
 		expect(runs.map(({ engine }) => engine).slice(-2)).toEqual(['GoProgram', 'JspiProgram']);
 		// Its sign may change during a run, when V8 compiles the program anew.
 		expect(runs[0].answers.at(-1)).toEqual(['NaN', 'NaN', false, false]);

@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isolatedNode } from '../../../../systems/maelstrom/testing/schedules.ts';
+import { hasNodeVersions } from '../../fixtures/node-versions.ts';
 import { WasiBatchRunner } from './fixtures/batch-runner.ts';
 import { type LanguageProgram, languagePrograms } from './fixtures/languages.ts';
 import type { WasiOutcome } from './fixtures/run-batches.ts';
-import { hasNode24 } from './fixtures/toolchains.ts';
 
-const canRun = languagePrograms.length > 0 && (await hasNode24());
+const canRun = languagePrograms.length > 0 && (await hasNodeVersions());
 /** Runs of each correct program. `FAULTLINE_RUNS=500` runs more of them. */
 const runCount = Number(process.env['FAULTLINE_RUNS'] ?? 1);
 
@@ -37,7 +37,7 @@ describe.skipIf(!canRun)('programs for WASI, in virtual time', () => {
 					seeds: version === 'correct' ? runCount : 1,
 				})),
 			);
-			for (const [i, outcome] of (await runner.run(batches, 24)).entries()) {
+			for (const [i, outcome] of (await runner.run(batches, 26)).entries()) {
 				outcomes.set(batches[i]!.definition.system, outcome);
 			}
 		},

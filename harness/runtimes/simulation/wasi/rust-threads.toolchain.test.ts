@@ -2,11 +2,12 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { hasNodeVersions } from '../../fixtures/node-versions.ts';
 import { buildProgram } from './build/build-program.ts';
 import { WasiBatchRunner } from './fixtures/batch-runner.ts';
-import { canCompile, hasNode24 } from './fixtures/toolchains.ts';
+import { canCompile } from './fixtures/toolchains.ts';
 
-const canRun = (await canCompile('Rust')) && (await hasNode24());
+const canRun = (await canCompile('Rust')) && (await hasNodeVersions());
 
 describe.skipIf(!canRun)('a Rust program that starts a thread', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-thread-'));
@@ -21,7 +22,7 @@ describe.skipIf(!canRun)('a Rust program that starts a thread', () => {
 			output: join(folder, 'thread.wasm'),
 		});
 		const definition = { system: file, workload: 'echo', nodes: 1, nemesis: 'none', time: '1s' };
-		await expect(runner.run([{ definition, seeds: 1 }], 24)).rejects.toThrow(
+		await expect(runner.run([{ definition, seeds: 1 }], 26)).rejects.toThrow(
 			/n\d trapped: unreachable\. The end of its log:.*failed to spawn thread/s,
 		);
 	});

@@ -2,10 +2,11 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { hasNodeVersions, nodeVersions } from '../../fixtures/node-versions.ts';
 import { buildProgram } from './build/build-program.ts';
 import { WasiBatchRunner } from './fixtures/batch-runner.ts';
 import type { WasiBatch } from './fixtures/run-batches.ts';
-import { hasGo, hasNode24 } from './fixtures/toolchains.ts';
+import { hasGo } from './fixtures/toolchains.ts';
 
 const sources = join(import.meta.dirname, '../../../../systems/maelstrom/testing/executables/go');
 const workloads = ['broadcast', 'unique-ids', 'g-counter', 'lin-kv', 'kafka'] as const;
@@ -13,7 +14,7 @@ const workloads = ['broadcast', 'unique-ids', 'g-counter', 'lin-kv', 'kafka'] as
 const seeds = Number(process.env['FAULTLINE_RUNS'] ?? 1);
 const common = { time: '2s', recovery: '500ms', rate: 20 } as const;
 
-describe.skipIf(!hasGo || !(await hasNode24()))('ten Go programs', () => {
+describe.skipIf(!hasGo || !(await hasNodeVersions()))('ten Go programs', () => {
 	const folder = mkdtempSync(join(tmpdir(), 'faultline-trace-hashes-'));
 	const durableSet = join(folder, 'durable-set.wasm');
 	const runner = new WasiBatchRunner();
@@ -28,7 +29,7 @@ describe.skipIf(!hasGo || !(await hasNode24()))('ten Go programs', () => {
 		await buildProgram(join(import.meta.dirname, 'fixtures/durable-set'), { output: durableSet });
 	}, 300_000);
 
-	it('give the same trace hashes on Node 20, 22 and 24, and twice', { timeout: 300_000 * seeds }, async () => {
+	it('give the same trace hashes on each version of Node, and twice', { timeout: 300_000 * seeds }, async () => {
 		const batches: WasiBatch[] = [
 			...workloads.map((workload) => ({ system: `${join(folder, workload)}.wasm correct`, workload })),
 			...['broadcast', 'lin-kv'].map((workload) => ({ system: `${join(folder, workload)}.wasm buggy`, workload })),
@@ -40,12 +41,10 @@ describe.skipIf(!hasGo || !(await hasNode24()))('ten Go programs', () => {
 			})),
 		].map((definition) => ({ definition: { ...definition, ...common }, seeds, goesOn: true }));
 		expect(batches).toHaveLength(10);
-		const hashesOn = async (version?: 22 | 24) =>
+		const hashesOn = async (version?: number) =>
 			(await runner.run(batches, version)).map(({ traceHashes }) => traceHashes);
 		const first = await hashesOn();
 		expect(new Set(first.flat()).size).toBe(10 * seeds);
-		expect(await hashesOn()).toEqual(first);
-		expect(await hashesOn(22)).toEqual(first);
-		expect(await hashesOn(24)).toEqual(first);
+		for (const version of nodeVersions) expect(await hashesOn(version), `Node ${version}`).toEqual(first);
 	});
 });
