@@ -63,7 +63,7 @@ function* framesOf(walk: Walk): Iterable<CapturedFrame> {
 	if (node !== undefined) yield* nodeFrames({ memory, node, root: thread.process.root, gaps, isInCall }, last);
 	if (java !== undefined && last !== undefined) {
 		const bytecode = last === first ? thread.tracee.get(registers.r13) : undefined;
-		yield* javaFrames({ memory, java, root: thread.process.root, gaps, isInCall, bytecode }, last);
+		yield* javaFrames({ memory, java, gaps, isInCall, bytecode }, last);
 	}
 }
 

@@ -8,6 +8,8 @@ import { CodeModule } from './code-module.ts';
 export interface LoadedModule {
 	readonly module: CodeModule;
 	readonly file: CodeFile;
+	/** Where the tracer finds the file. The machine may have it at another path than the host. */
+	readonly path: string;
 	/** What to add to an address of the ELF file. */
 	readonly bias: number;
 }
@@ -86,6 +88,6 @@ function load(process: Process, mapping: Mapping): LoadedModule | undefined {
 	mapping.loaded =
 		bias === undefined
 			? undefined
-			: { module, bias, file: { path: process.hostPathOf(path), name, ...module.version } };
+			: { module, bias, path: root + path, file: { path: process.hostPathOf(path), name, ...module.version } };
 	return mapping.loaded;
 }

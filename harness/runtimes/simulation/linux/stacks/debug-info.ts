@@ -84,6 +84,8 @@ export function shortName(demangled: string): string {
 			.replaceAll(/(?<=\w|::)(?<!operator)<[^<>]*>/g, '')
 			.replaceAll(/(?<!operator|\.)\([^()]*\)( const)?/g, '');
 	}
+	// Rust's v0 mangling puts the type of a method in angle brackets.
+	name = name.replace(/^<([\w:]+)>(?=::)/, '$1');
 	// The name of a template begins with its result type.
 	return /^<|<impl |operator /.test(name) ? name : name.replace(/^.* (?=\S)/, '').replace(/::$/, '');
 }

@@ -8,11 +8,13 @@ import { type FrameRule, framePointerRule } from './unwind-table.ts';
 /** Offsets in `pcHeader` and `_func`. */
 const header = { count: 8, textStart: 24, names: 32, units: 40, files: 48, values: 56, functions: 64, sizeof: 72 };
 const func = { name: 4, stackSizes: 16, files: 20, lines: 24, tableCount: 28, unit: 32 } as const;
-/** What differs between Go 1.18 and 1.20, by their magic numbers: offsets in `_func`, `moduledata` and `inlinedCall`. */
-const versions = new Map([
-	[0xfffffff0, { flags: 37, tables: 40, gofunc: 304, inlined: { name: 12, parent: 16, sizeof: 20 } }],
-	[0xfffffff1, { flags: 41, tables: 44, gofunc: 320, inlined: { name: 4, parent: 8, sizeof: 16 } }],
-]);
+const from120 = { magic: 0xfffffff1, flags: 41, tables: 44, inlined: { name: 4, parent: 8, sizeof: 16 } };
+/** Offsets in `_func`, `moduledata` and `inlinedCall`, by the first minor version of Go that has them. */
+const versions = [
+	{ since: 18, magic: 0xfffffff0, flags: 37, tables: 40, gofunc: 304, inlined: { name: 12, parent: 16, sizeof: 20 } },
+	{ ...from120, since: 20, gofunc: 320 },
+	{ ...from120, since: 27, gofunc: 344 },
+];
 const moduleData = { names: 8, text: 176 } as const;
 /** `PCDATA_InlTreeIndex` and `FUNCDATA_InlTree` */
 const inlinedIndexes = 2;
@@ -25,7 +27,7 @@ const keepsFramePointer = /^(runtime\.(asmcgocall|nanotime1)|time\.now)$/;
 const interrupts = /^runtime\.(asyncPreempt|sigpanic0?)$/;
 const inliningMax = 32;
 
-type Version = NonNullable<ReturnType<typeof versions.get>>;
+type Version = (typeof versions)[number];
 
 /** Go's own table of functions and lines, which a stripped executable has too. Source: `runtime/symtab.go`. */
 export class GoTable {
@@ -41,18 +43,21 @@ export class GoTable {
 	/** Returns undefined unless the file was built by Go 1.18 or later. */
 	static of(elf: ElfFile): GoTable | undefined {
 		const section = elf.section('.gopclntab') ?? elf.section('.data.rel.ro.gopclntab');
-		const table = section && elf.read(section);
-		const version = table && table.length >= header.sizeof ? versions.get(table.readUInt32LE(0)) : undefined;
-		return section && table && version && new GoTable(elf, table, section.address, version);
+		if (section === undefined) return undefined;
+		const table = elf.read(section);
+		const build = elf.read(elf.section('.go.buildinfo') ?? { from: 0, to: 0 }).toString('latin1');
+		const minor = Number(/go1\.(\d+)/.exec(build)?.[1] ?? Number.POSITIVE_INFINITY);
+		const magic = table.length >= header.sizeof ? table.readUInt32LE(0) : undefined;
+		const version = versions.findLast((one) => one.magic === magic && one.since <= minor);
+		return version && new GoTable(elf, table, section.address, version, build);
 	}
 
-	private constructor(elf: ElfFile, table: Buffer, address: number, version: Version) {
+	private constructor(elf: ElfFile, table: Buffer, address: number, version: Version, build: string) {
 		this.#table = table;
 		this.#address = address;
 		this.#version = version;
 		this.#data = elf.section('.go.module') ?? elf.section('.noptrdata');
 		this.#likelyText = numberAt(table, header.textStart) || (elf.section('.text')?.address ?? 0);
-		const build = elf.read(elf.section('.go.buildinfo') ?? { from: 0, to: 0 }).toString('latin1');
 		this.#mainModule = /\nmod\t([^\t]+)\t/.exec(build)?.[1];
 	}
 

@@ -16,11 +16,10 @@ export class HotSpot {
 	readonly #layout: ReadonlyMap<string, number>;
 	readonly #bias: number;
 
-	/** @param root where the tracer finds the files of the process */
-	constructor(memory: MemorySnapshot, java: LoadedModule, root: string) {
+	constructor(memory: MemorySnapshot, java: LoadedModule) {
 		this.memory = memory;
 		this.#bias = java.bias;
-		this.#layout = layouts.get(java.module) ?? readLayout(memory, java, root);
+		this.#layout = layouts.get(java.module) ?? readLayout(memory, java);
 		layouts.set(java.module, this.#layout);
 		this.version = memory.int(this.#bias + this.offset('Abstract_VM_Version::_vm_major_version'));
 	}
@@ -74,8 +73,8 @@ export class HotSpot {
 	}
 }
 
-function readLayout(memory: MemorySnapshot, { bias, file }: LoadedModule, root: string): ReadonlyMap<string, number> {
-	const symbols = readSymbols(root + file.path, 'dynsym').startingWith('gHotSpotVM');
+function readLayout(memory: MemorySnapshot, { bias, path }: LoadedModule): ReadonlyMap<string, number> {
+	const symbols = readSymbols(path, 'dynsym').startingWith('gHotSpotVM');
 	const global = (name: string): number => memory.pointer(bias + symbols.get(`gHotSpotVM${name}`)!.address);
 	const layout = new Map<string, number>();
 	for (const kind of ['Struct', 'Type']) {

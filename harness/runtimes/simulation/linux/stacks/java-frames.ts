@@ -10,8 +10,6 @@ import { framePointerRule } from './unwind-table.ts';
 export interface JavaWalk {
 	readonly memory: MemorySnapshot;
 	readonly java: LoadedModule;
-	/** Where the tracer finds the files of the process. */
-	readonly root: string;
 	readonly gaps: Set<string>;
 	/** Otherwise the innermost method has not stored its position. */
 	readonly isInCall: boolean;
@@ -32,8 +30,8 @@ const inliningMax = 32;
  * @param first the innermost frame in generated code
  */
 export function* javaFrames(walk: JavaWalk, first: NativeFrame): Iterable<SourceFrame> {
-	const { memory, java, root, gaps, isInCall, bytecode } = walk;
-	const jvm = new HotSpot(memory, java, root);
+	const { memory, java, gaps, isInCall, bytecode } = walk;
+	const jvm = new HotSpot(memory, java);
 	if (!knownVersions.includes(jvm.version)) {
 		gaps.add('Faultline cannot read the stacks of this Java, only those of versions 17, 21 and 25.');
 		return;

@@ -14,6 +14,7 @@ import { fileURLToPath } from 'node:url';
 import { execa } from 'execa';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
 import { addSecretVariables, describeStack, framesToShow } from '../../../../model/index.ts';
+import { hasNodeVersions, nodeOfVersion, nodeVersions } from '../../../fixtures/node-versions.ts';
 import { python, whyNoPython } from '../fixtures/python.ts';
 import { runPrograms } from '../fixtures/run-programs.ts';
 import { type ResolvedStack, StackResolver } from './stack-resolver.ts';
@@ -36,6 +37,8 @@ function lacks(command: string): boolean {
 	if (pathOf(command) === undefined) console.log(`A test of stacks is skipped: there is no ${command}`);
 	return pathOf(command) === undefined;
 }
+
+const hasNodes = await hasNodeVersions();
 
 let builds = 0;
 async function build(compiler: string, ...args: readonly string[]): Promise<string> {
@@ -74,7 +77,7 @@ function linesOf(file: string, inner: string, outer: string): string {
 const shown = (stack: ResolvedStack | undefined): string | undefined => describeStack(stack?.frames, 2);
 
 describe.skipIf(whyNoPython)('the stack of a call', () => {
-	const others = ['3.9.18', '3.10.13', '3.12.1', '3.13.0'].map(
+	const others = ['3.9.18', '3.10.13', '3.12.1', '3.13.0', '3.14', '3.15'].map(
 		(version) => `${homedir()}/.pyenv/versions/${version}/bin/python`,
 	);
 
@@ -113,9 +116,12 @@ describe.skipIf(whyNoPython)('the stack of a call', () => {
 		expect(shown(stack)).toBe(linesOf('store.rs', 'store::Store::save', 'store::put'));
 	});
 
-	it.each([[[]], [['--always-sparkplug']]])('has the lines of Node.js with %j', async (flags) => {
-		const [stack] = await stacksOf([process.execPath, ...flags, fixture('store.mjs')]);
-		expect(shown(stack)).toBe(linesOf('store.mjs', 'save', 'put'));
+	it.skipIf(!hasNodes).each(nodeVersions)('has the lines of Node.js %i, interpreted and compiled', async (version) => {
+		const node = await nodeOfVersion(version);
+		for (const flags of [[], ['--always-sparkplug']]) {
+			const [stack] = await stacksOf([node, ...flags, fixture('store.mjs')]);
+			expect(shown(stack)).toBe(linesOf('store.mjs', 'save', 'put'));
+		}
 	});
 
 	it('says why an asynchronous call of Node.js has no line', async () => {

@@ -6,7 +6,7 @@ import type { MemorySnapshot } from './memory-snapshot.ts';
 import { callerOf, type NativeFrame } from './native-frames.ts';
 import { originInNode } from './origins.ts';
 import { readSource } from './source-lines.ts';
-import { readSymbols, type Symbols } from './symbols.ts';
+import { readSymbols } from './symbols.ts';
 import { framePointerRule } from './unwind-table.ts';
 import { type V8Constants, V8Heap } from './v8-heap.ts';
 import { positionOf, type V8Frame } from './v8-positions.ts';
@@ -22,12 +22,15 @@ export interface NodeWalk {
 }
 
 interface V8Build {
+	/** The major version, or 0 if it has no symbol. */
+	readonly version: number;
 	readonly constants: V8Constants;
 	readonly bytecodeSizes: Buffer | undefined;
 }
 
-/** The minor versions of V8 that the tests cover have these numbers of bytes before the bytecodes: Node.js 20, and 22 and 24. */
-const knownHeaders = [54, 64];
+/** The major versions of V8 in Node.js 20 to 26. Its metadata does not describe all that changes between versions. */
+const knownVersions = [11, 12, 13, 14];
+const versionSymbol = '_ZN2v88internal7Version6major_E';
 const framesMax = 128;
 /** From this number on, the names of a scope's variables are in one hash table. */
 const inlinedNamesMax = 75;
@@ -44,12 +47,12 @@ const sources = new WeakMap<LoadedModule, Map<string, string | undefined>>();
  */
 export function* nodeFrames(walk: NodeWalk, first: NativeFrame | undefined): Iterable<CapturedFrame> {
 	const { memory, gaps } = walk;
-	const { constants, bytecodeSizes } = buildOf(walk);
-	if (constants.get('TaggedSize') !== 8 || !knownHeaders.includes(constants.get('class_BytecodeArray__data') ?? 0)) {
-		gaps.add('Faultline cannot read the stacks of this Node.js, only those of versions 20 to 24.');
+	const { version, constants, bytecodeSizes } = buildOf(walk);
+	if (constants.get('TaggedSize') !== 8 || !knownVersions.includes(version)) {
+		gaps.add('Faultline cannot read the stacks of this Node.js, only those of versions 20 to 26.');
 		return;
 	}
-	const heap = new V8Heap(memory, constants);
+	const heap = new V8Heap(memory, constants, version);
 	let count = 0;
 	for (const frame of first === undefined ? [] : functionFrames(heap, first)) {
 		const script = heap.field(
@@ -135,16 +138,22 @@ function lineAt(source: string, position: number): number {
 	return line;
 }
 
-function buildOf({ memory, node: { module, bias, file }, root }: NodeWalk): V8Build {
+function buildOf({ memory, node: { module, bias, path } }: NodeWalk): V8Build {
 	let build = builds.get(module);
 	if (build === undefined) {
-		const exported = readSymbols(root + file.path, 'dynsym');
+		const exported = readSymbols(path, 'dynsym');
 		const constants = [...exported.startingWith('v8dbg_')].map(
 			([name, { address }]) => [shortNameOf(name), memory.int(address + bias)] as const,
 		);
-		const sizesIn = (symbols: Symbols) => symbols.startingWith(sizesSymbol).get(sizesSymbol);
-		const sizes = sizesIn(exported) ?? sizesIn(readSymbols(root + file.path, 'symtab'));
-		build = { constants: new Map(constants), bytecodeSizes: sizes && memory.bytes(sizes.address + bias, sizes.size) };
+		const symbol = (name: string) =>
+			exported.startingWith(name).get(name) ?? readSymbols(path, 'symtab').startingWith(name).get(name);
+		const version = symbol(versionSymbol);
+		const sizes = symbol(sizesSymbol);
+		build = {
+			version: version === undefined ? 0 : memory.int(version.address + bias),
+			constants: new Map(constants),
+			bytecodeSizes: sizes && memory.bytes(sizes.address + bias, sizes.size),
+		};
 		builds.set(module, build);
 	}
 	return build;

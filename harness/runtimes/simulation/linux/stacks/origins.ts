@@ -16,7 +16,7 @@ const interpreters: readonly (readonly [RegExp, string])[] = [
 	[/^lib(coreclr|System\.Native)\.so$/, '.NET'],
 	[/^(ba|da|z)sh$/, 'shell scripts'],
 	[/^(deno|bun)$/, 'Deno and Bun'],
-	[/^(libpypy.*|(lib)?python[\d.]*[dmt]?(\.so.*)?)$/, 'this Python, only those of CPython 3.9 to 3.13'],
+	[/^(libpypy.*|(lib)?python[\d.]*[dmt]?(\.so.*)?)$/, 'this Python, only those of CPython 3.9 to 3.15'],
 ];
 
 export function unreadLanguageOf(module: string): string | undefined {

@@ -48,6 +48,8 @@ const layouts: Readonly<Record<number, Layout>> = {
 	},
 	12: { ...from312, heads: [40, 72], threadId: 136, toFrame: [56, 0], lines: { table: 136, first: 68, bytecode: 192 } },
 	13: { ...from312, threadId: 152, toFrame: [72], lines: { table: 136, first: 68, bytecode: 200 } },
+	14: { ...from312, threadId: 152, toFrame: [72], lines: { table: 136, first: 68, bytecode: 208 } },
+	15: { ...from312, threadId: 176, toFrame: [72], lines: { table: 136, first: 68, bytecode: 208 } },
 };
 const debugOffsets = { interpreters: 40, threads: 72 } as const;
 const nextThread = 8;
@@ -62,7 +64,7 @@ const nameLengthMax = 512;
 export const isKnownPython = (minor: number): boolean => minor in layouts;
 
 /**
- * The interpreter frames of a thread of CPython 3.9 to 3.13, the innermost first.
+ * The interpreter frames of a thread of CPython 3.9 to 3.15, the innermost first.
  *
  * @param runtime the address of `_PyRuntime`
  * @param threadId the thread's `pthread_t`
@@ -98,7 +100,9 @@ function threadState(memory: MemorySnapshot, layout: Layout, runtime: number, th
 
 /** Returns undefined for the frames that the interpreter inserts where C calls Python. */
 function readFrame(memory: MemorySnapshot, minor: number, layout: Layout, frame: number): PythonFrame | undefined {
-	const code = memory.pointer(frame + layout.frame.code);
+	// From 3.14 on, the pointer is a `_PyStackRef`, which has a tag in its two lowest bits.
+	const reference = memory.pointer(frame + layout.frame.code);
+	const code = reference - (reference % 4);
 	// The type's name is in `ob_type->tp_name`.
 	if (memory.text(memory.pointer(memory.pointer(code + 8) + 24), 5) !== 'code') return undefined;
 	const textOf = (field: number): string => readText(memory, layout, memory.pointer(code + field));

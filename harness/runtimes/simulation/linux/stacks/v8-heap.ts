@@ -8,10 +8,13 @@ export type V8Constants = ReadonlyMap<string, number>;
 /** Reads objects of V8 without pointer compression. Its methods throw if an object is not what the caller expects. */
 export class V8Heap {
 	readonly memory: MemorySnapshot;
+	/** The major version of V8. */
+	readonly version: number;
 	readonly #constants: V8Constants;
 
-	constructor(memory: MemorySnapshot, constants: V8Constants) {
+	constructor(memory: MemorySnapshot, constants: V8Constants, version: number) {
 		this.memory = memory;
+		this.version = version;
 		this.#constants = constants;
 	}
 

@@ -37,7 +37,7 @@ export function positionOf(heap: V8Heap, frame: V8Frame, bytecodeSizes: Buffer |
 	const table = heap.byteArray(heap.field(bytecode, heap.has('class_BytecodeArray__wrapper') ? 24 : 32));
 	return offset === undefined || offset < 0 || offset >= length || table === undefined
 		? undefined
-		: lookUp(table, offset);
+		: lookUp(table, offset, heap.version);
 }
 
 /** The first three fields of a `Code`. In baseline code, one has the bytecode, and the next one the table of its offsets. */
@@ -62,15 +62,14 @@ function offsetInBaseline(heap: V8Heap, code: number, pc: number, bytecode: Buff
 }
 
 /** Source: `source-position-table.cc` and `source-position.h`. */
-function lookUp(table: Buffer, offset: number): number | undefined {
+function lookUp(table: Buffer, offset: number, version: number): number | undefined {
 	const reader = new BufferReader(table, 0);
-	const next = (): number => fromZigzag(reader.leb());
 	let found: number | undefined;
 	// The first entry may be for the function's entry, at the offset -1.
 	for (let at = -1, position = 0; reader.at < table.length; ) {
-		const step = next();
-		at += step < 0 ? -step - 1 : step;
-		position += next();
+		// The distance to the next entry also has flags: one in its lowest bit, and two from V8 14 on.
+		at += reader.leb() >> (version >= 14 ? 2 : 1);
+		position += fromZigzag(reader.leb());
 		if (at > offset) break;
 		found = Math.floor(position / 2) - 1;
 	}
