@@ -17,7 +17,7 @@ jobs:
       matrix: { shard: [1, 2, 3] }
     runs-on: ubuntu-latest
     # The tests use the servers and the C compiler of Debian 12.
-    container: { image: 'node:20-bookworm', options: --init --privileged --shm-size 4g -v /var/lib/docker }
+    container: { image: 'node:26-bookworm', options: --init --privileged --shm-size 4g -v /var/lib/docker }
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v4
@@ -27,7 +27,7 @@ jobs:
   # The README's two commands, on a host that has only Node and git.
   first-steps:
     strategy:
-      matrix: { node: [20, 22, 24] }
+      matrix: { node: [20, 22, 24, 26] }
     runs-on: ubuntu-latest
     container: { image: 'node:${{ matrix.node }}-slim', options: --init }
     timeout-minutes: 15

@@ -16,7 +16,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       # The run number gives each night new seeds.
       - run: |
@@ -32,6 +32,6 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 20, cache: npm }
+        with: { node-version: 26, cache: npm }
       - run: npm ci
       - run: FAULTLINE_FUZZ=100000 FAULTLINE_FUZZ_RUNS=100000 npx vitest run checkers --test-timeout 3600000

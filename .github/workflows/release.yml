@@ -7,7 +7,7 @@ permissions: { contents: read }
 jobs:
   package:
     runs-on: ubuntu-latest
-    container: { image: 'node:20-bookworm', options: --init --privileged --shm-size 4g -v /var/lib/docker }
+    container: { image: 'node:26-bookworm', options: --init --privileged --shm-size 4g -v /var/lib/docker }
     timeout-minutes: 90
     # `id-token` lets npm record which commit and workflow made the package.
     permissions: { contents: read, id-token: write }
@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/toolchains
       - uses: actions/setup-node@v4
-        with: { node-version: 20, registry-url: 'https://registry.npmjs.org' }
+        with: { node-version: 26, registry-url: 'https://registry.npmjs.org' }
       - name: The tag names the version of package.json, and the changelog describes it
         run: |
           version=$(node -p "require('./package.json').version")

@@ -10,7 +10,7 @@ jobs:
   site:
     runs-on: ubuntu-latest
     # Debian's servers are the versions that docs/bugs-found.md names.
-    container: { image: 'node:22-bookworm', options: --privileged --shm-size 4g -v /var/lib/docker }
+    container: { image: 'node:26-bookworm', options: --privileged --shm-size 4g -v /var/lib/docker }
     timeout-minutes: 60
     permissions: { contents: read, pages: write, id-token: write }
     environment: { name: github-pages, url: '${{ steps.deploy.outputs.page_url }}' }

@@ -45,7 +45,7 @@ function jobOf({ argument, setup }: InitTarget, folder: string, { packages, mana
 ${defaults}    steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
-        with: { node-version: 22 }
+        with: { node-version: 26 }
 ${steps.map((step) => `      - run: ${step}\n`).join('')}      - if: github.event_name != 'schedule'
         run: ${campaign} --seeds 1..63 --budget 10m --reporter list,html,junit,github
       # The run number gives each night new seeds.

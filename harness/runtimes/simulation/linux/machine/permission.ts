@@ -24,7 +24,7 @@ const containerOptions = ['seccomp=unconfined', 'systempaths=unconfined'] as con
 /** Runs a command in a container that may simulate Linux programs, with the current folder. */
 export function containerCommand(command: string): string {
 	const options = ['--rm', '-it', ...containerOptions.map((option) => `--security-opt ${option}`), '--shm-size 4g'];
-	return `docker run ${options.join(' ')} -v "$PWD:/project" -w /project node:22 ${command}`;
+	return `docker run ${options.join(' ')} -v "$PWD:/project" -w /project node:26 ${command}`;
 }
 
 /** Settings that forbid regular users what a machine needs, with the value that permits it. */

@@ -7,7 +7,7 @@ it('accepts Linux with x86-64', () => {
 
 it.each(['darwin', 'win32'] as const)('names the way through a container on %s', (platform) => {
 	expect(whyWrongPlatform({ platform, arch: 'x64' })).toContain(
-		'`docker run --rm -it --security-opt seccomp=unconfined --security-opt systempaths=unconfined --shm-size 4g -v "$PWD:/project" -w /project node:22 npx faultline …`',
+		'`docker run --rm -it --security-opt seccomp=unconfined --security-opt systempaths=unconfined --shm-size 4g -v "$PWD:/project" -w /project node:26 npx faultline …`',
 	);
 });
 
