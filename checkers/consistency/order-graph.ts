@@ -127,7 +127,7 @@ function anyCycle(edges: readonly Edge[]): readonly Edge[] {
 	const met = new Set<number>();
 	for (; at !== undefined && !met.has(at); at = before.get(at)!.from) met.add(at);
 	const cycle: Edge[] = [];
-	for (const end = at; at !== undefined && (cycle.length === 0 || at !== end); ) {
+	for (const end = at; at !== undefined && (cycle.length === 0 || at !== end);) {
 		const edge = before.get(at)!;
 		cycle.push(edge);
 		at = edge.from;
@@ -137,7 +137,7 @@ function anyCycle(edges: readonly Edge[]): readonly Edge[] {
 
 function walkBack(cameBy: readonly (Edge | undefined)[], from: number, to: number): Edge[] {
 	const path: Edge[] = [];
-	for (let at = to; at !== from; ) {
+	for (let at = to; at !== from;) {
 		const edge = cameBy[at]!;
 		path.push(edge);
 		at = edge.from;

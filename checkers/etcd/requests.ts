@@ -80,8 +80,7 @@ export type Event = {
 };
 
 export type EtcdChange =
-	| { readonly put: string; readonly value?: JsonValue; readonly create?: boolean }
-	| { readonly delete: string };
+	{ readonly put: string; readonly value?: JsonValue; readonly create?: boolean } | { readonly delete: string };
 
 export function isWriting({ do: steps = [], else: others = [] }: Transaction): boolean {
 	return [...steps, ...others].some((step) => !('range' in step));

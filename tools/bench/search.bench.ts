@@ -78,7 +78,7 @@ async function runCampaign(program: Program, cwd: string): Promise<MeasuredCampa
 	const cpuMs = measureProcessTree();
 	const campaign = execa(process.execPath, [...command, ...program.campaign, ...limits], { cwd, env, reject: false });
 	const samples = [{ atMs: Date.now(), cpuSeconds: 0 }];
-	for (let hasEnded = false; !hasEnded && samples.at(-1)!.cpuSeconds < secondsMax; ) {
+	for (let hasEnded = false; !hasEnded && samples.at(-1)!.cpuSeconds < secondsMax;) {
 		hasEnded = (await Promise.race([campaign, sleep(pollMs)])) !== undefined;
 		samples.push({ atMs: Date.now(), cpuSeconds: cpuMs(false) / 1000 });
 	}

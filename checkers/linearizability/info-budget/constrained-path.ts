@@ -155,7 +155,7 @@ class LabelSearch {
 
 	#usedBy(label: number): Int32Array {
 		const used = new Int32Array(this.#cost.length);
-		for (let link = this.#uses[label]!; link >= 0; ) {
+		for (let link = this.#uses[label]!; link >= 0;) {
 			const [bound, before] = this.#links[link] as readonly [number, number];
 			used[bound]!++;
 			link = before;

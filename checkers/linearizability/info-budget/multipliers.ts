@@ -47,7 +47,7 @@ export function cheapestToEnd({ layers, edgesOf, to, uses }: Paths, cost: Float6
 	togo[end] = 0;
 	for (let layer = layers.length - 2; layer >= 0; layer--) {
 		// Within a layer, edges may form cycles, because one crashed write can undo another. So iterate to a fixed point.
-		for (let hasChanged = true; hasChanged; ) {
+		for (let hasChanged = true; hasChanged;) {
 			hasChanged = false;
 			for (let node = layers[layer + 1]! - 1; node >= layers[layer]!; node--) {
 				let best = togo[node]!;
@@ -70,7 +70,7 @@ export function cheapestToEnd({ layers, edgesOf, to, uses }: Paths, cost: Float6
 export function usedByCheapest({ edgesOf, to, uses }: Paths, cost: Float64Array, togo: Float64Array): Int32Array {
 	const used = new Int32Array(cost.length);
 	const end = togo.length - 1;
-	for (let node = 0; node !== end; ) {
+	for (let node = 0; node !== end;) {
 		let edge = edgesOf[node]!;
 		for (; ; edge++) {
 			const use = uses[edge]!;

@@ -211,7 +211,7 @@ export class Kernel {
 	/** The moves of the order that a depth-first search found, from the last one backwards, each with its front. */
 	*movesBackwards(): Generator<{ readonly move: number; readonly front: number }> {
 		let move = this.#exports.lastMove.value as number;
-		for (let id = this.#exports.lastConfiguration.value as number; id !== 0; ) {
+		for (let id = this.#exports.lastConfiguration.value as number; id !== 0;) {
 			const fields = new Int32Array(this.#exports.memory.buffer, this.#exports.configuration(id), 8);
 			yield { move, front: fields[0]! };
 			id = fields[5]!;

@@ -89,7 +89,7 @@ function walk(moves: readonly Move[], start: WitnessStart, dead: SearchDeadEnd, 
 	}
 
 	function placeReads(): void {
-		for (let again = true; again; ) {
+		for (let again = true; again;) {
 			const possible = pending().filter(
 				({ operationClass }) => model.isReadOnly(operationClass) && model.step(currentState(), operationClass) !== -1,
 			);

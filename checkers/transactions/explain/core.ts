@@ -15,7 +15,7 @@ export function smallestCore(problem: IsolationProblem, fails: (part: IsolationP
 	if (pair !== undefined) return pair;
 	let core = partOf(problem, membersOf(problem));
 	let chunks = 2;
-	for (let trials = 0; core.recorded.count > 1 && trials < trialsMax; ) {
+	for (let trials = 0; core.recorded.count > 1 && trials < trialsMax;) {
 		const { count } = core.recorded;
 		const size = Math.ceil(count / chunks);
 		let isSmaller = false;

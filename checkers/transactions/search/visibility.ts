@@ -176,7 +176,7 @@ function collect(
 	to: number,
 ): Constraint {
 	const all: Constraint[number][] = [];
-	for (let at = from; at !== to; ) {
+	for (let at = from; at !== to;) {
 		const [transaction, unless] = next.get(at) as readonly [number, Constraint];
 		all.push(...unless);
 		at = transaction;

@@ -9,9 +9,7 @@ import {
 } from '../../model/index.ts';
 
 export type TrialResult =
-	| { readonly kind: 'valid' }
-	| Invalid
-	| { readonly kind: 'undecided'; readonly reason: string };
+	{ readonly kind: 'valid' } | Invalid | { readonly kind: 'undecided'; readonly reason: string };
 
 /** A trial with an anomaly, or else with a behavior to review. The search for its earliest cause is the same. */
 export interface Invalid {

@@ -70,7 +70,7 @@ export class Journal {
 	#write(line: CampaignLine): void {
 		const bytes = Buffer.from(toLine(line));
 		guard(this.#file, () => {
-			for (let written = 0; written < bytes.length; ) written += writeSync(this.#descriptor, bytes, written);
+			for (let written = 0; written < bytes.length;) written += writeSync(this.#descriptor, bytes, written);
 		});
 	}
 }

@@ -114,7 +114,7 @@ export class FaultPointSearches implements Search {
 	async #try(search: FaultPointSearch, planned: PlannedRun, phase: CampaignJob['phase']): Promise<Partial<Tried>> {
 		const state = this.#state;
 		const suspects: CampaignRun[] = [];
-		for (let cpuMs = 0; ; ) {
+		for (let cpuMs = 0; ;) {
 			const announced = this.#announced.get(search) ?? [];
 			const batch = { ...planned.batch!, announced };
 			const executed = await state.execute(phase, { ...planned, batch }, state.leftMs);

@@ -12,7 +12,7 @@ function stepOf(f: string, from: number, to: number): ReplayStep {
 function servedIn(steps: readonly ReplayStep[], endOf: (sent: string, served: readonly string[]) => End): string[] {
 	const served: string[] = [];
 	const script = replayScript(steps, undefined);
-	for (let next = script.next(); !next.done; ) {
+	for (let next = script.next(); !next.done;) {
 		const { invocation, thread = 0 } = next.value;
 		const sent = `${invocation.f} ${thread}`;
 		const end = endOf(sent, served);

@@ -208,7 +208,7 @@ export function makeOwnFolder(wanted: string): string {
 /** `write` may write only a part of the text, for example if the disk is nearly full. */
 function writeWhole(descriptor: number, text: string): void {
 	const bytes = Buffer.from(text);
-	for (let written = 0; written < bytes.length; ) written += writeSync(descriptor, bytes, written);
+	for (let written = 0; written < bytes.length;) written += writeSync(descriptor, bytes, written);
 }
 
 /**

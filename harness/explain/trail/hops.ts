@@ -74,7 +74,7 @@ export function markJobs(hops: readonly Hop[], jobs: ReadonlyMap<string, Operati
 	const groups = new Map<string, Row[]>();
 	for (const row of rowsInOrder(hops)) append(groups, `${row.item === undefined} ${row.hop.shape}`, row);
 	const open = new Set(groups.values());
-	for (let before = Infinity; open.size < before; ) {
+	for (let before = Infinity; open.size < before;) {
 		before = open.size;
 		for (const group of open) if (marker.mark(group)) open.delete(group);
 	}

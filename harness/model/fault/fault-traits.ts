@@ -3,15 +3,7 @@ import type { FaultEvent, FaultKind } from './fault.ts';
 
 /** The families of faults. */
 export type FaultFamily =
-	| 'network'
-	| 'connection'
-	| 'process'
-	| 'clock'
-	| 'disk'
-	| 'traitor'
-	| 'membership'
-	| 'operator'
-	| 'load';
+	'network' | 'connection' | 'process' | 'clock' | 'disk' | 'traitor' | 'membership' | 'operator' | 'load';
 
 /** What the controller, the judge and the search need to know about a kind of fault. */
 export interface FaultTraits {

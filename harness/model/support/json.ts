@@ -3,12 +3,7 @@
  * not let you assign an `interface` to it.
  */
 export type JsonValue =
-	| null
-	| boolean
-	| number
-	| string
-	| readonly JsonValue[]
-	| { readonly [field: string]: JsonValue };
+	null | boolean | number | string | readonly JsonValue[] | { readonly [field: string]: JsonValue };
 
 /** `T` with `never` in the place of everything that JSON cannot hold, such as a function, a `Map` or a `bigint`. */
 type JsonParts<T> = T extends JsonValue

@@ -24,7 +24,7 @@ const lengthMax = 0xff_ffff;
 
 /** The complete packets of a stream. */
 export function* packetsOf(bytes: Buffer): Generator<MysqlPacket, undefined> {
-	for (let start = 0; start + 4 <= bytes.length; ) {
+	for (let start = 0; start + 4 <= bytes.length;) {
 		const length = bytes.readUIntLE(start, 3);
 		if (length === lengthMax) undecodable();
 		const end = start + 4 + length;

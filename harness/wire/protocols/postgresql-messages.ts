@@ -17,7 +17,7 @@ export interface PostgresqlColumn {
 
 /** The complete messages of a stream, from an offset on. */
 export function* messagesOf(bytes: Buffer, offset: number): Generator<PostgresqlMessage, undefined> {
-	for (let start = offset; start + 5 <= bytes.length; ) {
+	for (let start = offset; start + 5 <= bytes.length;) {
 		const type = String.fromCharCode(bytes[start]!);
 		const length = bytes.readInt32BE(start + 1);
 		if (length < 4 || !/\w/.test(type)) undecodable();

@@ -85,5 +85,4 @@ export interface Unfinished extends MessageBody {
 export type DriverMessage = Work | TaskDone | Submit | Unfinished;
 export type ExecutorMessage = Assigned | TaskDoneOk | Shuffle;
 export type DriverReply =
-	| { readonly type: 'submitted' }
-	| { readonly type: 'unfinished-jobs'; readonly jobs: readonly string[] };
+	{ readonly type: 'submitted' } | { readonly type: 'unfinished-jobs'; readonly jobs: readonly string[] };

@@ -21,8 +21,7 @@ const log = 'log';
 
 /** A record of the log: an accepted request, or a committed transaction. */
 type LogRecord =
-	| readonly ['accept', request: string]
-	| readonly ['commit', writes: readonly (readonly [string, JsonValue])[]];
+	readonly ['accept', request: string] | readonly ['commit', writes: readonly (readonly [string, JsonValue])[]];
 
 /** A transaction that is running. */
 export interface Transaction {

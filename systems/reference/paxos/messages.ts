@@ -29,15 +29,7 @@ export type Snapshot = {
 };
 
 export type PeerMessage =
-	| Prepare
-	| PromiseMessage
-	| Accept
-	| Accepted
-	| Heartbeat
-	| HeartbeatOk
-	| Reject
-	| CatchUp
-	| Learn;
+	Prepare | PromiseMessage | Accept | Accepted | Heartbeat | HeartbeatOk | Reject | CatchUp | Learn;
 
 /** Phase 1a, for all slots from `from` on. */
 export interface Prepare extends MessageBody {

@@ -94,8 +94,7 @@ export interface ChangeServers extends MessageBody {
 }
 
 export type ClientReply =
-	| KvReply
-	| { readonly type: 'add_server_ok' | 'remove_server_ok'; readonly voters: readonly NodeId[] };
+	KvReply | { readonly type: 'add_server_ok' | 'remove_server_ok'; readonly voters: readonly NodeId[] };
 
 export type Entry = {
 	readonly index: number;

@@ -5,8 +5,7 @@ export type Step = readonly ['r', key: string, value: null] | Write | ForcedNo;
 
 /** A write of a transaction: a new value, or a new last element of a list. */
 export type Write =
-	| readonly ['w', key: string, value: JsonValue]
-	| readonly ['append', key: string, element: JsonValue];
+	readonly ['w', key: string, value: JsonValue] | readonly ['append', key: string, element: JsonValue];
 
 /** Makes the participant vote No. */
 export type ForcedNo = readonly ['vote-no', key: string, value: null];
@@ -72,9 +71,7 @@ export interface ReadLog extends MessageBody {
 export type ClientRequest = Begin | Execute | Commit | GiveUp | ReadLog;
 
 export type ClientReply =
-	| Omit<BeginOk, keyof MessageBody | 'type'>
-	| Omit<ExecuteOk, keyof MessageBody | 'type'>
-	| ErrorBody;
+	Omit<BeginOk, keyof MessageBody | 'type'> | Omit<ExecuteOk, keyof MessageBody | 'type'> | ErrorBody;
 
 export type Decision = 'commit' | 'abort';
 export type Vote = 'yes' | 'no';

@@ -59,8 +59,7 @@ function balanceIn(value: JsonValue): number {
 
 /** A step of Elle's transactions: `['append', key, element]`, `['w', key, value]` or `['r', key, null]`. */
 export type MicroOperation =
-	| readonly ['append' | 'w', key: string, value: JsonValue]
-	| readonly ['r', key: string, value: null];
+	readonly ['append' | 'w', key: string, value: JsonValue] | readonly ['r', key: string, value: null];
 
 function* microOperations(operations: readonly MicroOperation[]): Script {
 	const done: JsonValue[] = [];

@@ -49,7 +49,7 @@ export class Link {
 		this.acknowledged(received);
 		if (number > this.#received) this.#early.set(number, payload);
 		const inTurn: Payload[] = [];
-		for (let next = this.#early.get(this.#received + 1); next !== undefined; ) {
+		for (let next = this.#early.get(this.#received + 1); next !== undefined;) {
 			this.#early.delete(++this.#received);
 			inTurn.push(next);
 			next = this.#early.get(this.#received + 1);

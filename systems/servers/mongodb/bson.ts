@@ -48,7 +48,7 @@ function encodeValue(value: BsonValue): readonly [type: number, ...Uint8Array[]]
 /** The document that begins at `start`. Throws for a type that it does not know. */
 export function decode(bytes: Buffer, start = 0): Document {
 	const document: Record<string, BsonValue> = {};
-	for (let at = start + 4; bytes[at] !== 0; ) {
+	for (let at = start + 4; bytes[at] !== 0;) {
 		const end = bytes.indexOf(0, at + 1);
 		const [value, size] = decodeValue(bytes.readUInt8(at), bytes, end + 1);
 		document[bytes.toString('utf8', at + 1, end)] = value;

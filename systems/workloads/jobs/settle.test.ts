@@ -11,7 +11,7 @@ async function settle(chargesAt: (ms: number) => unknown, mailsAt?: (ms: number)
 	};
 	const eventually: ClientContext['eventually'] = async ({ look, limitMs = 0 }, done) => {
 		const wait = new Eventually(limitMs, time * 1e6);
-		for (let pause: number | undefined = 0; pause !== undefined; ) {
+		for (let pause: number | undefined = 0; pause !== undefined;) {
 			await sleep(Math.ceil(pause / 1e6));
 			pause = wait.afterLook(await new Promise(look), time * 1e6, time * 1e6);
 		}

@@ -18,7 +18,7 @@ const options = { nodeCount: 1, concurrency: 1, rate: 50 };
 function operationsOf(first: Generator, seed: number, count: number, fails = (_index: number) => false): Invocation[] {
 	const context = { time: 0, freeProcesses: [0], processes: [0], concurrency: 1, random: createRandom(`${seed}`, 'g') };
 	const operations: Invocation[] = [];
-	for (let generator = first; operations.length < count; ) {
+	for (let generator = first; operations.length < count;) {
 		const next = generator.next(context);
 		if (next.type !== 'operation') break;
 		const { invocation } = next.operation;

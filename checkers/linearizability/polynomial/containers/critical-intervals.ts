@@ -76,7 +76,7 @@ export function coveringValues(
 	last: number,
 ): number[] {
 	const chosen: number[] = [];
-	for (let gap = first; gap <= last; ) {
+	for (let gap = first; gap <= last;) {
 		let best = NONE;
 		for (const value of values) {
 			if (from[value]! > gap || to[value]! < gap) continue;

@@ -95,7 +95,7 @@ class FreeGaps {
 	next(gap: number): number {
 		let free = gap;
 		while (this.#next[free] !== free) free = this.#next[free]!;
-		for (let one = gap; one !== free; ) {
+		for (let one = gap; one !== free;) {
 			const after = this.#next[one]!;
 			this.#next[one] = free;
 			one = after;

@@ -226,7 +226,7 @@ class QueueCheck {
 		const rows = [row];
 		const last = completed[row]!;
 		let blocked = NONE;
-		for (let gap = invoked[row]!; gap < last; ) {
+		for (let gap = invoked[row]!; gap < last;) {
 			if (covering[gap] === 0) {
 				blocked = gap;
 				gap++;

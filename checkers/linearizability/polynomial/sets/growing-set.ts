@@ -117,7 +117,7 @@ class GrowingSet {
 		let latest = NONE;
 		const since = () => (latest === NONE ? -1 : invoked[latest]!);
 		const tooEarly = (rows: readonly number[]) => rows.find((row) => completed[row]! < since());
-		for (let place = 0; place <= sorted.length; ) {
+		for (let place = 0; place <= sorted.length;) {
 			const sizeHere = place < sorted.length ? this.#shown(sorted[place]!).length : NONE;
 			let after = place + 1;
 			while (after < sorted.length && this.#shown(sorted[after]!).length === sizeHere) after++;

@@ -132,7 +132,7 @@ function serveOnRead(socket: Socket): void {
 	const callback: OnReadOpts['callback'] | null = field('kBufferCb');
 	if (!callback) return;
 	socket.on('data', (bytes: Buffer) => {
-		for (let from = 0; from < bytes.length && !socket.destroyed; ) {
+		for (let from = 0; from < bytes.length && !socket.destroyed;) {
 			const buffer: Uint8Array = field('kBufferGen')?.() ?? field('kBuffer');
 			const length = bytes.copy(buffer, 0, from);
 			from += length;

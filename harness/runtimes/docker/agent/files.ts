@@ -77,7 +77,7 @@ function fillDisk(directory: string, file: string): void {
 	reserve(file, bavail * bsize);
 	const handle = openSync(file, 'a');
 	try {
-		for (let size = chunk.length; size > 0; ) if (!append(handle, size)) size >>= 1;
+		for (let size = chunk.length; size > 0;) if (!append(handle, size)) size >>= 1;
 		fsyncSync(handle);
 	} finally {
 		closeSync(handle);

@@ -144,7 +144,7 @@ function isMessage(line: Buffer): boolean {
 
 /** Each line, with its newline. */
 function* eachLine(lines: Buffer): Generator<Buffer> {
-	for (let start = 0; start < lines.length; ) {
+	for (let start = 0; start < lines.length;) {
 		const end = lines.indexOf(newline, start) + 1;
 		yield lines.subarray(start, end);
 		start = end;

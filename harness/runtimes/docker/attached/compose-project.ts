@@ -150,7 +150,7 @@ async function reportExit(
 /** Each log frame begins with an 8-byte header, whose last four bytes are its length. */
 function withoutHeaders(output: Buffer): string {
 	let text = '';
-	for (let at = 0; at + 8 <= output.length; ) {
+	for (let at = 0; at + 8 <= output.length;) {
 		const end = at + 8 + output.readUInt32BE(at + 4);
 		text += output.toString('utf8', at + 8, end);
 		at = end;

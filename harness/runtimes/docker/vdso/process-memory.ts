@@ -40,7 +40,7 @@ export class ProcessMemory {
 
 	read({ start, length }: Mapping): Buffer {
 		const bytes = Buffer.alloc(length);
-		for (let at = 0; at < length; ) {
+		for (let at = 0; at < length;) {
 			const count = readSync(this.#file, bytes, at, length - at, start + at);
 			if (count === 0) throw new MemoryGoneError();
 			at += count;

@@ -45,7 +45,7 @@ function statOnHost(path: string): BigIntStats | undefined {
 function resolve(root: string, path: string, followsLast: boolean): string {
 	let left = path.split('/');
 	let real = '/';
-	for (let links = 0; left.length > 0; ) {
+	for (let links = 0; left.length > 0;) {
 		const [name = '', ...rest] = left;
 		left = rest;
 		const next = posix.join(real, name);

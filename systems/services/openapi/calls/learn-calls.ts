@@ -177,7 +177,7 @@ class Learner {
 		let hasFoundObject = false;
 		for (let path = paths.shift(); path !== undefined && attempts.length < attemptsMax; path = paths.shift()) {
 			const values = this.#valuesOf(operation, path);
-			for (let next = values.next(); !next.done && attempts.length < attemptsMax; ) {
+			for (let next = values.next(); !next.done && attempts.length < attemptsMax;) {
 				const attempt = await this.#attempt({ operation: nameOf(operation), use: 'repeated', path, ...next.value });
 				const { answer } = attempt;
 				if (endsSearch(attempt)) return attempt;

@@ -266,7 +266,7 @@ export class KernelFile {
 		const reader = withAccess(path, () => openSync(path, 'r'));
 		const end = from + size;
 		try {
-			for (let at = from; at < end; ) {
+			for (let at = from; at < end;) {
 				if (skipsHoles) at = lseek(reader, at, SEEK_DATA);
 				if (at < 0 || at >= end) return;
 				const next = skipsHoles ? Math.min(lseek(reader, at, SEEK_HOLE), end) : end;

@@ -147,7 +147,7 @@ export class HostFiles {
 function readFile(id: number, handle: number | undefined, size: number): RegularFile {
 	const file = new RegularFile(id);
 	const buffer = Buffer.allocUnsafe(Math.min(size, 1 << 16));
-	for (let at = 0; handle !== undefined && at < size; ) {
+	for (let at = 0; handle !== undefined && at < size;) {
 		at = lseek(handle, at, SEEK_DATA);
 		const count = at < 0 ? 0 : readSync(handle, buffer, 0, buffer.length, at);
 		if (count === 0) break;

@@ -25,7 +25,7 @@ export interface ReplayTarget {
 /** Replays the syscalls that `fast-path.c` has handled. Returns the connections that received bytes from their pair. */
 export function replayLog(program: ReplayTarget, process: Process, log: Buffer, end: number): readonly TcpConnection[] {
 	const readers: TcpConnection[] = [];
-	for (let at = 0; at < end; ) {
+	for (let at = 0; at < end;) {
 		const kind = log.readUInt32LE(at + recordBytes.kind);
 		const fd = log.readUInt32LE(at + recordBytes.fd);
 		const size = log.readUInt32LE(at + recordBytes.size);

@@ -17,7 +17,7 @@ export class BufferReader {
 
 	/** A number in LEB128 (DWARF 5, section 7.6). */
 	leb(isSigned = false): number {
-		for (let value = 0, scale = 1; ; ) {
+		for (let value = 0, scale = 1; ;) {
 			const byte = this.unsigned();
 			value += (byte & 0x7f) * scale;
 			scale *= 0x80;

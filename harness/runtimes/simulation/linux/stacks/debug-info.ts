@@ -78,7 +78,7 @@ export function shortName(demangled: string): string {
 		.replace(/ ?(\[clone .*|\(\.[\w.]+\))$|(\.(isra|part|constprop|cold|lto_priv|llvm)(\.\d+)?)+$/, '')
 		.replaceAll(/\(anonymous namespace\)::|\[abi:\w+\]/g, '');
 	if (/::h[\da-f]{16}$/.test(name)) name = unescapeRust(name.slice(0, -'::h'.length - 16));
-	for (let before = ''; before !== name; ) {
+	for (let before = ''; before !== name;) {
 		before = name;
 		name = name
 			.replaceAll(/(?<=\w|::)(?<!operator)<[^<>]*>/g, '')

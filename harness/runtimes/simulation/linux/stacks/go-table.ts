@@ -113,7 +113,7 @@ export class GoTable {
 		const word = (offset: number): number => this.#table.readUInt32LE(entry + offset);
 		const count = word(func.tableCount);
 		const frames: SourceFrame[] = [];
-		for (let offset = instruction; frames.length < inliningMax; ) {
+		for (let offset = instruction; frames.length < inliningMax;) {
 			const index = count > inlinedIndexes ? this.#value(entry + tables + 4 * inlinedIndexes, offset) : -1;
 			if (index < 0) return [...frames, this.#frame(word(func.name), entry, offset)];
 			const call = gofunc + word(tables + 4 * (count + inlinedCalls)) + index * inlined.sizeof;
@@ -152,7 +152,7 @@ export class GoTable {
 		const start = this.#table.readUInt32LE(field);
 		if (start === 0) return -1;
 		const reader = new BufferReader(this.#table, numberAt(this.#table, header.values) + start);
-		for (let value = -1, end = 0; ; ) {
+		for (let value = -1, end = 0; ;) {
 			const step = reader.leb();
 			if (step === 0 && end > 0) return -1;
 			value += fromZigzag(step);

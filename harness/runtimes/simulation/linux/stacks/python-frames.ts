@@ -163,7 +163,7 @@ function linesSince311(table: Buffer, index: number): number | undefined {
 	const noLine = 15;
 	let lines = 0;
 	let kind = 0;
-	for (let at = 0, covered = 0; covered <= index && at < table.length; ) {
+	for (let at = 0, covered = 0; covered <= index && at < table.length;) {
 		const head = table[at++]!;
 		kind = (head >> 3) & 15;
 		covered += (head & 7) + 1;

@@ -99,7 +99,7 @@ const op = {
 function run(reader: BufferReader, end: number, initial: Row, factor: number, position: number): Row {
 	let row = { ...initial };
 	const remembered: Row[] = [];
-	for (let at = 0; reader.at < end && at <= position; ) {
+	for (let at = 0; reader.at < end && at <= position;) {
 		const byte = reader.unsigned();
 		const [code, operand] = byte < op.advance ? [byte, 0] : [byte & 0xc0, byte & 0x3f];
 		if (code === op.advance) at += operand;

@@ -50,7 +50,7 @@ function offsetInBaseline(heap: V8Heap, code: number, pc: number, bytecode: Buff
 	if (table === undefined) return undefined;
 	const reader = new BufferReader(table, 0);
 	let end = heap.field(code, 40) + reader.leb();
-	for (let offset = 0; pc >= end && reader.at < table.length; ) {
+	for (let offset = 0; pc >= end && reader.at < table.length;) {
 		end += reader.leb();
 		if (pc < end) return offset;
 		const first = bytecode.readUInt8(offset);
@@ -66,7 +66,7 @@ function lookUp(table: Buffer, offset: number, version: number): number | undefi
 	const reader = new BufferReader(table, 0);
 	let found: number | undefined;
 	// The first entry may be for the function's entry, at the offset -1.
-	for (let at = -1, position = 0; reader.at < table.length; ) {
+	for (let at = -1, position = 0; reader.at < table.length;) {
 		// The distance to the next entry also has flags: one in its lowest bit, and two from V8 14 on.
 		at += reader.leb() >> (version >= 14 ? 2 : 1);
 		position += fromZigzag(reader.leb());

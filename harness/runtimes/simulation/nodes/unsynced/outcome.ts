@@ -109,7 +109,7 @@ function visibleSizes({ sizes }: SurvivalBounds, kept: ReadonlySet<UnsyncedChang
 function sectorsOf(write: PageWrite, sectorSize: number): readonly PageWrite[] {
 	const bytes = bytesOf(write);
 	const sectors: PageWrite[] = [];
-	for (let done = 0; done < bytes.length; ) {
+	for (let done = 0; done < bytes.length;) {
 		const part = bytes.subarray(done, done + sectorSize - ((write.at + done) % sectorSize));
 		sectors.push({ ...contentChange(write.at + done, part), partial: true });
 		done += part.length;

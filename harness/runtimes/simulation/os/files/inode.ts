@@ -43,7 +43,7 @@ export class RegularFile {
 	/** Returns the number of bytes read: fewer than `into` holds at the end of the file. */
 	read(at: number, into: Uint8Array): number {
 		const count = Math.max(0, Math.min(into.length, this.#size - at));
-		for (let done = 0; done < count; ) {
+		for (let done = 0; done < count;) {
 			const offset = (at + done) % pageSize;
 			const length = Math.min(pageSize - offset, count - done);
 			const page = this.#pages.get(pageOf(at + done));
@@ -75,7 +75,7 @@ export class RegularFile {
 
 	write(at: number, bytes: Uint8Array): void {
 		this.resize(Math.max(this.#size, at + bytes.length));
-		for (let done = 0; done < bytes.length; ) {
+		for (let done = 0; done < bytes.length;) {
 			const offset = (at + done) % pageSize;
 			const length = Math.min(pageSize - offset, bytes.length - done);
 			const part = length === bytes.length ? bytes : bytes.subarray(done, done + length);

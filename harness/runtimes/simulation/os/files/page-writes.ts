@@ -20,7 +20,7 @@ export function writesOf(
 	stale?: { has(page: number): boolean },
 ): readonly PageWrite[] {
 	const writes: PageWrite[] = [];
-	for (let done = 0; done < bytes.length; ) {
+	for (let done = 0; done < bytes.length;) {
 		const offset = (at + done) % pageSize;
 		const part = bytes.subarray(done, done + pageSize - offset);
 		const page = file.page(pageOf(at + done));

@@ -120,7 +120,7 @@ export function codeOf(functions: readonly Uint8Array[]): Uint8Array {
 export function numbersIn(section: Uint8Array, start: number): number[] {
 	const count = readNumber(section, start);
 	const numbers: number[] = [];
-	for (let at = count.end; numbers.length < count.value; ) {
+	for (let at = count.end; numbers.length < count.value;) {
 		const { value, end } = readNumber(section, at);
 		numbers.push(value);
 		at = end;

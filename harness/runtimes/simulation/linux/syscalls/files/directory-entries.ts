@@ -65,7 +65,7 @@ function readEntries(tracee: Tracee, size: number): readonly Buffer[] | undefine
 	// A transfer is limited, so it may end within an entry.
 	for (let done = 0, at = 0; done < size; done += at) {
 		const part = Buffer.from(tracee.read(tracee.arg(1) + done, size - done));
-		for (at = 0; at + common.d_reclen + 2 <= part.length; ) {
+		for (at = 0; at + common.d_reclen + 2 <= part.length;) {
 			const end = at + part.readUInt16LE(at + common.d_reclen);
 			if (end > part.length || end === at) break;
 			entries.push(part.subarray(at, end));

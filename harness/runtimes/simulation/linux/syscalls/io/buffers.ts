@@ -18,7 +18,7 @@ export function vector(tracee: Tracee, at: number, count: number): readonly Buff
 /** Ends where the program's memory ends. */
 function readAll(tracee: Tracee, { at, size }: BufferPart): readonly Buffer[] {
 	const blocks: Buffer[] = [];
-	for (let done = 0; done < size; ) {
+	for (let done = 0; done < size;) {
 		const block = Buffer.from(tracee.read(at + done, size - done));
 		if (block.length === 0) break;
 		blocks.push(block);

@@ -20,7 +20,7 @@ export function readControlMessages(tracee: Tracee, { at, size }: BufferPart): r
 	if (at === 0 || size < headerSize) return [];
 	const bytes = Buffer.from(tracee.read(at, Math.min(size, sizeMax)));
 	const messages: ControlMessage[] = [];
-	for (let start = 0; start + headerSize <= bytes.length; ) {
+	for (let start = 0; start + headerSize <= bytes.length;) {
 		const length = Number(bytes.readBigUInt64LE(start));
 		if (length < headerSize || start + length > bytes.length) return undefined;
 		const data = bytes.subarray(start + headerSize, start + length);

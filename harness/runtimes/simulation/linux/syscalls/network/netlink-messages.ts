@@ -160,7 +160,7 @@ function attribute(type: number, value: Uint8Array): Buffer {
 }
 
 function attributeIn(attributes: Buffer, type: number): Buffer | undefined {
-	for (let at = 0; at + 4 <= attributes.length; ) {
+	for (let at = 0; at + 4 <= attributes.length;) {
 		const size = attributes.readUInt16LE(at);
 		if (attributes.readUInt16LE(at + 2) === type) return attributes.subarray(at + 4, at + size);
 		at += aligned(Math.max(4, size));

@@ -84,6 +84,7 @@ function addDatagramSocket(program: ProgramState, open: SocketOpen): void {
 	socket.clock = () => {
 		const own = program.wallNanos;
 		const ofNode = program.host.wallNanos();
+		// biome-ignore lint/complexity/useMathMinMax: `Math.max` throws for a bigint.
 		return own > ofNode ? own : ofNode;
 	};
 	open.socket = socket;
