@@ -4,7 +4,7 @@ import { obstaclesTo, useCompiled, useWorkingDirectory } from './host.ts';
 import { explained, ran, replayed, shrunk, triedAtFaultPoints } from './outcomes.ts';
 import { pin } from './pin.ts';
 
-const host = obstaclesTo(['cc'], ['gcc-12']);
+const host = obstaclesTo(['gcc-12'], ['gcc-12']);
 useWorkingDirectory('stores');
 const built = useCompiled({
 	log: 'harness/controller/plan/steps/fixtures/log-store.c',

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, mkdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { afterAll, beforeAll } from 'vitest';
 import { whyNoLinuxSimulation } from '../../harness/runtimes/simulation/linux/index.ts';
 import type { Obstacles } from './pin.ts';
@@ -12,13 +12,14 @@ import type { Obstacles } from './pin.ts';
  */
 const recordedWith = {
 	libc6: '2.36-9+deb12u14',
+	'libstdc++': 'libstdc++.so.6.0.36',
 	'gcc-12': '12.2.0-14+deb12u1',
 	'python3.11-minimal': '3.11.2-6+deb12u9',
 	dash: '0.5.12-2',
 	coreutils: '9.1-1',
 	'redis-server': '5:7.0.15-1~deb12u10',
-	node: 'v20.20.2',
-	go: 'go1.26.8',
+	node: 'v26.15.1',
+	go: 'go1.27.5',
 };
 
 /** For runs of Linux programs that need these commands. Hashes are compared if the C library and these packages are as recorded. */
@@ -34,8 +35,16 @@ export function obstaclesTo(commands: readonly string[], packages: readonly (key
 
 function versionOf(name: string): string {
 	if (name === 'node') return process.version;
+	if (name === 'libstdc++') return loadedLibrary('libstdc++.so.6');
 	const [command, ...args] = name === 'go' ? ['go', 'env', 'GOVERSION'] : ['dpkg-query', '--show', name];
 	return spawnSync(command, args, { encoding: 'utf8' }).stdout?.trim().split('\t').at(-1) ?? '';
+}
+
+/** The file name of the library that programs get. A newer GCC may have installed its own before that of the package. */
+function loadedLibrary(name: string): string {
+	const lines = spawnSync('/sbin/ldconfig', ['--print-cache'], { encoding: 'utf8' }).stdout?.split('\n') ?? [];
+	const path = lines.find((line) => line.trim().startsWith(`${name} `))?.split(' => ')[1];
+	return path === undefined ? '' : basename(realpathSync(path));
 }
 
 /** Compiles C files of the repository before the tests. Returns a function that gives the path of a program by its name. */
@@ -45,7 +54,7 @@ export function useCompiled<Name extends string>(sources: Readonly<Record<Name, 
 	beforeAll(() => {
 		mkdirSync(folder);
 		for (const [name, source] of Object.entries<string>(sources))
-			execFileSync('cc', ['-o', join(folder, name), pathOf(source)]);
+			execFileSync('gcc-12', ['-o', join(folder, name), pathOf(source)]);
 	});
 	afterAll(() => rmSync(folder, { recursive: true }));
 	return (name) => join(folder, name);

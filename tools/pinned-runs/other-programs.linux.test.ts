@@ -21,13 +21,13 @@ const expiring = describedService({
 pin(
 	'control runs',
 	{ 'objects that expire in the control run too': ran({ system: expiring, time: '4s', recovery: '500ms' }) },
-	obstaclesTo([], ['node']),
+	obstaclesTo([], ['node', 'libstdc++']),
 );
 
 pin(
 	'redis',
 	{ 'a power failure': ran({ system: 'redis', nodes: 1, schedule: 'at 1s crash-lost n1 for 100ms', ...short }) },
-	obstaclesTo(['redis-server'], ['redis-server']),
+	obstaclesTo(['redis-server'], ['redis-server', 'libstdc++']),
 );
 
 const isOldOrNew = { data: 'value', check: 'read -r line <value && test "$line" = old -o "$line" = new' };
