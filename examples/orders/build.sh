@@ -5,8 +5,8 @@ cd "$(dirname "$0")"
 for language in ${*:-java rust cpp go}; do
 	case $language in
 	java) javac Orders.java ;;
-	rust) rustc -O -o orders-rust orders.rs ;;
-	cpp) g++ -std=c++20 -pthread -o orders-cpp orders.cpp ;;
+	rust) rustc --edition 2024 -O -o orders-rust orders.rs ;;
+	cpp) g++ -std=c++23 -pthread -o orders-cpp orders.cpp ;;
 	go) go build -o orders-go orders.go ;;
 	esac
 done

@@ -1,3 +1,3 @@
 module example.com/nodes
 
-go 1.22
+go 1.27
