@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { execa } from 'execa';
 import { RuntimeError } from '../runtime-error.ts';
@@ -38,7 +39,7 @@ async function collect(): Promise<readonly TarEntry[]> {
 	const libraries = new Set((await Promise.all(located.map(({ path }) => librariesOf(path)))).flat());
 	const files = [
 		...located.map(({ name, path }) => ({ source: path, path: `bin/${name}` })),
-		...[...libraries].sort().map((path) => ({ source: path, path: path.slice(1) })),
+		...[...placeLibraries([...libraries].sort())].map(([path, source]) => ({ source, path: path.slice(1) })),
 	];
 	return Promise.all(files.map(async ({ source, path }) => ({ path, content: await readFile(source), mode: 0o755 })));
 }
@@ -63,6 +64,21 @@ async function librariesOf(program: string): Promise<readonly string[]> {
 	const missing = /^\s*(\S+) => not found/m.exec(stdout);
 	if (missing !== null) throw new RuntimeError('image', `${program} needs ${missing[1]}, which is missing on the host`);
 	return [...stdout.matchAll(/(?:=> |^\s*)(\/\S+) \(0x/gm)].map((match) => match[1]!);
+}
+
+/**
+ * Maps paths in the image to the libraries of the host. The image has no `ld.so.cache`, so libraries go into the folder
+ * of the C library, where the loader always looks. The loader keeps its path, and so does a library whose name is taken.
+ */
+export function placeLibraries(libraries: readonly string[]): ReadonlyMap<string, string> {
+	const libc = libraries.find((path) => basename(path) === 'libc.so.6');
+	const placed = new Map<string, string>();
+	for (const library of libraries) {
+		const beside = libc === undefined ? library : join(dirname(libc), basename(library));
+		const keepsPath = basename(library).startsWith('ld-') || libraries.includes(beside) || placed.has(beside);
+		placed.set(keepsPath ? library : beside, library);
+	}
+	return placed;
 }
 
 function contentHash(entries: readonly TarEntry[]): string {
