@@ -1,5 +1,5 @@
 #!/bin/sh
-# Installs the missing toolchains that tests use (Debian, as root): Python with its test suite and a linter, Java, C and C++, Go 1.21 or later, and Rust.
+# Installs the missing toolchains that tests use (Debian, as root): Python with its test suite and a linter, Java, C and C++, Go 1.27, and Rust.
 # C and Rust also get their WASI targets. Debian 12's Go and Rust are too old, so install those first from go.dev and with rustup.
 set -eu
 
@@ -11,6 +11,7 @@ python3 -m pip --version >/dev/null 2>&1 || missing="$missing python3-pip"
 command -v pyflakes3 >/dev/null 2>&1 || missing="$missing pyflakes3"
 command -v ip >/dev/null 2>&1 || missing="$missing iproute2"
 [ -x /usr/bin/javac ] || missing="$missing default-jdk-headless"
+command -v gcc-12 >/dev/null 2>&1 || missing="$missing gcc-12"
 command -v g++ >/dev/null 2>&1 || missing="$missing g++"
 command -v go >/dev/null 2>&1 || missing="$missing golang-go"
 command -v cargo >/dev/null 2>&1 || missing="$missing cargo rustc"

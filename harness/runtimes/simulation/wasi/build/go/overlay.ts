@@ -57,6 +57,6 @@ function readSource(path: string, file: string, version: string): string {
 
 function unsupported(version: string, what: string): UsageError {
 	return new UsageError(
-		`Programs that use signals or their process id compile with Go 1.22 to 1.26, and this is ${version}: ${what}. Set GOTOOLCHAIN=go1.26.0 to use another version`,
+		`Programs that use signals or their process id compile with Go 1.22 to 1.27, and this is ${version}: ${what}. Set GOTOOLCHAIN=go1.27.0 to use another version`,
 	);
 }
