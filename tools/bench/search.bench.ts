@@ -31,7 +31,7 @@ const outbox: ReleasedProgram = {
 	campaign: [resolve('tools/bench/search/outbox/outbox.faultline.ts')],
 	definition: [],
 	install: (version, folder) => installFromPypi(folder, `psycopg2-binary==${version}`),
-	rows: [{ id: 'outbox', kind: 'hunt', version: '2.9.10' }],
+	rows: [{ id: 'outbox', kind: 'hunt', version: '2.9.13' }],
 };
 const servers = ['etcd', 'postgresql', 'nats', 'zookeeper'].map((name) => ({
 	name,
