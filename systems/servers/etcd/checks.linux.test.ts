@@ -41,6 +41,12 @@ describeInSimulation(etcd, () => {
 		]);
 	});
 
+	it('has a known bug if it crashes after a failed defragmentation', async () => {
+		const fullDisk = 'when n1 reaches "serving write etcd/member/snap/db.tmp.N" 2 times: fail ENOSPC';
+		const { verdict } = await run({ ...options, system: etcd, nodes: 1, schedule: `at 100ms defragment; ${fullDisk}` });
+		expect(verdict).toMatchObject({ valid: false, knownBug: { link: expect.stringContaining('18810') } });
+	});
+
 	it('is accused if its revisions begin again', async () => {
 		const system = damagedAtStart(etcd, 'n1', 'rm -rf /data/etcd');
 		const { verdict } = await run({ ...options, system, nodes: 1, schedule: 'at 500ms crash n1 for 100ms' });

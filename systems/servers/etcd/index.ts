@@ -5,6 +5,7 @@ import { lock, register, withVersions } from '../shared/workloads.ts';
 import { etcdActions } from './actions.ts';
 import { etcdReplicas, findAlarms } from './checks.ts';
 import { etcdClient } from './client.ts';
+import { etcdBugs } from './known-bugs.ts';
 import { etcdLockClient } from './lock.ts';
 import { members } from './members.ts';
 import { etcdServer, etcdWith } from './program.ts';
@@ -15,7 +16,7 @@ import { watch } from './watch.ts';
 export const etcd: System = {
 	name: 'etcd',
 	description: 'etcd 3: a replicated key-value store',
-	program: etcdServer,
+	program: { ...etcdServer, knownBugs: etcdBugs },
 	nodeCount: 3,
 	createClient: etcdClient('linearizable'),
 	workloads: [
