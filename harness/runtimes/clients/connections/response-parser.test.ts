@@ -45,11 +45,11 @@ describe('a parser of HTTP responses', () => {
 	});
 
 	it.each([
-		['Transfer-Encoding: chunked\r\n\r\n1\r\na\r\nzz\r\nb\r\n0\r\n\r\n', 'a chunk of the response has no size'],
+		['Transfer-Encoding: chunked\r\n\r\n1\r\na\r\nzz\r\nb\r\n0\r\n\r\n', 'the body of the response is malformed'],
 		['Transfer-Encoding: chunked\r\n\r\n1\r\nabc\r\n0\r\n\r\n', 'the body of the response is malformed'],
 		['Transfer-Encoding: chunked\r\n\r\n1\r\na\r\n', 'the connection ended before the response'],
-		['Content-Length: many\r\n\r\nabc', 'expected a number as Content-Length, got `many`'],
-		['Content-Length: -1\r\n\r\nabc', 'expected a number as Content-Length, got `-1`'],
+		['Content-Length: many\r\n\r\nabc', 'a header of the response is malformed'],
+		['Content-Length: -1\r\n\r\nabc', 'a header of the response is malformed'],
 	])('never returns a truncated body: %j', (rest, message) => {
 		expect(() => parse(`HTTP/1.1 200 OK\r\n${rest}`)).toThrow(message);
 	});

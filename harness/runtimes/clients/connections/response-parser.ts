@@ -35,6 +35,7 @@ export class ResponseParser {
 		const result = this.#parser.execute(chunk);
 		if (this.#response !== undefined || typeof result === 'number') return this.#response;
 		if (this.#head !== undefined) throw new ConnectionError('EPROTO', 'the body of the response is malformed');
+		if (this.#start.startsWith('HTTP/')) throw new ConnectionError('EPROTO', 'a header of the response is malformed');
 		throw new ConnectionError(
 			'EPROTO',
 			`expected an HTTP response, got \`${truncate(this.#start.split(/\r?\n/, 1)[0]!, 80)}\``,
@@ -58,9 +59,6 @@ export class ResponseParser {
 		const { status, headers } = this.#head!;
 		// An interim response, such as `100 Continue`, precedes the real one.
 		if (status < 200 || this.#response !== undefined) return;
-		// The library takes a chunk without a size for the last one, which would truncate the body silently.
-		if ('body_bytes' in this.#parser && Number.isNaN(this.#parser.body_bytes))
-			throw new ConnectionError('EPROTO', 'a chunk of the response has no size');
 		const text = Buffer.concat(this.#body).toString();
 		this.#response = { status, headers, text, json: () => JSON.parse(text) };
 	}
@@ -72,9 +70,6 @@ function headOf(status: number, fields: readonly string[], minorVersion: number)
 	const cookies = pairs.filter(([name]) => name === 'set-cookie').map(([, value]) => value);
 	const headers: Record<string, string> = Object.fromEntries(pairs);
 	if (cookies.length > 1) headers['set-cookie'] = cookies.join(', ');
-	const length = headers['content-length'];
-	if (length !== undefined && !/^\d+$/.test(length))
-		throw new ConnectionError('EPROTO', `expected a number as Content-Length, got \`${truncate(length, 80)}\``);
 	const connection = headers['connection']?.toLowerCase();
 	return { status, headers, keepsAlive: minorVersion === 0 ? connection === 'keep-alive' : connection !== 'close' };
 }
