@@ -280,9 +280,23 @@ INLINE int stabilize(struct stat *facts, const u8 *path) {
 	return 1;
 }
 
-// `newfstatat`, which would take two stops.
-INLINE i64 statFile(i64 directory, i64 path, i64 buffer, i64 flags) {
+// `newfstatat`, which would take two stops. Programs that were linked against a glibc before 2.33, as those of conda-forge and
+// PyPI are, call `stat`, `lstat` and `fstat` instead.
+INLINE i64 statFile(i64 first, i64 second, i64 third, i64 fourth, i64 number) {
 	if (STATE->used + 2 > STATE->budget && NOW + SYSCALL_NANOS > STATE->limit) return UNHANDLED;
+	u8 emptyPath = 0;
+	i64 directory = AT_FDCWD, path = first, buffer = second, flags = number == SYS_lstat ? AT_SYMLINK_NOFOLLOW : 0;
+	if (number == SYS_newfstatat) {
+		directory = first;
+		path = second;
+		buffer = third;
+		flags = fourth;
+	} else if (number == SYS_fstat) {
+		if ((i32)first < 0) return UNHANDLED;
+		directory = first;
+		path = (i64)&emptyPath;
+		flags = AT_EMPTY_PATH;
+	}
 	i64 result = kernel(SYS_newfstatat, directory, path, buffer, flags);
 	if (result == 0 ? !stabilize((struct stat *)buffer, (u8 *)path) : (flags & AT_EMPTY_PATH) != 0) return UNHANDLED;
 	STATE->used++;
@@ -392,7 +406,7 @@ STUB(fastPath) static i64 handle(i64 first, i64 second, i64 third, i64 fourth, i
 	if (number == SYS_futex) result = (int)second == FUTEX_WAKE_PRIVATE && first != 0 ? wakeFutex(first, third) : UNHANDLED;
 	else if (number == SYS_times) result = readTicks((u64 *)first);
 	else if (number == SYS_openat) result = openForReading((u8 *)second, third);
-	else if (number == SYS_newfstatat) result = statFile(first, second, third, fourth);
+	else if (number == SYS_newfstatat || number == SYS_stat || number == SYS_lstat || number == SYS_fstat) result = statFile(first, second, third, fourth, number);
 	else if ((u64)first < DESCRIPTORS_MAX && STATE->table != NULL) result = handleDescriptor(first, second, third, fourth, fifth, number);
 	if (result != UNHANDLED) {
 		STATE->used++;

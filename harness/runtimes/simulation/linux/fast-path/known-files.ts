@@ -7,7 +7,7 @@ import type { FileIdentity, IdentityCache, StatRules } from '../descriptors/file
 
 const slotMask = BigInt(capacities.knownFiles - 1);
 
-/** Fills `struct knownFiles`, from which `fast-path.c` answers `newfstatat`. A file replaces another one with the same slot. */
+/** Fills `struct knownFiles`, from which `fast-path.c` answers `stat`. A file replaces another one with the same slot. */
 export class KnownFiles implements IdentityCache {
 	#view: DataView | undefined;
 	#boot = 0;

@@ -45,7 +45,7 @@ import { type Alarm, computedMs, dismissAlarm, isBeingStopped, takeAlarm, watche
 const fastPathCandidates: ReadonlySet<number> = new Set(
 	words([
 		'read pread64 recvfrom write writev pwrite64 sendto setsockopt epoll_wait epoll_pwait',
-		'openat newfstatat close ioctl fcntl futex times',
+		'openat newfstatat stat lstat fstat close ioctl fcntl futex times',
 	]).map((name) => call[name]),
 );
 /** Syscalls that do not change readiness, or update it themselves. */
