@@ -95,6 +95,17 @@ describe.skipIf(whyNot !== undefined)('the same seed gives the same run', () => 
 		});
 	});
 
+	it('with a spin loop that holds a mutex, which its waiter gets at the first release', async () => {
+		const command = [await compile('spin-with-mutex.c')];
+		const { stdout, traceHash } = await exec(command);
+		expect(Number.parseInt(String(stdout), 10)).toBeLessThan(500);
+		const withoutFastPath = await withSyscallLog(
+			() => {},
+			() => exec(command),
+		);
+		expect(withoutFastPath).toMatchObject({ stdout, traceHash, unsimulated: [] });
+	});
+
 	it.each([
 		['rdtsc', 50_000],
 		['clock', 600_000],

@@ -58,6 +58,12 @@ const keepsReadiness: ReadonlySet<number> = new Set(
 	]).map((name) => call[name]),
 );
 
+/**
+ * A thread that has spun has used its time slice, and yields after one syscall. If that wakes the waiter of a mutex, the loop would
+ * otherwise take the mutex again before the waiter runs.
+ */
+const quantumAfterSpin = 2;
+
 /** Runs a thread until it waits, ends, or has to yield to another one. */
 export function continueThread(program: ProgramState, thread: Thread): void {
 	const { tracee } = thread;
@@ -65,7 +71,7 @@ export function continueThread(program: ProgramState, thread: Thread): void {
 	program.switches++;
 	// The kernel has the signal that ended a wait without a syscall.
 	if (!thread.isInCall && !thread.isAfterCall) thread.isInterrupted = false;
-	thread.quantum = program.preemption.quantum();
+	thread.quantum = thread.spinsSince === undefined ? program.preemption.quantum() : quantumAfterSpin;
 	let request = thread.isInCall ? perform(program, thread) : thread.isAfterCall ? repeat(thread) : thread.request;
 	thread.request = PTRACE_CONT;
 	if (request !== 0) armBreakpoints(program, thread);
