@@ -19,7 +19,7 @@ export const barrierPath = '/barrier';
 /** Each process talks to one server. */
 export function zookeeperClient(reads: ZookeeperReads): CreateClient {
 	return connectedClient<ZookeeperConnection>({
-		connect: (_, context) => connect(context, { timeoutMs: 10_000, pings: true }),
+		connect: (_, context) => connect(context, 10_000),
 		disconnect: ({ close }) => close(),
 		completionOf,
 		perform: ({ session }, invocation, { random }) => perform(session, reads, invocation, random),

@@ -3,37 +3,44 @@ import { ZookeeperSession } from './session.ts';
 
 export interface ZookeeperConnection {
 	readonly session: ZookeeperSession;
+	/** Sends no pings until `wait` has settled, as a client that is paused. */
+	whilePaused(wait: Promise<void>): Promise<void>;
 	/** Ends the session and its connection, even during a request. */
 	close(): void;
-}
-
-export interface ZookeeperSessionOptions {
-	/** After this time without a request or a ping, the session expires, and its ephemeral nodes disappear. */
-	readonly timeoutMs: number;
-	/** Whether the connection keeps the session alive. */
-	readonly pings: boolean;
 }
 
 const connectTimeoutMs = 1_000;
 /** The number of pings per session timeout. */
 const pingsPerTimeout = 3;
 
-/** Opens a session at the client's own server. Rejects if the server does not accept it; then nothing was sent. */
+/**
+ * Opens a session at the client's own server. Rejects if the server does not accept it; then nothing was sent.
+ *
+ * @param timeoutMs after this time without a request or a ping, the session expires, and its ephemeral nodes disappear
+ */
 export async function connect(
 	{ connect: open, home }: Pick<ClientContext, 'connect' | 'home'>,
-	{ timeoutMs, pings }: ZookeeperSessionOptions,
+	timeoutMs: number,
 ): Promise<ZookeeperConnection> {
 	const connection = await open(home);
 	const timer = setTimeout(() => connection.close(), connectTimeoutMs);
 	try {
 		const session = await ZookeeperSession.open(connection, timeoutMs);
-		const pinging = pings ? setInterval(() => session.ping(), timeoutMs / pingsPerTimeout) : undefined;
+		let isPaused = false;
+		const pinging = setInterval(() => {
+			if (!isPaused) session.ping();
+		}, timeoutMs / pingsPerTimeout);
+		const whilePaused = async (wait: Promise<void>): Promise<void> => {
+			isPaused = true;
+			await wait;
+			isPaused = false;
+		};
 		const close = (): void => {
 			clearInterval(pinging);
 			session.close();
 			connection.close();
 		};
-		return { session, close };
+		return { session, whilePaused, close };
 	} catch (error) {
 		connection.close();
 		throw error;
@@ -47,7 +54,7 @@ export async function inSession<Result>(
 	context: Pick<ClientContext, 'connect' | 'home'>,
 	script: (session: ZookeeperSession) => Promise<Result>,
 ): Promise<Result> {
-	const { session, close } = await connect(context, { timeoutMs: 10_000, pings: false });
+	const { session, close } = await connect(context, 10_000);
 	try {
 		return await script(session);
 	} finally {

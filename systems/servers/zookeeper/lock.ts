@@ -22,14 +22,14 @@ const sessionTimeoutMs = 2_000;
  * the lock. The list is written in the same session. ZooKeeper refuses that after the session has expired.
  */
 export const zookeeperLockClient: CreateClient = connectedClient<ZookeeperConnection>({
-	connect: (_, context) => connect(context, { timeoutMs: sessionTimeoutMs, pings: false }),
+	connect: (_, context) => connect(context, sessionTimeoutMs),
 	disconnect: ({ close }) => close(),
 	completionOf,
-	perform: ({ session }, invocation, context) => perform(session, invocation, context),
+	perform,
 });
 
 async function perform(
-	session: ZookeeperSession,
+	{ session, whilePaused }: ZookeeperConnection,
 	{ f, value }: Invocation,
 	context: Pick<ClientContext, 'sleep' | 'connect' | 'home'>,
 ): Promise<Completion> {
@@ -39,7 +39,7 @@ async function perform(
 	await acquire(session, sleep);
 	const list = await readList(session);
 	const pauseMs = holderPauseMs(value as number);
-	await sleep(pauseMs);
+	await whilePaused(sleep(pauseMs));
 	try {
 		await write(session, listPath, JSON.stringify([...list, value]));
 	} catch (error) {

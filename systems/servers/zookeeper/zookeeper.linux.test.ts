@@ -12,4 +12,10 @@ describeInSimulation(zookeeper, () => {
 		expect(first.checkers['linearizability']?.valid).toBe(false);
 		expect((await judge()).traceHash).toBe(first.traceHash);
 	});
+
+	it('keeps the session of an idle client of `lock`', async () => {
+		const test = { runtime: 'sim', nodes: 1, nemesis: [], time: '10s', recovery: '1s', seed: 1 } as const;
+		const { verdict } = await run({ system: zookeeper, workload: 'lock', concurrency: 2, rate: 0.5, ...test });
+		expect(verdict).toMatchObject({ valid: true, operations: { fail: 0, info: 0 } });
+	});
 });
