@@ -20,8 +20,16 @@ const outcomes: Readonly<Record<number, OperationOutcome>> = {
 	5: 'refused',
 	11: 'refused',
 };
-/** The API identifies these errors by their messages (`rpctypes/error.go`). */
-const elections: readonly string[] = ['etcdserver: no leader', 'etcdserver: not leader', 'etcdserver: leader changed'];
+/**
+ * The API identifies these errors by their messages (`rpctypes/error.go`). Raft drops a proposal while there is no leader, or while the
+ * leader hands over (`ErrProposalDropped` in `raft/raft.go`).
+ */
+const elections: readonly string[] = [
+	'etcdserver: no leader',
+	'etcdserver: not leader',
+	'etcdserver: leader changed',
+	'raft proposal dropped',
+];
 
 function outcomeOf(error: Error): OperationOutcome {
 	if (!(error instanceof EtcdError)) return 'unavailable';
