@@ -41,7 +41,8 @@ async function restore(
 	connection: NatsConnection,
 	{ config, state, chunks }: Snapshot,
 ): Promise<Record<string, JsonValue>> {
-	await askApi(connection, `STREAM.DELETE.${streamName}`);
+	// A cluster may delete the stream and not answer. If the stream is still there, the restore fails.
+	await askApi(connection, `STREAM.DELETE.${streamName}`).catch(() => {});
 	const request = { config: { ...config, num_replicas: 1 }, state };
 	const { deliver_subject } = await askApi<{ readonly deliver_subject: string }>(
 		connection,
