@@ -196,7 +196,7 @@ export interface Verdict {
 export interface KnownBugReference {
 	/** What happens, as a sentence without its period. */
 	readonly title: string;
-	/** The URL of a report or of the fix. */
+	/** The URL of a report or of the fix. Without either, the page of Faultline's docs that lists the bug. */
 	readonly link: string;
 }
 

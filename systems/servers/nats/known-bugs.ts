@@ -1,4 +1,5 @@
 import { type Anomaly, type BugEvidence, type KnownBug, restartedBy } from '../../../harness/model/index.ts';
+import { lostAfterFailedSync } from '../shared/failed-sync.ts';
 import { bucketName } from './bucket.ts';
 import { streamName } from './program.ts';
 
@@ -15,7 +16,22 @@ export const natsBugs: readonly KnownBug[] = [
 	{
 		title: 'a stream is missing after a kill between the writes of its metadata and their checksum',
 		link: 'https://github.com/kunalgoesbyken/seedfall/blob/01f0fd9ecb54b1647f9756284b3c87ed161a5361/docs/findings/nats-stream-meta-checksum-crash.md',
-		explains: isOfSkippedStream,
+		explains: skippedStream(
+			(line, stream) =>
+				/Missing stream checksum file|checksums do not match/.test(line) && line.includes(`/streams/${stream}/meta.`),
+		),
+	},
+	{
+		title: 'a server serves without a stream whose folder it could not write to at its start',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: skippedStream((line, stream) =>
+			line.includes(`Error recreating stream "${stream}": storage directory is not writable`),
+		),
+	},
+	{
+		title: 'a single server loses later messages in a power failure after a sync has failed',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: lostAfterFailedSync(/\/msgs\/N\.blk$/),
 	},
 ];
 
@@ -29,12 +45,12 @@ function isBackAfterPurge({ type, missed }: Anomaly, { history, faults }: BugEvi
 	return deletion.f === 'delete' && purge !== undefined && restarts.some(({ time }) => time > purge.invokedAt);
 }
 
-/** A cluster repairs the stream from any server that still has it. */
-function isOfSkippedStream({ type, operations }: Anomaly, { history, logs }: BugEvidence): boolean {
-	if (!withoutStream.includes(type)) return false;
-	const isOfBucket = operations.some((index) => bucketOperations.includes(history.operation(index).f));
-	const stream = isOfBucket ? bucketName : streamName;
-	const isRefusal = (line: string): boolean =>
-		/Missing stream checksum file|checksums do not match/.test(line) && line.includes(`/streams/${stream}/meta.`);
-	return [...logs().values()].every((lines) => lines.some(isRefusal));
+/** Each server has logged that it skips the stream. A cluster repairs it from any server that still has it. */
+function skippedStream(isRefusal: (line: string, stream: string) => boolean): KnownBug['explains'] {
+	return ({ type, operations }, { history, logs }) => {
+		if (!withoutStream.includes(type)) return false;
+		const isOfBucket = operations.some((index) => bucketOperations.includes(history.operation(index).f));
+		const stream = isOfBucket ? bucketName : streamName;
+		return [...logs().values()].every((lines) => lines.some((line) => isRefusal(line, stream)));
+	};
 }

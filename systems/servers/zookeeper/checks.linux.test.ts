@@ -17,6 +17,12 @@ describeInSimulation(zookeeper, () => {
 		});
 	});
 
+	it('has a known bug if its last log is empty', async () => {
+		const system = damagedAtStart(zookeeper, 'n1', 'touch /data/state/version-2/log.fffffffff');
+		const { verdict } = await run({ ...options, system, time: '500ms', schedule: 'at 400ms crash n1 for 10ms' });
+		expect(verdict).toMatchObject({ valid: false, knownBug: { link: expect.stringContaining('2141') } });
+	});
+
 	it('has a known bug if it loses its first snapshot', async () => {
 		const system = damagedAtStart(zookeeper, 'n1', 'rm -f /data/state/version-2/snapshot.*');
 		const { verdict } = await run({ ...options, system, time: '500ms', schedule: 'at 400ms crash n1 for 10ms' });

@@ -59,6 +59,11 @@ export const zookeeperServer: ServerProgram = {
 			link: 'https://github.com/apache/zookeeper/pull/333',
 			explains: failedStartWith(/No snapshot found, but there are log entries/),
 		},
+		{
+			title: 'a server never starts again after a kill between the creation of a log and the write of its header',
+			link: 'https://github.com/apache/zookeeper/pull/2141',
+			explains: failedStartWith(/at org\.apache\.zookeeper\.server\.persistence\.FileHeader\.deserialize/),
+		},
 	],
 	settings: {
 		'compressed-snapshots': { env: { JAVA_TOOL_OPTIONS: '-Dzookeeper.snapshot.compression.method=gz' } },

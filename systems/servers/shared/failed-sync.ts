@@ -1,0 +1,33 @@
+import type { KnownBug } from '../../../harness/model/index.ts';
+
+/** The anomalies that a lost suffix of a log causes. */
+const losses: readonly string[] = [
+	'lost-write',
+	'lost-element',
+	'stale-value',
+	'nonlinearizable',
+	'version-went-back',
+	'reused-version',
+];
+
+/**
+ * Recognizes the bug of a single server that goes on with a file whose sync has failed. It loses what it acknowledges from then until the
+ * next power failure, so the anomaly must have an operation from that time, and a later one.
+ */
+export function lostAfterFailedSync(file: RegExp): KnownBug['explains'] {
+	return ({ type, operations }, { history, faults, logs }) => {
+		if (!losses.includes(type) || logs().size !== 1) return false;
+		const injected = faults.filter((event) => event.type === 'inject');
+		const failedSyncs = injected.filter(
+			({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'sync' && file.test(fault.at.target),
+		);
+		const powerFailures = injected.filter(({ fault }) => fault.kind === 'crash' && fault.unsynced !== undefined);
+		const involved = operations.map((index) => history.operation(index));
+		return failedSyncs.some(({ time: from }) => {
+			const to = powerFailures.find(({ time }) => time > from)?.time;
+			if (to === undefined) return false;
+			const hasLostOne = involved.some(({ invokedAt, completedAt }) => completedAt >= from && invokedAt <= to);
+			return hasLostOne && involved.some(({ invokedAt }) => invokedAt > to);
+		});
+	};
+}
