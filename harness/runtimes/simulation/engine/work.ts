@@ -11,6 +11,8 @@ export const workWeights = {
 	packet: 5,
 	/** A program forks. */
 	process: 500,
+	/** The tracer finds a thread in a spin loop, by waiting and single-stepping. */
+	spin: 2_500,
 	/** A node starts its program. */
 	start: 2_500,
 } as const;

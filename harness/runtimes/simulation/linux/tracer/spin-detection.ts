@@ -8,6 +8,7 @@ import {
 } from '../../../shared/linux-abi/stubs/code.generated.ts';
 import { startsWith } from '../../../shared/linux-abi/stubs/stub.ts';
 import { pointers, registers } from '../../../shared/linux-abi/x86-64/registers.ts';
+import { workWeights } from '../../engine/work.ts';
 import { isInFastPath } from '../fast-path/layout.ts';
 import { stops, type Tracee } from '../kernel/tracee.ts';
 import type { Thread } from '../process/process.ts';
@@ -110,15 +111,20 @@ export function spins(
 
 /**
  * Makes a thread that spins wait until another one has run: only that can end its loop. Some run often and do not end it, so the thread
- * waits longer each time.
+ * waits longer each time. To find the loop again costs much, so the thread also waits for a change of the loop's memory. That wait is
+ * limited, because instructions such as `rep cmps` have operands that `SpinLoop` does not know.
  */
-export function waitForOthers(program: ProgramState, thread: Thread): void {
+export function waitForOthers(program: ProgramState, thread: Thread, loop: SpinLoop): void {
 	const { now, switches } = program;
+	program.machine.work += workWeights.spin;
 	thread.spinsSince ??= now;
 	const earliest = now + Math.min(waits.min + now - thread.spinsSince, waits.max);
+	const latest = now + Math.max(now - thread.spinsSince, pauseNanos);
+	const hasChanged = loop.watchMemory();
 	thread.waiting = {
 		get until() {
-			return program.switches === switches ? Number.POSITIVE_INFINITY : earliest;
+			if (program.switches === switches) return Number.POSITIVE_INFINITY;
+			return hasChanged() ? earliest : latest;
 		},
 	};
 	program.scheduler.makeWait(thread);

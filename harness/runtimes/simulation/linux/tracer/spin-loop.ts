@@ -48,6 +48,12 @@ export class SpinLoop {
 		return iteration >= 3 || (iteration >= 2 && this.#matchesPause());
 	}
 
+	/** Returns a function that tells whether the memory that the loop uses has changed since this call. */
+	watchMemory(): () => boolean {
+		const before = [...this.#operands.keys()].map((address) => ({ address, content: this.#read(address) }));
+		return () => before.some(({ address, content }) => !content.equals(this.#read(address)));
+	}
+
 	#observe(): void {
 		const state = this.#state();
 		if (this.#pause === undefined || isBefore(state, this.#pause)) this.#pause = state;

@@ -236,8 +236,8 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	if (dependsOnHost) program.hostDependent(thread, 'preemption in a loop without syscalls');
 	if (loop !== undefined || mayAwaitStalled) program.stalls?.spun(thread, dependsOnHost || isSuspect);
 	if (loop === undefined && !mayAwaitStalled) ignoreStop(thread);
-	else if (isSuspect || mayAwaitStalled) pauseForOthers(program, thread);
-	else waitForOthers(program, thread);
+	else if (isSuspect || loop === undefined) pauseForOthers(program, thread);
+	else waitForOthers(program, thread, loop);
 	if (typeof found === 'number') return found;
 	thread.hasSpun = loop !== undefined;
 	return 0;
