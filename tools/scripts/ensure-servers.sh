@@ -17,7 +17,7 @@ command -v mariadbd >/dev/null 2>&1 || missing="$missing mariadb-server"
 
 # Debian's version cannot sync before it answers. The build runs while the other servers are installed.
 if ! command -v nats-server >/dev/null 2>&1; then
-	GOFLAGS=-mod=mod GOBIN=/usr/local/bin go install -gcflags=all=-dwarf=false -ldflags=-w github.com/nats-io/nats-server/v2@v2.12.1
+	GOFLAGS=-mod=mod GOBIN=/usr/local/bin go install -gcflags=all=-dwarf=false -ldflags=-w github.com/nats-io/nats-server/v2@v2.15.4
 fi &
 nats=$!
 # Debian has no MongoDB.

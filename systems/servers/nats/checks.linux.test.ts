@@ -40,8 +40,8 @@ describeInSimulation(nats, () => {
 	it('names a known bug only if the log shows its cause', async () => {
 		const store = { ...options, workload: 'store', nodes: 1, time: '500ms' };
 		const crash = 'at 400ms crash n1 for 10ms';
-		const kill = 'when n1 reaches "serving rename jetstream/$G/streams/bucket/meta.inf": kill';
-		const known = await run({ ...store, system: nats, schedule: `${kill}; ${crash}` });
+		const withoutChecksum = damagedAtStart(nats, 'n1', 'rm -f /data/jetstream/*G/streams/bucket/meta.sum');
+		const known = await run({ ...store, system: withoutChecksum, schedule: crash });
 		expect(known.verdict).toMatchObject({ valid: false, knownBug: { title: expect.stringContaining('checksum') } });
 
 		const system = damagedAtStart(nats, 'n1', 'rm -rf /data/jetstream/*G/streams/bucket');

@@ -54,6 +54,9 @@ export const nats: System = {
 	defaultWorkload: 'set',
 	nemeses: ['partition', 'crash', 'pause'],
 	forbid: ['exit'],
+	// A server keeps a half-open route, and refuses its replacement, until two pings have had no answer:
+	// https://docs.nats.io/running-a-nats-service/configuration#connection-timeouts
+	allow: ['recovery of a majority within 95s'],
 	mutants: [
 		{
 			name: 'sync-interval-2m',

@@ -21,5 +21,25 @@ it.each([
 	const change = 2 * operations.findIndex((f) => f === 'delete' || f === 'put');
 	const missed = { change, by: 2 * operations.indexOf('get') };
 	const anomaly = { type: 'stale-value', message: '', operations: [], missed };
-	expect(natsBugs.some((bug) => bug.explains(anomaly, { history, faults, logs: () => new Map() }))).toBe(isKnown);
+	expect(
+		natsBugs.some((bug) => bug.explains(anomaly, { workload: 'store', history, faults, logs: () => new Map() })),
+	).toBe(isKnown);
 });
+
+it.each([
+	['edit-stream crash', "Detected orphaned stream '$G > store'", true],
+	['crash edit-stream', "Detected orphaned stream '$G > store'", false],
+	['edit-stream crash', "Snapshot corrupt; Detected orphaned stream '$G > store'", false],
+	['edit-stream crash', 'Server is ready', false],
+])(
+	'tells whether replicas that diverge after "%s" and log "%s" are the known bug of an orphan: %s',
+	(sequence, line, isKnown) => {
+		const faults = sequence.split(' ').map((name, id): FaultEvent => {
+			const fault = name === 'crash' ? ({ kind: 'crash' } as const) : ({ kind: 'action', name } as const);
+			return { time: id, type: 'inject', id, nemesis: name, fault: { ...fault, nodes: ['n1'] } };
+		});
+		const anomaly = { type: 'diverged-replicas', message: '', operations: [] };
+		const run = { workload: 'store', history: History.of([]), faults, logs: () => new Map([['n1', [line]]]) };
+		expect(natsBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
+	},
+);

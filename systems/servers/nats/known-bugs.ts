@@ -29,6 +29,11 @@ export const natsBugs: readonly KnownBug[] = [
 		),
 	},
 	{
+		title: 'a server deletes its replica as an orphan after the update of a stream and a restart',
+		link: 'docs/bugs-found.md#bugs-of-replication',
+		explains: isOrphanedAfterUpdate,
+	},
+	{
 		title: 'a single server loses later messages in a power failure after a sync has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: lostAfterFailedSync(/\/msgs\/N\.blk$/),
@@ -43,6 +48,17 @@ function isBackAfterPurge({ type, missed }: Anomaly, { history, faults }: BugEvi
 	const restarts = faults.filter((event) => event.time < read.completedAt && restartedBy(event).length > 0);
 	const purge = [...history.operations()].find(({ f, completed }) => f === 'compact' && completed > deletion.invoked);
 	return deletion.f === 'delete' && purge !== undefined && restarts.some(({ time }) => time > purge.invokedAt);
+}
+
+/** A damaged snapshot of the metadata makes orphans too, which is another bug. */
+function isOrphanedAfterUpdate({ type }: Anomaly, { faults, logs }: BugEvidence): boolean {
+	if (![...withoutStream, 'diverged-replicas'].includes(type)) return false;
+	const update = faults.find(({ fault }) => fault.kind === 'action' && fault.name === 'edit-stream');
+	const restarted = faults.filter(({ time }) => update !== undefined && time > update.time).flatMap(restartedBy);
+	return restarted.some((node) => {
+		const log = (logs().get(node) ?? []).join('\n');
+		return log.includes(`Detected orphaned stream '$G > ${streamName}'`) && !log.includes('Snapshot corrupt');
+	});
 }
 
 /** Each server has logged that it skips the stream. A cluster repairs it from any server that still has it. */
