@@ -187,7 +187,7 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 	const valid = worst(Object.values(checkers).map((result) => result.valid));
 	if ('idle' in end && end.missedDamage !== undefined && valid !== false) throw end.missedDamage;
 	const bugs = serversOf(run.test.program).flatMap(({ knownBugs = [] }) => knownBugs);
-	const knownBug = knownBugOf(bugs, checkers, run);
+	const knownBug = knownBugOf(bugs, checkers, { workload, history, faults: run.faults, logs: () => run.logs() });
 	return {
 		valid,
 		system,

@@ -14,5 +14,7 @@ it.each([
 ])('explains the anomalies %j by the known bug %s', (types, title) => {
 	const anomalies = types.map((type) => ({ type, message: '', operations: [] }));
 	const checkers = { store: { valid: anomalies.length === 0, anomalies, millis: 0 } };
-	expect(knownBugOf(bugs, checkers, { history: History.of([]), faults: [], logs: () => new Map() })?.title).toBe(title);
+	expect(
+		knownBugOf(bugs, checkers, { workload: 'set', history: History.of([]), faults: [], logs: () => new Map() })?.title,
+	).toBe(title);
 });

@@ -3,7 +3,7 @@ import type { FaultEvent } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
 import type { NodeId } from '../node/message.ts';
 
-/** A bug of a built-in server that is confirmed on Linux and listed in docs/bugs-found.md. It names a failure, and changes no verdict. */
+/** A bug of a built-in server that docs/bugs-found.md lists: it is confirmed on Linux, or the server's manual describes it. It names a failure, and changes no verdict. */
 export interface KnownBug extends KnownBugReference {
 	/** Whether the anomaly is a symptom of this bug, and the run also shows its cause. */
 	explains(anomaly: Anomaly, run: BugEvidence): boolean;
@@ -11,6 +11,8 @@ export interface KnownBug extends KnownBugReference {
 
 /** What a run shows of the cause of an anomaly. */
 export interface BugEvidence {
+	/** Its name. */
+	readonly workload: string;
 	readonly history: History;
 	readonly faults: readonly FaultEvent[];
 	/** The lines of each node. */

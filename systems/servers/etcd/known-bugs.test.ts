@@ -20,5 +20,7 @@ it.each([
 	const log = [panic, `go.etcd.io/etcd/${module}.f()`];
 	const anomaly = { type: 'node-crashed', message: '', operations: [], at: { timeNanos: 10, node: 'n1' }, log };
 	const logs = () => new Map([['n1', sequence.split(' ').map((step) => lines[step]!)]]);
-	expect(etcdBugs.some((bug) => bug.explains(anomaly, { history: History.of([]), faults: [], logs }))).toBe(isKnown);
+	expect(
+		etcdBugs.some((bug) => bug.explains(anomaly, { workload: 'store', history: History.of([]), faults: [], logs })),
+	).toBe(isKnown);
 });

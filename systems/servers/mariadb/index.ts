@@ -6,6 +6,7 @@ import { galeraActions, mariadbActions } from './actions.ts';
 import { bankClient, mariadbClient, mixingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { ids } from './ids.ts';
+import { mariadbBugs } from './known-bugs.ts';
 import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
 import { storeRows } from './store-rows.ts';
 import { checkTables } from './tables.ts';
@@ -27,7 +28,7 @@ function workloadsAt(level: string): readonly Workload[] {
 export const mariadb: System = {
 	name: 'mariadb',
 	description: 'MariaDB 10.11, one server: transactions under serializable',
-	program: mariadbServer(safe),
+	program: { ...mariadbServer(safe), knownBugs: mariadbBugs },
 	dependencyProgram: mariadbServer(usual),
 	nodeCount: 1,
 	loadClient,

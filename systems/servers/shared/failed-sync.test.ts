@@ -36,5 +36,5 @@ it.each([
 	});
 	const anomaly = { type: 'lost-write', message: '', operations: [0, 2] };
 	const logs = () => new Map([['n1', []]]);
-	expect(lostAfterFailedSync(/\.wal$/)(anomaly, { history, faults, logs })).toBe(isKnown);
+	expect(lostAfterFailedSync(/\.wal$/)(anomaly, { workload: 'store', history, faults, logs })).toBe(isKnown);
 });

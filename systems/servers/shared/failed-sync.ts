@@ -1,14 +1,5 @@
 import type { KnownBug } from '../../../harness/model/index.ts';
-
-/** The anomalies that a lost suffix of a log causes. */
-const losses: readonly string[] = [
-	'lost-write',
-	'lost-element',
-	'stale-value',
-	'nonlinearizable',
-	'version-went-back',
-	'reused-version',
-];
+import { losses } from './losses.ts';
 
 /**
  * Recognizes the bug of a single server that goes on with a file whose sync has failed. It loses what it acknowledges from then until the

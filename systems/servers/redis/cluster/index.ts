@@ -33,6 +33,12 @@ export const redisCluster: System = {
 	defaultWorkload: 'register',
 	nemeses: ['partition', 'crash', 'pause'],
 	forbid: ['exit'],
+	allow: [
+		// A replica waits 60 s for a snapshot that a dead primary has begun: `repl-timeout` in redis.conf.
+		'each replica has the digest of its primary within 95s',
+		// A primary refuses its slots for 2 s after its start, while the others serve: `CLUSTER_WRITABLE_DELAY` in cluster.c.
+		...['read', 'write', 'cas'].map((f) => `errors of ${f}: unavailable`),
+	],
 	mutants: [],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	tolerates: faultsOfCluster,

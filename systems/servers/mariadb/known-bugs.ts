@@ -1,0 +1,28 @@
+import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
+import { failedStartWith } from '../shared/failed-start.ts';
+import { lostAfterFailedSync } from '../shared/failed-sync.ts';
+
+export const mariadbBugs: readonly KnownBug[] = [
+	{
+		title: 'a power failure brings back the old definition of an altered table',
+		link: 'https://jira.mariadb.org/browse/MDEV-20677',
+		explains: hasOldDefinition,
+	},
+	{
+		title: 'a power failure brings back the old log after the log was resized',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: failedStartWith(/InnoDB: Resiz(ed|ing redo) log/, /log sequence number \d+ is in the future/),
+	},
+	{
+		title: 'the server loses later commits in a power failure after a sync of its log has failed',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: lostAfterFailedSync(/\/ib_logfileN$/),
+	},
+];
+
+function hasOldDefinition({ type }: Anomaly, { faults, logs }: BugEvidence): boolean {
+	const hasLostPower = faults.some(({ fault }) => fault.kind === 'crash' && fault.unsynced !== undefined);
+	const mismatch = /user defined columns in InnoDB|indexes inside InnoDB, which is different/;
+	const isLogged = [...logs().values()].flat().some((line) => mismatch.test(line));
+	return ['failed-action', 'no-recovery', 'corrupt-storage'].includes(type) && hasLostPower && isLogged;
+}
