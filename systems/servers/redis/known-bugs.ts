@@ -2,17 +2,19 @@ import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/inde
 import { failedStartWith } from '../shared/failed-start.ts';
 import { losses } from '../shared/losses.ts';
 
+export const deletedBaseFile: KnownBug = {
+	title: 'the server never starts again after a sync of its folder has failed during a rewrite',
+	link: 'docs/bugs-found.md#bugs-of-one-node',
+	explains: failedStartWith(/Fail to fsync AOF directory/, /Unable to obtain the AOF file \S+\.base\./),
+};
+
 export const redisBugs: readonly KnownBug[] = [
 	{
 		title: 'a failover loses acknowledged writes, because replication is asynchronous',
 		link: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#consistency-under-partitions',
 		explains: isAfterPromotion,
 	},
-	{
-		title: 'the server never starts again after a sync of its folder has failed during a rewrite',
-		link: 'docs/bugs-found.md#bugs-of-one-node',
-		explains: failedStartWith(/Fail to fsync AOF directory/, /Unable to obtain the AOF file \S+\.base\./),
-	},
+	deletedBaseFile,
 	{
 		title: 'a power failure loses saved users, because `ACL SAVE` does not sync its file',
 		link: 'https://github.com/redis/redis/pull/10924',

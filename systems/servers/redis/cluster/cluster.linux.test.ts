@@ -18,6 +18,13 @@ describeInSimulation(redisCluster, () => {
 		expect(faults.filter(({ type, error }) => type === 'heal' && error === undefined)).toHaveLength(3);
 	});
 
+	it('has clients that replace their idle connections to a node that has lost power', async () => {
+		const test = { schedule: 'at 1s crash-lost n2 for 50ms', time: '5s', recovery: '1s', rate: 10 };
+		const { history } = await run({ ...options, system: redisCluster, ...test });
+		const errors = [...history.events()].filter(({ time }) => time > 3.5e9).flatMap(({ error }) => error ?? []);
+		expect(errors).not.toContain('Connection is closed.');
+	});
+
 	it('is not accused of the writes that a failover loses', async () => {
 		const test = { schedule: 'at 100ms cut n1 from others for 5s', time: '6s', recovery: '3s' };
 		const { verdict, history } = await run({ ...options, system: redisCluster, ...test });

@@ -3,6 +3,7 @@ import { faultsOfCluster } from '../../shared/tolerated.ts';
 import { register } from '../../shared/workloads.ts';
 import { compareWithReload } from '../checks.ts';
 import { loadClient } from '../connection.ts';
+import { deletedBaseFile } from '../known-bugs.ts';
 import { clusterActions } from './actions.ts';
 import { clusterServer, createCluster, primaryCount } from './program.ts';
 import { clusterClient } from './router.ts';
@@ -15,7 +16,7 @@ const bestEffortRegister: Workload = { ...register, checkers: register.checkers.
 export const redisCluster: System = {
 	name: 'redis-cluster',
 	description: 'Redis 7 as a Cluster: three primaries, each with a replica',
-	program: clusterServer,
+	program: { ...clusterServer, knownBugs: [deletedBaseFile] },
 	bootstrap: createCluster,
 	nodeCount: 2 * primaryCount,
 	nodeCountMin: primaryCount,

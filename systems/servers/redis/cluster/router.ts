@@ -12,6 +12,8 @@ import { completionOf } from '../errors.ts';
 import { performOnKey } from '../keys.ts';
 
 const redirectionsMax = 8;
+/** A node that has lost power ends no connection. So an idle one is tested before its use, as connection pools do. */
+const idleMsMax = 1_000;
 
 /** The node did not accept a connection, so it got no request. */
 class Unreachable extends Error {}
@@ -22,6 +24,7 @@ export class SlotRouter {
 	readonly #connections = new Map<string, Redis>();
 	/** The node that has last served each key. */
 	readonly #owners = new Map<string, Address>();
+	readonly #usedAt = new Map<string, number>();
 	#isClosed = false;
 
 	constructor(context: Pick<ScriptContext, 'nodes' | 'address' | 'random'>) {
@@ -62,7 +65,10 @@ export class SlotRouter {
 
 	async #connection(address: Address): Promise<Redis> {
 		const known = this.#connections.get(address.host);
-		if (known?.status === 'ready') return known;
+		const isIdle = Date.now() - (this.#usedAt.get(address.host) ?? 0) > idleMsMax;
+		this.#usedAt.set(address.host, Date.now());
+		if (known?.status === 'ready' && (!isIdle || (await answers(known)))) return known;
+		this.#disconnect(address.host);
 		const redis = await connect(address).catch((error: Error) => {
 			throw error instanceof UsageError ? error : new Unreachable(error.message);
 		});
@@ -76,6 +82,13 @@ export class SlotRouter {
 		this.#connections.get(host)?.disconnect();
 		this.#connections.delete(host);
 	}
+}
+
+function answers(redis: Redis): Promise<boolean> {
+	return redis.ping().then(
+		() => true,
+		() => false,
+	);
 }
 
 /** Each process has connections to the nodes that serve its keys. */
