@@ -35,9 +35,10 @@ export function calmPeriodsOf(
 		periods.push(...borders.slice(1).map((end, i) => ({ from: borders[i]!, to: end, after: i === 0 ? after : [] })));
 		after = [];
 	};
-	for (const [index, event] of faults.entries()) {
+	// An injection is recorded when it has ended, so a shorter one may precede it.
+	for (const [index, event] of [...faults.entries()].sort(([, a], [, b]) => beginningOf(a) - beginningOf(b))) {
 		if (event.type === 'inject') {
-			endAt(event.orderedAt ?? event.time);
+			endAt(beginningOf(event));
 			active.add(event.id);
 			after.push(event);
 		} else active.delete(event.id);
@@ -46,6 +47,10 @@ export function calmPeriodsOf(
 	}
 	endAt(Number.POSITIVE_INFINITY);
 	return periods;
+}
+
+function beginningOf({ orderedAt, time }: FaultEvent): number {
+	return orderedAt ?? time;
 }
 
 /** The time until which a run has delayed messages on purpose, in nanoseconds. */
@@ -59,8 +64,8 @@ export function healedAtOf(faults: readonly FaultEvent[], options: TestOptions):
 }
 
 /** When the first fault began, in nanoseconds. `Infinity` if there was none. */
-export function firstFaultAt([first]: readonly FaultEvent[]): number {
-	return first?.orderedAt ?? first?.time ?? Number.POSITIVE_INFINITY;
+export function firstFaultAt(faults: readonly FaultEvent[]): number {
+	return faults.reduce((first, event) => Math.min(first, beginningOf(event)), Number.POSITIVE_INFINITY);
 }
 
 /** The start of a run is the time before its first fault. Without faults, it is the first tenth of the attempts. */

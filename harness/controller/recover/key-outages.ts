@@ -172,7 +172,8 @@ function failingKeys(
 	const isOfKey = (one: RecoveryAttempt): boolean =>
 		one.outcome === 'error' || one.status !== undefined || locked.has(one) || atWorkingNodes.has(one);
 	const endOf = (one: RecoveryAttempt): string => `${one.kind} ${codeOf(one)}`;
-	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFaultAt(faults)).map(endOf));
+	const firstFault = firstFaultAt(faults);
+	const beforeFaults = new Set(attempts.filter(({ to }) => to < firstFault).map(endOf));
 	const isNewRefusal = (one: RecoveryAttempt): boolean =>
 		isRefusedRegardlessOfData(one) && !beforeFaults.has(endOf(one));
 	const isLock = (one: RecoveryAttempt): boolean => isNewRefusal(one) || locked.has(one);

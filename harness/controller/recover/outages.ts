@@ -70,7 +70,8 @@ export function awaitedOutagesOf(
 function outagesOfKind(test: PreparedTest, events: Events, standby: StandbyCodes): readonly Outage[] {
 	const { attempts, faults } = events;
 	const healedAt = healedAtOf(faults, test.options);
-	const before = attempts.filter(({ to }) => to < firstFaultAt(faults));
+	const firstFault = firstFaultAt(faults);
+	const before = attempts.filter(({ to }) => to < firstFault);
 	const lastServed = attempts.findLast(isServed);
 	if (lastServed === undefined && (before.length > 0 || faults.length === 0)) return [];
 

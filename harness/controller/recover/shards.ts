@@ -22,7 +22,8 @@ export function withShardRedirects(
 	faults: readonly FaultEvent[],
 ): readonly RecoveryAttempt[] {
 	if (!attempts.some(isErrorStatus)) return attempts;
-	const undisturbed = attempts.filter(({ key, to }) => key !== undefined && to < firstFaultAt(faults));
+	const firstFault = firstFaultAt(faults);
+	const undisturbed = attempts.filter(({ key, to }) => key !== undefined && to < firstFault);
 	const codes = shardCodesIn(undisturbed);
 	const redirects = undisturbed.filter((one) => isErrorStatus(one) && codes.has(codeOf(one)));
 	const statuses = new Set(redirects.map(({ status }) => status));
