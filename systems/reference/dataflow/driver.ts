@@ -78,6 +78,7 @@ export class Driver extends Scheduler implements NodeProgram<DriverMessage> {
 	private onSubmit(message: Message<Submit>): void {
 		const { specification } = message.body;
 		if (!this.jobs.has(specification.job)) {
+			if (this.unfinished.size >= this.options.unfinishedJobsMax) return;
 			this.add(specification);
 			this.context.storage.append(file, specification);
 		}

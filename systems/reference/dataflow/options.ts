@@ -1,5 +1,7 @@
 /** Durations are in milliseconds of the node's own clock. */
 export interface DataflowOptions {
+	/** With this many unfinished jobs, a new one gets no answer, so its client submits it again. A longer backlog would outlast the recovery. */
+	readonly unfinishedJobsMax: number;
 	/** The interval at which executors ask for work. */
 	readonly heartbeatMs: number;
 	/** An executor is declared dead after this many missed heartbeats. */
@@ -11,6 +13,7 @@ export interface DataflowOptions {
 }
 
 export const defaultOptions: DataflowOptions = {
+	unfinishedJobsMax: 16,
 	heartbeatMs: 50,
 	deadAfterHeartbeats: 6,
 	backupAfterHeartbeats: 8,

@@ -121,6 +121,7 @@ export class Coordinator extends WorkerWatch implements NodeProgram<WorkerMessag
 			return;
 		}
 		if (!this.jobs.has(specification.job)) {
+			if (this.unfinished().length >= this.options.unfinishedJobsMax) return;
 			this.add(specification);
 			this.journal.append({ kind: 'submitted', specification });
 		}

@@ -4,6 +4,8 @@ import { builtInJobs, type Jobs } from './jobs.ts';
 export interface MapReduceOptions {
 	/** The jobs that clients may submit. */
 	readonly jobs: Jobs;
+	/** With this many unfinished jobs, a new one gets no answer, so its client submits it again. A longer backlog would outlast the recovery. */
+	readonly unfinishedJobsMax: number;
 	/** The interval of heartbeats, and of the check for missing workers. */
 	readonly heartbeatMs: number;
 	/** A worker without a message for this many heartbeats is dead (section 3.3). */
@@ -23,6 +25,7 @@ export interface MapReduceOptions {
 
 export const defaultOptions: MapReduceOptions = {
 	jobs: builtInJobs,
+	unfinishedJobsMax: 16,
 	heartbeatMs: 50,
 	deadAfterHeartbeats: 6,
 	resendMs: 100,
