@@ -33,10 +33,11 @@ async function perform(
 	random: Random,
 ): Promise<Completion> {
 	const path = `/${key}`;
+	// A `cas` reads too, and a stale value would make it refuse.
+	if (f !== 'write' && reads === 'after-write') await catchUp(session);
+	if (f !== 'write' && reads === 'after-sync') await session.sync(path);
 	switch (f) {
 		case 'read':
-			if (reads === 'after-write') await catchUp(session);
-			else if (reads === 'after-sync') await session.sync(path);
 			return readRegister(session, path, random);
 		case 'write':
 			return writeRegister(session, path, value, random);

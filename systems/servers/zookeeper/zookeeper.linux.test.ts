@@ -13,6 +13,17 @@ describeInSimulation(zookeeper, () => {
 		expect((await judge()).traceHash).toBe(first.traceHash);
 	});
 
+	it('refuses no `cas` because of a stale value at a server that is cut off', async () => {
+		const schedule = 'at 500ms cut n1 from others for 1500ms';
+		const test = { runtime: 'sim', schedule, time: '2s', recovery: '1s', concurrency: 6, rate: 100, seed: 1 } as const;
+		const { history } = await run({ system: zookeeper, ...test });
+		const atCutServer = [...history.operations()].filter(
+			({ process, invokedAt }) => Number(process) % 3 === 0 && invokedAt > 0.5e9 && invokedAt < 2e9,
+		);
+		expect(atCutServer).not.toEqual([]);
+		expect(atCutServer.filter(({ completedAt }) => completedAt < 2e9)).toEqual([]);
+	});
+
 	it('keeps the session of an idle client of `lock`', async () => {
 		const test = { runtime: 'sim', nodes: 1, nemesis: [], time: '10s', recovery: '1s', seed: 1 } as const;
 		const { verdict } = await run({ system: zookeeper, workload: 'lock', concurrency: 2, rate: 0.5, ...test });
