@@ -75,6 +75,9 @@ export const galera: System = {
 	defaultWorkload: 'register',
 	nemeses: ['partition', 'pause'],
 	forbid: ['exit'],
+	// Seconds after a fault, the membership may still change. A server outside the primary component refuses all queries:
+	// `wsrep_ready` and `evs.suspect_timeout` in Galera's manual.
+	allow: ['read', 'write', 'cas', 'add', 'txn', 'transfer'].map((f) => `errors of ${f}: unavailable`),
 	mutants: [
 		{
 			name: 'repeatable-read',
