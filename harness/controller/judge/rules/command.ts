@@ -45,7 +45,7 @@ export type CommandFinding = CommandFailure | UnknownFinding;
 export const commandChecker = 'exec';
 export const unclearResult: UnknownFinding = unknown(
 	commandChecker,
-	'The files do not show whether the result is there after each error.',
+	'The files do not show whether the result is there after each fault.',
 );
 
 /** The most basic finding comes first. */
@@ -81,10 +81,10 @@ function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial)
 	const lost = failure('not-durable', 'The command has succeeded, but a power failure loses its result.', undefined);
 	if (state.result !== undefined) return unlessItPasses(state.result, lost);
 	const paths = differingPaths(changesIn(state.files, test.data), changesIn(atExit, test.data));
-	// An error may leave files behind that are no part of the result.
 	const result = contentsOf(final);
-	const isLost = atExit.hash === final.hash ? paths.length > 0 : paths.some((path) => result.has(path));
-	return isLost ? lost : undefined;
+	if (paths.some((path) => result.has(path))) return mayBeInLog(state.files, final) ? unclearResult : lost;
+	// An error may leave files behind that are no part of the result. One that comes back may be a lock, or a journal that undoes the result.
+	return paths.length > 0 && atExit.hash === final.hash ? unclearResult : undefined;
 }
 
 /** As in a recovery, a long wait may be intended. The user's limit decides that. */
@@ -147,10 +147,14 @@ function compareResult(state: FileChanges, final: FileChanges, root: string): Co
 	const actual = contentsOf(changesIn(state, [root]));
 	const isThere = ([path, content]: readonly [string, string]): boolean => actual.get(path) === content;
 	if (expected.every(isThere)) return 'there';
-	const further = furtherFiles(state, final);
 	const hasSomeResult = expected.some((change) => isThere(change) && !change[1].startsWith('directory'));
-	if (hasSomeResult || [...further.values()].includes('used')) return 'unclear';
+	if (hasSomeResult || mayBeInLog(state, final)) return 'unclear';
+	const further = furtherFiles(state, final);
 	return [...actual.keys()].every((path) => further.has(path)) ? 'untouched' : 'wrong';
+}
+
+function mayBeInLog(state: FileChanges, final: FileChanges): boolean {
+	return [...furtherFiles(state, final).values()].includes('used');
 }
 
 /** The files that only this state has written. One that is empty, or has the very bytes of a result, still waits for its rename. */
