@@ -40,6 +40,30 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 			]);
 	});
 
+	it('asks for --result if a power failure only brings back a temporary file, but not a removed one', async () => {
+		const durable = { check: 'true', durable: true, only: 'exit: power-failure lost' };
+		const withLock = 'mkdir lock && echo new >next && sync next && mv next value && sync . && rmdir lock';
+		expect(await check(withLock, durable)).toMatchObject({ valid: 'unknown', findings: [] });
+		const result = 'grep -q new value';
+		expect(await check(withLock, { ...durable, result })).toMatchObject({ valid: true });
+		expect(summaryOf(await check('rm value', durable))).toEqual([`not-durable ${durable.only}`]);
+	});
+
+	it('asks for --result if a synced log may have what a power failure has taken from a file', async () => {
+		const script = 'echo "new entry" >log && sync log . && echo new >value && rm log';
+		const report = await check(script, { check: 'true', durable: true, only: 'exit: power-failure lost' });
+		expect(report).toMatchObject({ valid: 'unknown', findings: [] });
+	});
+
+	it('fails the listing of a folder of the data', async () => {
+		mkdirSync('source/inner', { recursive: true });
+		writeFileSync('source/item', 'precious\n');
+		const move =
+			'set -e; for file in source/it*; do if [ -e "$file" ]; then cp "$file" copy; fi; done; sync; rm -r source';
+		const { findings } = await check(move, { check: 'grep -qs precious source/item copy' });
+		expect(findings).toMatchObject([{ type: 'check-fails', fault: expect.stringMatching(/^open source #1: fail E/) }]);
+	});
+
 	it.skipIf(whyNoPython)('names the line of the call of a finding', async () => {
 		writeFileSync('save.py', 'def save():\n    open("value", "w").write("new\\n")\nsave()\n');
 		const { findings } = await check(`exec ${python} -S save.py`, { ...isOldOrNew, only: 'create value #1: kill' });

@@ -176,6 +176,11 @@ export class DiskMirror {
 		return this.#lookUp(path)?.inode;
 	}
 
+	/** Whether the user has named this path as the data of a command. */
+	isData(path: string): boolean {
+		return this.#host?.isData(path) ?? false;
+	}
+
 	/** One of the paths of a file. It searches all folders. */
 	pathOf(file: RegularFile, folder: Directory = this.#files.root): string | undefined {
 		for (const [name, inode] of folder.entries) {

@@ -92,11 +92,15 @@ export class HostFiles {
 		return new Map([...this.identities].map(([id, file]) => [id, this.#view.modifiedTimeOf(file)]));
 	}
 
-	/** Call it before a program reads the file. */
+	isData(path: string): boolean {
+		return this.#view.isData(path);
+	}
+
+	/** Call it before a program reads the file, or lists the folder. */
 	adoptIfData(path: string): void {
 		if (this.adopted.has(path) || !this.#view.isData(path)) return;
 		const facts = factsOf(path);
-		if (facts?.isFile() && facts.size <= readBytesMax) this.adopt(path);
+		if (facts?.isDirectory() || (facts?.isFile() && facts.size <= readBytesMax)) this.adopt(path);
 	}
 
 	/** Call it before a directory is renamed: its files are then no longer where the host has them. */

@@ -18,8 +18,8 @@ const exists = ({ root }: Process, path: string): boolean => lstatIn(root, path)
 const hasParent = ({ root }: Process, path: string): boolean => statIn(root, dirname(path))?.isDirectory() === true;
 
 /** The simulated disk also has the folders that lead to the node's files, such as `/var`. */
-function isOwnEntry(inode: Inode | undefined): boolean {
-	if (inode?.kind !== 'directory') return inode !== undefined;
+function isOwnEntry(inode: Inode): boolean {
+	if (inode.kind !== 'directory') return true;
 	for (const entry of inode.entries.values()) if (entry.kind !== 'directory') return true;
 	return inode.entries.size === 0;
 }
@@ -38,7 +38,8 @@ const open =
 		const named = pathArgument(program, thread, where);
 		if (!isOwnPath(named)) return undefined;
 		if ((flags & (O_CREAT | O_TRUNC)) === 0) {
-			if (!isOwnEntry(program.disk.entryAt(named))) return undefined;
+			const entry = program.disk.entryAt(named);
+			if (entry === undefined || !(isOwnEntry(entry) || program.disk.isData(named))) return undefined;
 			// The JVM opens `.` in order to return there, and ignores an error. Every Java program would then lose its files.
 			const isWorkingFolder = tracee.readText(tracee.arg(where.path)) === '.';
 			return { call: 'open', path: named, errors: isWorkingFolder ? [] : errorsOfOpen };
