@@ -9,7 +9,7 @@ const faultySeconds = 300;
 /** The same for a corrected version, for an aimed search, and for a hunt. */
 const correctedSeconds = 120;
 const aimedSeconds = 120;
-const huntSeconds = 600;
+const huntSeconds = 900;
 const firstSeed = Number(process.env['FAULTLINE_BENCH_FIRST_SEED'] ?? 1);
 
 /** Measures the faulty versions of these rows, and stores the results. Rows of one version share a search. */
