@@ -8,6 +8,7 @@ import { dbos } from './dbos/index.ts';
 import { dbosGo } from './dbos-go/index.ts';
 import { docket } from './docket/index.ts';
 import { duckdb } from './duckdb/index.ts';
+import { duroxide } from './duroxide/index.ts';
 import { etcd } from './etcd/index.ts';
 import { fjall } from './fjall/index.ts';
 import { garage } from './garage/index.ts';
@@ -26,6 +27,7 @@ import { mongodb } from './mongodb/index.ts';
 import { nats } from './nats/index.ts';
 import { nedb } from './nedb/index.ts';
 import { nsq } from './nsq/index.ts';
+import { oban } from './oban/index.ts';
 import { openworkflow } from './openworkflow/index.ts';
 import { patroni } from './patroni/index.ts';
 import { persistQueue } from './persist-queue/index.ts';
@@ -62,6 +64,7 @@ export const programs: readonly ReleasedProgram[] = [
 	dbosGo,
 	docket,
 	duckdb,
+	duroxide,
 	etcd,
 	fjall,
 	garage,
@@ -80,6 +83,7 @@ export const programs: readonly ReleasedProgram[] = [
 	nats,
 	nedb,
 	nsq,
+	oban,
 	openworkflow,
 	patroni,
 	persistQueue,
