@@ -28,6 +28,7 @@ import { nats } from './nats/index.ts';
 import { nedb } from './nedb/index.ts';
 import { nsq } from './nsq/index.ts';
 import { oban } from './oban/index.ts';
+import { openraft } from './openraft/index.ts';
 import { openworkflow } from './openworkflow/index.ts';
 import { patroni } from './patroni/index.ts';
 import { persistQueue } from './persist-queue/index.ts';
@@ -84,6 +85,7 @@ export const programs: readonly ReleasedProgram[] = [
 	nedb,
 	nsq,
 	oban,
+	openraft,
 	openworkflow,
 	patroni,
 	persistQueue,
