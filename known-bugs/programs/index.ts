@@ -43,6 +43,7 @@ import { pysyncobj } from './pysyncobj/index.ts';
 import { rabbitmq } from './rabbitmq/index.ts';
 import { radicale } from './radicale/index.ts';
 import { raft } from './raft/index.ts';
+import { ratis } from './ratis/index.ts';
 import { redb } from './redb/index.ts';
 import { redis } from './redis/index.ts';
 import { restate } from './restate/index.ts';
@@ -100,6 +101,7 @@ export const programs: readonly ReleasedProgram[] = [
 	rabbitmq,
 	radicale,
 	raft,
+	ratis,
 	redb,
 	redis,
 	restate,
