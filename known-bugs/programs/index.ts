@@ -50,6 +50,7 @@ import { restate } from './restate/index.ts';
 import { river } from './river/index.ts';
 import { rocksdict } from './rocksdict/index.ts';
 import { seaweedfs } from './seaweedfs/index.ts';
+import { sidequest } from './sidequest/index.ts';
 import { sqlite } from './sqlite/index.ts';
 import { turso } from './turso/index.ts';
 import { valkey } from './valkey/index.ts';
@@ -108,6 +109,7 @@ export const programs: readonly ReleasedProgram[] = [
 	river,
 	rocksdict,
 	seaweedfs,
+	sidequest,
 	sqlite,
 	turso,
 	valkey,
