@@ -1,4 +1,5 @@
 import type { ReleasedProgram } from '../program.ts';
+import { absurd } from './absurd/index.ts';
 import { badger } from './badger/index.ts';
 import { beanstalkd } from './beanstalkd/index.ts';
 import { buntdb } from './buntdb/index.ts';
@@ -58,6 +59,7 @@ import { zodb } from './zodb/index.ts';
 import { zookeeper } from './zookeeper/index.ts';
 
 export const programs: readonly ReleasedProgram[] = [
+	absurd,
 	badger,
 	beanstalkd,
 	buntdb,
