@@ -5,12 +5,12 @@ import {
 	type NodeId,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import { MessageClient } from '../../message-client.ts';
 import { FileClient } from '../file-system/file-client.ts';
 import type { FileReply, Path } from '../file-system/messages.ts';
 import { nameNodeOf } from '../file-system/placement.ts';
 import { Requests } from '../file-system/requests.ts';
 import { lineOf } from '../mapreduce/corpus.ts';
+import { JobClient } from '../mapreduce/job-client.ts';
 import { inputOf, type OutputFile, outputFileOf, outputOf } from './files.ts';
 import type { JobSpecification } from './jobs.ts';
 import type { DriverReply } from './messages.ts';
@@ -32,11 +32,10 @@ type Output = {
  * - `read`, of `{ job }`: the output files that are there.
  * - `settle`: waits until every job is finished, and returns the unfinished ones: `{ unfinished }`.
  */
-export class DataflowClient extends MessageClient {
+export class DataflowClient extends JobClient {
 	readonly #driver: NodeId;
 	readonly #requests: Requests;
 	readonly #files: FileClient;
-	#unfinished: readonly string[] | null = null;
 
 	constructor(context: ClientContext) {
 		super(context);
@@ -46,10 +45,9 @@ export class DataflowClient extends MessageClient {
 	}
 
 	protected begin({ f, value }: Invocation): void {
-		this.#unfinished = null;
 		if (f === 'run') this.#run(value as JobSpecification);
 		else if (f === 'read') this.#read((value as { readonly job: string }).job, (output) => this.succeed(output));
-		else if (f === 'settle') this.#settle();
+		else if (f === 'settle') this.settle();
 		else throw unknownOperation(f, ['run', 'read', 'settle']);
 	}
 
@@ -94,21 +92,14 @@ export class DataflowClient extends MessageClient {
 		}
 	}
 
-	#settle(): void {
+	protected askForUnfinished(then: (jobs: readonly string[]) => void): void {
 		this.#requests.ask(this.#driver, { type: 'unfinished' }, (reply: FileReply | DriverReply) => {
-			if (reply.type === 'unfinished-jobs') this.#unfinished = reply.jobs;
-			if (this.#unfinished?.length === 0) this.succeed({ unfinished: [] });
-			else this.retry(pollMs, () => this.#settle());
+			if (reply.type === 'unfinished-jobs') then(reply.jobs);
 		});
 	}
 
 	override receive({ body }: Message): void {
 		this.#requests.receive(body);
-	}
-
-	protected timeOut(): void {
-		if (this.#unfinished !== null) this.succeed({ unfinished: this.#unfinished });
-		else this.finish({ type: 'info', outcome: 'unavailable', error: 'No end in time' });
 	}
 
 	override close(): void {

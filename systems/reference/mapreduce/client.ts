@@ -6,7 +6,7 @@ import {
 	outcomeOfCode,
 	unknownOperation,
 } from '../../../harness/model/index.ts';
-import { MessageClient } from '../../message-client.ts';
+import { JobClient } from './job-client.ts';
 import type { JobSpecification } from './jobs.ts';
 import type { ClientReply, ClientRequest } from './messages.ts';
 import { coordinatorOf } from './placement.ts';
@@ -26,12 +26,8 @@ type Reply = ClientReply & MessageBody;
  * - `read`, of `{ job }`: the visible output. `fail` if there is no such job.
  * - `settle`: waits until every job is finished, and returns the unfinished ones: `{ unfinished }`.
  */
-export class MapReduceClient extends MessageClient {
-	/** The last answer to a `settle`. */
-	#unfinished: readonly string[] | null = null;
-
+export class MapReduceClient extends JobClient {
 	protected begin(invocation: Invocation): void {
-		this.#unfinished = null;
 		switch (invocation.f) {
 			case 'run':
 				this.#run(invocation.value as JobSpecification);
@@ -40,7 +36,7 @@ export class MapReduceClient extends MessageClient {
 				this.#read((invocation.value as { readonly job: string }).job);
 				break;
 			case 'settle':
-				this.#settle();
+				this.settle();
 				break;
 			default:
 				throw unknownOperation(invocation.f, ['run', 'read', 'settle']);
@@ -68,13 +64,9 @@ export class MapReduceClient extends MessageClient {
 		});
 	}
 
-	#settle(): void {
+	protected askForUnfinished(then: (jobs: readonly string[]) => void): void {
 		this.#ask({ type: 'unfinished' }, (reply) => {
-			if (reply.type !== 'unfinished_ok') return;
-			const { jobs } = reply;
-			this.#unfinished = jobs;
-			if (jobs.length === 0) this.finish({ type: 'ok', value: { unfinished: [] } });
-			else this.retry(pollMs, () => this.#settle());
+			if (reply.type === 'unfinished_ok') then(reply.jobs);
 		});
 	}
 
@@ -87,11 +79,6 @@ export class MapReduceClient extends MessageClient {
 		this.ask({ ...request }, { to: () => [coordinatorOf(this.context.nodes)], resendMs }, (reply) =>
 			then(reply as Reply),
 		);
-	}
-
-	protected timeOut(): void {
-		if (this.#unfinished === null) this.finish({ type: 'info', outcome: 'unavailable', error: 'No end in time' });
-		else this.succeed({ unfinished: this.#unfinished });
 	}
 }
 

@@ -5,12 +5,6 @@ import type { JobSpecification } from './jobs.ts';
 /** The number of the first jobs that are read again at the end. */
 const lastReads = 40;
 
-/**
- * The number of `settle` operations at the end. Each waits as long as an operation may take. This is ample for small jobs.
- * A big job may have started only after healing, so it gets several.
- */
-const settlesOfBigJobs = 5;
-
 /** For jobs of these kinds. `checker` judges their output. */
 export function workloadsOf(kinds: readonly string[], checker: string): readonly Workload[] {
 	return [small(kinds, checker), big(kinds, checker)];
@@ -22,7 +16,7 @@ function small(kinds: readonly string[], checker: string): Workload {
 		name: 'small',
 		description: `Jobs over a few kilobytes (${kinds.join(', ')}), and reads of their visible output`,
 		operations: () => smallJobs(kinds, 0),
-		finalOperations: () => settleAndRead(1, lastReads),
+		finalOperations: () => settleAndRead(lastReads),
 		checkers: [
 			{ checker },
 			{ checker: 'progress', options: { boundMs: 10_000 } },
@@ -39,7 +33,7 @@ function big(kinds: readonly string[], checker: string): Workload {
 		name: 'big',
 		description: `One job of each kind (${kinds.join(', ')}) over about four megabytes`,
 		operations: () => phases(...kinds.map((kind, number) => once(run(bigJob(kind, number))))),
-		finalOperations: () => settleAndRead(settlesOfBigJobs, kinds.length),
+		finalOperations: () => settleAndRead(kinds.length),
 		checkers: [{ checker }, { checker: 'statistics' }],
 	};
 }
@@ -85,10 +79,9 @@ function bigJob(kind: string, number: number): JobSpecification {
 	return { job: `j${number}`, kind, seed: number, lines: 100_000, splits: 20, partitions: 5 };
 }
 
-function settleAndRead(settles: number, jobs: number): Generator {
-	const settle = once({ f: 'settle', value: null });
+function settleAndRead(jobs: number): Generator {
 	return phases(
-		...Array.from({ length: settles }, () => settle),
+		once({ f: 'settle', value: null }),
 		limit(
 			jobs,
 			fromFunction((_, index) => read(index)),
