@@ -185,6 +185,7 @@ export {
 	faultKinds,
 	faultTraits,
 	isDiskError,
+	isPowerFailure,
 	needsLongDuration,
 	restartedBy,
 	takesNodesDown,

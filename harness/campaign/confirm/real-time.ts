@@ -5,6 +5,7 @@ import {
 	type Confirmation,
 	type Fault,
 	isAimed,
+	isPowerFailure,
 	type Program,
 	type Registry,
 	type RunRecord,
@@ -89,7 +90,7 @@ function obstacleTo({ inject: { fault, time } }: FaultPeriod, runtime: Runtime, 
 	if (time < 0) return 'it came during the first start';
 	if (isOnlySimulated(fault))
 		return 'only the simulation can freeze a kernel, reject packets, or choose the build and the process ids of a start';
-	const cutsPower = fault.kind === 'crash' && fault.unsynced !== undefined;
+	const cutsPower = isPowerFailure(fault);
 	const support = cutsPower ? runtime.supportsPowerFailure(program) : supportOf(runtime, fault.kind, program);
 	return support.supported ? undefined : support.reason;
 }

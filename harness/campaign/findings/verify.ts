@@ -13,6 +13,7 @@ import {
 	faultPointCoverageOf,
 	faultPointsMix,
 	isConnectionFault,
+	isPowerFailure,
 	isSameFailure,
 	MissingVariableError,
 	type Registry,
@@ -257,5 +258,5 @@ async function tryFreshFaultPoints(
 function kindsOf(fault: Fault): readonly EffectKind[] {
 	if (isConnectionFault(fault)) return [fault.kind];
 	if (fault.kind === 'syscall-error') return fault.at.call === 'sync' ? ['error', 'power-failure'] : ['error'];
-	return fault.kind === 'crash' && fault.unsynced !== undefined ? ['power-failure'] : [];
+	return isPowerFailure(fault) ? ['power-failure'] : [];
 }

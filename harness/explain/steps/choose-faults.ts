@@ -1,4 +1,12 @@
-import { type Anomaly, type Fault, familyOf, isAimed, type NodeId, type Story } from '../../model/index.ts';
+import {
+	type Anomaly,
+	type Fault,
+	familyOf,
+	isAimed,
+	isPowerFailure,
+	type NodeId,
+	type Story,
+} from '../../model/index.ts';
 import { countOf } from '../../model/support/words.ts';
 import { type FaultPeriod, missingValuesOf, type Proof, periodsOf } from '../proof.ts';
 import type { StorySubject } from '../subject.ts';
@@ -101,7 +109,7 @@ function orLast(suspects: readonly FaultPeriod[], all: readonly FaultPeriod[]): 
 
 function concerns(fault: Fault, involved: ReadonlySet<NodeId>): boolean {
 	// A power failure on any node may lose what that node stored for them.
-	if (fault.kind === 'crash' && fault.unsynced !== undefined) return true;
+	if (isPowerFailure(fault)) return true;
 	if ('links' in fault) return fault.links.some(({ from, to }) => involved.has(from) || involved.has(to));
 	return !('nodes' in fault) || fault.nodes.some((node) => involved.has(node));
 }

@@ -1,5 +1,5 @@
 import type { NodeId } from '../node/message.ts';
-import type { FaultEvent, FaultKind } from './fault.ts';
+import type { Fault, FaultEvent, FaultKind } from './fault.ts';
 
 /** The families of faults. */
 export type FaultFamily =
@@ -94,6 +94,11 @@ export function isDiskError(kind: FaultKind): boolean {
 /** Whether faults of this kind show something only if they outlast a timeout or a retry. */
 export function needsLongDuration(kind: FaultKind): boolean {
 	return faultTraits[kind].needsMs !== 0;
+}
+
+/** Whether it is a crash that may lose unsynced writes. */
+export function isPowerFailure(fault: Fault): boolean {
+	return fault.kind === 'crash' && fault.unsynced !== undefined;
 }
 
 /** The nodes that a fault restarts, or that may exit on it, or refuse to work until their next start. */

@@ -7,6 +7,7 @@ import {
 	type SkippedCheck,
 } from '../checker/api-coverage.ts';
 import type { Verdict } from '../checker/verdict.ts';
+import { isPowerFailure } from '../fault/fault-traits.ts';
 import { formatCount, formatDuration } from '../support/words.ts';
 import type { RunRecord } from './run.ts';
 import { traitsOf } from './runtime-traits.ts';
@@ -36,7 +37,7 @@ export interface Tested {
 export function testedIn({ options, verdict, history, faults }: RunRecord): Tested {
 	const counts: Record<string, number> = {};
 	for (const { type, fault } of faults) {
-		const kind = fault.kind === 'crash' && fault.unsynced !== undefined ? 'power-failure' : fault.kind;
+		const kind = isPowerFailure(fault) ? 'power-failure' : fault.kind;
 		if (type === 'inject') counts[kind] = (counts[kind] ?? 0) + 1;
 	}
 	const coverage = Object.values(verdict.checkers).find((result) => result.coverage !== undefined)?.coverage;

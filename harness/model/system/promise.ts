@@ -1,6 +1,7 @@
 /** The faults that a system promises to survive. Campaigns draw only these, and the judge accuses a system only under these. */
+
 import { type Fault, type FaultKind, type FaultName, needsOf } from '../fault/fault.ts';
-import { familyOf, faultKinds, faultTraits, takesNodesDown } from '../fault/fault-traits.ts';
+import { familyOf, faultKinds, faultTraits, isPowerFailure, takesNodesDown } from '../fault/fault-traits.ts';
 import type { Nemesis } from '../fault/nemesis.ts';
 import { didYouMean, UsageError } from '../support/errors.ts';
 import { programOf } from './program.ts';
@@ -47,7 +48,7 @@ export function isDamage(name: FaultName, system: System): boolean {
 
 /** The names that a promise needs to cover this fault. */
 export function namesOfFault(fault: Fault): readonly FaultName[] {
-	return fault.kind === 'crash' && fault.unsynced !== undefined ? ['crash', 'power-failure'] : [fault.kind];
+	return isPowerFailure(fault) ? ['crash', 'power-failure'] : [fault.kind];
 }
 
 /** Whether a promise covers the faults of a nemesis. One that has `withoutPowerFailures` needs no `power-failure`. */

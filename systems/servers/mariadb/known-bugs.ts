@@ -1,4 +1,5 @@
 import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
+import { isPowerFailure } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
 import { lostAfterFailedSync } from '../shared/failed-sync.ts';
 
@@ -21,7 +22,7 @@ export const mariadbBugs: readonly KnownBug[] = [
 ];
 
 function hasOldDefinition({ type }: Anomaly, { faults, logs }: BugEvidence): boolean {
-	const hasLostPower = faults.some(({ fault }) => fault.kind === 'crash' && fault.unsynced !== undefined);
+	const hasLostPower = faults.some(({ fault }) => isPowerFailure(fault));
 	const mismatch = /user defined columns in InnoDB|indexes inside InnoDB, which is different/;
 	const isLogged = [...logs().values()].flat().some((line) => mismatch.test(line));
 	return ['failed-action', 'no-recovery', 'corrupt-storage'].includes(type) && hasLostPower && isLogged;

@@ -1,4 +1,5 @@
 import type { KnownBug } from '../../../harness/model/index.ts';
+import { isPowerFailure } from '../../../harness/model/index.ts';
 import { losses } from './losses.ts';
 
 /**
@@ -12,7 +13,7 @@ export function lostAfterFailedSync(file: RegExp): KnownBug['explains'] {
 		const failedSyncs = injected.filter(
 			({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'sync' && file.test(fault.at.target),
 		);
-		const powerFailures = injected.filter(({ fault }) => fault.kind === 'crash' && fault.unsynced !== undefined);
+		const powerFailures = injected.filter(({ fault }) => isPowerFailure(fault));
 		const involved = operations.map((index) => history.operation(index));
 		return failedSyncs.some(({ time: from }) => {
 			const to = powerFailures.find(({ time }) => time > from)?.time;

@@ -4,6 +4,7 @@ import {
 	connectionActions,
 	type FaultTraits,
 	faultTraits,
+	isPowerFailure,
 	type Nemesis,
 } from '../../../model/index.ts';
 import type { FaultPointStatement, ScheduleStatement } from './fault-schedule.ts';
@@ -27,7 +28,7 @@ export function planTriggeredFault(
 	name: string,
 ): { readonly triggered: TriggeredFault; readonly nemesis: Nemesis } {
 	const fault = faultOf(statement);
-	const cutsPower = fault.kind === 'crash' && fault.unsynced !== undefined;
+	const cutsPower = isPowerFailure(fault);
 	return {
 		triggered: {
 			name,
