@@ -7,15 +7,17 @@ import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/py
 
 const script = fileURLToPath(new URL('fixtures/journal.py', import.meta.url));
 
-type Promises = Pick<System, 'tolerates' | 'hasChecksums' | 'toleratesMinorityDamage'> & {
+type Promises = Pick<System, 'tolerates' | 'hasChecksums' | 'toleratesMinorityDamage' | 'replicaData'> & {
 	readonly nodeCount?: number;
+	/** The nodes to which clients also send each element. */
+	readonly copies?: readonly string[];
 };
 
 /** Runs `journal.py` with one of its bugs. Only `n1` serves clients. */
 function runOf(
 	bug: string,
 	schedule: string,
-	promises: Promises = {},
+	{ copies = [], ...promises }: Promises = {},
 	initialSync: 'on' | 'off' = 'off',
 ): ReturnType<typeof run> {
 	const system = defineSystem({
@@ -24,6 +26,7 @@ function runOf(
 		program: { port: 8080, dataFolder: '/data', command: () => [python, '-IS', script, bug] },
 		createClient: asyncClient(({ http }) => ({
 			async invoke({ f, value }) {
+				if (f === 'add') await Promise.allSettled(copies.map((node) => http(node, 'POST', `/${value}`)));
 				const response = await http('n1', f === 'add' ? 'POST' : 'GET', `/${value ?? ''}`);
 				if (response.status !== 200) return { type: 'info', error: `status ${response.status}` };
 				return { type: 'ok', value: f === 'add' ? value : JSON.parse(response.text) };
@@ -132,6 +135,40 @@ describe.skipIf(whyNoPython !== undefined)('damage', () => {
 		expect(await verdictOf('none', `at 1s disk-wipe n2 for 100ms; ${truncate}`, promises)).toMatchObject(
 			excused('set-full', /Lost element/),
 		);
+	});
+
+	describe('of a minority that refuses to start', () => {
+		const schedule = 'at 2s disk-bit-flip n2 for 100ms';
+		const promises: Promises = {
+			nodeCount: 3,
+			toleratesMinorityDamage: true,
+			copies: ['n2', 'n3'],
+			replicaData: {
+				read: async ({ http, node }) => ({ data: { count: JSON.parse((await http(node, 'GET', '/')).text).length } }),
+			},
+		};
+
+		it('is only listed', async () => {
+			expect(await verdictOf('none', schedule, promises)).toMatchObject({
+				valid: true,
+				checkers: {
+					recovery: { remark: expect.stringContaining('n2 refused its damaged files') },
+					replicas: { remark: expect.stringContaining('not compared') },
+				},
+			});
+		});
+
+		it('does not hide a difference between the other replicas', async () => {
+			expect(await verdictOf('none', schedule, { ...promises, copies: ['n2'] })).toMatchObject({
+				checkers: { replicas: { anomalies: [{ details: { nodes: ['n1', 'n3'] } }] } },
+			});
+		});
+
+		it('is found if the system promises to tolerate the fault', async () => {
+			expect(await verdictOf('none', schedule, { ...promises, tolerates: ['disk-bit-flip'] })).toMatchObject({
+				checkers: { recovery: { anomalies: [{ type: 'failed-start' }] } },
+			});
+		});
 	});
 
 	it('that finds no data does not hide the failure that has left none', async () => {

@@ -11,7 +11,15 @@ import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
 import { keyOutages } from './rules/key-outages.ts';
 import { abandonedWait } from './rules/late.ts';
-import { actions, backups, integrity, members, replicas, skippedMaintenance } from './rules/maintenance.ts';
+import {
+	actions,
+	backups,
+	damagedMinority,
+	integrity,
+	members,
+	replicas,
+	skippedMaintenance,
+} from './rules/maintenance.ts';
 import { outages, starts } from './rules/outages.ts';
 import { overload } from './rules/overload.ts';
 import { quorum } from './rules/quorum.ts';
@@ -24,6 +32,7 @@ const rules: readonly JudgeRule[] = [
 	wokenWork,
 	lateWork,
 	replicas,
+	damagedMinority,
 	integrity,
 	backups,
 	programFailures,

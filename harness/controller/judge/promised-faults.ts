@@ -10,15 +10,14 @@ import {
 	type FaultName,
 	isDamage,
 	isSameFailure,
-	majorityOf,
 	namesOfFault,
-	replicaGroupsOf,
 	restartedBy,
 } from '../../model/index.ts';
 import { listOf } from '../../model/support/words.ts';
 import { clockErrorsOf, postponementMsOf } from '../drive/deadline.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
+import { toleratesDamage } from '../recover/damaged-nodes.ts';
 import type { Results } from './check.ts';
 import { isRepeatable } from './control-runs.ts';
 import { type DecidedFinding, type InvalidFinding, resultsOf, toReview, unknown, valid } from './finding.ts';
@@ -118,14 +117,7 @@ function unpromisedPart(
 	if (system.hasChecksums && isWrongData(anomaly)) return undefined;
 	// A node may refuse its damaged files even if the others can repair it.
 	const isRefusal = ['recovery', 'programs', 'exits'].includes(checker) || anomaly.type === 'node-crashed';
-	return system.toleratesMinorityDamage && !isRefusal && sparesMajority(run) ? undefined : name;
-}
-
-function sparesMajority({ test: { system, program, nodes }, faults }: RecordedRun): boolean {
-	const damaged = faults.flatMap(({ fault }) => (isDamage(fault.kind, system) && 'nodes' in fault ? fault.nodes : []));
-	return replicaGroupsOf(program, nodes).every(
-		(group) => group.filter((node) => !damaged.includes(node)).length >= majorityOf(group.length),
-	);
+	return !isRefusal && toleratesDamage(run) ? undefined : name;
 }
 
 /** The injections that can have caused an anomaly. The simulation needs no times, because it repeats the run. */

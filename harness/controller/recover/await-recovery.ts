@@ -10,11 +10,12 @@ import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, isServed, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
+import { expendableNodes } from './damaged-nodes.ts';
 import { findKeyOutages, findRefusedKeys, wasRetried } from './key-outages.ts';
 import { findOutages, type Outage } from './outages.ts';
 import { ErrorProbes, OutageProbes, type ProbedErrors, type ProbedOutage } from './probe-series.ts';
 import { Prober } from './prober.ts';
-import { eventually, type RecoveringRun, restart } from './recovering-run.ts';
+import { eventually, type RecoveringRun, restart, restartEmpty } from './recovering-run.ts';
 import { type Events, errorsLikeStart, findSuspectErrors, hasWorkedAtFirst } from './suspect-errors.ts';
 
 /** A node that has exited at this many starts in a row needs no further restart. */
@@ -44,6 +45,8 @@ export interface RecoveryFacts {
 	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */
 	readonly notStarted: ReadonlyMap<NodeId, number>;
+	/** The damaged nodes that refused to start, and were started with empty disks. */
+	readonly emptied: readonly NodeId[];
 	/** The nodes that were restarted after the deadline. */
 	readonly restarted: readonly NodeId[];
 	readonly restartedAt: number | undefined;
@@ -73,6 +76,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	if (!wait.isNeeded) return undefined;
 	await wait.restartAfterErrors();
 	await wait.untilDeadline();
+	const emptied = await wait.replaceDamagedNodes();
 	const logs = new Map(cluster.nodes.map((node) => [node, logExcerpt(cluster.logTail(node, logLinesRead), logLines)]));
 	await wait.underLoad();
 	const restarted = wait.nodesToRestart();
@@ -85,7 +89,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	await wait.untilKeysAreRetried();
 	const facts = wait.facts(restarted);
 	if (facts.hasRecovered) await wait.repeatFinalOperation();
-	return { ...facts, endedAt, restartedAt, logs };
+	return { ...facts, emptied, endedAt, restartedAt, logs };
 }
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
@@ -140,6 +144,16 @@ class RecoveryWait {
 		if (nodes.length === 0 || this.#hasRecovered) return;
 		await restart(this.#run.cluster, nodes);
 		this.#countFromNow();
+	}
+
+	/** An operator would give an empty disk to a node that refuses its damaged files. Returns these nodes. */
+	async replaceDamagedNodes(): Promise<readonly NodeId[]> {
+		const nodes = expendableNodes(this.#run).filter((node) => this.#starting.has(node));
+		if (nodes.length === 0) return nodes;
+		await restartEmpty(this.#run.cluster, nodes);
+		this.#countFromNow();
+		await this.untilDeadline();
+		return nodes;
 	}
 
 	async untilDeadline(since: number = this.#dueAt, deadlineMs: number = this.#deadlineMs): Promise<void> {
@@ -218,7 +232,7 @@ class RecoveryWait {
 		return [...new Set(faultsBehind(this.#awaited, this.#run.faults).flatMap(restartedBy))];
 	}
 
-	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'endedAt' | 'restartedAt' | 'logs'> {
+	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'emptied' | 'endedAt' | 'restartedAt' | 'logs'> {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {

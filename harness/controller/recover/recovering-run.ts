@@ -46,9 +46,17 @@ export function sleep(cluster: Cluster, nanos: number): Promise<void> {
 
 /** Kills nodes and starts them again, as an operator would. It is not recorded as a fault. */
 export function restart(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
-	const kill = { kind: 'crash', nodes } as const;
+	return injectAndHeal(cluster, { kind: 'crash', nodes });
+}
+
+/** The same with empty disks. */
+export function restartEmpty(cluster: Cluster, nodes: readonly NodeId[]): Promise<void> {
+	return injectAndHeal(cluster, { kind: 'disk-wipe', nodes });
+}
+
+function injectAndHeal(cluster: Cluster, fault: Parameters<Cluster['inject']>[0]): Promise<void> {
 	return cluster.drive((finish) =>
-		cluster.inject(kill, (error) => (error ? finish(error) : cluster.heal(kill, finish))),
+		cluster.inject(fault, (error) => (error ? finish(error) : cluster.heal(fault, finish))),
 	);
 }
 

@@ -14,6 +14,7 @@ import {
 import type { Waited } from '../drive/eventually.ts';
 import { type Operator, whyFailed } from '../drive/faults/operator.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
+import { expendableNodes } from './damaged-nodes.ts';
 import { assertComparable, eventually, type RecoveringRun, restart } from './recovering-run.ts';
 
 const subject = '`read` of `replicaData`';
@@ -43,13 +44,18 @@ export interface ReplicaFacts extends Comparison {
 /** Returns undefined if the system has no `replicaData`, or only one replica. */
 export async function readReplicas(run: RecoveringRun, operator: Operator): Promise<ReplicaFacts | undefined> {
 	const replicas = run.test.system.replicaData;
-	if (replicas === undefined || nodesOfAction(replicas, run.cluster.nodes).length < 2) return undefined;
+	if (replicas === undefined || comparedNodes(replicas, run).length < 2) return undefined;
 	const first = await compare(replicas, run, operator);
 	const stopped = nodesAfterError(run.faults, isDiskError);
 	if (first.different === undefined || isAtOnePosition(first.different) || stopped.length === 0) return first;
 	await restart(run.cluster, stopped);
 	const { waited } = await compare(replicas, run, operator);
 	return waited.isMet ? { ...first, repairedByRestart: stopped } : first;
+}
+
+function comparedNodes(replicas: ReplicaData, run: RecoveringRun): readonly NodeId[] {
+	const expendable = expendableNodes(run);
+	return nodesOfAction(replicas, run.cluster.nodes).filter((node) => !expendable.includes(node));
 }
 
 async function compare(replicas: ReplicaData, run: RecoveringRun, operator: Operator): Promise<Comparison> {
@@ -70,10 +76,10 @@ async function compare(replicas: ReplicaData, run: RecoveringRun, operator: Oper
 	return { waited, different, error: rounds.at(-1)?.error };
 }
 
-async function readAll(replicas: ReplicaData, { cluster }: RecoveringRun, operator: Operator): Promise<Round> {
+async function readAll(replicas: ReplicaData, run: RecoveringRun, operator: Operator): Promise<Round> {
 	const answers: ReplicaAnswer[] = [];
 	let error: string | undefined;
-	for (const node of nodesOfAction(replicas, cluster.nodes)) {
+	for (const node of comparedNodes(replicas, run)) {
 		const result = await operator.call((context) => replicas.read(context), { ...replicas, node, subject });
 		if (result.type !== 'returned') error ??= `the data of ${node} could not be read: ${whyFailed(result, {})}`;
 		else if (typeof result.value?.data === 'object' && result.value.data !== null)

@@ -100,7 +100,8 @@ export interface System extends HasProgram {
 	readonly hasChecksums?: boolean;
 	/**
 	 * True if the cluster promises to lose nothing while all damaged files of a run are on a minority of its nodes, or of
-	 * each role. If such a node refuses to start, the run is `unknown`. The swarms of a default campaign then damage one node.
+	 * each role. Such a node gets an empty disk if it refuses to start, and its `replicaData` is not compared. Some runs of a default
+	 * campaign then damage one node.
 	 */
 	readonly toleratesMinorityDamage?: boolean;
 	/** True if any majority of the nodes serves all operations. Some runs of a default campaign then leave a minority down. */

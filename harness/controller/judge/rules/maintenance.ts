@@ -13,6 +13,7 @@ import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyFailed } from '../../drive/faults/operator.ts';
 import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
+import { expendableNodes } from '../../recover/damaged-nodes.ts';
 import type { RestoredBackup, RetriedAction } from '../../recover/maintenance.ts';
 import { differingKeys, isAtOnePosition, type ReplicaAnswer, type ReplicaPair } from '../../recover/replicas.ts';
 import { withoutFaults } from '../control-runs.ts';
@@ -90,6 +91,18 @@ function fromDifference(a: string, b: string): readonly string[] {
 	const isShort = Math.max(a.length, b.length) <= shownLengthMax;
 	const before = isShort ? a.slice(0, same) : truncate(a.slice(0, same), shownLengthMax / 4, 'start');
 	return [a, b].map((text) => truncate(before + text.slice(same), shownLengthMax));
+}
+
+/** Lists what the run has not required of a damaged minority. */
+export function damagedMinority(run: RecordedRun): readonly RunFinding[] {
+	const emptied = run.recovery?.emptied ?? [];
+	const uncompared = run.replicas === undefined ? [] : expendableNodes(run);
+	return [
+		...emptied.map((node) =>
+			valid('recovery', `${node} refused its damaged files, and was started with an empty disk.`),
+		),
+		...uncompared.map((node) => valid('replicas', `The files of ${node} were damaged, so it was not compared.`)),
+	];
 }
 
 /** The system's own checker finds no damage on any node. */

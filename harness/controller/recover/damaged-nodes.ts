@@ -1,0 +1,19 @@
+/** A system with `toleratesMinorityDamage` promises to lose nothing. It does not promise to repair a damaged node. */
+import { isDamage, majorityOf, type NodeId, replicaGroupsOf } from '../../model/index.ts';
+import type { Waiting } from '../drive/deadline.ts';
+
+/** Whether the system has that promise, and the faults have left a majority of each role without damage. */
+export function toleratesDamage({ test: { system, program, nodes }, faults }: Waiting): boolean {
+	const damaged = faults.flatMap(({ fault }) => (isDamage(fault.kind, system) && 'nodes' in fault ? fault.nodes : []));
+	const hasMajority = (group: readonly NodeId[]): boolean =>
+		group.filter((node) => !damaged.includes(node)).length >= majorityOf(group.length);
+	return system.toleratesMinorityDamage === true && replicaGroupsOf(program, nodes).every(hasMajority);
+}
+
+/** The damaged nodes that may refuse to start or stay behind. A system that includes the fault itself must repair them. */
+export function expendableNodes(run: Waiting): readonly NodeId[] {
+	if (!toleratesDamage(run)) return [];
+	const { system, promise } = run.test;
+	const damage = run.faults.filter(({ fault }) => isDamage(fault.kind, system) && !promise.has(fault.kind));
+	return [...new Set(damage.flatMap(({ fault }) => ('nodes' in fault ? fault.nodes : [])))];
+}
