@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
-import { failedStartWith } from '../shared/failed-start.ts';
 import { askCommand } from './connection.ts';
+import { zookeeperBugs } from './known-bugs.ts';
 
 /** The user and the password with which an operator changes the members. */
 export const superuser = 'super:faultline';
@@ -53,18 +53,7 @@ export const zookeeperServer: ServerProgram = {
 	dataFolder: '/data',
 	files: (context) => ({ [configuration]: settings(context).join('\n') }),
 	command: (context) => ['sh', '-c', startScript(context)],
-	knownBugs: [
-		{
-			title: 'a new server never starts again after a power failure, because its first snapshot was not synced',
-			link: 'https://github.com/apache/zookeeper/pull/333',
-			explains: failedStartWith(/No snapshot found, but there are log entries/),
-		},
-		{
-			title: 'a server never starts again after a kill between the creation of a log and the write of its header',
-			link: 'https://github.com/apache/zookeeper/pull/2141',
-			explains: failedStartWith(/at org\.apache\.zookeeper\.server\.persistence\.FileHeader\.deserialize/),
-		},
-	],
+	knownBugs: zookeeperBugs,
 	settings: {
 		'compressed-snapshots': { env: { JAVA_TOOL_OPTIONS: '-Dzookeeper.snapshot.compression.method=gz' } },
 		// Each start then deletes all but the last three snapshots, with their logs.

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import { type FaultEvent, History } from '../../../harness/model/index.ts';
+import { zookeeperBugs } from './known-bugs.ts';
+
+const at = { phase: 'serving', call: 'sync', target: 'state/version-N/log.N', occurrence: 1 } as const;
+const faultsByName: Readonly<Record<string, FaultEvent['fault']>> = {
+	sync: { kind: 'syscall-error', nodes: ['n1'], error: 'EIO', at },
+	power: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' },
+	'power-of-other': { kind: 'crash', nodes: ['n2'], unsynced: 'lost' },
+	kill: { kind: 'crash', nodes: ['n1'] },
+};
+const mismatch = '4601.873 ms , expected digest is 2,8191326538';
+
+it.each([
+	['sync kill power', mismatch, true],
+	['sync kill power', 'Snapshot loaded', false],
+	['power sync kill', mismatch, false],
+	['sync power-of-other', mismatch, false],
+	['power', mismatch, false],
+])('tells whether damage after "%s" with the log "%s" is the known gap: %s', (sequence, line, isKnown) => {
+	const faults = sequence
+		.split(' ')
+		.map((step, id): FaultEvent => ({ time: id, type: 'inject', id, nemesis: step, fault: faultsByName[step]! }));
+	const anomaly = { type: 'corrupt-storage', message: '', operations: [], details: { node: 'n1' } };
+	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', [line]]]) };
+	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
+});
