@@ -1,6 +1,6 @@
 /** Finds the errors in the logs of a failed run that ordinary operation does not have. */
 import { errorPattern, type NodeId, truncate } from '../../model/index.ts';
-import { withoutTime } from '../../model/support/log-excerpt.ts';
+import { timeOfLine, withoutTime } from '../../model/support/log-excerpt.ts';
 import { countOf, formatSeconds } from '../../model/support/words.ts';
 import type { Cluster } from '../../runtimes/cluster.ts';
 
@@ -36,7 +36,7 @@ export function errorsIn(logs: Logs): readonly LoggedError[] {
 		for (const line of lines) {
 			const text = withoutTime(line);
 			if (!isError.test(text) || isNoMessage.test(text)) continue;
-			const time = text === line ? undefined : Number.parseFloat(line) * 1e6;
+			const time = timeOfLine(line);
 			const pattern = errorPattern(truncate(text, lengthMax));
 			const first = errors.get(pattern) ?? { pattern, node, text, firstAt: time, lastAt: time, count: 0 };
 			errors.set(pattern, { ...first, lastAt: time && Math.max(time, first.lastAt ?? time), count: first.count + 1 });

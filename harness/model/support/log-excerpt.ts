@@ -48,6 +48,11 @@ export function withoutTime(line: string): string {
 	return line.replace(/^-?[\d.]+ ms /, '');
 }
 
+/** The time before a line of a log, in nanoseconds. Undefined outside the simulation. */
+export function timeOfLine(line: string): number | undefined {
+	return withoutTime(line) === line ? undefined : Number.parseFloat(line) * 1e6;
+}
+
 function lastStartOf(log: readonly string[]): readonly string[] {
 	const exits = log.flatMap((line, i) => (isExit.test(withoutTime(line)) ? [i] : []));
 	return log.slice((exits.findLast((i) => i < log.length - 1) ?? -1) + 1);

@@ -1,6 +1,12 @@
 import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
+import { isPowerFailure } from '../../../harness/model/index.ts';
+import { timeOfLine } from '../../../harness/model/support/log-excerpt.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
 import { losses } from '../shared/losses.ts';
+
+const promoted = /MASTER MODE enabled/;
+const demoted = /Before turning into a replica/;
+const synchronized = /MASTER <-> REPLICA sync: Finished with success/;
 
 export const deletedBaseFile: KnownBug = {
 	title: 'the server never starts again after a sync of its folder has failed during a rewrite',
@@ -12,7 +18,7 @@ export const redisBugs: readonly KnownBug[] = [
 	{
 		title: 'a failover loses acknowledged writes, because replication is asynchronous',
 		link: 'https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#consistency-under-partitions',
-		explains: isAfterPromotion,
+		explains: isLostInFailover,
 	},
 	deletedBaseFile,
 	{
@@ -22,14 +28,30 @@ export const redisBugs: readonly KnownBug[] = [
 	},
 ];
 
-/** A replica has become the primary before the anomaly's last operation ended. Each line of a log begins with its time in milliseconds. */
-function isAfterPromotion({ type, operations }: Anomaly, { history, logs }: BugEvidence): boolean {
-	const endedAt = Math.max(...operations.map((index) => history.operation(index).completedAt));
-	const promotions = [...logs().values()].flat().filter((line) => line.includes('MASTER MODE enabled'));
-	return losses.includes(type) && promotions.some((line) => Number.parseFloat(line) * 1e6 < endedAt);
+/**
+ * A failover loses only what was acknowledged between the last synchronization of the promoted replica and the demotion of the old primary.
+ * So the anomaly must have an operation from that time, and one after the promotion.
+ */
+function isLostInFailover({ type, operations }: Anomaly, { history, logs }: BugEvidence): boolean {
+	if (!losses.includes(type)) return false;
+	const involved = operations.map((index) => history.operation(index));
+	const all = [...logs().values()];
+	return all.some((own) =>
+		timesIn(own, promoted).some((promotedAt) => {
+			const from = timesIn(own, synchronized).findLast((time) => time < promotedAt) ?? 0;
+			const demotions = timesIn(all.filter((other) => other !== own).flat(), demoted);
+			const to = Math.min(...demotions.filter((time) => time > promotedAt));
+			const hasLostOne = involved.some(({ invokedAt, completedAt }) => completedAt >= from && invokedAt <= to);
+			return hasLostOne && involved.some(({ completedAt }) => completedAt > promotedAt);
+		}),
+	);
+}
+
+function timesIn(log: readonly string[], pattern: RegExp): readonly number[] {
+	return log.filter((line) => pattern.test(line)).flatMap((line) => timeOfLine(line) ?? []);
 }
 
 function isLostUser({ type }: Anomaly, { workload, faults }: BugEvidence): boolean {
-	const hasLostPower = faults.some(({ fault }) => fault.kind === 'crash' && fault.unsynced !== undefined);
+	const hasLostPower = faults.some(({ fault }) => isPowerFailure(fault));
 	return workload === 'users' && type === 'lost-element' && hasLostPower;
 }
