@@ -408,6 +408,7 @@ export {
 } from './system/compose.ts';
 export { ControlRunError, type SuspectedRun } from './system/control-run.ts';
 export { defineSystem } from './system/define-system.ts';
+export type { DocumentedDelay } from './system/documented-delay.ts';
 export type { FinalCheckContext } from './system/final-check.ts';
 export { type FinalCheck, finalChecksOf, type NamedFinalCheck } from './system/final-check.ts';
 export { type BugEvidence, type KnownBug, knownBugOf } from './system/known-bug.ts';

@@ -14,7 +14,7 @@ function waitFor(missingAt: (seconds: number) => number) {
 }
 
 it('looks once at a condition that is met', () => {
-	expect(waitFor(() => 0)).toEqual({ isMet: true, unmetMs: 0, tookMs: 0, looks: 1 });
+	expect(waitFor(() => 0)).toEqual({ isMet: true, unmetMs: 0, tookMs: 0, unmetSince: 0, looks: 1 });
 });
 
 it('backs off, and looks for the last time at the deadline', () => {
@@ -26,6 +26,11 @@ it('backs off, and looks for the last time at the deadline', () => {
 it('knows how late a condition was at least, and at most', () => {
 	const { unmetMs, tookMs } = waitFor((seconds) => (seconds < 120 ? 1 : 0));
 	expect([unmetMs < 120_000, tookMs >= 120_000, tookMs < 1.3 * unmetMs]).toEqual([true, true, true]);
+});
+
+it('knows when the longest time without progress began', () => {
+	const { unmetSince, unmetMs } = waitFor((seconds) => (seconds < 1 ? 2 : Number(seconds < 60)));
+	expect([Math.floor(unmetSince / 1e9), unmetMs > 45_000]).toEqual([1, true]);
 });
 
 it('waits for a backlog that shrinks, but not for one that only changes', () => {

@@ -5,7 +5,11 @@ export interface Waited {
 	readonly unmetMs: number;
 	/** The same, up to the look that saw the progress. */
 	readonly tookMs: number;
+	/** When that time began, in nanoseconds. */
+	readonly unmetSince: number;
 }
+
+export const notYetWaited: Waited = { isMet: false, unmetMs: 0, tookMs: 0, unmetSince: 0 };
 
 const pauseMinNanos = 100e6;
 
@@ -14,7 +18,7 @@ const pauseMinNanos = 100e6;
  * grow with the time that it has waited. The deadline counts from the last progress, so that a backlog is no failure.
  */
 export class Eventually {
-	waited: Waited = { isMet: false, unmetMs: 0, tookMs: 0 };
+	waited: Waited = notYetWaited;
 	readonly #deadlineNanos: number;
 	#since: number;
 	#leastMissing: number | undefined;
@@ -36,7 +40,8 @@ export class Eventually {
 		if (missing === 0 || missing < (this.#leastMissing ?? missing)) this.#since = beganAt;
 		this.#leastMissing = Math.min(missing, this.#leastMissing ?? missing);
 		const unmetMs = Math.max(this.waited.unmetMs, (beganAt - this.#since) / 1e6);
-		this.waited = { isMet: missing === 0, unmetMs, tookMs };
+		const unmetSince = unmetMs > this.waited.unmetMs ? this.#since : this.waited.unmetSince;
+		this.waited = { isMet: missing === 0, unmetMs, tookMs, unmetSince };
 		const deadline = this.#since + this.#deadlineNanos;
 		if (missing === 0 || beganAt >= deadline) return undefined;
 		const pause = Math.max(pauseMinNanos, (now - this.#since) / 4);

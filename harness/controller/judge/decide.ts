@@ -8,6 +8,7 @@ import {
 } from '../../model/index.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import { type JudgeEnvironment, orError } from './control-runs.ts';
+import { unlessDocumented } from './documented-delays.ts';
 import {
 	type DecidedFinding,
 	findingsIn,
@@ -20,8 +21,8 @@ import {
 import { withoutUnpromised, withPromise } from './promised-faults.ts';
 
 /**
- * Decides each finding: by a control run if it is open, then by what the user allows and forbids, and then by the faults that the
- * system promises to survive. No other code changes or drops a finding.
+ * Decides each finding: by a control run if it is open, then by what the user allows and forbids, and then by the server's manual and
+ * the faults that the system promises to survive. No other code changes or drops a finding.
  */
 export async function decide(
 	findings: readonly RunFinding[],
@@ -38,7 +39,7 @@ export async function decide(
 		}
 		const accepted = byUser(finding, decisions);
 		if (accepted.level !== 'invalid') {
-			decided.push(accepted);
+			decided.push(unlessDocumented(accepted, run));
 			return;
 		}
 		const milder = withoutUnpromised(accepted, run);

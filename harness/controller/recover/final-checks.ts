@@ -9,7 +9,7 @@ import {
 } from '../../model/index.ts';
 import { type ClientScriptResult, driveCall } from '../drive/clients/call-once.ts';
 import { workDeadlineMsOf } from '../drive/deadline.ts';
-import { Eventually, type Waited } from '../drive/eventually.ts';
+import { Eventually, notYetWaited, type Waited } from '../drive/eventually.ts';
 import { eventually, type RecoveringRun } from './recovering-run.ts';
 
 const attemptTimeoutMs = 10_000;
@@ -140,7 +140,7 @@ class CheckWatch {
 	readonly attempts: Attempt[] = [];
 	/** The fewest violations that it has returned. Before its first answer, it may have as many as a list can hold. */
 	fewest = 2 ** 32;
-	waited: Waited = { isMet: false, unmetMs: 0, tookMs: 0 };
+	waited: Waited = notYetWaited;
 	hasFlapped = false;
 	/** The number of passes since its last violation. */
 	#passes = Number.POSITIVE_INFINITY;

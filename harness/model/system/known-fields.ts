@@ -90,6 +90,7 @@ const programs: { readonly [Kind in Program['kind']]: Fields<Extract<Program, { 
 		clonesSetup: true,
 		startsInTurn: true,
 		documentedExits: true,
+		documentedDelays: true,
 		knownBugs: true,
 		upgrade: true,
 		settings: true,

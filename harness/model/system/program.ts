@@ -3,6 +3,7 @@ import type { ByteConnection, SendRequest } from '../client/connection.ts';
 import type { NodeId } from '../node/message.ts';
 import type { CreateNode, Inspection } from '../node/node.ts';
 import { UsageError } from '../support/errors.ts';
+import type { DocumentedDelay } from './documented-delay.ts';
 import type { KnownBug } from './known-bug.ts';
 
 /**
@@ -97,6 +98,8 @@ export interface ServerProgram {
 	 * server is a role of a deployment. A crash is never one of them.
 	 */
 	readonly documentedExits?: readonly string[];
+	/** The delays that its manual describes. What one of them explains is only listed. @internal */
+	readonly documentedDelays?: readonly DocumentedDelay[];
 	/** A campaign reports each of these bugs as known, and does not shrink it. @internal */
 	readonly knownBugs?: readonly KnownBug[];
 	/** The next build, which the nemesis `upgrade` starts over the same data. Only the simulation supports it. */

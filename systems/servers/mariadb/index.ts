@@ -7,7 +7,7 @@ import { bankClient, mariadbClient, mixingClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { ids } from './ids.ts';
 import { mariadbBugs } from './known-bugs.ts';
-import { galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
+import { changeOfMembership, galeraServer, type MariadbSettings, mariadbServer } from './program.ts';
 import { storeRows } from './store-rows.ts';
 import { checkTables } from './tables.ts';
 
@@ -66,7 +66,7 @@ export const mariadb: System = {
 export const galera: System = {
 	name: 'galera',
 	description: 'MariaDB 10.11 with Galera: a cluster in which each server accepts writes',
-	program: galeraServer(safe),
+	program: { ...galeraServer(safe), documentedDelays: [changeOfMembership] },
 	dependencyProgram: galeraServer(usual),
 	nodeCount: 3,
 	loadClient,
@@ -75,9 +75,6 @@ export const galera: System = {
 	defaultWorkload: 'register',
 	nemeses: ['partition', 'pause'],
 	forbid: ['exit'],
-	// Seconds after a fault, the membership may still change. A server outside the primary component refuses all queries:
-	// `wsrep_ready` and `evs.suspect_timeout` in Galera's manual.
-	allow: ['read', 'write', 'cas', 'add', 'txn', 'transfer'].map((f) => `errors of ${f}: unavailable`),
 	mutants: [
 		{
 			name: 'repeatable-read',

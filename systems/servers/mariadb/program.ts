@@ -1,5 +1,5 @@
 import type { Connection, RowDataPacket } from 'mysql2/promise';
-import type { Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
+import type { DocumentedDelay, Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
 import { connect, disconnect } from './connection.ts';
 import { MariadbItems } from './items.ts';
 import { type Member, port, setupScript, startScript, syncedFile } from './start-script.ts';
@@ -57,6 +57,15 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 /** Evict a silent server after 2 s instead of the default 5 s. */
 const providerOptions =
 	'"evs.keepalive_period=PT0.5S; evs.suspect_timeout=PT2S; evs.inactive_timeout=PT4S; evs.install_timeout=PT4S; gcache.size=16M"';
+
+/** The duration is `evs.install_timeout`. */
+export const changeOfMembership: DocumentedDelay = {
+	title: 'the membership may change seconds after a fault, and a server outside the primary component refuses queries',
+	link: 'https://galeracluster.com/library/documentation/galera-parameters.html#evs-suspect-timeout',
+	behaviors: /^errors of \w+: unavailable$/,
+	endsWith: /WSREP: Synchronized with group, ready for connections/,
+	durationMs: 4_000,
+};
 
 const flushModes = { 'at-commit': 1, 'each-second': 0 } as const;
 /** Reads, updates and inserts. */

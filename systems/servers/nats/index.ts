@@ -7,7 +7,7 @@ import { natsBucketClient } from './bucket-client.ts';
 import { natsClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { natsBugs } from './known-bugs.ts';
-import { natsServer } from './program.ts';
+import { halfOpenRoute, natsServer } from './program.ts';
 import { natsQueueClient } from './queue-client.ts';
 import { natsReplicas } from './replicas.ts';
 
@@ -18,7 +18,7 @@ const queueDefaults = { operationTimeoutMs: 10_000 };
 export const nats: System = {
 	name: 'nats',
 	description: 'NATS 2.10 with JetStream: a replicated stream of messages, and a key-value bucket',
-	program: { ...natsServer('always'), knownBugs: natsBugs },
+	program: { ...natsServer('always'), knownBugs: natsBugs, documentedDelays: [halfOpenRoute] },
 	nodeCount: 3,
 	loadClient,
 	createClient: natsClient('confirmed'),
@@ -54,9 +54,6 @@ export const nats: System = {
 	defaultWorkload: 'set',
 	nemeses: ['partition', 'crash', 'pause'],
 	forbid: ['exit'],
-	// A server keeps a half-open route, and refuses its replacement, until two pings have had no answer:
-	// https://docs.nats.io/running-a-nats-service/configuration#connection-timeouts
-	allow: ['recovery of a majority within 95s'],
 	mutants: [
 		{
 			name: 'sync-interval-2m',

@@ -1,5 +1,11 @@
 import type { StreamAPI, StreamInfo } from 'nats';
-import type { Address, Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
+import type {
+	Address,
+	DocumentedDelay,
+	Inspection,
+	ServerContext,
+	ServerProgram,
+} from '../../../harness/model/index.ts';
 import { connect, disconnect, streamsOf } from './connection.ts';
 import { hasErrorCode, noStream } from './errors.ts';
 
@@ -13,6 +19,15 @@ export const monitoringPort = 8_222;
 const configuration = '/etc/nats.conf';
 const routePort = 6_222;
 const answerTimeoutMs = 1_000;
+
+/** A route is pinged every 30 s, and closed when two pings have had no answer. */
+export const halfOpenRoute: DocumentedDelay = {
+	title: 'a server keeps a half-open route, and refuses its replacement, until its pings time out',
+	link: 'https://docs.nats.io/running-a-nats-service/configuration#connection-timeouts',
+	behaviors: /^recovery of a majority within /,
+	endsWith: /Router connection closed: Stale Connection/,
+	durationMs: 90_000,
+};
 
 /** When JetStream syncs its writes: before it acknowledges them, or every two minutes. */
 export type SyncInterval = 'always' | '2m';

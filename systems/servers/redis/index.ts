@@ -7,6 +7,7 @@ import { redisActions } from './actions.ts';
 import { compareWithReload, redisReplicas } from './checks.ts';
 import { redisClient } from './client.ts';
 import { loadClient } from './connection.ts';
+import { deadPrimary } from './delays.ts';
 import { redisBugs } from './known-bugs.ts';
 import { redisServer } from './program.ts';
 import { redisStandby } from './standby.ts';
@@ -19,7 +20,7 @@ const waiting = redisClient({ replicas: 1 });
 export const redis: System = {
 	name: 'redis',
 	description: 'Redis 7: a primary with replicas and Sentinel, or one server (`--nodes 1`)',
-	program: { ...redisServer('always'), knownBugs: redisBugs },
+	program: { ...redisServer('always'), knownBugs: redisBugs, documentedDelays: [deadPrimary] },
 	standbySupport: redisStandby,
 	nodeCount: 3,
 	loadClient,
@@ -42,14 +43,9 @@ export const redis: System = {
 	defaultWorkload: 'set',
 	nemeses: ['partition', 'crash', 'pause'],
 	forbid: ['exit'],
-	allow: [
-		// A replica waits 60 s for a snapshot that a dead primary has begun: `repl-timeout` in redis.conf.
-		'agreement of replicas within 95s',
-		// A Sentinel that was paused does nothing for 30 s: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode
-		'action failover within 95s',
-		// A primary that comes back as a replica counts as down only after two periods of `INFO`: `sentinelCheckSubjectivelyDown`.
-		'recovery within 50s',
-	],
+	// A primary that comes back as a replica counts as down only after two periods of `INFO` (`sentinelCheckSubjectivelyDown`), and a
+	// Sentinel that was paused starts no failover for 30 s: https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#tilt-mode
+	allow: ['recovery within 50s'],
 	mutants: [
 		{
 			name: 'appendfsync-everysec',

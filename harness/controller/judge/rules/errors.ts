@@ -224,7 +224,8 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 		.map((errors) => itemOf(errors, run, ofKeys.includes(errors) ? mayBeLeases : undefined));
 	if (slowest === undefined) return others;
 	const tookMs = lastedMs(slowest);
-	return [...others, late(checker, 'recovery', { unmetMs: tookMs, tookMs }, anomalyOf(slowest, run))];
+	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(slowest) };
+	return [...others, late(checker, 'recovery', waited, anomalyOf(slowest, run))];
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
@@ -281,12 +282,14 @@ function itemOf(errors: SuspectErrors, run: RecordedRun, reason?: string): RunFi
 			? 'A fresh start has fewer or none, but they need no fault, and may depend on the data or the load'
 			: 'Only repeated operations failed after that, and a system may reject those',
 	};
-	return toReview(checker, {
+	const finding = toReview(checker, {
 		behavior: `errors of ${kind}${around}${withoutEnd}: ${symptom}`,
 		anomaly: anomalyOf(errors, run),
 		reason: reason ?? reasons[type] ?? whyErrorsMayBeIntended(errors),
 		count: failed.length,
 	});
+	if (isEndless(errors)) return finding;
+	return { ...finding, period: { from: failed[0].from, to: isProbed(errors) ? errors.seenAt : failed.at(-1)!.from } };
 }
 
 function whyErrorsMayBeIntended({ failed }: SuspectErrors): string {

@@ -25,10 +25,14 @@ export function abandonedWait({ abandonedWait: wait }: RecordedRun): readonly De
 export function late(
 	checker: string,
 	subject: string,
-	{ unmetMs, tookMs }: Omit<Waited, 'isMet'>,
+	{ unmetMs, tookMs, unmetSince }: Omit<Waited, 'isMet'>,
 	anomaly: Anomaly,
 ): ReviewFinding {
-	return { ...toReview(checker, lateItem(subject, tookMs, anomaly)), late: { subject, unmetMs } };
+	return {
+		...toReview(checker, lateItem(subject, tookMs, anomaly)),
+		late: { subject, unmetMs },
+		period: { from: unmetSince, to: unmetSince + unmetMs * 1e6 },
+	};
 }
 
 /**
@@ -53,7 +57,7 @@ export function ifLate(
 		meaning: 'Background work was done, but only after a long wait.',
 		operations: [],
 	};
-	return [late(checker, subject, { ...waited, unmetMs }, anomaly)];
+	return [{ ...late(checker, subject, waited, anomaly), late: { subject, unmetMs } }];
 }
 
 /** The remark for work that is in time only because a wrong clock has extended its deadline. */

@@ -92,7 +92,7 @@ function ifTooLong(
 		const reason = `Faultline had restarted ${listOf(recovery.restarted)} once more. An operator or a liveness probe may be meant to do that`;
 		return [toReview(checker, { behavior: `recovery by a further restart of ${listOf([...roles])}`, anomaly, reason })];
 	}
-	const waited = { unmetMs: (seenAt - from) / 1e6, tookMs: (endedAt - from) / 1e6 };
+	const waited = { unmetMs: (seenAt - from) / 1e6, tookMs: (endedAt - from) / 1e6, unmetSince: from };
 	if (waited.unmetMs > (test.options.recoveryLimitMs ?? Number.POSITIVE_INFINITY)) return [invalid(checker, anomaly)];
 	return waited.unmetMs > expectedRecoveryMsOf({ test, faults }) ? [late(checker, 'recovery', waited, anomaly)] : [];
 }

@@ -54,8 +54,8 @@ export function quorum(run: RecordedRun): readonly RunFinding[] {
 	if (endless !== undefined) return [invalid(checker, anomalyOf(endless, period, run))];
 	const [longest] = slow;
 	if (longest === undefined) return [];
-	const { unmetMs } = longest;
-	return [late(checker, 'recovery of a majority', { unmetMs, tookMs: unmetMs }, anomalyOf(longest, period, run))];
+	const waited = { unmetMs: longest.unmetMs, tookMs: longest.unmetMs, unmetSince: longest.from };
+	return [late(checker, 'recovery of a majority', waited, anomalyOf(longest, period, run))];
 }
 
 /** Those of the majority, and those of each node that serves this kind without faults. */

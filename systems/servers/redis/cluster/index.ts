@@ -3,6 +3,7 @@ import { faultsOfCluster } from '../../shared/tolerated.ts';
 import { register } from '../../shared/workloads.ts';
 import { compareWithReload } from '../checks.ts';
 import { loadClient } from '../connection.ts';
+import { deadPrimary, rejoiningPrimary } from '../delays.ts';
 import { deletedBaseFile } from '../known-bugs.ts';
 import { clusterActions } from './actions.ts';
 import { clusterServer, createCluster, primaryCount } from './program.ts';
@@ -16,7 +17,7 @@ const bestEffortRegister: Workload = { ...register, checkers: register.checkers.
 export const redisCluster: System = {
 	name: 'redis-cluster',
 	description: 'Redis 7 as a Cluster: three primaries, each with a replica',
-	program: { ...clusterServer, knownBugs: [deletedBaseFile] },
+	program: { ...clusterServer, knownBugs: [deletedBaseFile], documentedDelays: [deadPrimary, rejoiningPrimary] },
 	bootstrap: createCluster,
 	nodeCount: 2 * primaryCount,
 	nodeCountMin: primaryCount,
@@ -34,12 +35,6 @@ export const redisCluster: System = {
 	defaultWorkload: 'register',
 	nemeses: ['partition', 'crash', 'pause'],
 	forbid: ['exit'],
-	allow: [
-		// A replica waits 60 s for a snapshot that a dead primary has begun: `repl-timeout` in redis.conf.
-		'each replica has the digest of its primary within 95s',
-		// A primary refuses its slots for 2 s after its start, while the others serve: `CLUSTER_WRITABLE_DELAY` in cluster.c.
-		...['read', 'write', 'cas'].map((f) => `errors of ${f}: unavailable`),
-	],
 	mutants: [],
 	defaults: { timeMs: 30_000, recoveryMs: 10_000, operationTimeoutMs: 2_000 },
 	tolerates: faultsOfCluster,
