@@ -382,8 +382,8 @@ export class Thread implements Stallable {
 	spinsSince: number | undefined;
 	/** How often it has read a clock since its last syscall. */
 	clockReads = 0;
-	/** It was found spinning before, so the watchdog checks it sooner. */
-	hasSpun = false;
+	/** After it was found spinning, the watchdog checks it sooner, until this many looks have found no loop. */
+	earlyLooks = 0;
 	restedAt = 0;
 	/** Stops until it yields to another thread. */
 	quantum = 0;

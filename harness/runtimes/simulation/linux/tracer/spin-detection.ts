@@ -45,17 +45,16 @@ function nearbyMemory(tracee: Tracee): Buffer {
 	return Buffer.concat([stackOf(tracee), ...objects]);
 }
 
-/** Registers, stack and nearby memory repeat. */
+/** Registers, stack and nearby memory repeat. If the thread is not yet in its loop, the next alarm finds it. */
 export function sameState(tracee: Tracee): LoopDetector {
-	let reference: { readonly words: Uint32Array; readonly memory: Buffer; readonly step: number } | undefined;
+	let first: { readonly words: Uint32Array; readonly memory: Buffer } | undefined;
 	return {
-		stepsMax: 2_000,
+		stepsMax: 1_000,
 		period(step) {
 			const words = tracee.save();
-			const isSame = reference?.words.every((word, i) => word === words[i]);
-			if (isSame && reference?.memory.equals(nearbyMemory(tracee))) return step - reference.step;
-			// The loop may begin later.
-			if ((step & (step - 1)) === 0) reference = { words, memory: nearbyMemory(tracee), step };
+			const isSame = first?.words.every((word, i) => word === words[i]);
+			if (isSame && first?.memory.equals(nearbyMemory(tracee))) return step;
+			first ??= { words, memory: nearbyMemory(tracee) };
 			return undefined;
 		},
 	};

@@ -63,6 +63,8 @@ const keepsReadiness: ReadonlySet<number> = new Set(
  * otherwise take the mutex again before the waiter runs.
  */
 const quantumAfterSpin = 2;
+/** These looks together cost about as much as one loop that is found late. */
+const earlyLooksAfterSpin = 16;
 
 /** Runs a thread until it waits, ends, or has to yield to another one. */
 export function continueThread(program: ProgramState, thread: Thread): void {
@@ -239,7 +241,7 @@ function look(program: ProgramState, thread: Thread, alarm: Alarm): number {
 	else if (isSuspect || loop === undefined) pauseForOthers(program, thread);
 	else waitForOthers(program, thread, loop);
 	if (typeof found === 'number') return found;
-	thread.hasSpun = loop !== undefined;
+	thread.earlyLooks = loop === undefined ? thread.earlyLooks - 1 : earlyLooksAfterSpin;
 	return 0;
 }
 

@@ -18,8 +18,8 @@ const defaultLimits = {
 	intervalMs: 20,
 	/** CPU time after which a thread may be waiting for another one in a loop. */
 	computingMs: 200,
-	/** The same for a thread that has done so before. */
-	spinningMs: 20,
+	/** The same for a thread that has done so before. It is also the interval of the looks at that thread. */
+	spinningMs: 3,
 	/** CPU time without a syscall after which the weaker loop detector applies. */
 	longMs: 2_500,
 	/** CPU time without a syscall that ends the run. */
@@ -68,7 +68,7 @@ function watch(
 		Atomics.store(slots, 2, alarm);
 		process.kill(thread, 'SIGSTOP');
 	};
-	const look = (thread: number, isNew: boolean): void => {
+	const look = (thread: number, isNew: boolean, intervalMs: number): void => {
 		const usedMs = Number(readFileSync(`/proc/${thread}/schedstat`, 'latin1').split(' ')[0]) / 1e6;
 		if (isNew) {
 			startMs = lookedMs = stoppedMs = usedMs;
@@ -76,7 +76,7 @@ function watch(
 			asleepMs = 0;
 		}
 		const isAsleep = /\) S /.test(readFileSync(`/proc/${thread}/stat`, 'latin1'));
-		asleepMs = isAsleep ? asleepMs + limits.intervalMs : 0;
+		asleepMs = isAsleep ? asleepMs + intervalMs : 0;
 		if (asleepMs >= limits.sleepingMs) stop(thread, 4);
 		else if (usedMs - startMs >= limits.endlessMs) stop(thread, 3);
 		else if (usedMs - lookedMs >= untilLookMs) {
@@ -103,15 +103,18 @@ function watch(
 		if (running <= 0 || !memory.isSameMachine(thread, running)) return;
 		if (Atomics.compareExchange(slots, 0, running, -1) === running) memory.kill(running);
 	};
-	setInterval(() => {
+	const tick = (intervalMs: number): void => {
+		const hasSpun = Atomics.load(slots, 4) < limits.computingMs;
 		const thread = Atomics.load(slots, 0);
+		const nextMs = hasSpun ? limits.spinningMs : limits.intervalMs;
+		setTimeout(tick, nextMs, nextMs);
 		if (thread <= 0) return;
 		const count = Atomics.load(slots, 1);
 		const hasStopped = count !== last || thread !== lastThread;
 		// Reading /proc is expensive. A thread that keeps stopping needs no look, unless it has spun before.
-		const needsLook = !hasStopped || Atomics.load(slots, 4) < limits.computingMs;
+		const needsLook = !hasStopped || hasSpun;
 		try {
-			if (needsLook) look(thread, hasStopped || !hasLooked);
+			if (needsLook) look(thread, hasStopped || !hasLooked, intervalMs);
 			measure(thread);
 		} catch {
 			// The thread has ended.
@@ -119,7 +122,8 @@ function watch(
 		hasLooked = needsLook;
 		last = count;
 		lastThread = thread;
-	}, limits.intervalMs);
+	};
+	tick(0);
 }
 
 let worker: Worker | undefined;
@@ -145,8 +149,8 @@ export function startWatchdog(limits: Partial<Limits> = {}): void {
 let isSame = false;
 
 /** Watches a thread of a program while this thread waits for it. Throws if its machine exceeds the memory limit. */
-export function watched<Result>({ tracee, hasSpun }: Thread, run: () => Result): Result {
-	slots[slot.computingMs] = hasSpun ? defaultLimits.spinningMs : defaultLimits.computingMs;
+export function watched<Result>({ tracee, earlyLooks }: Thread, run: () => Result): Result {
+	slots[slot.computingMs] = earlyLooks > 0 ? defaultLimits.spinningMs : defaultLimits.computingMs;
 	if (!isSame) slots[slot.count] = (slots[slot.count]! + 1) | 0;
 	isSame = false;
 	slots[slot.thread] = tracee.tid;
