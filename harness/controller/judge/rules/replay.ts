@@ -91,9 +91,13 @@ function probesFor(outage: ProbedOutage, { shift }: Variant, probesAt: number, r
 }
 
 /** The attempts and probes that may have changed the data, apart from the failures in question. */
-function changesBefore(outages: readonly ProbedOutage[], { attempts, recovery }: RecoveredRun): Attempts {
+function changesBefore(outages: readonly ProbedOutage[], { attempts, history, recovery }: RecoveredRun): Attempts {
 	const failed = new Set(outages.flatMap((outage) => outage.failed));
-	return [...attempts, ...recovery.servedProbes].filter((one) => one.type !== 'fail' && !failed.has(one));
+	// A reply may have come after its thread had stopped waiting.
+	const untilReply = (one: RecoveryAttempt): RecoveryAttempt =>
+		isServed(one) ? { ...one, to: history.operation(one.invoked).completedAt } : one;
+	const changes = attempts.filter((one) => one.type !== 'fail' && !failed.has(one));
+	return [...changes.map(untilReply), ...recovery.servedProbes];
 }
 
 /** In the order of the replies. An operation that ended in `info` takes effect at once. */
@@ -176,13 +180,13 @@ export class Replay {
 	constructor(changes: Attempts, probes: Attempts, probesAt: number, run: RecordedRun) {
 		const { history, test } = run;
 		const objects = test.workload.objects?.record(history, {});
-		const recorded = new Set(run.attempts);
+		const isRecorded = ({ invoked, from }: RecoveryAttempt): boolean => history.event(invoked).time === from;
 		const stepOf = (attempt: RecoveryAttempt, notBefore: number): ReplayStep => ({
 			invocation: invocationOf(attempt, history),
 			notBefore,
 			threads: threadsFor(attempt, run),
 			served: isServed(attempt) ? { from: attempt.from, to: attempt.to } : undefined,
-			creates: recorded.has(attempt) ? objects?.createdBy(history.operation(attempt.invoked)) : undefined,
+			creates: isRecorded(attempt) ? objects?.createdBy(history.operation(attempt.invoked)) : undefined,
 		});
 		const replay = [
 			...(objects?.learning ?? []).map((invocation) => ({ invocation, notBefore: 0, threads: [0] })),
