@@ -1,4 +1,5 @@
 import { O_ACCMODE, O_DSYNC, O_WRONLY } from '../../../../shared/linux-abi/fcntl.ts';
+import { errno, syscall, transfer, transferSize } from '../../../../shared/linux-abi/libc.ts';
 import { POLLOUT } from '../../../../shared/linux-abi/poll.ts';
 import { call, nameOf } from '../../../../shared/linux-abi/syscall-numbers.ts';
 import type { KernelFile } from '../../descriptors/open-files.ts';
@@ -73,8 +74,45 @@ function sendFile(program: ProgramState, thread: Thread): SyscallOutcome {
 	return outcome;
 }
 
+/** The host's files are on another file system than those that the machine has written. The program sees one, so the tracer copies. */
+function copyFileRange(program: ProgramState, thread: Thread): SyscallOutcome {
+	const { tracee } = thread;
+	const afterCopy = copyToFile(program, thread, tracee.int(2), tracee.arg(3));
+	if (typeof afterCopy !== 'function') return afterCopy;
+	return (result) => {
+		const copied = result === -linux.EXDEV ? copyInTracer(thread) : result;
+		afterCopy(copied);
+		return copied;
+	};
+}
+
+/** The kernel has checked the arguments. Returns the number of bytes, or a negative errno. */
+function copyInTracer({ tracee, process }: Thread): number {
+	const source = process.file(tracee.int(0))!;
+	const target = process.file(tracee.int(2))!;
+	const positionOf = (file: KernelFile, at: number): number => (at === 0 ? file.position : tracee.readNumber(at));
+	const from = positionOf(source, tracee.arg(1));
+	const to = positionOf(target, tracee.arg(3));
+	let copied = 0;
+	while (copied < tracee.arg(4)) {
+		const size = Math.min(tracee.arg(4) - copied, transferSize);
+		const read = syscall(call.pread64, source.handle, transfer.address, size, from + copied);
+		const written = read > 0 ? syscall(call.pwrite64, target.handle, transfer.address, read, to + copied) : read;
+		if (written < 0 && copied === 0) return -errno();
+		if (written <= 0) break;
+		copied += written;
+	}
+	const move = (file: KernelFile, at: number, position: number): void => {
+		if (at === 0) file.position = position;
+		else tracee.writeNumbers(at, position);
+	};
+	move(source, tracee.arg(1), from + copied);
+	move(target, tracee.arg(3), to + copied);
+	return copied;
+}
+
 /** Copies from one descriptor to another. */
 export const copySyscalls: Handlers = {
 	[call.sendfile]: sendFile,
-	[call.copy_file_range]: (program, thread) => copyToFile(program, thread, thread.tracee.int(2), thread.tracee.arg(3)),
+	[call.copy_file_range]: copyFileRange,
 };
