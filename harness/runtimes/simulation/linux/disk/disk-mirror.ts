@@ -141,8 +141,9 @@ export class DiskMirror {
 	/** A program has mapped the file at this address with `MAP_SHARED`. */
 	mapped(process: Process, fd: number, address: number, isWritable: boolean): void {
 		const file = process.file(fd);
-		if (!file?.isRegular || (file.flags & O_ACCMODE) === O_RDONLY) return;
-		if (this.#fileOf(process, fd) !== undefined || this.#unnamed.has(identityKey(file.identity)))
+		if (!file?.isRegular) return;
+		if ((file.flags & O_ACCMODE) === O_RDONLY) this.mappings.addReadOnly(file);
+		else if (this.#fileOf(process, fd) !== undefined || this.#unnamed.has(identityKey(file.identity)))
 			this.mappings.add(process.pid, address, file, isWritable);
 	}
 

@@ -1,7 +1,7 @@
 import type { RegularFile } from '../../os/files/inode.ts';
 import { identityKey } from '../descriptors/file-identities.ts';
 import type { KernelFile } from '../descriptors/open-files.ts';
-import { sharedMappingsIn } from '../kernel/shared-mappings.ts';
+import { sharedMappingsIn, syncableMappingsIn } from '../kernel/shared-mappings.ts';
 
 /** `vm.dirty_writeback_centisecs` */
 const scanIntervalNanos = 5e9;
@@ -34,6 +34,8 @@ export class FileMappings {
 	readonly #environment: MappingsEnvironment;
 	/** By their names in `/proc/PID/maps`. */
 	readonly #files = new Map<string, MappedFile>();
+	/** The `identityKey` of the files that were mapped through a read-only descriptor. */
+	readonly #mappedReadOnly = new Set<string>();
 
 	constructor(environment: MappingsEnvironment) {
 		this.#environment = environment;
@@ -53,6 +55,11 @@ export class FileMappings {
 		}
 	}
 
+	/** Call it after `mmap` of a file that is open only for reading. */
+	addReadOnly(file: KernelFile): void {
+		this.#mappedReadOnly.add(identityKey(file.identity));
+	}
+
 	madeWritable(pid: number, address: number, length: number): void {
 		for (const mapping of sharedMappingsIn(pid, address, length)) {
 			const known = this.#files.get(mapping.file);
@@ -60,14 +67,17 @@ export class FileMappings {
 		}
 	}
 
-	/** The parts of simulated files in this memory. */
+	/** The parts of simulated files that an `msync` of this memory writes back. */
 	partsIn(pid: number, address: number, length: number): readonly { inode: RegularFile; range: MappedRange }[] {
 		if (this.#files.size === 0) return [];
-		return sharedMappingsIn(pid, address, length).flatMap(({ file, offset, size }) => {
-			const known = this.#files.get(file);
-			const inode = known && this.#environment.inodeOf(known.identity);
-			return inode === undefined || inode.linkCount === 0 ? [] : [{ inode, range: [offset, offset + size - 1] }];
-		});
+		const isInDoubt = [...this.#files.values()].some(({ identity }) => this.#mappedReadOnly.has(identity));
+		return (isInDoubt ? syncableMappingsIn : sharedMappingsIn)(pid, address, length).flatMap(
+			({ file, offset, size }) => {
+				const known = this.#files.get(file);
+				const inode = known && this.#environment.inodeOf(known.identity);
+				return inode === undefined || inode.linkCount === 0 ? [] : [{ inode, range: [offset, offset + size - 1] }];
+			},
+		);
 	}
 
 	/** Finds the stores to one file, or to all. */
