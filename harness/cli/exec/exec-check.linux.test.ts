@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { checkCrashes } from '../../campaign/fault-points/command/check-crashes.ts';
 import { parseCheckOptions } from '../../options/exec-check-options.ts';
 import type { CrashFinding, CrashReport } from '../../runtimes/simulation/exec/check/report.ts';
+import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { whyNoLinuxSimulation } from '../../runtimes/simulation/linux/index.ts';
 import { setUpProgram, stderrOf } from '../testing/program.ts';
 
@@ -121,6 +122,37 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('faultline exec --check', 
 		execSync(`echo old >value; ${before}`, { cwd: data });
 		const result = await call('exec', '--check', 'true', '--', 'sh', '-c', `cd ${data}; ${script}`);
 		expect([result.exitCode, stderrOf(result)]).toEqual([254, expect.stringContaining(reason)]);
+	});
+
+	it('gives no verdict on a command that changes only a mode', async () => {
+		expect(await check('chmod +x value', ...isOldOrNew)).toMatchObject({
+			exitCode: 2,
+			reason: expect.stringContaining('changes only the mode, owner or times of value'),
+		});
+	});
+
+	describe.skipIf(whyNoPython !== undefined)('with a copy that is renamed into place', () => {
+		const replace = (...lines: readonly string[]): string => {
+			write('source', 'new');
+			const open = "source = os.open('source', os.O_RDONLY); target = os.open('next', os.O_RDWR | os.O_CREAT)";
+			const copy = 'assert os.copy_file_range(source, target, 100) == 4 == os.lseek(target, 0, os.SEEK_CUR)';
+			write('replace.py', 'import ctypes, mmap, os', open, copy, ...lines, "os.rename('next', 'value')");
+			return `exec ${python} -IS replace.py`;
+		};
+		const syncThrough = (flags: string) => [
+			'libc = ctypes.CDLL(None); libc.mmap.restype = ctypes.c_void_p; map = mmap.mmap(target, 4)',
+			`address = libc.mmap(None, 4, mmap.PROT_READ, mmap.MAP_SHARED, os.open('next', ${flags}), 0)`,
+			'assert libc.msync(ctypes.c_void_p(address), 4, 4) == 0',
+		];
+
+		it.each([
+			['`fsync`', ['os.fsync(target)'], 0],
+			['no sync', [], 1],
+			['`msync`', syncThrough('os.O_RDWR'), 0],
+			['`msync` through a read-only descriptor, which does nothing', syncThrough('os.O_RDONLY'), 1],
+		])('judges `copy_file_range` of an existing file and %s', async (_, sync, exitCode) => {
+			expect(await check(replace(...sync), ...isOldOrNew)).toMatchObject({ exitCode });
+		});
 	});
 
 	it('gives no verdict on a command that changes no data', async () => {
