@@ -29,8 +29,8 @@ export interface Bug {
 	/** The version to which the campaign upgrades both. Its executable has the name of the program. */
 	readonly upgrade?: string;
 	/**
-	 * An invalid run shows this bug if all patterns match its text. The text has these lines: `replay: COMMAND`, `TYPE: MESSAGE`
-	 * for each anomaly, `fault: JSON` for each line of `faults.jsonl`, and `log: LINE` for the logs of all nodes. A pattern with a
+	 * A run shows this bug if all patterns match its text. The text has these lines: `replay: COMMAND`, `TYPE: MESSAGE`
+	 * for each anomaly and each behavior to review, `fault: JSON` for each line of `faults.jsonl`, and `log: LINE` for the logs of all nodes. A pattern with a
 	 * negative lookahead says that a line is absent, so it never matches a run without a folder.
 	 */
 	readonly symptoms: readonly RegExp[];

@@ -82,6 +82,7 @@ function resultOf(
 		firstSeed,
 		cpuSeconds: own?.cpuSeconds ?? cpuSeconds,
 		found: own?.run ?? null,
+		...(own?.isToReview && { isToReview: true }),
 		validRuns,
 		faultPoints,
 		others,

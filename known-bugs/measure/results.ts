@@ -11,6 +11,8 @@ export type RowSearchResult = {
 	readonly cpuSeconds: number;
 	/** The run that showed the bug, or `null`. */
 	readonly found: string | null;
+	/** Set if only the behaviors to review of that run have the symptom. */
+	readonly isToReview?: true;
 	readonly validRuns: number;
 	readonly faultPoints: readonly string[];
 	readonly others: readonly string[];

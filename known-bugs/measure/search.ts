@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
-import { type CampaignRun, describeCoverage, faultPointCoverageOf, kindOfFailure } from '../../harness/model/index.ts';
+import { type CampaignRun, describeCoverage, faultPointCoverageOf, findingKeysOf } from '../../harness/model/index.ts';
 import type { Bug, ReleasedProgram } from '../program.ts';
-import { bugsShownBy, describeRun, readJournal, runsIn } from './journal.ts';
+import { bugsShownBy, describeRun, mayShowAny, readJournal, runsIn } from './journal.ts';
 import { cacheFolder, releaseOf } from './releases.ts';
 import { measureProcessTree } from './tree-cpu-time.ts';
 
@@ -23,11 +23,19 @@ export interface SearchOptions {
 	readonly commandLine?: string;
 }
 
+/** The first run that has shown a bug. */
+export interface Sighting {
+	readonly cpuSeconds: number;
+	readonly run: string;
+	/** Whether only its behaviors to review have the symptom. */
+	readonly isToReview: boolean;
+}
+
 /** What the default campaign found in one release. */
 export interface ReleaseSearch {
 	readonly cpuSeconds: number;
-	/** By the id of a bug: the CPU seconds until a run showed it, and that run. */
-	readonly found: ReadonlyMap<string, { readonly cpuSeconds: number; readonly run: string }>;
+	/** By the id of a bug. */
+	readonly found: ReadonlyMap<string, Sighting>;
 	readonly validRuns: number;
 	/** What the search at fault points has covered, for each test. */
 	readonly faultPoints: readonly string[];
@@ -69,7 +77,10 @@ export async function search(program: ReleasedProgram, options: SearchOptions): 
 			if (ended !== undefined && (runs.length === 0 || runs.some(({ result }) => result !== 'error')))
 				throw new Error(`The campaign of ${program.name} ${version} ended early: ${ended.stderr}`);
 			for (const run of runs.slice(judged).filter(({ result }) => result !== 'valid'))
-				sightings.add(isNeverStored(run, runs) ? await replayed(run) : run, cpuSeconds());
+				sightings.add(
+					isNeverStored(run, runs) && sightings.needsFolderOf(run) ? await replayed(run) : run,
+					cpuSeconds(),
+				);
 			judged = runs.length;
 			usedSeconds = cpuSeconds();
 			if (ended !== undefined) break;
@@ -85,17 +96,14 @@ export async function search(program: ReleasedProgram, options: SearchOptions): 
 
 /** Symptoms are in the logs, and a campaign stores only the first run of a finding. Two bugs may be one finding. */
 function isNeverStored(run: CampaignRun, runs: readonly CampaignRun[]): boolean {
-	const alike = runs.filter((other) => kindOfFailure(other) === kindOfFailure(run)).map(({ replay }) => replay);
-	return lacksFolder(run) && alike[0] !== run.replay;
-}
-
-function lacksFolder({ result, directory }: CampaignRun): boolean {
-	return result === 'invalid' && directory === null;
+	const isFirstOf = (key: string): boolean =>
+		runs.find((one) => findingKeysOf(one).includes(key))?.replay === run.replay;
+	return !findingKeysOf(run).some(isFirstOf);
 }
 
 /** Assigns the runs that are not valid to bugs. A campaign announces such a run first, and stores it later. */
 class Sightings {
-	readonly found = new Map<string, { readonly cpuSeconds: number; readonly run: string }>();
+	readonly found = new Map<string, Sighting>();
 	readonly #bugs: readonly Bug[];
 	/** By the replay command, with the time of the announcement. */
 	readonly #others = new Map<string, { readonly cpuSeconds: number; readonly run: CampaignRun }>();
@@ -113,18 +121,27 @@ class Sightings {
 		return [...new Set([...this.#others.values()].map(({ run }) => describeRun(run)))];
 	}
 
+	/** Whether only the faults and logs of a run can decide if it shows a bug that is still missing. */
+	needsFolderOf(run: CampaignRun): boolean {
+		const missing = this.#bugs.filter(({ id }) => !this.found.has(id));
+		return run.result !== 'error' && run.directory === null && mayShowAny(run, missing);
+	}
+
 	add(run: CampaignRun, nowSeconds: number): void {
 		const cpuSeconds = this.#others.get(run.replay)?.cpuSeconds ?? nowSeconds;
-		const shown = run.result === 'invalid' ? bugsShownBy(run, this.#bugs) : [];
+		const shown = run.result === 'error' ? [] : bugsShownBy(run, this.#bugs);
 		if (shown.length === 0) this.#others.set(run.replay, { cpuSeconds, run });
 		else this.#others.delete(run.replay);
-		for (const { id } of shown) if (!this.found.has(id)) this.found.set(id, { cpuSeconds, run: describeRun(run) });
+		for (const bug of shown.filter(({ id }) => !this.found.has(id))) {
+			const isToReview = run.result !== 'invalid' || bugsShownBy({ ...run, toReview: [] }, [bug]).length === 0;
+			this.found.set(bug.id, { cpuSeconds, run: describeRun(run), isToReview });
+		}
 	}
 
 	/** Judges the runs that were announced within the budget, but not stored. */
 	async settle(replayed: (run: CampaignRun) => Promise<CampaignRun>): Promise<void> {
 		for (const { run, cpuSeconds } of [...this.#others.values()])
-			if (lacksFolder(run) && this.found.size < this.#bugs.length) this.add(await replayed(run), cpuSeconds);
+			if (this.needsFolderOf(run)) this.add(await replayed(run), cpuSeconds);
 	}
 }
 

@@ -57,6 +57,7 @@ function scoreOf(name: string, rows: typeof all): Measurement {
 		bench: `known-bugs/${name}`,
 		value: first('found').length,
 		unit: `of ${rows.length} bugs`,
+		toReview: namesOf(first('found').filter(({ row }) => readFirstResult(row)!.faulty.isToReview)),
 		missed: namesOf(missed),
 		foundLater: namesOf(missed.filter((one) => stateOf(one, readResult(one.program, one.row)) === 'found')),
 		foundWhenAimed: namesOf(missed.filter(({ row }) => readAimedResult(row)?.found)),
