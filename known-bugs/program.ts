@@ -19,10 +19,10 @@ export type KnownBugRow = Bug | Hunt;
 export interface Bug {
 	readonly id: string;
 	/**
-	 * `blind`: others found it, and it was chosen after the definition was written. `published`: others found it, and the campaign was
-	 * tuned to it. `new`: Faultline found it.
+	 * `blind`: others found it, and it was chosen after the definition was written. `second-blind`: the same, and the definition performs its
+	 * operations. `published`: others found it, and the campaign was tuned to it. `new`: Faultline found it.
 	 */
-	readonly kind: 'blind' | 'published' | 'new';
+	readonly kind: 'blind' | 'second-blind' | 'published' | 'new';
 	readonly version: string;
 	/** A version without the bug. Absent if no release has a fix. */
 	readonly corrected?: string;
@@ -61,3 +61,9 @@ export const afterFailedSync: RegExp = /^replay: .*reaches "serving sync [^"]*"[
 
 /** A symptom: a node or the service does not work again. */
 export const outage: RegExp = /^(failed-start|no-recovery|no-progress): /m;
+
+/** A symptom: background work was never done. */
+export const missingWork: RegExp = /^(lost-effect|half-done|not-settled|final-check-failed): /m;
+
+/** A symptom: no clock was wrong. */
+export const withoutClockFaults: RegExp = /^(?![\s\S]*\nfault: .*"kind":"clock)/;

@@ -64,7 +64,7 @@ export function linesOf(program: ReleasedProgram): number {
 }
 
 function isScored({ kind }: KnownBugRow): boolean {
-	return kind === 'blind' || kind === 'published';
+	return kind !== 'new' && kind !== 'hunt';
 }
 
 function fileOf({ id }: KnownBugRow, search?: 'first' | 'aimed'): string {

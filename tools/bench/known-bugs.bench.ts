@@ -15,6 +15,7 @@ import { type Measurement, median } from './measurement.ts';
 const all = programs.flatMap((program) => program.rows.map((row) => ({ name: row.id, program, row })));
 const published = all.filter(({ row }) => row.kind === 'published');
 const blind = all.filter(({ row }) => row.kind === 'blind');
+const secondBlind = all.filter(({ row }) => row.kind === 'second-blind');
 
 /** The bugs of released programs that the default campaign finds: known-bugs/README.md. */
 export async function* bench(): AsyncGenerator<Measurement> {
@@ -23,7 +24,9 @@ export async function* bench(): AsyncGenerator<Measurement> {
 	const named = process.env['FAULTLINE_BENCH_SYSTEMS']?.split(',').map((name) => findByName(all, name, 'row'));
 	const versions = process.env['FAULTLINE_BENCH_VERSIONS']?.split(',') ?? ['faulty', 'corrected'];
 	for (const program of programs) {
-		const rows = (named ?? [...blind, ...published]).filter((one) => one.program === program).map(({ row }) => row);
+		const rows = (named ?? [...blind, ...secondBlind, ...published])
+			.filter((one) => one.program === program)
+			.map(({ row }) => row);
 		const lacking = (part: 'faulty' | 'corrected'): readonly KnownBugRow[] =>
 			rows.filter((row) => versions.includes(part) && (named !== undefined || !readResult(program, row)?.[part]));
 		await measureFaulty(program, lacking('faulty'));
@@ -32,6 +35,7 @@ export async function* bench(): AsyncGenerator<Measurement> {
 		yield* rows.map((row) => measurementOf(program, row));
 	}
 	yield scoreOf('blind-score', blind);
+	yield scoreOf('second-blind-score', secondBlind);
 	yield scoreOf('score', published);
 }
 

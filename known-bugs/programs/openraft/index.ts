@@ -31,5 +31,36 @@ export const openraft: ReleasedProgram = {
 		const features = version.includes('alpha') ? ['--features=alpha'] : [];
 		return runIn(folder, 'cargo', 'install', '--quiet', '--path', '.', '--root', folder, ...features);
 	},
-	rows: [{ id: 'openraft', kind: 'hunt', version: '0.10.2' }],
+	rows: [
+		{ id: 'openraft', kind: 'hunt', version: '0.10.2' },
+		{
+			id: 'openraft-665f228',
+			kind: 'second-blind',
+			version: '0.10.0-alpha.37',
+			corrected: '0.10.2',
+			symptoms: [/^(no-recovery|no-progress): .*Behind/m],
+		},
+		{
+			id: 'openraft-18ee3d1',
+			kind: 'second-blind',
+			version: '0.10.0-alpha.37',
+			corrected: '0.10.2',
+			symptoms: [
+				/^(no-recovery|no-progress|diverged-replicas): /m,
+				/^log: .*error replication to target.*timed out/m,
+				/^fault: .*"kind":"crash"/m,
+			],
+		},
+		{
+			id: 'openraft-2167',
+			kind: 'second-blind',
+			version: '0.10.0-alpha.37',
+			corrected: '0.10.2',
+			symptoms: [
+				/^(nonlinearizable|diverged-replicas): /m,
+				/^fault: .*"kind":"crash"/m,
+				/^(?![\s\S]*\nfault: .*"name":"(remove|demote-others)")/,
+			],
+		},
+	],
 };

@@ -14,5 +14,17 @@ export const sidequest: ReleasedProgram = {
 		for (const file of ['app.mjs', 'jobs.mjs']) copyFileSync(pathOf(`sidequest/${file}`), join(folder, file));
 		writeScript(folder, 'sidequest-app', `'${process.execPath}' '${folder}/app.mjs'`);
 	},
-	rows: [{ id: 'sidequest', kind: 'hunt', version: '1.16.4' }],
+	rows: [
+		{ id: 'sidequest', kind: 'hunt', version: '1.16.4' },
+		{
+			id: 'sidequest-220',
+			kind: 'second-blind',
+			version: '1.16.4',
+			symptoms: [
+				/^(lost-effect|half-done|not-settled|final-check-failed|no-recovery|no-progress): /m,
+				/^log: .*Migration failed:/m,
+				/^(?![\s\S]*Migrated batch)/,
+			],
+		},
+	],
 };
