@@ -54,8 +54,14 @@ export function describeTriggeredEvent(fault: AimedFault): string {
 
 function describeCall({ phase, call, target, matching }: FaultPointTrigger): string {
 	if (matching !== undefined) return `${matching.verb} ${target}`;
-	const object = call === 'answer' ? `\`${target}\`` : call === 'request' ? `\`${target}\` to another node` : target;
-	return `${verbs[call]} ${object}${phases[phase]}`;
+	return `${verbs[call]} ${describeTarget(call, target)}${phases[phase]}`;
+}
+
+/** A message of an unknown protocol is named after its port. */
+function describeTarget(call: FaultPointTrigger['call'], target: string): string {
+	if (call === 'answer') return `\`${target}\``;
+	if (call !== 'request') return target;
+	return `${target.startsWith('port ') ? `a message on ${target}` : `\`${target}\``} to another node`;
 }
 
 function describeError(error: InjectedError): string {
