@@ -112,8 +112,8 @@ export interface CheckerInput {
 	readonly usageAfterHealing?: Usage;
 	/** The number of messages that nodes sent to other nodes in the whole run, if the runtime records messages. */
 	readonly messagesBetweenNodes?: number;
-	/** The time until which an adversary controlled message delays, in nanoseconds; absent if there was no adversary. */
-	readonly adversaryUntil?: number;
+	/** The time until which the run has delayed messages on purpose, in nanoseconds. Default: 0. */
+	readonly delayedUntil?: number;
 	/** The history of the control run, if the first check returned `unconfirmed` anomalies (`Workload.controlRun`). */
 	readonly controlRun?: History;
 }

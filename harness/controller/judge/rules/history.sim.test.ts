@@ -78,3 +78,8 @@ it('a client that does what it is asked finds the mistake of the system, and onl
 	expect((await verdictOf(seats(clientOf(true)))).valid).toBe(true);
 	expect((await verdictOf(seats(clientOf(true), (user) => `${user}0`))).valid).toBe(false);
 });
+
+it('an outage counts from the end of the delays that the run has set', async () => {
+	const { verdict } = await run({ system: 'raft', nemesis: [], delays: '5s', time: '20s', rate: 10, seed: 1 });
+	expect(verdict.checkers['progress']).toMatchObject({ valid: true, statistics: { healedAtMs: 20_000 } });
+});

@@ -16,6 +16,7 @@ import type { RecordedRun } from '../../execute/execute.ts';
 import type { PreparedTest } from '../../prepare/prepare-test.ts';
 import { isQuiet } from '../../prepare/recovery-limit.ts';
 import { isAnswered } from '../../recover/attempts.ts';
+import { delayedUntilOf } from '../../recover/calm-periods.ts';
 import { type AnswersInput, whyTooLittleWasTested } from '../answers/judge-answers.ts';
 import { check } from '../check.ts';
 import { earlyReadsOf } from '../early-reads.ts';
@@ -164,20 +165,19 @@ function inputOf(
 	{ usageAfterHealing, messagesBetweenNodes, homes }: Driven,
 	{ test, history, faults }: RecordedRun,
 ): CheckerInput {
-	const { delays } = test.options;
 	return {
 		history,
 		faults,
 		...(homes && { homes }),
 		...(usageAfterHealing && { usageAfterHealing }),
 		...(messagesBetweenNodes !== null && { messagesBetweenNodes }),
-		...(delays?.kind === 'adversary' && { adversaryUntil: nanosUntil(delays.untilMs) }),
+		delayedUntil: delayedUntilOf(test.options),
 	};
 }
 
 function answersOf({ test, history, faults, recovery }: RecordedRun): AnswersInput {
 	const { options, workload, program, nodes } = test;
-	const { concurrency, delays, successMin = workload.successMin, scenario } = options;
+	const { concurrency, successMin = workload.successMin, scenario } = options;
 	return {
 		history,
 		faults,
@@ -185,13 +185,9 @@ function answersOf({ test, history, faults, recovery }: RecordedRun): AnswersInp
 		successMin,
 		probed: recovery?.outages.filter(({ hasAnswer }) => hasAnswer).map(({ failed }) => failed[0].f),
 		contacted: { nodes: contactsOf(program, nodes), concurrency },
-		delayedUntil: delays === undefined || delays.kind === 'constant' ? 0 : nanosUntil(delays.untilMs),
+		delayedUntil: delayedUntilOf(options),
 		isScenario: scenario !== undefined,
 		// A quiet run has no operations after the healing, so only those before the first fault must succeed.
 		isRetried: options.steps !== undefined || isQuiet(options),
 	};
-}
-
-function nanosUntil(untilMs = Number.POSITIVE_INFINITY): number {
-	return untilMs * 1e6;
 }
