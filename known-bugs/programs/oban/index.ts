@@ -23,7 +23,7 @@ export const oban: ReleasedProgram = {
 			id: 'oban-eb91e37',
 			kind: 'second-blind',
 			version: '0.7.0',
-			symptoms: [/^final-check-failed: .*a minute has one periodic job/m, withoutClockFaults],
+			symptoms: [/^safety-check-failed: .*a minute has one periodic job/m, withoutClockFaults],
 		},
 		{
 			id: 'oban-a24a9a8',
