@@ -78,7 +78,7 @@ export async function afterOperations(
 		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete }));
 		const { recovery } = facts;
 		const isWhole = operator !== undefined && isComplete && recovery?.hasRecovered !== false;
-		if (isWhole) await observe('replicas', () => readReplicas(run, operator));
+		if (isWhole) await observe('replicas', () => readReplicas(run, operator, recovery?.emptied));
 		// New operations may overwrite a difference between the replicas.
 		if (recovery && continueWorkload)
 			await observe('recovery', async () => ({

@@ -158,6 +158,12 @@ describe.skipIf(whyNoPython !== undefined)('damage', () => {
 			});
 		});
 
+		it('does not excuse one that starts with wrong data', async () => {
+			expect(await verdictOf('drops-damaged-records', schedule, promises)).toMatchObject({
+				checkers: { replicas: { anomalies: [{ type: 'diverged-replicas' }] } },
+			});
+		});
+
 		it('does not hide a difference between the other replicas', async () => {
 			expect(await verdictOf('none', schedule, { ...promises, copies: ['n2'] })).toMatchObject({
 				checkers: { replicas: { anomalies: [{ details: { nodes: ['n1', 'n3'] } }] } },

@@ -148,7 +148,7 @@ class RecoveryWait {
 
 	/** An operator would give an empty disk to a node that refuses its damaged files. Returns these nodes. */
 	async replaceDamagedNodes(): Promise<readonly NodeId[]> {
-		const nodes = expendableNodes(this.#run).filter((node) => this.#starting.has(node));
+		const nodes = expendableNodes(this.#run).filter((node) => (this.#starting.get(node) ?? 0) >= failedStartsMin);
 		if (nodes.length === 0) return nodes;
 		await restartEmpty(this.#run.cluster, nodes);
 		this.#countFromNow();

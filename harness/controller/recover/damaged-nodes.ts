@@ -1,4 +1,4 @@
-/** A system with `toleratesMinorityDamage` promises to lose nothing. It does not promise to repair a damaged node. */
+/** A system with `toleratesMinorityDamage` promises to lose nothing. A damaged node may refuse to start. */
 import { isDamage, majorityOf, type NodeId, replicaGroupsOf } from '../../model/index.ts';
 import type { Waiting } from '../drive/deadline.ts';
 
@@ -10,7 +10,7 @@ export function toleratesDamage({ test: { system, program, nodes }, faults }: Wa
 	return system.toleratesMinorityDamage === true && replicaGroupsOf(program, nodes).every(hasMajority);
 }
 
-/** The damaged nodes that may refuse to start or stay behind. A system that includes the fault itself must repair them. */
+/** The damaged nodes that may refuse to start. A system that includes the fault itself must repair them. */
 export function expendableNodes(run: Waiting): readonly NodeId[] {
 	if (!toleratesDamage(run)) return [];
 	const { system, promise } = run.test;

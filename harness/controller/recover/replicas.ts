@@ -14,7 +14,6 @@ import {
 import type { Waited } from '../drive/eventually.ts';
 import { type Operator, whyFailed } from '../drive/faults/operator.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
-import { expendableNodes } from './damaged-nodes.ts';
 import { assertComparable, eventually, type RecoveringRun, restart } from './recovering-run.ts';
 
 const subject = '`read` of `replicaData`';
@@ -41,30 +40,40 @@ export interface ReplicaFacts extends Comparison {
 	readonly repairedByRestart?: readonly NodeId[];
 }
 
-/** Returns undefined if the system has no `replicaData`, or only one replica. */
-export async function readReplicas(run: RecoveringRun, operator: Operator): Promise<ReplicaFacts | undefined> {
+/**
+ * Returns undefined if the system has no `replicaData`, or only one replica.
+ *
+ * @param emptied the nodes whose disks the run has emptied itself. They are not compared
+ */
+export async function readReplicas(
+	run: RecoveringRun,
+	operator: Operator,
+	emptied: readonly NodeId[] = [],
+): Promise<ReplicaFacts | undefined> {
 	const replicas = run.test.system.replicaData;
-	if (replicas === undefined || comparedNodes(replicas, run).length < 2) return undefined;
-	const first = await compare(replicas, run, operator);
+	if (replicas === undefined) return undefined;
+	const nodes = nodesOfAction(replicas, run.cluster.nodes).filter((node) => !emptied.includes(node));
+	if (nodes.length < 2) return undefined;
+	const first = await compare(replicas, nodes, run, operator);
 	const stopped = nodesAfterError(run.faults, isDiskError);
 	if (first.different === undefined || isAtOnePosition(first.different) || stopped.length === 0) return first;
 	await restart(run.cluster, stopped);
-	const { waited } = await compare(replicas, run, operator);
+	const { waited } = await compare(replicas, nodes, run, operator);
 	return waited.isMet ? { ...first, repairedByRestart: stopped } : first;
 }
 
-function comparedNodes(replicas: ReplicaData, run: RecoveringRun): readonly NodeId[] {
-	const expendable = expendableNodes(run);
-	return nodesOfAction(replicas, run.cluster.nodes).filter((node) => !expendable.includes(node));
-}
-
-async function compare(replicas: ReplicaData, run: RecoveringRun, operator: Operator): Promise<Comparison> {
+async function compare(
+	replicas: ReplicaData,
+	nodes: readonly NodeId[],
+	run: RecoveringRun,
+	operator: Operator,
+): Promise<Comparison> {
 	const { clock } = run.cluster;
 	let rounds: readonly (Round & { readonly at: number })[] = [];
 	let different: ReplicaPair | undefined;
 	const look = async (): Promise<number> => {
 		const earlier = rounds.findLast(({ at }) => at <= clock.now() - applyMs * 1e6);
-		const { answers, error } = await readAll(replicas, run, operator);
+		const { answers, error } = await readAll(replicas, nodes, operator);
 		rounds = [...rounds.filter(({ at }) => at >= (earlier?.at ?? 0)), { answers, error, at: clock.now() }];
 		different = findDifferent(answers, earlier?.answers ?? []);
 		return error === undefined
@@ -76,10 +85,10 @@ async function compare(replicas: ReplicaData, run: RecoveringRun, operator: Oper
 	return { waited, different, error: rounds.at(-1)?.error };
 }
 
-async function readAll(replicas: ReplicaData, run: RecoveringRun, operator: Operator): Promise<Round> {
+async function readAll(replicas: ReplicaData, nodes: readonly NodeId[], operator: Operator): Promise<Round> {
 	const answers: ReplicaAnswer[] = [];
 	let error: string | undefined;
-	for (const node of comparedNodes(replicas, run)) {
+	for (const node of nodes) {
 		const result = await operator.call((context) => replicas.read(context), { ...replicas, node, subject });
 		if (result.type !== 'returned') error ??= `the data of ${node} could not be read: ${whyFailed(result, {})}`;
 		else if (typeof result.value?.data === 'object' && result.value.data !== null)

@@ -100,7 +100,7 @@ export interface System extends HasProgram {
 	readonly hasChecksums?: boolean;
 	/**
 	 * True if the cluster promises to lose nothing while all damaged files of a run are on a minority of its nodes, or of
-	 * each role. Such a node gets an empty disk if it refuses to start, and its `replicaData` is not compared. Some runs of a default
+	 * each role. Such a node gets an empty disk if it refuses to start, and is then not compared. Some runs of a default
 	 * campaign then damage one node.
 	 */
 	readonly toleratesMinorityDamage?: boolean;

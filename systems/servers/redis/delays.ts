@@ -12,7 +12,7 @@ export const deadPrimary: DocumentedDelay = {
 export const rejoiningPrimary: DocumentedDelay = {
 	title: 'a primary that rejoins the cluster refuses its slots at first',
 	link: 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#write-safety',
-	behaviors: /^errors of \w+( without end)?: unavailable$/,
+	behaviors: /^errors of \w+: unavailable$/,
 	endsWith: /:M .* Cluster state changed: ok/,
 	durationMs: 2_000,
 };

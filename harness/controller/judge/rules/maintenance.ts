@@ -13,7 +13,6 @@ import { RuntimeError } from '../../../runtimes/runtime-error.ts';
 import { whyFailed } from '../../drive/faults/operator.ts';
 import { isWanted } from '../../execute/environment.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { expendableNodes } from '../../recover/damaged-nodes.ts';
 import type { RestoredBackup, RetriedAction } from '../../recover/maintenance.ts';
 import { differingKeys, isAtOnePosition, type ReplicaAnswer, type ReplicaPair } from '../../recover/replicas.ts';
 import { withoutFaults } from '../control-runs.ts';
@@ -96,12 +95,12 @@ function fromDifference(a: string, b: string): readonly string[] {
 /** Lists what the run has not required of a damaged minority. */
 export function damagedMinority(run: RecordedRun): readonly RunFinding[] {
 	const emptied = run.recovery?.emptied ?? [];
-	const uncompared = run.replicas === undefined ? [] : expendableNodes(run);
+	const uncompared = run.replicas === undefined ? [] : emptied;
 	return [
 		...emptied.map((node) =>
 			valid('recovery', `${node} refused its damaged files, and was started with an empty disk.`),
 		),
-		...uncompared.map((node) => valid('replicas', `The files of ${node} were damaged, so it was not compared.`)),
+		...uncompared.map((node) => valid('replicas', `The disk of ${node} was emptied, so it was not compared.`)),
 	];
 }
 
