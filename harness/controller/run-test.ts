@@ -27,7 +27,8 @@ import { RunCache } from './execute/run-cache.ts';
 import { enterWithoutModel } from './execute/run-phases.ts';
 import type { Results } from './judge/check.ts';
 import type { JudgeEnvironment } from './judge/control-runs.ts';
-import { judge } from './judge/judge.ts';
+import type { RuleContext } from './judge/finding.ts';
+import { judge, judgeHistory } from './judge/judge.ts';
 import { unusualErrorsOf } from './judge/unusual-logs.ts';
 import type { RunSpec } from './plan/run-spec.ts';
 import { type PreparedTest, prepareTest } from './prepare/prepare-test.ts';
@@ -110,12 +111,19 @@ async function executeTest(
 	environment: CachingEnvironment,
 	folder?: RunFolder,
 ): Promise<RecordedRun> {
-	const run = await execute(spec, test, environment, folder);
+	const forExecutor = { ...environment, isAlreadyInvalid: (soFar: RecordedRun) => hasNewAnomaly(soFar, environment) };
+	const run = await execute(spec, test, forExecutor, folder);
 	using _ = enterWithoutModel(test, run.history);
 	const other = await withSeparateLearning(spec, test, environment, runTest, run);
 	if (other === test) return run;
 	folder?.restart();
-	return execute(spec, other, environment, folder);
+	return execute(spec, other, forExecutor, folder);
+}
+
+/** A known bug must not hide another failure. */
+async function hasNewAnomaly(run: RecordedRun, context: RuleContext): Promise<boolean> {
+	const results = await judgeHistory(run, context);
+	return Object.values(results).some(({ valid }) => valid === false) && knownBugIn(run, results) === undefined;
 }
 
 /** Executes a control run. The result may stay in a cache, so it keeps no reference to the cluster. */
@@ -186,8 +194,7 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 	const { system, workload, runtime, nemeses, mutant, seed } = spec.options;
 	const valid = worst(Object.values(checkers).map((result) => result.valid));
 	if ('idle' in end && end.missedDamage !== undefined && valid !== false) throw end.missedDamage;
-	const bugs = serversOf(run.test.program).flatMap(({ knownBugs = [] }) => knownBugs);
-	const knownBug = knownBugOf(bugs, checkers, { workload, history, faults: run.faults, logs: () => run.logs() });
+	const knownBug = knownBugIn(run, checkers);
 	return {
 		valid,
 		system,
@@ -205,6 +212,11 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 		...(knownBug && { knownBug }),
 		millis: Math.round(performance.now() - startedAt),
 	};
+}
+
+function knownBugIn({ test, history, faults, logs }: RecordedRun, checkers: Results): Verdict['knownBug'] {
+	const bugs = serversOf(test.program).flatMap(({ knownBugs = [] }) => knownBugs);
+	return knownBugOf(bugs, checkers, { workload: test.options.workload, history, faults, logs });
 }
 
 function recordOf(run: RecordedRun, verdict: Verdict, { versions, callOf }: RunEnvironment): RunRecord {

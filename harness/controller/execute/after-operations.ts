@@ -5,7 +5,7 @@ import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { attemptsIn, type RecoveryAttempt } from '../recover/attempts.ts';
-import { awaitRecovery, type RecoveryFacts } from '../recover/await-recovery.ts';
+import { awaitRecovery, type RecoveryFacts, UnfinishedWait } from '../recover/await-recovery.ts';
 import {
 	checkIntegrity,
 	type IntegrityFacts,
@@ -39,6 +39,8 @@ export interface AfterOperations extends Readonly<StepFacts> {
 	readonly laterFailure?: ProgramFailure & { readonly step: keyof StepFacts };
 	/** Set if a wait has reached the `WorkLimit`, in a step or before the first one. That step and the later ones have no facts. */
 	readonly abandonedWait?: { readonly step: keyof StepFacts | 'background-work'; readonly error: RuntimeError };
+	/** The message of an `UnfinishedWait`. No step has facts then. */
+	readonly unfinishedWait?: string;
 }
 
 interface DrivenRun {
@@ -50,11 +52,12 @@ interface DrivenRun {
 	readonly continueWorkload?: ContinueWorkload | undefined;
 	/** False if a run with `steps` has given up its remaining steps. */
 	readonly isComplete: boolean;
+	isAlreadyInvalid(): Promise<boolean>;
 }
 
 export async function afterOperations(
 	run: RecoveringRun,
-	{ spec, environment, driven, operator, continueWorkload, isComplete }: DrivenRun,
+	{ spec, environment, driven, operator, continueWorkload, isComplete, isAlreadyInvalid }: DrivenRun,
 ): Promise<AfterOperations> {
 	const { workLimit } = run;
 	if (workLimit.error !== undefined)
@@ -75,7 +78,7 @@ export async function afterOperations(
 		facts[name] = observed;
 	};
 	try {
-		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete }));
+		await observe('recovery', () => awaitRecovery(run, { attempts, spec, mustBeReady: !isComplete, isAlreadyInvalid }));
 		const { recovery } = facts;
 		const isWhole = operator !== undefined && isComplete && recovery?.hasRecovered !== false;
 		if (isWhole) await observe('replicas', () => readReplicas(run, operator, recovery?.emptied));
@@ -92,6 +95,7 @@ export async function afterOperations(
 		await observe('backups', () => restoreBackups(run, operator));
 		return { attempts, ...facts };
 	} catch (error) {
+		if (error instanceof UnfinishedWait) return { attempts: [], unfinishedWait: error.message };
 		if (workLimit.error !== undefined && error === workLimit.error)
 			return { attempts, ...facts, abandonedWait: { step, error: workLimit.error } };
 		const failure = programFailureOf(error, run.cluster.clock.now());

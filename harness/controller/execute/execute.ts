@@ -73,6 +73,11 @@ interface ClusterFacts {
 	readonly unsimulated: readonly UnsimulatedCall[];
 }
 
+export interface ExecutorEnvironment extends RunEnvironment {
+	/** Whether the judge calls a run invalid by what it has recorded before the wait for its recovery. */
+	isAlreadyInvalid(run: RecordedRun): Promise<boolean>;
+}
+
 /**
  * Executes a run: deploy, run operations and faults, wait for the recovery, shut down. It rejects if the run cannot have a verdict,
  * and with an `AbortedError` if the signal aborts. In both cases the nodes are removed, and the folder has what was recorded.
@@ -80,7 +85,7 @@ interface ClusterFacts {
 export async function execute(
 	spec: RunSpec,
 	test: PreparedTest,
-	environment: RunEnvironment,
+	environment: ExecutorEnvironment,
 	folder?: RunFolder,
 ): Promise<RecordedRun> {
 	for (let limits: EventLimits = {}; ; folder?.restart()) {
@@ -115,7 +120,7 @@ export function withoutCluster(run: RecordedRun): RecordedRun {
 interface Attempt {
 	readonly spec: RunSpec;
 	readonly test: PreparedTest;
-	readonly environment: RunEnvironment;
+	readonly environment: ExecutorEnvironment;
 	readonly folder: RunFolder | undefined;
 	readonly limits: EventLimits;
 }
@@ -143,11 +148,7 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 		// The trace hash ends here, so that it does not depend on the chosen checkers.
 		const facts = factsOf(cluster);
 		const isComplete = plan.recordingRun?.isComplete !== false;
-		const after =
-			'error' in end
-				? { attempts: [] }
-				: await afterOperations(recovering, { spec, environment, driven: end, isComplete, ...access });
-		return {
+		const recordedWith = (after: AfterOperations): RecordedRun => ({
 			spec,
 			test,
 			history,
@@ -167,7 +168,13 @@ async function attempt(run: Attempt): Promise<RecordedRun> {
 			startLogs,
 			logs: () => logsOf(cluster),
 			trace: () => cluster.trace(),
-		};
+		});
+		const soFar = recordedWith({ attempts: [] });
+		if ('error' in end) return soFar;
+		const isAlreadyInvalid = () => environment.isAlreadyInvalid(soFar);
+		return recordedWith(
+			await afterOperations(recovering, { spec, environment, driven: end, isComplete, isAlreadyInvalid, ...access }),
+		);
 	} finally {
 		await storeAndShutDown(cluster, run);
 	}
@@ -228,7 +235,7 @@ async function runOperations(
 async function withStackOfLoop(error: unknown, run: Attempt): Promise<unknown> {
 	if (!(error instanceof RuntimeError) || error.event === undefined || run.limits.sampledEvent !== undefined)
 		return error;
-	const environment = { ...unobserved(run.environment), checkers: [] };
+	const environment = { ...unobserved(run.environment), checkers: [], isAlreadyInvalid: async () => false };
 	const replay = { ...run, environment, folder: undefined, limits: { ...run.limits, sampledEvent: error.event } };
 	return attempt(replay).then(
 		({ end }) => ('error' in end ? end.error : error),

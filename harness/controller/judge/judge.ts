@@ -1,8 +1,9 @@
+import { ControlRunError } from '../../model/index.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import type { Results } from './check.ts';
 import type { JudgeEnvironment } from './control-runs.ts';
 import { decide } from './decide.ts';
-import { type JudgeRule, type RunFinding, resultsOf, valid } from './finding.ts';
+import { type JudgeRule, type RuleContext, type RunFinding, resultsOf, valid } from './finding.ts';
 import { finalChecks, lateWork, wokenWork } from './rules/background-work.ts';
 import { answeredDuplicates } from './rules/duplicates.ts';
 import { furtherErrors, ordinaryErrors } from './rules/errors.ts';
@@ -10,7 +11,7 @@ import { exits, programFailures } from './rules/exits.ts';
 import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
 import { keyOutages } from './rules/key-outages.ts';
-import { abandonedWait } from './rules/late.ts';
+import { abandonedWait, unfinishedWait } from './rules/late.ts';
 import {
 	actions,
 	backups,
@@ -44,6 +45,7 @@ const rules: readonly JudgeRule[] = [
 	furtherErrors,
 	answeredDuplicates,
 	abandonedWait,
+	unfinishedWait,
 	untestedRecovery,
 	skippedMaintenance,
 	ordinaryErrors,
@@ -75,4 +77,14 @@ export async function judge(run: RecordedRun, environment: JudgeEnvironment): Pr
 	const [only, other] = decided.filter(({ level }) => level !== 'valid');
 	if (only?.level === 'unknown' && only.error !== undefined && other === undefined) throw only.error;
 	return resultsOf(decided);
+}
+
+/**
+ * Judges the history of a run whose cluster still runs. No further run is executed, so an anomaly that needs one stays undecided. The
+ * other anomalies are also in the verdict of `judge`.
+ */
+export async function judgeHistory(run: RecordedRun, { registry, checkers }: RuleContext): Promise<Results> {
+	const refuse = () => Promise.reject(new ControlRunError('The run has not ended yet'));
+	const environment = { registry, checkers, observe: refuse, repeat: refuse, writeFile: () => {} };
+	return resultsOf(await decide(await historyCheckers(run, environment), run, environment));
 }

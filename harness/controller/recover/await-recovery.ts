@@ -64,11 +64,19 @@ export interface RecoveryTask {
 	readonly spec: Pick<RunSpec, 'standby' | 'probesAllErrors'>;
 	/** Whether a node that fails its `isReady` counts as not started. */
 	readonly mustBeReady: boolean;
+	/** Whether the run is invalid however this wait ends. */
+	isAlreadyInvalid(): Promise<boolean>;
 }
+
+/** The system has missed the deadline, but was not tried under load. That does not show that it never recovers. */
+export class UnfinishedWait extends Error {}
 
 /**
  * Returns undefined if there is nothing to wait for. If the deadline is missed, the wait is repeated under load, and then after one
  * more restart of the affected nodes.
+ *
+ * The load can only acquit the system, and costs many times the `size` of a run. So a run with a size that is already invalid rejects
+ * with an `UnfinishedWait` instead.
  */
 export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Promise<RecoveryFacts | undefined> {
 	const { cluster } = run;
@@ -157,13 +165,8 @@ class RecoveryWait {
 	}
 
 	async untilDeadline(since: number = this.#dueAt, deadlineMs: number = this.#deadlineMs): Promise<void> {
-		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
-		const starting = [...this.#starting.keys()];
-		const conditions: string[] = [];
-		if (starting.length > 0) conditions.push(`${listOf(starting)} to come up`);
-		if (kinds.size > 0) conditions.push(`${listOf([...kinds])} to work again`);
 		await eventually(this.#run, {
-			what: conditions.join(' and '),
+			what: this.#condition,
 			since,
 			deadlineMs,
 			look: () => this.#look(),
@@ -179,6 +182,8 @@ class RecoveryWait {
 			.filter((one) => one.endedAt === undefined && one.isConfirmed);
 		const unmet = [...this.#awaited, ...errors.map(({ kind, failed }) => ({ kind, nodes: [failed[0].node] }))];
 		if (unmet.length === 0) return;
+		if (this.#run.test.options.size !== undefined && (await this.#task.isAlreadyInvalid()))
+			throw new UnfinishedWait(`Faultline waited in vain for ${this.#condition}`);
 		const failing = attempts.filter((one) =>
 			unmet.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);
@@ -333,6 +338,15 @@ class RecoveryWait {
 	#countFromNow(): void {
 		this.#from = this.#run.cluster.clock.now();
 		for (const one of this.#outages) one.result = { ...one.result, from: this.#from, seenAt: this.#from };
+	}
+
+	get #condition(): string {
+		const kinds = new Set([...this.#outages, ...this.#errors].map(({ result }) => `\`${result.kind}\``));
+		const starting = [...this.#starting.keys()];
+		const conditions: string[] = [];
+		if (starting.length > 0) conditions.push(`${listOf(starting)} to come up`);
+		if (kinds.size > 0) conditions.push(`${listOf([...kinds])} to work again`);
+		return conditions.join(' and ');
 	}
 
 	get #deadlineMs(): number {

@@ -8,7 +8,7 @@ export interface SuspectedRun {
 	readonly faults: readonly FaultEvent[];
 }
 
-/** The control run's generator cannot replay the suspected run. Its anomalies stay unconfirmed. */
+/** A control run is not possible, as when its generator cannot replay the suspected run. The anomalies stay unconfirmed. */
 export class ControlRunError extends Error {
 	override readonly name = 'ControlRunError';
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { defineSystem, type Message, replay, run, shrink, type TestDefinition } from '../../../../index.ts';
 import { fromFunction, limit, once } from '../../../generator/index.ts';
-import { type Invocation, type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
+import { defineChecker, type Invocation, type OutcomeFields, reviewItemsOf } from '../../../model/index.ts';
 
 interface Request {
 	readonly node: string;
@@ -374,6 +374,48 @@ describe('errors that end', () => {
 		const slow = ({ since }: Request) => between(0, 6, since) && 'status 503';
 		expect(await outcomeOf(slow, { recoveryLimit: '3s' })).toEqual([false, 'no-progress']);
 		expect(await outcomeOf(slow, { recoveryLimit: '7s' })).toEqual([true]);
+	});
+});
+
+describe('errors that never end, in a run with a size', () => {
+	const crash = 'at 1s crash n1 for 200ms';
+
+	/** @param losingFault the kind of fault after which the history has a lost write */
+	async function resultsOf(losingFault: string, schedule: string) {
+		let requests = 0;
+		const system = failing(({ since }) => {
+			requests++;
+			return since !== undefined && 'status 500';
+		});
+		const data = defineChecker({
+			name: 'data',
+			description: 'no write is lost',
+			prepare: () => (input) => {
+				const isLost = input.faults?.some(({ fault }) => fault.kind === losingFault);
+				const lost = { type: 'lost-write', message: 'A write is lost.', operations: [0] };
+				return { valid: !isLost, anomalies: isLost ? [lost] : [] };
+			},
+		});
+		const workloads = [{ ...system.workloads[0]!, checkers: [{ checker: 'data' }] }];
+		const { verdict } = await run({ system: { ...system, workloads }, checkers: [data], seed: 1, schedule, size: 1e9 });
+		expect(verdict.valid).toBe(false);
+		return { data: verdict.checkers['data']!, recovery: verdict.checkers['recovery']!, requests };
+	}
+
+	it('are tried under load only if the verdict depends on that', async () => {
+		const open = await resultsOf('pause', crash);
+		expect(open).toMatchObject({ data: { valid: true }, recovery: { anomalies: [{ type: 'no-recovery' }] } });
+		const decided = await resultsOf('crash', crash);
+		expect(decided).toMatchObject({ data: { valid: false }, recovery: { valid: 'unknown', anomalies: [] } });
+		expect(decided.recovery.reason).toMatch(/waited in vain for `\w+` and `\w+` to work again/);
+		expect(decided.requests).toBeLessThan(open.requests / 4);
+	});
+
+	it('are invalid if the anomaly of the history needs a fault outside the promise', async () => {
+		expect(await resultsOf('disk-lost-sync', `${crash}; at 1500ms disk-lost-sync n2 for 100ms`)).toMatchObject({
+			data: { valid: 'unknown' },
+			recovery: { anomalies: [{ type: 'no-recovery' }] },
+		});
 	});
 });
 

@@ -21,6 +21,11 @@ export function abandonedWait({ abandonedWait: wait }: RecordedRun): readonly De
 	];
 }
 
+export function unfinishedWait({ unfinishedWait: message }: RecordedRun): readonly DecidedFinding[] {
+	if (message === undefined) return [];
+	return [unknown('recovery', `${message}. The run was already invalid, so the wait was not repeated under load`)];
+}
+
 /** The finding for a condition that was met late. */
 export function late(
 	checker: string,
