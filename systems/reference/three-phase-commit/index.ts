@@ -18,7 +18,7 @@ export const threePhaseCommit: System = {
 	workloads: [bank, listAppend, votes],
 	defaultWorkload: 'bank',
 	nemeses: ['crash'],
-	allow: [lockTimeouts],
+	allow: lockTimeouts,
 	forbid: ['exit'],
 	tolerates: ['crash'],
 	mutants: [],

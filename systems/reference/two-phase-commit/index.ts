@@ -20,7 +20,7 @@ export const twoPhaseCommit: System = {
 	workloads: [bank, listAppend, votes].map((workload) => ({ ...workload, successMin: 0.1 })),
 	defaultWorkload: 'bank',
 	nemeses: ['partition', 'crash', 'pause'],
-	allow: [lockTimeouts],
+	allow: lockTimeouts,
 	forbid: ['exit'],
 	mutants,
 	invariants,
