@@ -153,6 +153,7 @@ export type {
 	LinkFault,
 	LoadFault,
 	MembershipFault,
+	PowerFailureFacts,
 	ProcessFault,
 	RefusedFault,
 	RepeatedFault,

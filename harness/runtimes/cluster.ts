@@ -4,12 +4,12 @@ import type {
 	AimedFault,
 	ClientId,
 	ClusterFault,
-	FaultEvent,
 	Inspection,
 	InvariantReport,
 	Message,
 	MessageBody,
 	NodeId,
+	PowerFailureFacts,
 	Random,
 	ReachedCall,
 	RuntimeName,
@@ -51,8 +51,8 @@ export interface Cluster {
 	hearCalls?(hear: (call: ReachedCall) => void): () => void;
 	/** Tells what the sender does about the request that a triggered fault has just hit, until the fault is healed. */
 	watchCaller?(fault: AimedFault, hear: (reaction: CallerReaction) => void): void;
-	/** If the last injected fault cut the power of simulated Linux programs: see `FaultEvent.fileSystems`. */
-	fileSystemsOfLastFault?(): FaultEvent['fileSystems'];
+	/** If the last injected fault cut the power of simulated Linux programs: what that did to their disks. */
+	factsOfLastFault?(): PowerFailureFacts;
 	/**
 	 * Heals an injected fault (the same object). When `done` is called, a restarted node is up, but may not have
 	 * caught up with the others.

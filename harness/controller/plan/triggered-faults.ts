@@ -220,14 +220,14 @@ export class TriggeredFaults {
 		const { name, fault, forMs, delays, checkpoint } = waiting;
 		this.#waiting.delete(waiting);
 		this.#injectedNames.add(name);
-		const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
+		const facts = fault.kind === 'crash' ? this.#cluster.factsOfLastFault?.() : undefined;
 		const armed = checkpoint && { time: checkpoint.time, occurrence: fault.at.occurrence - checkpoint.calls };
 		const file = waiting.armed.file();
 		if (waiting.trigger === 'once') this.#cancel((other) => other.name === name);
 		const next = waiting.trigger === 'always' && { next: { name, fault, forMs, trigger: waiting.trigger } };
 		this.#injected(
 			{ name, fault, forMs, delays, ...next },
-			{ ...(fileSystems && { fileSystems }), ...(armed && { armed }), ...(file && { file }) },
+			{ ...facts, ...(armed && { armed }), ...(file && { file }) },
 		);
 		if (fault.kind !== 'syscall-error' || this.#listener !== undefined) return;
 		this.#cluster.clock.setTimer(startAfterErrorMs * 1e6, () => {

@@ -290,7 +290,7 @@ export type FileSystemName = 'ext4' | 'xfs' | 'btrfs';
  * One line of `faults.jsonl`. `time` is the moment at which the injection or healing was complete, in nanoseconds
  * since the start of the run. It is negative for an injection during the first start.
  */
-export interface FaultEvent {
+export interface FaultEvent extends PowerFailureFacts {
 	readonly time: number;
 	readonly type: 'inject' | 'heal';
 	/** Connects a `heal` with its `inject`. */
@@ -311,8 +311,14 @@ export interface FaultEvent {
 	readonly armed?: { readonly time: number; readonly occurrence: number };
 	/** For a triggered fault: the file of the call that it has hit. Its fault point has only a pattern. */
 	readonly file?: string;
-	/** For a power failure of simulated Linux programs: the file systems that can leave each node's disk as it is now. */
+}
+
+/** What a power failure of simulated Linux programs did to their disks. */
+export interface PowerFailureFacts {
+	/** The file systems that can leave each node's disk as it is now. */
 	readonly fileSystems?: Readonly<Record<NodeId, readonly FileSystemName[]>>;
+	/** The files that have lost a write which was made during a sync of that file, by their first name and inode: `data.db#11`. */
+	readonly lostDuringSync?: readonly string[];
 }
 
 /**

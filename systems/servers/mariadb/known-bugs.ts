@@ -20,6 +20,11 @@ export const mariadbBugs: readonly KnownBug[] = [
 		explains: lostAfterFailedSync(/\/ib_logfileN$/),
 	},
 	{
+		title: 'a checkpoint drops the log of a page that was written during a sync of its file',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: isCorruptAfterCheckpoint,
+	},
+	{
 		title: 'the recovery deletes the file of a rebuilt table after a rename has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: lacksFileAfterRollback,
@@ -33,6 +38,12 @@ function lacksFileAfterRollback({ type }: Anomaly, { logs }: BugEvidence): boole
 	];
 	const isLogged = [...logs().values()].some((lines) => signs.every((sign) => lines.some((line) => sign.test(line))));
 	return ['failed-action', 'failed-start', 'node-crashed'].includes(type) && isLogged;
+}
+
+function isCorruptAfterCheckpoint(anomaly: Anomaly, run: BugEvidence): boolean {
+	const files = run.faults.flatMap(({ lostDuringSync = [] }) => lostDuringSync);
+	const isCorrupt = failedStartWith(/InnoDB: .*(is corrupted|Data structure corruption|Assertion failure)/);
+	return files.some((file) => /(^ibdata\d+|\.ibd)#/.test(file)) && isCorrupt(anomaly, run);
 }
 
 function hasOldDefinition({ type }: Anomaly, { faults, logs }: BugEvidence): boolean {

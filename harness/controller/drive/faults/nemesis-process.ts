@@ -163,8 +163,8 @@ export class NemesisProcess {
 		this.#injector.inject(fault, (error) => {
 			this.#underWay.delete(key);
 			const time = this.#cluster.clock.now();
-			const fileSystems = fault.kind === 'crash' ? this.#cluster.fileSystemsOfLastFault?.() : undefined;
-			const details = { ...(time > orderedAt && { orderedAt }), ...(fileSystems && { fileSystems }) };
+			const facts = fault.kind === 'crash' ? this.#cluster.factsOfLastFault?.() : undefined;
+			const details = { ...(time > orderedAt && { orderedAt }), ...facts };
 			if (error === undefined) this.#injectedNow(key, { time, ...order, fault, ...details });
 			if (error === 'not-now' && time > orderedAt) this.#record({ time, type: 'refused', ...order, orderedAt });
 			done(error === undefined ? 'done' : error === 'not-now' ? 'nothing-to-do' : error);

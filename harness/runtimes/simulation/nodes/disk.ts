@@ -22,6 +22,7 @@ import { PageCache, type PageCacheOptions } from './unsynced/page-cache.ts';
 import { RecordPrefixes } from './unsynced/record-prefixes.ts';
 import { StalePages } from './unsynced/stale-pages.ts';
 import type { DiskWrite, PowerFailure, Sync, UnsyncedWrites } from './unsynced/unsynced-writes.ts';
+import { WritesDuringSync } from './unsynced/writes-during-sync.ts';
 
 /** The parts of the simulation that the disk uses. */
 export interface DiskEnvironment {
@@ -64,12 +65,15 @@ interface RunningSync extends Sync {
  */
 export class SimulatedDisk implements Storage {
 	losses = 0;
+	/** The files that have lost a write in the last power failure which was made during a sync of that file. */
+	lostDuringSync: readonly string[] = [];
 	#hasPower = true;
 	readonly #environment: DiskEnvironment;
 	#visible: Map<string, JsonValue[]>;
 	readonly #durable: Map<string, JsonValue[]>;
 	readonly #unsynced: UnsyncedWrites;
 	readonly #stale = new StalePages();
+	readonly #duringSync = new WritesDuringSync();
 	/** Syncs in progress, the oldest first. */
 	readonly #syncs: RunningSync[] = [];
 	/** The syncs that were in progress when the last process died. */
@@ -240,6 +244,7 @@ export class SimulatedDisk implements Storage {
 		if (fileSystems !== undefined)
 			this.#environment.record('power-failure', '', { fileSystems, gaps: gapsOf(failure) });
 		for (const [file, writes] of failure.lost) this.#environment.record('lost', file, writes.length);
+		this.lostDuringSync = this.#duringSync.crash(failure);
 		this.#forget();
 		return fileSystems;
 	}
@@ -371,6 +376,10 @@ export class SimulatedDisk implements Storage {
 		if (write.kind === 'remove') this.#environment.watch?.dropped(write.file, this.#visible.get(write.file) ?? []);
 		for (const dropped of this.#stale.dirtiedBy(write)) this.#unsynced.add(dropped);
 		this.#unsynced.add(write);
+		this.#duringSync.add(
+			write.file,
+			this.#syncs.some(({ files }) => files?.includes(write.file)),
+		);
 		apply(write, this.#visible);
 	}
 

@@ -50,8 +50,9 @@ class Machine {
 		this.files.rename(this.files.find(this.files.root, from), this.files.find(this.files.root, to));
 	}
 
-	sync(name: string, extent?: SyncExtent): void {
+	sync(name: string, extent?: SyncExtent, meanwhile?: () => void): void {
 		this.files.sync(this.file(name), () => {}, extent);
+		meanwhile?.();
 		this.#due.shift()!();
 	}
 
@@ -100,6 +101,25 @@ it('writes back by itself what is 30 s old', () => {
 	machine.now = 30.5e9;
 	machine.crash('lost');
 	expect([textOf(machine.files, 'old'), textOf(machine.files, 'young')]).toEqual(['text', undefined]);
+});
+
+it.each<[string, (machine: Machine) => void, readonly string[]]>([
+	['during its sync', (machine) => machine.sync('f', {}, () => machine.write('f', 0, 'B')), ['f']],
+	['during the sync of another file', (machine) => machine.sync('g', {}, () => machine.write('f', 0, 'B')), []],
+	[
+		'after a sync that has covered the write during an earlier one',
+		(machine) => {
+			machine.sync('f', {}, () => machine.write('f', 0, 'B'));
+			machine.sync('f');
+			machine.write('f', 0, 'C');
+		},
+		[],
+	],
+])('knows whether a file has lost a write from a sync of its own: %s', (_, write, files) => {
+	const machine = new Machine(['ext4']);
+	write(machine);
+	machine.crash('lost');
+	expect(machine.disk.lostDuringSync.map((file) => file.split('#')[0])).toEqual(files);
 });
 
 it('keeps nothing and names no file system if the disk lies about syncs', () => {
