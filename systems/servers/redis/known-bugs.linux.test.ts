@@ -7,10 +7,12 @@ import { redis } from './index.ts';
 describeInSimulation(redis, () => {
 	const options = { system: redis, runtime: 'sim', seed: 1, rate: 20, recovery: '3s' } as const;
 	const onOneNode = { ...options, nodes: 1, time: '1s' } as const;
+	const tornWrite = 'when n1 reaches "serving sync appendonlydir/appendonly.aof.N.incr.aof": power-failure middle-page';
 
 	it.each([
 		['failover', { ...options, time: '7s', schedule: 'at 1s cut primary from others for 5s' }],
 		['ACL SAVE', { ...onOneNode, workload: 'users', schedule: 'at 500ms crash-lost n1 for 10ms' }],
+		['zeros', { ...onOneNode, workload: 'store', seed: 3, schedule: tornWrite }],
 	])('names the known loss of %s', async (word, test) => {
 		const { verdict } = await run(test);
 		expect(verdict).toMatchObject({ valid: false, knownBug: { title: expect.stringContaining(word) } });

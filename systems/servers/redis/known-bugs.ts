@@ -26,6 +26,11 @@ export const redisBugs: readonly KnownBug[] = [
 		link: 'https://github.com/redis/redis/pull/10924',
 		explains: isLostUser,
 	},
+	{
+		title: 'a power failure leaves zeros in a large value, because the append-only file has no checksums',
+		link: 'docs/bugs-found.md#redis-a-torn-write-becomes-a-value',
+		explains: isTornValue,
+	},
 ];
 
 /**
@@ -56,4 +61,18 @@ function isLostUser(anomaly: Anomaly, run: BugEvidence): boolean {
 	const hasLostPower = run.faults.some(({ fault }) => isPowerFailure(fault));
 	const isTorn = failedStartWith(/Aborting Redis startup because of ACL errors/);
 	return run.workload === 'users' && hasLostPower && (anomaly.type === 'lost-element' || isTorn(anomaly, run));
+}
+
+/** The key was read with zeros in the value of a `put` that a power failure had interrupted. A backup then has that value too. */
+function isTornValue({ type, operations }: Anomaly, { history, faults }: BugEvidence): boolean {
+	const [first] = operations;
+	if (first === undefined || !['corrupt-value', 'incomplete-backup'].includes(type)) return false;
+	const subject = history.operation(first);
+	const ofKey = [...history.operations()].filter(({ key }) => key === subject.key);
+	const reads = type === 'corrupt-value' ? [subject] : ofKey;
+	const powerFailures = faults.filter((event) => event.type === 'inject' && isPowerFailure(event.fault));
+	return ofKey
+		.filter((one) => one.f === 'put' && one.type === 'info')
+		.filter(({ invokedAt, completedAt }) => powerFailures.some(({ time }) => invokedAt <= time && time <= completedAt))
+		.some(({ input }) => reads.some(({ output }) => new RegExp(`^${input}, but from byte .*: ␀`).test(String(output))));
 }
