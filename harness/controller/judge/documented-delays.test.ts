@@ -6,43 +6,79 @@ import { toReview } from './finding.ts';
 const delay: DocumentedDelay = {
 	title: 'a replica waits',
 	link: 'https://example.com',
-	behaviors: /^replicas within /,
-	line: /timed out/,
-	loggedAt: 'end',
-	durationMs: 60_000,
+	behaviors: /^(replicas within|errors of) /,
+	firstLine: /connecting/,
+	lastLine: /timed out/,
 };
-const usual = {
-	behavior: 'replicas within 95s',
-	faultAt: 5,
-	from: 8,
-	to: 60,
-	loggedAt: 'end' as const,
-	line: '65000.000 ms timed out',
-};
+const connecting = '5000.000 ms connecting';
+const timedOut = '65000.000 ms timed out';
 
-it.each([
-	['the delay ends the wait', {}, 'valid'],
-	['the delay begins with its line', { loggedAt: 'start', line: '7000.000 ms timed out' }, 'valid'],
-	['the wait ends before the line of the start', { loggedAt: 'start' }, 'review'],
-	['the log lacks the line', { line: '65000.000 ms connected' }, 'review'],
-	['the line has no time', { line: 'timed out' }, 'review'],
-	['it is another behavior', { behavior: 'jobs within 95s' }, 'review'],
-	['the wait goes on long after the delay', { to: 80 }, 'review'],
-	['the wait has begun long before the delay', { faultAt: 40, line: '100000.000 ms timed out', to: 99 }, 'review'],
-	['the wait begins after the delay', { from: 66, to: 70 }, 'review'],
-	['the delay begins long after the last fault', { line: '90000.000 ms timed out', from: 30, to: 88 }, 'review'],
-] as const)('if %s, then %j gives %s', (_, changes, level) => {
-	const { behavior, faultAt, from, to, line, loggedAt } = { ...usual, ...changes };
-	const program: ServerProgram = { kind: 'server', port: 1, documentedDelays: [{ ...delay, loggedAt }] };
+interface Case {
+	readonly behavior: string;
+	/** These times are in seconds. */
+	readonly faultAt: number;
+	readonly periods: readonly (readonly [number, number])[];
+	readonly logs: readonly (readonly string[])[];
+}
+
+function levelOf({ behavior, faultAt, periods, logs }: Case, isWait: boolean): string {
+	const program: ServerProgram = { kind: 'server', port: 1, documentedDelays: [delay] };
 	const run = {
 		test: { program, expectedRecoveryMs: 10_000 },
 		faults: [{ time: faultAt * 1e9 }],
-		logs: () => new Map([['n1', [line]]]),
+		logs: () => new Map(logs.map((lines, i) => [`n${i + 1}`, lines])),
 	};
-	const item = toReview('replicas', {
-		behavior,
-		reason: '',
-		anomaly: { type: 'late-work', message: '', operations: [] },
-	});
-	expect(unlessDocumented({ ...item, period: { from: from * 1e9, to: to * 1e9 } }, run).level).toBe(level);
+	const finding = {
+		...toReview('replicas', { behavior, reason: '', anomaly: { type: 'late-work', message: '', operations: [] } }),
+		...(isWait && { late: { subject: 'replicas', unmetMs: 0 } }),
+		periods: periods.map(([from, to]) => ({ from: from * 1e9, to: to * 1e9 })),
+	};
+	return unlessDocumented(finding, run).level;
+}
+
+const wait: Case = { behavior: 'replicas within 95s', faultAt: 5, periods: [[8, 70]], logs: [[connecting, timedOut]] };
+
+it.each<[string, string, Partial<Case>]>([
+	['the delay covers most of it', 'valid', {}],
+	['the log lacks the first line', 'review', { logs: [[timedOut]] }],
+	['the log lacks the last line', 'review', { logs: [[connecting]] }],
+	['the lines are those of two nodes', 'review', { logs: [[connecting], [timedOut]] }],
+	['the lines have no time', 'review', { logs: [['connecting', 'timed out']] }],
+	['the delay begins again later', 'review', { logs: [[connecting, '60000.000 ms connecting', timedOut]] }],
+	['it is another behavior', 'review', { behavior: 'jobs within 95s' }],
+	['it goes on long after the delay', 'review', { periods: [[8, 80]] }],
+	['its parts before and after the delay add up', 'review', { periods: [[0, 72]] }],
+	['it begins after the delay', 'review', { periods: [[66, 70]] }],
+	['the delay begins long after the last fault', 'review', { faultAt: -6 }],
+])('a wait of which %s is %s', (_, level, changes) => {
+	expect(levelOf({ ...wait, ...changes }, true)).toBe(level);
+});
+
+it.each<[string, string, Case['periods']]>([
+	[
+		'during the delay',
+		'valid',
+		[
+			[4, 6],
+			[9, 9],
+		],
+	],
+	[
+		'of which one is before the delay',
+		'review',
+		[
+			[4, 4.5],
+			[9, 9],
+		],
+	],
+	[
+		'of which one is later than a recovery may take',
+		'review',
+		[
+			[9, 9],
+			[16, 16],
+		],
+	],
+])('errors %s are %s', (_, level, periods) => {
+	expect(levelOf({ ...wait, behavior: 'errors of read: unavailable', faultAt: 4, periods }, false)).toBe(level);
 });

@@ -4,7 +4,7 @@ import { timeOfLine } from '../../model/support/log-excerpt.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import { type DecidedFinding, type ReviewFinding, valid } from './finding.ts';
 
-type Period = NonNullable<ReviewFinding['period']>;
+type Period = NonNullable<ReviewFinding['periods']>[number];
 
 interface Evidence extends Pick<RecordedRun, 'logs'> {
 	readonly test: Pick<RecordedRun['test'], 'program' | 'expectedRecoveryMs'>;
@@ -13,29 +13,52 @@ interface Evidence extends Pick<RecordedRun, 'logs'> {
 
 /** Only the simulation has the times of log lines, so the finding stays in other runtimes. */
 export function unlessDocumented(finding: DecidedFinding, run: Evidence): DecidedFinding {
-	if (finding.level !== 'review' || finding.period === undefined) return finding;
-	const { checker, item, period } = finding;
+	if (finding.level !== 'review' || finding.periods === undefined) return finding;
+	const { checker, item, periods, late } = finding;
+	const explains = late === undefined ? explainsError : explainsWait;
+	const isCause = (delay: DocumentedDelay): boolean => {
+		const logged = [...run.logs().values()].flatMap((lines) => periodsIn(lines, delay));
+		return periods.every((period) => logged.some((one) => explains(one, period, run)));
+	};
 	const delay = serversOf(run.test.program)
 		.flatMap(({ documentedDelays = [] }) => documentedDelays)
 		.filter(({ behaviors }) => behaviors.test(item.behavior))
-		.find((one) => periodsOf(one, run).some((logged) => explains(logged, period, run)));
+		.find(isCause);
 	if (delay === undefined) return finding;
 	return valid(checker, `Documented: ${item.behavior}, because ${delay.title} (${delay.link})`);
 }
 
-function periodsOf({ line, loggedAt, durationMs }: DocumentedDelay, run: Evidence): readonly Period[] {
-	const nanos = durationMs * 1e6;
-	return [...run.logs().values()]
-		.flat()
-		.filter((text) => line.test(text))
-		.flatMap((text) => timeOfLine(text) ?? [])
-		.map((time) => (loggedAt === 'start' ? { from: time, to: time + nanos } : { from: time - nanos, to: time }));
+function periodsIn(log: readonly string[], { firstLine, lastLine }: DocumentedDelay): readonly Period[] {
+	const periods: Period[] = [];
+	let from: number | undefined;
+	for (const line of log) {
+		if (firstLine.test(line)) from = timeOfLine(line);
+		else if (lastLine.test(line)) {
+			const to = timeOfLine(line);
+			if (from !== undefined && to !== undefined) periods.push({ from, to });
+			from = undefined;
+		}
+	}
+	return periods;
 }
 
-/** The delay must have begun during a fault or the recovery from it. The system gets its usual time to recover before and after the delay. */
-function explains(delay: Period, outage: Period, { test, faults }: Evidence): boolean {
-	const recoveryNanos = test.expectedRecoveryMs * 1e6;
-	const followsFault = faults.some(({ time }) => delay.from - recoveryNanos <= time && time <= delay.to);
-	const overlaps = outage.from <= delay.to && delay.from <= outage.to;
-	return followsFault && overlaps && outage.from >= delay.from - recoveryNanos && outage.to <= delay.to + recoveryNanos;
+/** The operation has failed during the delay, and within the time that a recovery from a fault may take. */
+function explainsError(delay: Period, operation: Period, run: Evidence): boolean {
+	return overlapOf(delay, operation) >= 0 && isNearFault(operation, run);
+}
+
+/** Without the delay, the wait would have ended within the time that a recovery may take. */
+function explainsWait(delay: Period, wait: Period, run: Evidence): boolean {
+	const overlap = overlapOf(delay, wait);
+	return overlap > 0 && wait.to - wait.from - overlap <= run.test.expectedRecoveryMs * 1e6 && isNearFault(delay, run);
+}
+
+/** Whether a period has begun during a fault or the recovery from it. */
+function isNearFault({ from, to }: Period, { test, faults }: Evidence): boolean {
+	return faults.some(({ time }) => from - test.expectedRecoveryMs * 1e6 <= time && time <= to);
+}
+
+/** It is negative if they are apart. */
+function overlapOf(a: Period, b: Period): number {
+	return Math.min(a.to, b.to) - Math.max(a.from, b.from);
 }

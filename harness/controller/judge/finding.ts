@@ -30,8 +30,8 @@ export interface ReviewFinding extends OfChecker {
 	readonly item: ReviewItem;
 	/** For a condition that was met late. The acceptance of any longer time covers it. */
 	readonly late?: { readonly subject: string; readonly unmetMs: number };
-	/** The first and the last moment at which the system was seen not to work, in nanoseconds. */
-	readonly period?: { readonly from: number; readonly to: number };
+	/** When the system was seen not to work, in nanoseconds: the wait for a `late` condition, or each failed operation. */
+	readonly periods?: readonly { readonly from: number; readonly to: number }[];
 }
 
 /** Something could not be judged. */

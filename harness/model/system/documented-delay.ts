@@ -1,4 +1,4 @@
-/** A timeout of a built-in server that can outlast a fault, and that its manual describes. */
+/** A timeout or a step of the recovery of a built-in server that can outlast a fault, and that its manual describes. */
 export interface DocumentedDelay {
 	/** A sentence without its period: `a replica waits for a dead primary`. */
 	readonly title: string;
@@ -6,9 +6,7 @@ export interface DocumentedDelay {
 	readonly link: string;
 	/** The names of the behaviors to review that it can cause. */
 	readonly behaviors: RegExp;
-	/** The line that a node logs, and whether the delay begins or ends with it. */
-	readonly line: RegExp;
-	readonly loggedAt: 'start' | 'end';
-	/** Its longest duration with the settings of the test. */
-	readonly durationMs: number;
+	/** The lines that a node logs when the delay begins and when it ends. */
+	readonly firstLine: RegExp;
+	readonly lastLine: RegExp;
 }

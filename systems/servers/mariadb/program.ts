@@ -58,14 +58,12 @@ export function galeraServer(settings: MariadbSettings): ServerProgram {
 const providerOptions =
 	'"evs.keepalive_period=PT0.5S; evs.suspect_timeout=PT2S; evs.inactive_timeout=PT4S; evs.install_timeout=PT4S; gcache.size=16M"';
 
-/** The duration is `evs.install_timeout`. */
 export const changeOfMembership: DocumentedDelay = {
 	title: 'the membership may change seconds after a fault, and a server outside the primary component refuses queries',
 	link: 'https://galeracluster.com/library/documentation/galera-parameters.html#evs-suspect-timeout',
 	behaviors: /^errors of \w+: unavailable$/,
-	line: /WSREP: Received NON-PRIMARY/,
-	loggedAt: 'start',
-	durationMs: 4_000,
+	firstLine: /WSREP: Received NON-PRIMARY/,
+	lastLine: /WSREP: Synchronized with group, ready for connections/,
 };
 
 const flushModes = { 'at-commit': 1, 'each-second': 0 } as const;

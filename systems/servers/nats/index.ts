@@ -7,7 +7,7 @@ import { natsBucketClient } from './bucket-client.ts';
 import { natsClient } from './client.ts';
 import { loadClient } from './connection.ts';
 import { natsBugs } from './known-bugs.ts';
-import { natsServer } from './program.ts';
+import { metaElection, natsServer } from './program.ts';
 import { natsQueueClient } from './queue-client.ts';
 import { natsReplicas } from './replicas.ts';
 
@@ -18,7 +18,7 @@ const queueDefaults = { operationTimeoutMs: 10_000 };
 export const nats: System = {
 	name: 'nats',
 	description: 'NATS 2.10 with JetStream: a replicated stream of messages, and a key-value bucket',
-	program: { ...natsServer('always'), knownBugs: natsBugs },
+	program: { ...natsServer('always'), knownBugs: natsBugs, documentedDelays: [metaElection] },
 	nodeCount: 3,
 	loadClient,
 	createClient: natsClient('confirmed'),

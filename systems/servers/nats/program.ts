@@ -1,5 +1,11 @@
 import type { StreamAPI, StreamInfo } from 'nats';
-import type { Address, Inspection, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
+import type {
+	Address,
+	DocumentedDelay,
+	Inspection,
+	ServerContext,
+	ServerProgram,
+} from '../../../harness/model/index.ts';
 import { connect, disconnect, streamsOf } from './connection.ts';
 import { hasErrorCode, noStream } from './errors.ts';
 
@@ -13,6 +19,15 @@ export const monitoringPort = 8_222;
 const configuration = '/etc/nats.conf';
 const routePort = 6_222;
 const answerTimeoutMs = 1_000;
+
+/** The streams keep serving while the metadata has no leader, so its election may end after the clients have recovered. */
+export const metaElection: DocumentedDelay = {
+	title: 'the JetStream API is unavailable until the servers have elected a meta leader',
+	link: 'https://docs.nats.io/learn/clustering/raft-and-leaders',
+	behaviors: /^errors of \w+: unavailable$/,
+	firstLine: /JetStream (has not established contact with a meta|cluster no metadata) leader/,
+	lastLine: /JetStream cluster (new )?metadata leader/,
+};
 
 /** When JetStream syncs its writes: before it acknowledges them, or every two minutes. */
 export type SyncInterval = 'always' | '2m';

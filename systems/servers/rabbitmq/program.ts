@@ -1,4 +1,4 @@
-import type { ServerContext, ServerProgram } from '../../../harness/model/index.ts';
+import type { DocumentedDelay, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
 import { connect } from './connection.ts';
 
 /** The secret that the brokers and their tools share. */
@@ -48,6 +48,14 @@ const erlangOptions = [
 	'+IOs false',
 ];
 
+const autoheal: DocumentedDelay = {
+	title: 'after a partition, autoheal restarts the brokers that have lost',
+	link: 'https://www.rabbitmq.com/docs/3.13/partitions#automatic-handling',
+	behaviors: /^errors of \w+: unavailable$/,
+	firstLine: /Autoheal: we were selected to restart/,
+	lastLine: /Server startup complete/,
+};
+
 /** One broker, or a cluster. The first node starts alone, and the others join it. */
 export const rabbitmqServer: ServerProgram = {
 	kind: 'server',
@@ -58,6 +66,7 @@ export const rabbitmqServer: ServerProgram = {
 	dataFolder: '/data',
 	// A restarted broker gives up if it cannot reach its last known peer: https://www.rabbitmq.com/docs/3.13/clustering#restarting
 	documentedExits: ['timeout_waiting_for_tables'],
+	documentedDelays: [autoheal],
 	files: (context) => ({
 		[files.configuration]: `${settings(context).join('\n')}\n`,
 		[files.definitions]: JSON.stringify(definitions),

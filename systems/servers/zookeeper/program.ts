@@ -42,14 +42,12 @@ printf '%s\\n' initLimit=20 syncLimit=4 dataDir=/tmp/state clientPort=2181 admin
 timeout 3 ${java} -XX:DumpLoadedClassList=/tmp/classes ${mainClass} /tmp/zoo.cfg
 ${java} -Xshare:dump -XX:SharedClassListFile=/tmp/classes -XX:SharedArchiveFile=${classArchive}`;
 
-/** The duration is `initLimit` times `tickTime`. */
 const missingFollower: DocumentedDelay = {
 	title: 'a new leader waits until `initLimit` for a follower that has left its quorum',
 	link: 'https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_clusterOptions',
 	behaviors: /^recovery (of a majority )?within /,
-	line: /Timeout while waiting for epoch/,
-	loggedAt: 'end',
-	durationMs: 10_000,
+	firstLine: /LEADING - LEADER ELECTION TOOK/,
+	lastLine: /Timeout while waiting for epoch/,
 };
 
 /** An ensemble. The ticks are short, so that a lost leader is noticed after two seconds. */

@@ -289,7 +289,8 @@ function itemOf(errors: SuspectErrors, run: RecordedRun, reason?: string): RunFi
 		count: failed.length,
 	});
 	if (isEndless(errors)) return finding;
-	return { ...finding, period: { from: failed[0].from, to: isProbed(errors) ? errors.seenAt : failed.at(-1)!.from } };
+	const ofProbes = isProbed(errors) && errors.probes.errors > 0 ? [{ from: errors.seenAt, to: errors.seenAt }] : [];
+	return { ...finding, periods: [...failed, ...ofProbes] };
 }
 
 function whyErrorsMayBeIntended({ failed }: SuspectErrors): string {

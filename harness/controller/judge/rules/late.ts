@@ -36,7 +36,7 @@ export function late(
 	return {
 		...toReview(checker, lateItem(subject, tookMs, anomaly)),
 		late: { subject, unmetMs },
-		period: { from: unmetSince, to: unmetSince + unmetMs * 1e6 },
+		periods: [{ from: unmetSince, to: unmetSince + unmetMs * 1e6 }],
 	};
 }
 
