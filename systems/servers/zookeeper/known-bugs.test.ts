@@ -5,6 +5,8 @@ import { zookeeperBugs } from './known-bugs.ts';
 const at = { phase: 'serving', call: 'sync', target: 'state/version-N/log.N', occurrence: 1 } as const;
 const faultsByName: Readonly<Record<string, FaultEvent['fault']>> = {
 	sync: { kind: 'syscall-error', nodes: ['n1'], error: 'EIO', at },
+	write: { kind: 'syscall-error', nodes: ['n1'], error: 'ENOSPC', at: { ...at, call: 'write' } },
+	'write-of-other': { kind: 'syscall-error', nodes: ['n2'], error: 'ENOSPC', at: { ...at, call: 'write' } },
 	power: { kind: 'crash', nodes: ['n1'], unsynced: 'lost' },
 	'power-of-other': { kind: 'crash', nodes: ['n2'], unsynced: 'lost' },
 	kill: { kind: 'crash', nodes: ['n1'] },
@@ -17,6 +19,9 @@ it.each([
 	['power sync kill', mismatch, false],
 	['sync power-of-other', mismatch, false],
 	['power', mismatch, false],
+	['write kill', mismatch, true],
+	['write kill', 'Snapshot loaded', false],
+	['write-of-other kill', mismatch, false],
 ])('tells whether damage after "%s" with the log "%s" is the known gap: %s', (sequence, line, isKnown) => {
 	const faults = sequence
 		.split(' ')

@@ -1,11 +1,15 @@
 import {
 	type Anomaly,
 	type BugEvidence,
+	type Fault,
 	isPowerFailure,
 	type KnownBug,
 	type NodeId,
 } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
+
+/** Version 3.9 refuses the gap, and 3.8 only logs that its tree has another digest. */
+const gap = /Committed proposal cached out of order|CRC check failed|expected digest is/;
 
 export const zookeeperBugs: readonly KnownBug[] = [
 	{
@@ -21,7 +25,16 @@ export const zookeeperBugs: readonly KnownBug[] = [
 	{
 		title: 'the log has a gap after a failed sync, a restart and a power failure',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
-		explains: hasGapAfterFailedSync,
+		explains: hasGapAfter((faults) => {
+			const failedSync = faults.findIndex((fault) => isErrorOfLog(fault, 'sync'));
+			return failedSync !== -1 && faults.slice(failedSync).some(isPowerFailure);
+		}),
+	},
+	{
+		title:
+			'the log has a gap after a failed write, because the server joins the ensemble again and goes on in that log',
+		link: 'https://github.com/apache/zookeeper/pull/2268',
+		explains: hasGapAfter((faults) => faults.some((fault) => isErrorOfLog(fault, 'write'))),
 	},
 	{
 		title: 'a follower logs transactions twice after a commit has interrupted its synchronization',
@@ -42,25 +55,20 @@ function hasRepeatedTransactions(anomaly: Anomaly, { logs }: BugEvidence): boole
 	);
 }
 
-/** Version 3.9 refuses the gap, and 3.8 only logs that its tree has another digest. */
-const gap = /Committed proposal cached out of order|CRC check failed|expected digest is/;
-
-function hasGapAfterFailedSync(anomaly: Anomaly, { faults, logs }: BugEvidence): boolean {
-	if (!['failed-start', 'node-crashed', 'corrupt-storage', 'diverged-replicas'].includes(anomaly.type)) return false;
-	const hasGap = (node: NodeId): boolean => {
-		const own = faults.filter(({ type, fault }) => type === 'inject' && 'nodes' in fault && fault.nodes.includes(node));
-		const failedSync = own.findIndex(
-			({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'sync' && fault.at.target.endsWith('/log.N'),
-		);
-		const hasLostPower = failedSync !== -1 && own.slice(failedSync).some(({ fault }) => isPowerFailure(fault));
-		return (
-			hasLostPower &&
-			logs()
-				.get(node)!
-				.some((line) => gap.test(line))
-		);
+/** @param isCause gets the faults that have hit the node with the gap */
+function hasGapAfter(isCause: (faults: readonly Fault[]) => boolean): KnownBug['explains'] {
+	return (anomaly, { faults, logs }) => {
+		if (!['failed-start', 'node-crashed', 'corrupt-storage', 'diverged-replicas'].includes(anomaly.type)) return false;
+		const injected = faults.filter(({ type }) => type === 'inject').map(({ fault }) => fault);
+		return nodesOf(anomaly).some((node) => {
+			const own = injected.filter((fault) => 'nodes' in fault && fault.nodes.includes(node));
+			return isCause(own) && (logs().get(node) ?? []).some((line) => gap.test(line));
+		});
 	};
-	return nodesOf(anomaly).some((node) => logs().has(node) && hasGap(node));
+}
+
+function isErrorOfLog(fault: Fault, call: 'sync' | 'write'): boolean {
+	return fault.kind === 'syscall-error' && fault.at.call === call && fault.at.target.endsWith('/log.N');
 }
 
 /** The nodes that an anomaly names, or that have answered its operations. */
