@@ -62,7 +62,7 @@ export const changeOfMembership: DocumentedDelay = {
 	title: 'the membership may change seconds after a fault, and a server outside the primary component refuses queries',
 	link: 'https://galeracluster.com/library/documentation/galera-parameters.html#evs-suspect-timeout',
 	behaviors: /^errors of \w+: unavailable$/,
-	firstLine: /WSREP: Received NON-PRIMARY/,
+	firstLine: /WSREP: Shifting (SYNCED|JOINED|DONOR\/DESYNCED) -> OPEN/,
 	lastLine: /WSREP: Synchronized with group, ready for connections/,
 };
 
