@@ -34,8 +34,8 @@ test.each([
 	expect(bodyAfter('get', line!)).toEqual({ type: 'get_ok', value: label, in_reply_to: 7 });
 });
 
-test('an error is definite only for a get', () => {
-	expect(bodyAfter('get', 'error: disk')).toMatchObject({ type: 'error', code: 14, text: 'disk' });
+test('an error of the program is never a refusal', () => {
+	expect(bodyAfter('get', 'error: disk')).toMatchObject({ type: 'error', code: 13, text: 'disk' });
 	expect(bodyAfter('put', 'error disk')).toMatchObject({ type: 'error', code: 13, text: 'disk' });
 });
 
@@ -49,8 +49,8 @@ test('the program gets one request at a time, and its other output is logged', (
 	expect([store.nextLine(), log]).toEqual(['compact', ['okay, recovering']]);
 });
 
-test('a request that a later one has overtaken is refused', () => {
+test('a request that a later one has overtaken is turned away', () => {
 	const { store } = open();
 	expect(store.request(request('compact', { sent: 2 }))).toBeUndefined();
-	expect(store.request(request('delete', { key: 'a', sent: 1 }))?.body).toMatchObject({ type: 'error', code: 14 });
+	expect(store.request(request('delete', { key: 'a', sent: 1 }))?.body).toMatchObject({ type: 'error', code: 11 });
 });

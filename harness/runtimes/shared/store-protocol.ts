@@ -57,11 +57,12 @@ export class StoreProtocol {
 		this.#host = host;
 	}
 
-	/** Queues a request. Returns a refusal instead if a later request has overtaken it. */
+	/** Queues a request. Returns an error instead if a later request has overtaken it. That is no answer of the program. */
 	request(request: Request): Message | undefined {
 		const { memory } = this.#host;
 		const { sent = memory.newestSent } = request.body;
-		if (sent < memory.newestSent) return errorReply(request, errorCodes.abort, 'not sent to the store: it came late');
+		if (sent < memory.newestSent)
+			return errorReply(request, errorCodes.temporarilyUnavailable, 'not sent to the store: it came late');
 		memory.newestSent = sent;
 		this.#assertNotIgnored(sent);
 		this.#queue.push(request);
@@ -111,10 +112,8 @@ export class StoreProtocol {
 	#failed(request: Request, text: string): Message {
 		const { memory, healthyFor } = this.#host;
 		const { type } = request.body;
-		if (type !== 'init') {
-			// A change that failed may still have reached the disk.
-			return errorReply(request, type === 'get' ? errorCodes.abort : errorCodes.crash, cutForTrace(text, 300));
-		}
+		// A change that failed may still have reached the disk, and a store has no reason to refuse a read.
+		if (type !== 'init') return errorReply(request, errorCodes.crash, cutForTrace(text, 300));
 		if (memory.answered.size === 0 && healthyFor() === Number.POSITIVE_INFINITY)
 			throw this.#violation(
 				`answered \`${probe}\` with \`${this.#lastAnswer}\`. For a missing key, the answer is \`ok\``,

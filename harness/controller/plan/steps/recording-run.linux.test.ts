@@ -104,3 +104,12 @@ describe.skipIf(whyNoPython !== undefined)('--steps with a server', () => {
 		expect(resultOf(await runSteps('half-broken'))).toBe('no-recovery');
 	});
 });
+
+describe.skipIf(lacksLogStore())('a store that fails for good after a restart', () => {
+	const commandOf = useLogStore(new URL('fixtures/locked-store.c', import.meta.url));
+
+	it.each(['get', 'delete'])('has not recovered if it fails each `%s`', async (request) => {
+		const { verdict } = await run({ system: commandOf(request), workload: 'store', steps: 60, seed: 1 });
+		expect(verdict.checkers['recovery']?.anomalies[0]).toMatchObject({ type: 'no-recovery' });
+	});
+});
