@@ -17,6 +17,7 @@ describe.skipIf(lacksLogStore())('the shortcuts of the search at fault points', 
 	const stores = {
 		log: useLogStore(),
 		file: useLogStore(new URL('../../../tools/pinned-runs/fixtures/file-store.c', import.meta.url)),
+		locked: useLogStore(new URL('../../controller/plan/steps/fixtures/locked-store.c', import.meta.url)),
 	};
 	const environment = { registry, runtime: createSimulation({ keepTrace: false }), versions, cache: new RunCache() };
 	const optionsOf = (system: string, steps: number) =>
@@ -50,6 +51,13 @@ describe.skipIf(lacksLogStore())('the shortcuts of the search at fault points', 
 			}
 		}
 		expect(verdicts).toEqual(new Set(['valid', 'invalid']));
+	});
+
+	it('repeat a recording that has given up, and do not count the calls of its probes', async () => {
+		const { recoveryLimitMs: _, ...options } = optionsOf(stores.locked('get'), 6);
+		const recording = await record({ ...options, rate: 5 }, environment);
+		const trials = [{ call: recording.calls[0]!, effect: 'kill' }] as const;
+		expect(await statesOf(recording, trials, environment)).toHaveLength(1);
 	});
 
 	it('find an assertion that fails in a recovery', async () => {

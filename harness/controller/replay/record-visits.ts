@@ -22,7 +22,7 @@ export function recordVisits(
 		onPlanned({ recordingRun }) {
 			if (recordingRun === undefined) throw new Error('Expected a test with `steps` and without a scenario');
 			work = recordingRun.work;
-			hasEnded = () => recordingRun.isComplete;
+			hasEnded = () => recordingRun.hasEnded;
 			recording = { nodes: nodesOf(options), events: work.events, answers: new Map(), faults: [], startNanos: 0 };
 		},
 		onDeployed(cluster, recorded) {

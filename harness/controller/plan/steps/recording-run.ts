@@ -54,6 +54,8 @@ export class RecordingRun implements Generator {
 	readonly nemeses: readonly Nemesis[];
 	/** False if the recording run has ended early, because the system did not recover. */
 	isComplete = false;
+	/** Whether its steps are over, also if it has ended early. */
+	hasEnded = false;
 	readonly #context: Omit<StepContext, 'cluster'>;
 	readonly #idleCrashes: readonly Nemesis[];
 	readonly #resumption: Resumption | undefined;
@@ -136,6 +138,7 @@ export class RecordingRun implements Generator {
 				yield* this.#untilInjection(afterInjection(run, this.injections.take(), this.injections));
 			}
 		}
+		this.hasEnded = true;
 		yield { generator: nemesis(once({ f: 'heal-all', value: '' })) };
 	}
 
