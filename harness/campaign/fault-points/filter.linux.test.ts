@@ -56,8 +56,8 @@ describe.skipIf(lacksLogStore())('the shortcuts of the search at fault points', 
 	it('repeat a recording that has given up, and do not count the calls of its probes', async () => {
 		const { recoveryLimitMs: _, ...options } = optionsOf(stores.locked('get'), 6);
 		const recording = await record({ ...options, rate: 5 }, environment);
-		const trials = [{ call: recording.calls[0]!, effect: 'kill' }] as const;
-		expect(await statesOf(recording, trials, environment)).toHaveLength(1);
+		const { calls, effect } = opportunitiesOf(recording.calls, ['kill'])[0]!;
+		expect(await statesOf(recording, [{ call: calls[0]!, effect }], environment)).toHaveLength(1);
 	});
 
 	it('find an assertion that fails in a recovery', async () => {
