@@ -5,7 +5,8 @@ import { Queue } from 'bullmq';
 import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type RunningCli, setUpProgram, stderrOf } from '../../cli/testing/program.ts';
+import { setUpCampaigns, short, slowAndWrongFrom, slowCampaign, unshrunk } from '../../cli/testing/campaigns.ts';
+import { type RunningCli, stderrOf } from '../../cli/testing/program.ts';
 import { secretsIn } from '../../controller/store/secrets/fixtures/find-leaks.ts';
 import { readRecord } from '../journal/read-record.ts';
 import { endedRun } from '../testing/runs.ts';
@@ -32,7 +33,7 @@ function notesOf(running: RunningCli): () => string {
 }
 
 describe.skipIf(!hasRedis)('a campaign with a queue', () => {
-	const program = setUpProgram({ FAULTLINE_QUEUE_KEY: secret });
+	const program = setUpCampaigns({ FAULTLINE_QUEUE_KEY: secret });
 	const options = [
 		'--seeds',
 		'1..40',
@@ -108,6 +109,15 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 			),
 		];
 		expect(texts.filter((text) => /swordfish|faultline-\w+\/queue\//.test(text))).toHaveLength(0);
+	});
+
+	it.each([
+		['stops a run during its faults', 0, 2],
+		['lets a run that is past its faults find its anomaly', 3_500, 1],
+	])('has a budget that %s', async (_, fromMs, exitCode) => {
+		const config = program.writeConfig(`slow-${fromMs}.config.ts`, slowAndWrongFrom(fromMs), "seeds: '1'");
+		const args = [...short, ...unshrunk, ...slowCampaign, '--out', program.newOut(), '--queue', url];
+		expect(await program.start('campaign', config, ...args)).toMatchObject({ exitCode });
 	});
 
 	it('drops a job that the key has not encrypted, and refuses another version of Node', async () => {

@@ -3,7 +3,14 @@ import { appendFileSync, existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { createExecutor } from '../../campaign/workers/executor.ts';
-import { campaignCommand, outcomes, setUpCampaigns, short } from '../testing/campaigns.ts';
+import {
+	campaignCommand,
+	outcomes,
+	setUpCampaigns,
+	short,
+	slowAndWrongFrom,
+	slowCampaign,
+} from '../testing/campaigns.ts';
 
 const { folder, callWith, start, newOut, campaign, journalOf, writeConfig } = setUpCampaigns();
 
@@ -76,4 +83,18 @@ test('a system with an infinite loop is aborted, and the campaign goes on', asyn
 	expect(stdout).toContain('The run timed out after 2 s of CPU time. Does the system have an infinite loop?');
 	expect(stdout.split('\n').at(-1)).toBe('0 valid, 0 invalid, 0 unknown, 2 could not run');
 	expect(exitCode).toBe(255);
+});
+
+test.each([
+	['stops a run during its faults', 0, 2, 'The budget ran out: stopped 1 simulation'],
+	['lets a run that is past its faults find its anomaly', 3_500, 1, '0 valid, 1 invalid, 0 unknown'],
+])('the budget %s', async (_, fromMs, expectedCode, text) => {
+	const { stdout, stderr, exitCode } = await callWith(
+		createExecutor,
+		...campaignCommand(newOut()),
+		writeConfig(`slow-${fromMs}.config.ts`, slowAndWrongFrom(fromMs), "seeds: '1'"),
+		...slowCampaign,
+	);
+	expect(`${stdout}\n${stderr}`).toContain(text);
+	expect(exitCode).toBe(expectedCode);
 });

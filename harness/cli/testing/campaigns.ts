@@ -10,6 +10,16 @@ import { type CliProgram, setUpProgram } from './program.ts';
 
 export const short: readonly string[] = ['--time', '3s', '--recovery', '2s', '--rate', '30'];
 export const unshrunk: readonly string[] = ['--shrink-budget', '0s'];
+/** A campaign of a `slowAndWrongFrom` node has its faults within the budget, and its verdict after it. */
+export const slowCampaign: readonly string[] = ['--nemesis', 'pause', '--budget', '10s'];
+
+/** A statement for `writeConfig`: from this virtual time on, the node forgets writes, and its first life needs real time for each request. */
+export function slowAndWrongFrom(fromMs: number): string {
+	return `if (node.now() >= ${fromMs}) {
+		value = -1;
+		if (lives === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+	}`;
+}
 
 /** The command line, with helpers for `faultline campaign`. */
 export interface CampaignProgram extends CliProgram {
@@ -26,8 +36,8 @@ export interface CampaignProgram extends CliProgram {
 	writeConfig(name: string, node: string, config: string, checker?: string): string;
 }
 
-export function setUpCampaigns(): CampaignProgram {
-	const program = setUpProgram();
+export function setUpCampaigns(...settings: Parameters<typeof setUpProgram>): CampaignProgram {
+	const program = setUpProgram(...settings);
 	const journalFile = (out: string): string => join(program.folder, out, 'journal.jsonl');
 	let outs = 0;
 	writeParts(program.folder);

@@ -40,6 +40,8 @@ export interface RunObservers {
 	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: RecordedEvents): void;
+	/** Called when the faults are over, so that all which remains decides the verdict. It may be called again. @internal */
+	onConcluding?(): void;
 	/** Called when the nodes are removed and the recording is stored. The checks follow. */
 	onRemoved?(): void;
 	/** Called with the path of the run's folder when it exists. */
@@ -67,7 +69,7 @@ export function unobserved(environment: RunEnvironment): RunEnvironment {
 	};
 }
 
-/** Whether a run has a folder or an observer, so that its result is not all that the caller gets. */
+/** Whether a run has a folder or an observer, so that its result is not all that the caller gets. A cached run needs no `onConcluding`. */
 function isObserved(environment: RunEnvironment): boolean {
 	const { out, faultPointObserver, diskObserver, onPlanned, onDeployed, onRemoved } = environment;
 	return [out, faultPointObserver, diskObserver, onPlanned, onDeployed, onRemoved].some(Boolean);

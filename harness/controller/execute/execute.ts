@@ -208,9 +208,12 @@ async function runOperations(
 			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
 			awaitedOutages: (homes) => awaitedOutagesOf(recovering, homes),
-			onHealed: () => phases.healed(),
+			onHealed() {
+				phases.healed();
+				run.environment.onConcluding?.();
+			},
 			afterSilence: () => checks.lookAfterSilence(),
-		});
+		}).finally(run.environment.onConcluding);
 		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
 		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator, continueWorkload };
 		const members = membership && (await awaitMembers(recovering, membership));
