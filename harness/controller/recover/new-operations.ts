@@ -30,7 +30,7 @@ export async function testDuplicates(
 ): Promise<Pick<RecoveryFacts, 'newAttempts' | 'repeatedSuccesses'>> {
 	const { cluster } = run;
 	const endless = shownOnlyByProbes(recovery);
-	const failures = [...endedByDuplicates(recovery), ...endless, ...refusedWithoutKey(recovery)];
+	const failures = [...endedByDuplicates(recovery), ...endless];
 	if (failures.length === 0) return {};
 	const dueAt = recovery.from + expectedRecoveryMsOf(run) * 1e6;
 	if (cluster.clock.now() < dueAt) await sleep(cluster, Math.ceil(dueAt - cluster.clock.now()));
@@ -109,11 +109,6 @@ export function shownOnlyByProbes(recovery: RecoveryFacts): readonly ProbedFailu
 			(!isOutage(failure) || failure.isAwaited) &&
 			!hasNoReply(lastEndOf(failure)),
 	);
-}
-
-/** The refusals that retries have not ended, of the kinds that have no keys. A system may remember that it has refused a request. */
-function refusedWithoutKey({ refusedKeys }: RecoveryFacts): readonly ProbedOutage[] {
-	return refusedKeys.filter(({ failed, endedAt }) => failed[0].key === undefined && endedAt === undefined);
 }
 
 /** The operations of its kind at its nodes. */

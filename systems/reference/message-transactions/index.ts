@@ -17,6 +17,8 @@ export const messageTransactions: System = {
 	workloads: [bank],
 	defaultWorkload: 'bank',
 	nemeses: ['partition', 'crash', 'pause'],
+	// A service remembers that it has refused a transfer, so it refuses each retry too.
+	allow: ['errors of transfer without end: refused'],
 	forbid: ['exit'],
 	mutants,
 	invariants,

@@ -1,9 +1,8 @@
 import { expect, it } from 'vitest';
 import { run } from '../../../library/run.ts';
 
-/** A service remembers that it has refused a transfer, so only a new one shows that it works. */
-it('is valid if the last transfer at a node is refused', async () => {
-	const { verdict, history, options } = await run({
+it('allows that a service refuses each retry of a refused transfer', async () => {
+	const { verdict } = await run({
 		system: 'message-transactions',
 		workload: 'bank',
 		nemesis: 'crash-one',
@@ -14,8 +13,6 @@ it('is valid if the last transfer at a node is refused', async () => {
 		size: 240_000,
 		seed: 2036,
 	});
-	const transfers = [...history.operations()].filter(({ f }) => f === 'transfer');
-	const lastOfClients = new Map(transfers.map((one) => [one.process % options.concurrency, one.type]));
-	expect([...lastOfClients.values()]).toContain('fail');
+	expect(verdict.checkers['recovery']?.remark).toMatch(/Allowed: errors of transfer without end/);
 	expect(verdict.valid).toBe(true);
 });

@@ -11,7 +11,6 @@ import {
 	type RecoveryAttempt,
 } from '../../recover/attempts.ts';
 import { endOfStart } from '../../recover/calm-periods.ts';
-import { sampleOf } from '../../recover/new-operations.ts';
 import type { ProbedOutage } from '../../recover/probe-series.ts';
 import { redirectStatusesIn, withRedirect } from '../../recover/shards.ts';
 import { attemptsOf, withoutFaults } from '../control-runs.ts';
@@ -30,17 +29,11 @@ export function keyOutages(run: RecordedRun): readonly RunFinding[] {
 	const isRedirect = ({ failed, lastServed }: ProbedOutage): boolean =>
 		lastServed !== undefined && failed[0].outcome === 'redirected';
 	const failing = all.filter((outage) => !isRedirect(outage));
-	const refused = run.recovery.refusedKeys.filter((outage) => isEndless(outage) && !servesNewOperations(outage, run));
 	return [
 		...ofRedirectedKeys(all.filter(isRedirect), run),
 		...ofFailingKeys(failing, run),
-		...ofStuckKeys(refused, run),
+		...ofStuckKeys(run.recovery.refusedKeys.filter(isEndless), run),
 	];
-}
-
-/** For a kind without keys, a new operation shows as much as a retry. */
-function servesNewOperations(outage: ProbedOutage, { recovery }: RecoveredRun): boolean {
-	return outage.failed[0].key === undefined && sampleOf(outage, recovery.newAttempts).some(isServed);
 }
 
 /** A key that all nodes redirect is lost if redirects name another node. In other systems it may have been renamed. */
