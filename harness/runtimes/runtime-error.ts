@@ -84,6 +84,8 @@ export type RuntimeErrorReason =
 	| 'endless-loop'
 	/** A wait was given up before its deadline, because the nodes did too much work. */
 	| 'too-busy'
+	/** A wait was given up, because it could not have changed the verdict. */
+	| 'already-invalid'
 	| 'fault-not-injected'
 	| 'log-not-written'
 	| 'stalled';

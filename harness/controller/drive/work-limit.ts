@@ -14,7 +14,7 @@ const tracedWorkMax = workMax / 20;
  * use up the run's memory or its timeout before the deadline. A run with a `--recovery-limit` always waits that long.
  */
 export class WorkLimit {
-	/** Describes the first wait that has reached the limit. */
+	/** Describes the first wait that was abandoned. */
 	error: RuntimeError | undefined;
 	readonly #cluster: Cluster;
 	readonly #options: TestOptions;
@@ -44,5 +44,14 @@ export class WorkLimit {
 				'To set a deadline of your own, pass --recovery-limit',
 		);
 		return false;
+	}
+
+	/** Abandons a wait that cannot change the verdict. Returns the error to throw. */
+	abandonNeedlessWait(what: string): RuntimeError {
+		this.error ??= new RuntimeError(
+			'already-invalid',
+			`Faultline waited in vain for ${what}. The run was already invalid, so the wait was not repeated under load`,
+		);
+		return this.error;
 	}
 }

@@ -5,7 +5,7 @@ import type { Operator } from '../drive/faults/operator.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { attemptsIn, type RecoveryAttempt } from '../recover/attempts.ts';
-import { awaitRecovery, type RecoveryFacts, UnfinishedWait } from '../recover/await-recovery.ts';
+import { awaitRecovery, type RecoveryFacts } from '../recover/await-recovery.ts';
 import {
 	checkIntegrity,
 	type IntegrityFacts,
@@ -31,16 +31,14 @@ interface StepFacts {
 }
 
 export interface AfterOperations extends Readonly<StepFacts> {
-	/** The operations of the history. Empty unless the result `recovery` is wanted. */
+	/** The operations of the history. Empty unless the result `recovery` is wanted, and its wait has come to an end. */
 	readonly attempts: readonly RecoveryAttempt[];
 	/** For a spec with `openLoop`. */
 	readonly staysOverloaded?: boolean;
 	/** Set if a program has ended the run during one of the steps. */
 	readonly laterFailure?: ProgramFailure & { readonly step: keyof StepFacts };
-	/** Set if a wait has reached the `WorkLimit`, in a step or before the first one. That step and the later ones have no facts. */
+	/** Set if a wait has ended before its deadline, in a step or before the first one. That step and the later ones have no facts. */
 	readonly abandonedWait?: { readonly step: keyof StepFacts | 'background-work'; readonly error: RuntimeError };
-	/** The message of an `UnfinishedWait`. No step has facts then. */
-	readonly unfinishedWait?: string;
 }
 
 interface DrivenRun {
@@ -95,9 +93,12 @@ export async function afterOperations(
 		await observe('backups', () => restoreBackups(run, operator));
 		return { attempts, ...facts };
 	} catch (error) {
-		if (error instanceof UnfinishedWait) return { attempts: [], unfinishedWait: error.message };
 		if (workLimit.error !== undefined && error === workLimit.error)
-			return { attempts, ...facts, abandonedWait: { step, error: workLimit.error } };
+			return {
+				attempts: 'recovery' in facts ? attempts : [],
+				...facts,
+				abandonedWait: { step, error: workLimit.error },
+			};
 		const failure = programFailureOf(error, run.cluster.clock.now());
 		if (failure === undefined) throw error;
 		return { attempts, ...facts, laterFailure: { ...failure, step } };

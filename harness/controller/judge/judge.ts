@@ -11,7 +11,7 @@ import { exits, programFailures } from './rules/exits.ts';
 import { answers, historyCheckers, untestedRecovery } from './rules/history.ts';
 import { invariants } from './rules/invariants.ts';
 import { keyOutages } from './rules/key-outages.ts';
-import { abandonedWait, unfinishedWait } from './rules/late.ts';
+import { abandonedWait } from './rules/late.ts';
 import {
 	actions,
 	backups,
@@ -45,7 +45,6 @@ const rules: readonly JudgeRule[] = [
 	furtherErrors,
 	answeredDuplicates,
 	abandonedWait,
-	unfinishedWait,
 	untestedRecovery,
 	skippedMaintenance,
 	ordinaryErrors,

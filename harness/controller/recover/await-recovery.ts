@@ -68,15 +68,12 @@ export interface RecoveryTask {
 	isAlreadyInvalid(): Promise<boolean>;
 }
 
-/** The system has missed the deadline, but was not tried under load. That does not show that it never recovers. */
-export class UnfinishedWait extends Error {}
-
 /**
  * Returns undefined if there is nothing to wait for. If the deadline is missed, the wait is repeated under load, and then after one
  * more restart of the affected nodes.
  *
- * The load can only acquit the system, and costs many times the `size` of a run. So a run with a size that is already invalid rejects
- * with an `UnfinishedWait` instead.
+ * The load can only acquit the system, and costs many times the `size` of a run. So a run with a size that is already invalid abandons
+ * the wait instead, and rejects with the error of its `WorkLimit`.
  */
 export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Promise<RecoveryFacts | undefined> {
 	const { cluster } = run;
@@ -183,7 +180,7 @@ class RecoveryWait {
 		const unmet = [...this.#awaited, ...errors.map(({ kind, failed }) => ({ kind, nodes: [failed[0].node] }))];
 		if (unmet.length === 0) return;
 		if (this.#run.test.options.size !== undefined && (await this.#task.isAlreadyInvalid()))
-			throw new UnfinishedWait(`Faultline waited in vain for ${this.#condition}`);
+			throw this.#run.workLimit.abandonNeedlessWait(this.#condition);
 		const failing = attempts.filter((one) =>
 			unmet.some(({ kind, nodes }) => one.kind === kind && nodes.includes(one.node)),
 		);

@@ -8,6 +8,7 @@ import { type DecidedFinding, type ReviewFinding, toReview, unknown, valid } fro
 /** A wait that has ended before its deadline shows neither that the condition is met, nor that it never is. */
 export function abandonedWait({ abandonedWait: wait }: RecordedRun): readonly DecidedFinding[] {
 	if (wait === undefined) return [];
+	if (wait.error.reason === 'already-invalid') return [unknown(wait.step, wait.error.message)];
 	const anomaly = {
 		type: 'possible-livelock',
 		message: `${wait.error.message}.`,
@@ -19,11 +20,6 @@ export function abandonedWait({ abandonedWait: wait }: RecordedRun): readonly De
 		toReview(wait.step, { behavior: 'possible livelock', anomaly, reason }),
 		unknown(wait.step, 'the run has given up a wait, and skipped the checks after it'),
 	];
-}
-
-export function unfinishedWait({ unfinishedWait: message }: RecordedRun): readonly DecidedFinding[] {
-	if (message === undefined) return [];
-	return [unknown('recovery', `${message}. The run was already invalid, so the wait was not repeated under load`)];
 }
 
 /** The finding for a condition that was met late. */
