@@ -77,7 +77,7 @@ export function attemptsIn(
 			invoked,
 			f,
 			kind: kindOf({ f, key }, router),
-			key,
+			key: key === undefined ? workload.keyOf?.(history.event(invoked)) : key,
 			node: homes?.get(process) ?? homeOf(process, options.concurrency, contacts),
 			process,
 			from: times[invoked]!,

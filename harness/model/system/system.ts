@@ -213,6 +213,8 @@ export interface Workload {
 	 * Without this field, a run that rejected all of 100 operations of a function is `unknown`.
 	 */
 	readonly mayAlwaysFail?: readonly string[];
+	/** Names the data of an operation that has no `key`. Like a key, that data must work again after the faults. @internal */
+	keyOf?(invocation: Invocation): string | undefined;
 	/**
 	 * The share of operations of each kind that must succeed after the last fault, from 0 to 1; default 0.5. With fewer,
 	 * the run is `unknown`. An ordinary refusal, such as a `cas` that found another value, counts as a success. 0 only

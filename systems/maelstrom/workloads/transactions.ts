@@ -1,13 +1,7 @@
-import { fromFunction, limit } from '../../../harness/generator/index.ts';
-import {
-	type Invocation,
-	type JsonValue,
-	type Random,
-	truncate,
-	type Workload,
-	type WorkloadOptions,
-} from '../../../harness/model/index.ts';
+import { fromFunction } from '../../../harness/generator/index.ts';
+import { type Invocation, type JsonValue, type Random, truncate, type Workload } from '../../../harness/model/index.ts';
 import { isolationLevel } from '../../workloads/isolation/isolation-level.ts';
+import { keyOfLastRead, lastReads } from '../../workloads/isolation/last-reads.ts';
 import { maelstromClient } from '../client.ts';
 import { type MaelstromReply, ReplyError } from '../reply.ts';
 
@@ -16,9 +10,6 @@ const activeKeys = 4;
 /** After this many operations a new key replaces the oldest one. */
 const transactionsPerKey = 40;
 const stepsMax = 4;
-/** Keys that are first used later are not read at the end. */
-const secondsMax = 75;
-const readsPerTransaction = 8;
 
 export const txnListAppend: Workload = transactionWorkload({
 	name: 'txn-list-append',
@@ -48,11 +39,8 @@ function transactionWorkload({ name, description, write, checker }: TransactionW
 			txn: { request: ({ value }) => ({ type: 'txn', txn: value }), result: completedTransaction },
 		}),
 		operations: () => fromFunction(({ random }, index) => transaction(random, index, write)),
-		finalOperations: (options) =>
-			limit(
-				finalTransactions(options),
-				fromFunction((_, index) => readKeys(index)),
-			),
+		finalOperations: (options) => lastReads(options, transactionsPerKey, (key) => key),
+		keyOf: keyOfLastRead,
 		options: [isolationLevel],
 		checkers: [
 			{ checker, options: { level: 'strict-serializable' } },
@@ -70,15 +58,6 @@ function transaction(random: Random, index: number, write: string): Invocation {
 		return random.chance(0.5) ? ['r', key, null] : [write, key, index * stepsMax + i + 1];
 	});
 	return { f: 'txn', value: steps };
-}
-
-function finalTransactions({ rate }: WorkloadOptions): number {
-	return Math.ceil((rate * secondsMax) / transactionsPerKey / readsPerTransaction);
-}
-
-function readKeys(index: number): Invocation {
-	const first = index * readsPerTransaction;
-	return { f: 'txn', value: Array.from({ length: readsPerTransaction }, (_, i) => ['r', first + i, null]) };
 }
 
 /** The same steps, with the results of the reads filled in. */

@@ -1,6 +1,7 @@
-import { fromFunction, limit } from '../../../harness/generator/index.ts';
-import type { Invocation, Random, Workload, WorkloadOptions } from '../../../harness/model/index.ts';
+import { fromFunction } from '../../../harness/generator/index.ts';
+import type { Invocation, Random, Workload } from '../../../harness/model/index.ts';
 import { checkersFor, type IsolationStep, txn } from './checked.ts';
+import { keyOfLastRead, lastReads } from './last-reads.ts';
 
 /**
  * The number of keys in use. After a number of transactions a new key replaces the oldest, which keeps lists short.
@@ -10,9 +11,6 @@ const transactionsPerKey = 30;
 /** Small enough that most transactions touch a new list. */
 const transactionsPerNewKey = 6;
 const stepsMax = 4;
-/** At the end all keys are read, this many at a time, for a run of up to this many seconds. */
-const readsAtOnce = 8;
-const secondsMax = 75;
 
 /** Elle's list-append: a read of a list shows all earlier appends in order. So every level is decided quickly. */
 export function listAppend(level: string): Workload {
@@ -39,11 +37,8 @@ function workload({ name, description, level, perKey }: Kind): Workload {
 		name,
 		description,
 		operations: () => fromFunction(({ random }, index) => transaction(random, index, perKey)),
-		finalOperations: (options) =>
-			limit(
-				lastReadsCount(options, perKey),
-				fromFunction((_, index) => lastReads(index)),
-			),
+		finalOperations: (options) => lastReads(options, perKey, (key) => `l${key}`),
+		keyOf: keyOfLastRead,
 		checkers: checkersFor(level),
 	};
 }
@@ -55,14 +50,4 @@ function transaction(random: Random, index: number, perKey: number): Invocation 
 		return random.chance(0.5) ? ['r', key, null] : ['append', key, index * stepsMax + i];
 	});
 	return txn(...steps);
-}
-
-function lastReadsCount({ rate }: WorkloadOptions, perKey: number): number {
-	return Math.ceil((rate * secondsMax) / perKey / readsAtOnce);
-}
-
-function lastReads(index: number): Invocation {
-	return txn(
-		...Array.from({ length: readsAtOnce }, (_, i): IsolationStep => ['r', `l${readsAtOnce * index + i}`, null]),
-	);
 }

@@ -4,8 +4,8 @@ export { votes } from './votes.ts';
 
 /**
  * A timeout resolves deadlocks (Bernstein, Hadzilacos and Goodman 1987, section 3.4). Transactions that have piled up during a fault keep
- * waiting for each other, so more of them time out than without faults. With many clients that can last (thrashing, section 3.12). A lock that is never released
- * fails the final reads.
+ * waiting for each other, so more of them time out than without faults. With many clients that can last (thrashing, section 3.12).
+ * A lock that is never released fails the final reads.
  */
 export const lockTimeouts: readonly string[] = [
 	'errors of read: … waited too long for the lock of …',

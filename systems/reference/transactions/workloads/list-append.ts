@@ -1,6 +1,7 @@
-import { fromFunction, limit, reserve } from '../../../../harness/generator/index.ts';
-import type { Invocation, JsonValue, Random, Workload, WorkloadOptions } from '../../../../harness/model/index.ts';
+import { fromFunction, reserve } from '../../../../harness/generator/index.ts';
+import type { Invocation, JsonValue, Random, Workload } from '../../../../harness/model/index.ts';
 import { isolationLevel } from '../../../workloads/isolation/isolation-level.ts';
+import { keyOfLastRead, lastReads } from '../../../workloads/isolation/last-reads.ts';
 import { pollLogs, readLogs } from './logs.ts';
 import { trafficBound } from './traffic.ts';
 
@@ -9,8 +10,6 @@ const activeKeys = 4;
 /** After this many appends a key is replaced, so lists stay short. */
 const transactionsPerKey = 40;
 const operationsMax = 4;
-/** Lists that are first used after this number of transactions are not read at the end. */
-const secondsMax = 75;
 
 /** Elle's list-append. Every element is unique, so a read shows which appends it saw, and in which order. */
 export const listAppend: Workload = {
@@ -25,11 +24,9 @@ export const listAppend: Workload = {
 	finalOperations: (options) =>
 		readLogs(
 			options,
-			limit(
-				lastReadsCount(options),
-				fromFunction((_, index) => lastReads(index)),
-			),
+			lastReads(options, transactionsPerKey, (key) => `k${key}`),
 		),
+	keyOf: keyOfLastRead,
 	options: [isolationLevel],
 	checkers: [
 		{ checker: 'list-append', options: { level: 'strict-serializable' } },
@@ -40,10 +37,6 @@ export const listAppend: Workload = {
 	],
 };
 
-function lastReadsCount({ rate }: WorkloadOptions): number {
-	return Math.ceil((rate * secondsMax) / transactionsPerKey / 8);
-}
-
 function transaction(random: Random, index: number): Invocation {
 	const first = Math.floor(index / transactionsPerKey);
 	const count = random.integer(1, operationsMax);
@@ -52,11 +45,5 @@ function transaction(random: Random, index: number): Invocation {
 		const key = `k${first + random.integer(0, activeKeys - 1)}`;
 		operations.push(random.chance(0.5) ? ['r', key, null] : ['append', key, index * operationsMax + i]);
 	}
-	return { f: 'txn', value: operations };
-}
-
-/** Reads all lists, a few at a time. */
-function lastReads(index: number): Invocation {
-	const operations: JsonValue[] = Array.from({ length: 8 }, (_, i) => ['r', `k${8 * index + i}`, null]);
 	return { f: 'txn', value: operations };
 }
