@@ -1,4 +1,7 @@
-/** A built-in server may be slow or unavailable after a fault if its log shows a delay that its manual describes. */
+/**
+ * A built-in server may be slow or unavailable after a fault if its log shows a delay that its manual describes. The log may be that of
+ * any node, because nodes forward and redirect requests. It excuses only errors within the time in which an outage would be valid too.
+ */
 import { type DocumentedDelay, type FaultEvent, serversOf } from '../../model/index.ts';
 import { timeOfLine } from '../../model/support/log-excerpt.ts';
 import type { RecordedRun } from '../execute/execute.ts';

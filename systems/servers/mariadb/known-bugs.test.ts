@@ -2,11 +2,19 @@ import { expect, it } from 'vitest';
 import { type FaultEvent, History } from '../../../harness/model/index.ts';
 import { mariadbBugs } from './known-bugs.ts';
 
+const errorAt = (target: string): FaultEvent['fault'] => ({
+	kind: 'syscall-error',
+	nodes: ['n1'],
+	error: 'EIO',
+	at: { phase: 'serving', call: 'write', target, occurrence: 1 },
+});
 const power = { kind: 'crash', nodes: ['n1'], unsynced: 'lost' } as const;
 const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuringSync'>>> = {
 	power: { fault: power },
 	'power during a sync of pages': { fault: power, lostDuringSync: ['ibdata1#11'] },
 	'power during a sync of the log': { fault: power, lostDuringSync: ['ib_logfile0#12'] },
+	'an error of InnoDB': { fault: errorAt('server/ibdataN') },
+	'an error of Aria': { fault: errorAt('server/aria_log_control') },
 	kill: { fault: { kind: 'crash', nodes: ['n1'] } },
 };
 const corrupt = "[ERROR] InnoDB: File './ibdata1' is corrupted";
@@ -18,14 +26,18 @@ it.each([
 	['power', [corrupt], undefined],
 	['power during a sync of pages', [corrupt], 'a checkpoint'],
 	['power during a sync of pages', [], undefined],
+	['an error of Aria, power during a sync of pages', [corrupt], 'a checkpoint'],
+	['an error of InnoDB, power during a sync of pages', [corrupt], undefined],
 	['power during a sync of the log', [corrupt], undefined],
 	['kill', [corrupt], undefined],
 	['power', [mismatch], 'old definition'],
 	['kill', [mismatch], undefined],
 	['kill', [failedRename, missingFile], 'a rename has failed'],
 	['kill', [missingFile], undefined],
-])('explains a failed start after "%s" with the log %j by: %s', (name, lines, title) => {
-	const faults: FaultEvent[] = [{ time: 0, type: 'inject', id: 0, nemesis: name, ...faultsByName[name]! }];
+])('explains a failed start after "%s" with the log %j by: %s', (names, lines, title) => {
+	const faults = names
+		.split(', ')
+		.map((name, id): FaultEvent => ({ time: id, type: 'inject', id, nemesis: name, ...faultsByName[name]! }));
 	const anomaly = { type: 'failed-start', message: '', operations: [], at: { timeNanos: 0, node: 'n1' } };
 	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', lines]]) };
 	const bug = mariadbBugs.find(({ explains }) => explains(anomaly, run));

@@ -40,7 +40,14 @@ function lacksFileAfterRollback({ type }: Anomaly, { logs }: BugEvidence): boole
 	return ['failed-action', 'failed-start', 'node-crashed'].includes(type) && isLogged;
 }
 
+/** An error that was injected into a file of InnoDB would be another cause. */
 function isCorruptAfterCheckpoint(anomaly: Anomaly, run: BugEvidence): boolean {
+	if (
+		run.faults.some(
+			({ fault }) => fault.kind === 'syscall-error' && /\/ib(data|_logfile)N$|\.ibd$/.test(fault.at.target),
+		)
+	)
+		return false;
 	const files = run.faults.flatMap(({ lostDuringSync = [] }) => lostDuringSync);
 	const isCorrupt = failedStartWith(/InnoDB: .*(is corrupted|Data structure corruption|Assertion failure)/);
 	return files.some((file) => /(^ibdata\d+|\.ibd)#/.test(file)) && isCorrupt(anomaly, run);

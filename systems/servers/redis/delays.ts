@@ -9,7 +9,7 @@ export const deadPrimary: DocumentedDelay = {
 };
 
 export const rejoiningPrimary: DocumentedDelay = {
-	title: 'a primary that rejoins the cluster refuses its slots at first',
+	title: 'a primary refuses its slots while it sees the cluster as failed, and at first when it rejoins',
 	link: 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#write-safety',
 	behaviors: /^errors of \w+: unavailable$/,
 	firstLine: /:M .* (Cluster state changed: fail|Ready to accept connections)/,

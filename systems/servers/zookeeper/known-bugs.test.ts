@@ -12,22 +12,27 @@ const faultsByName: Readonly<Record<string, FaultEvent['fault']>> = {
 	kill: { kind: 'crash', nodes: ['n1'] },
 };
 const mismatch = '4601.873 ms , expected digest is 2,8191326538';
+const died = 'Severe unrecoverable error, from thread : SyncThread:1';
+const started = 'Reading configuration from: /data/conf/zoo.cfg';
+const joined = 'Peer state changed: following - broadcast';
 
 it.each([
-	['sync kill power', mismatch, true],
-	['sync kill power', 'Snapshot loaded', false],
-	['power sync kill', mismatch, false],
-	['sync power-of-other', mismatch, false],
-	['power', mismatch, false],
-	['write kill', mismatch, true],
-	['write kill', 'Snapshot loaded', false],
-	['write-of-other kill', mismatch, false],
-])('tells whether damage after "%s" with the log "%s" is the known gap: %s', (sequence, line, isKnown) => {
+	['sync kill power', [mismatch], true],
+	['sync kill power', ['Snapshot loaded'], false],
+	['power sync kill', [mismatch], false],
+	['sync power-of-other', [mismatch], false],
+	['power', [mismatch], false],
+	['write kill', [died, joined, started, mismatch], true],
+	['sync kill', [died, joined, started, mismatch], true],
+	['write kill', [died, started, joined, mismatch], false],
+	['write kill', [died, joined, started], false],
+	['write-of-other kill', [died, joined, started, mismatch], false],
+])('tells whether damage after "%s" with the log %j is the known gap: %s', (sequence, lines, isKnown) => {
 	const faults = sequence
 		.split(' ')
 		.map((step, id): FaultEvent => ({ time: id, type: 'inject', id, nemesis: step, fault: faultsByName[step]! }));
 	const anomaly = { type: 'corrupt-storage', message: '', operations: [], details: { node: 'n1' } };
-	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', [line]]]) };
+	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', lines]]) };
 	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
 });
 

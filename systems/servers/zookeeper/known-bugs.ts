@@ -31,10 +31,12 @@ export const zookeeperBugs: readonly KnownBug[] = [
 		}),
 	},
 	{
-		title:
-			'the log has a gap after a failed write, because the server joins the ensemble again and goes on in that log',
+		title: 'the log has a gap after a disk error, because the server joins the ensemble again without a restart',
 		link: 'https://github.com/apache/zookeeper/pull/2268',
-		explains: hasGapAfter((faults) => faults.some((fault) => isErrorOfLog(fault, 'write'))),
+		explains: hasGapAfter(
+			(faults, log) =>
+				faults.some((fault) => isErrorOfLog(fault, 'write') || isErrorOfLog(fault, 'sync')) && hasGoneOn(log),
+		),
 	},
 	{
 		title: 'a follower logs transactions twice after a commit has interrupted its synchronization',
@@ -55,16 +57,23 @@ function hasRepeatedTransactions(anomaly: Anomaly, { logs }: BugEvidence): boole
 	);
 }
 
-/** @param isCause gets the faults that have hit the node with the gap */
-function hasGapAfter(isCause: (faults: readonly Fault[]) => boolean): KnownBug['explains'] {
+/** @param isCause gets the faults that have hit the node with the gap, and its log */
+function hasGapAfter(isCause: (faults: readonly Fault[], log: readonly string[]) => boolean): KnownBug['explains'] {
 	return (anomaly, { faults, logs }) => {
 		if (!['failed-start', 'node-crashed', 'corrupt-storage', 'diverged-replicas'].includes(anomaly.type)) return false;
 		const injected = faults.filter(({ type }) => type === 'inject').map(({ fault }) => fault);
 		return nodesOf(anomaly).some((node) => {
 			const own = injected.filter((fault) => 'nodes' in fault && fault.nodes.includes(node));
-			return isCause(own) && (logs().get(node) ?? []).some((line) => gap.test(line));
+			const log = logs().get(node) ?? [];
+			return isCause(own, log) && log.some((line) => gap.test(line));
 		});
 	};
+}
+
+/** Whether a process has joined the ensemble again after the thread that writes its log had died. */
+function hasGoneOn(log: readonly string[]): boolean {
+	const processes = log.join('\n').split('Reading configuration from');
+	return processes.some((text) => /from thread : SyncThread.*Peer state changed: \w+ - broadcast/s.test(text));
 }
 
 function isErrorOfLog(fault: Fault, call: 'sync' | 'write'): boolean {
