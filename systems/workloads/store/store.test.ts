@@ -120,3 +120,12 @@ test.each([30, 100])('a lost segment of %i changes shows, although later changes
 	expect(verdict.checkers['store']?.anomalies[0]?.type).toMatch(/^(stale-value|lost-write)$/);
 	expect((await run({ system: segmented(segmentSize, false), ...given })).result).toBe('valid');
 });
+
+test('only one client reads the keys at the end', () => {
+	const context = { time: 0, processes: [0, 1], concurrency: 2, random: createRandom('1', 'g') };
+	const reads = storeWorkload.finalOperations!({ ...options, concurrency: 2 }, []);
+	expect([[0], [1]].map((freeProcesses) => reads.next({ ...context, freeProcesses }).type)).toEqual([
+		'operation',
+		'pending',
+	]);
+});

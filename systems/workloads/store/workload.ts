@@ -1,3 +1,4 @@
+import { onProcesses } from '../../../harness/generator/index.ts';
 import type { Workload } from '../../../harness/model/index.ts';
 import { readAllKeys, storeOperations } from './operations.ts';
 import { withValues } from './with-values.ts';
@@ -16,7 +17,8 @@ export const storeWorkload: Workload = {
 	name: 'store',
 	description: 'Puts, deletes, gets and compactions on one node: does every acknowledged change survive a crash?',
 	operations: () => storeOperations(),
-	finalOperations: () => readAllKeys(),
+	// The requests of several clients may overtake each other, and a store does not get the late ones.
+	finalOperations: () => onProcesses((thread) => thread === 0, readAllKeys()),
 	wrapClient: withValues,
 	checkers: [{ checker: 'store' }, { checker: 'progress' }, { checker: 'statistics' }],
 	nodeCount: 1,
