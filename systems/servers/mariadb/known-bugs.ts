@@ -2,6 +2,7 @@ import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/inde
 import { isPowerFailure } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
 import { lostAfterFailedSync } from '../shared/failed-sync.ts';
+import { hasReadBeforeLog } from './early-read.ts';
 
 export const mariadbBugs: readonly KnownBug[] = [
 	{
@@ -28,6 +29,11 @@ export const mariadbBugs: readonly KnownBug[] = [
 		title: 'the recovery deletes the file of a rebuilt table after a rename has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: lacksFileAfterRollback,
+	},
+	{
+		title: 'a client reads a commit before it is in the log, and a crash loses that commit',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: hasReadBeforeLog,
 	},
 ];
 
