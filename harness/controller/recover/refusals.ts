@@ -11,6 +11,7 @@ import {
 	mayBeLock,
 	mayBeRefusal,
 	type RecoveryAttempt,
+	type SomeAttempts,
 	symptomOf,
 } from './attempts.ts';
 import { isMoreFrequent, isOrdinarySeries, successesAgainst, suspicionLevel } from './baseline.ts';
@@ -46,9 +47,11 @@ export function lastingRefusals(
 	const unseen = unseenRefusals(settled, beforeFaults);
 	const isOdd = (one: RecoveryAttempt): boolean =>
 		mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
-	const middle = settled[settled.length >> 1]?.from ?? 0;
+	// The clients are slower once they are served, so most of the attempts may be in the first part of the time.
+	const middle = (since + (settled.at(-1)?.from ?? since)) / 2;
+	const lasts = (part: SomeAttempts): boolean => part.at(-1)!.from >= middle || !areRuledOut(part, settled);
 	const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
-		(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && part.at(-1)!.from >= middle,
+		(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && lasts(part),
 	);
 	const lasting = new Set([...final, ...parts.flat()]);
 	const refused = settled.filter((one) => lasting.has(one));
@@ -122,10 +125,15 @@ function unseenRefusals(
 function lastingRedirects(attempts: readonly RecoveryAttempt[]): readonly RecoveryAttempt[] {
 	return groupBy(attempts, ({ kind }) => kind).flatMap((ofKind) => {
 		const redirects = ofKind.filter(({ outcome }) => outcome === 'redirected');
-		if (redirects.length === 0) return [];
-		const until = ofKind.indexOf(redirects.at(-1)!) + 1;
-		// One further success keeps the rate below 1.
-		const rate = { errors: redirects.length, attempts: until - ofKind.indexOf(redirects[0]!) + 1 };
-		return ofKind.length - until < successesAgainst(rate) ? redirects : [];
+		return redirects.length === 0 || areRuledOut(redirects, ofKind) ? [] : redirects;
 	});
+}
+
+/** Whether enough other attempts of their kind have followed these to show that they have ended. */
+function areRuledOut(failed: readonly RecoveryAttempt[], attempts: readonly RecoveryAttempt[]): boolean {
+	const ofKind = attempts.filter(({ kind }) => kind === failed[0]!.kind);
+	const until = ofKind.indexOf(failed.at(-1)!) + 1;
+	// One further success keeps the rate below 1.
+	const rate = { errors: failed.length, attempts: until - ofKind.indexOf(failed[0]!) + 1 };
+	return ofKind.length - until >= successesAgainst(rate);
 }
