@@ -104,7 +104,7 @@ export class StoreProtocol {
 		const line = this.#current === undefined ? probe : lineOf(this.#current, (label) => `${label}-…`);
 		const instead =
 			this.#otherLine === undefined
-				? 'It printed nothing, so its output may be waiting in a buffer'
+				? 'It printed nothing, so its output may be waiting in a buffer, or its start is too slow'
 				: `It printed \`${truncate(this.#otherLine, 100)}\`, which does not begin with \`ok\` or \`error\``;
 		return `did not answer \`${line}\` within ${waitedMs / 1000} s. ${instead}. ${rules}`;
 	}
