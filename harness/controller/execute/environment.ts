@@ -40,7 +40,12 @@ export interface RunObservers {
 	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: RecordedEvents): void;
-	/** Called when the faults are over, so that all which remains decides the verdict. It may be called again. @internal */
+	/**
+	 * Called when the rest of the run is short unless the system fails: after its faults, or from its first fault on if it has a size. It
+	 * may be called again.
+	 *
+	 * @internal
+	 */
 	onConcluding?(): void;
 	/** Called when the nodes are removed and the recording is stored. The checks follow. */
 	onRemoved?(): void;

@@ -205,7 +205,10 @@ async function runOperations(
 				phases.saw(event.f);
 				recorder.recordEvent(event);
 			},
-			recordFault: (event) => recorder.recordFault(event),
+			recordFault(event) {
+				recorder.recordFault(event);
+				if (plan.test.options.size !== undefined) run.environment.onConcluding?.();
+			},
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
 			awaitedOutages: (homes) => awaitedOutagesOf(recovering, homes),
 			onHealed() {
