@@ -65,7 +65,8 @@ export function contractOfDiskFaults(suite: ContractSuite): void {
 					expect(await isUp('n1')).toBe(true);
 					acknowledged = await addUntilRefused('n1');
 					expect(await isDown('n1')).toBe(true);
-					expect(session.cluster.inspect('n1')).toBeUndefined();
+					// On a busy host, the node is silent for a while before the runtime sees its exit.
+					expect(await session.eventually(() => session.cluster.inspect('n1') === undefined)).toBe(true);
 					expect(await isUp('n2')).toBe(true);
 				});
 				expect(await isUp('n1')).toBe(true);
