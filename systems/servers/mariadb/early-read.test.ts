@@ -22,6 +22,7 @@ it.each([
 	['acknowledged other-pending sees crash misses', false],
 	['pending sees other-acknowledged crash misses', false],
 	['pending crash sees crash misses', false],
+	['acknowledged sees crash pending misses', false],
 ])('tells whether "%s" is a read of a commit that was not in the log: %s', (sequence, isKnown) => {
 	const names = sequence.split(' ');
 	const history = History.of(

@@ -17,7 +17,9 @@ export function hasReadBeforeLog({ operations }: Anomaly, { history, faults }: B
 		const crashAt = crashes.find((time) => time > reader.completedAt);
 		if (crashAt === undefined || !involved.some(({ invokedAt }) => invokedAt > crashAt)) return false;
 		const startedAt = crashes.findLast((time) => time < reader.invokedAt) ?? Number.NEGATIVE_INFINITY;
-		const unacknowledged = writers.filter(({ type, invokedAt }) => type === 'info' && invokedAt > startedAt);
+		const unacknowledged = writers.filter(
+			({ type, invokedAt }) => type === 'info' && invokedAt > startedAt && invokedAt < reader.completedAt,
+		);
 		const followsRead = (one: Operation): boolean =>
 			one.invoked === reader.invoked || one.invokedAt > reader.completedAt;
 		const isDurable = writers.some((one) => one.type === 'ok' && followsRead(one) && one.completedAt < crashAt);
