@@ -2,7 +2,7 @@ import { type Repetition, type RepetitionResult, runRepetition } from '../harnes
 import { type ShrinkTask, shrinkOne } from '../harness/campaign/shrink-failures.ts';
 import { type ShrinkMessage, toMessage } from '../harness/campaign/workers/executor.ts';
 import { keepOptimizedCode } from '../harness/campaign/workers/keep-optimized-code.ts';
-import { linkThread, outlastBudget, withInterruption } from '../harness/campaign/workers/run-limit.ts';
+import { linkThread, withInterruption } from '../harness/campaign/workers/run-limit.ts';
 import { type ExecutedRun, runPlanned } from '../harness/campaign/workers/run-planned.ts';
 import type { WorkerTask } from '../harness/campaign/workers/worker-pool.ts';
 import { RunCache } from '../harness/controller/execute/run-cache.ts';
@@ -17,8 +17,7 @@ const cache = new RunCache();
 
 /** Executes one simulated run of a campaign in its own thread. */
 export default async function work(task: WorkerTask): Promise<ExecutedRun> {
-	const onConcluding = () => outlastBudget(task.thread);
-	const environment = { ...(await environmentOf(task)), runtime: simulation, cache, onConcluding };
+	const environment = { ...(await environmentOf(task)), runtime: simulation, cache };
 	if (!task.keepsUnfinished) return runPlanned(task.planned, environment);
 	return withInterruption(task.thread, (signal) => runPlanned(task.planned, { ...environment, signal }, true));
 }

@@ -41,25 +41,6 @@ describe('runTest', () => {
 		expect(run.faults.at(-1)?.time).toBeLessThanOrEqual(20e9 + 1e6);
 	});
 
-	it.each([
-		['at its first fault if it has a size', { size: 1e9 }, 1],
-		['after its faults otherwise', {}, 4],
-	])('tells that a run concludes %s', async (_, size, expected) => {
-		const schedule = 'at 100ms crash-n1 for 50ms; at 200ms crash-n1 for 50ms';
-		let faults: readonly unknown[] = [];
-		let faultEvents: number | undefined;
-		await runTest(options({ nemeses: [], schedule, timeMs: 500, ...size }), {
-			...environment,
-			onDeployed(_, recorded) {
-				faults = recorded.faults;
-			},
-			onConcluding() {
-				faultEvents ??= faults.length;
-			},
-		});
-		expect(faultEvents).toBe(expected);
-	});
-
 	it('never uses a process again after an info', async () => {
 		const { history } = await runTest(options({ concurrency: 3 }), environment);
 		const retired = new Set<number>();

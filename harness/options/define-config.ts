@@ -59,7 +59,7 @@ export interface FaultlineConfig extends MatrixConfig {
 	readonly jobs?: number | string;
 	/** Stop after the first run that is not valid, or after this number of them. */
 	readonly bail?: number | boolean;
-	/** The CPU time limit per simulated run. Default: `'10m'`, and down to `'3m'` with a short budget. */
+	/** The CPU time limit per simulated run. Default: `'10m'`. */
 	readonly runTimeout?: string;
 	/** The total time budget for shrinking the first failure of each kind. `'0s'` disables shrinking. Default: `'60s'`. */
 	readonly shrinkBudget?: string;

@@ -46,11 +46,6 @@ describe('planFrom', () => {
 		expect(matrixOf({ runtime: 'process' }, { runtimes: ['sim', 'process'] })?.runtimes).toEqual(['process']);
 	});
 
-	test('a short budget lowers the default of --run-timeout', () => {
-		const calls = [{}, { budget: '1h' }, { budget: '2m' }, { budget: '5s' }, { budget: '5s', 'run-timeout': '1h' }];
-		expect(calls.map((args) => plan(args).runTimeoutMs / 60_000)).toEqual([10, 10, 4, 3, 60]);
-	});
-
 	test('a budget makes the seeds endless, and endless seeds need a budget', () => {
 		expect(matrixOf({ budget: '10m' })?.seeds).toEqual([{ first: 1n, last: null }]);
 		expect(matrixOf({})?.seeds).toEqual([{ first: 1n, last: 63n }]);

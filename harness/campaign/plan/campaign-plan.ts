@@ -33,7 +33,7 @@ import { choiceOf } from '../../options/system-choice.ts';
 import { commonTestOptions, refuseImageWithout } from '../../options/test-options.ts';
 import { createRuntime } from '../../runtimes/index.ts';
 import { type CampaignMatrix, planRuns, runtimesOf, type SeedRange } from './plan.ts';
-import { jobsMax, type ResolvedCampaign, runTimeoutMsFor } from './resolved-campaign.ts';
+import { jobsMax, type ResolvedCampaign, runTimeoutMsDefault } from './resolved-campaign.ts';
 
 /** Without `--seeds` and `--budget`. Most runs of the default mix are short, and the last of these is 32 times as long. */
 const seedCounts = { ofChosenFaults: 20n, ofDefaultMix: 63n };
@@ -59,14 +59,12 @@ export function planFrom(args: CampaignArguments, loaded: LoadedConfig, named?: 
 /** The plan of a campaign that repeats recorded runs. The runs, not a matrix, define their options. */
 export function replayPlanFrom(args: CampaignArguments, { config }: LoadedConfig): ResolvedCampaign {
 	const words: CampaignArguments = { ...argumentsOfConfig(config), ...(withoutMissing(args) as CampaignArguments) };
-	const budgetMs = parsed(words.budget, (text) => parseDurationMs('--budget', text));
 	return {
 		matrices: [],
 		jobs: parsed(words.jobs, (text) => parseCount('--jobs', text, 1, jobsMax)),
-		budgetMs,
+		budgetMs: parsed(words.budget, (text) => parseDurationMs('--budget', text)),
 		bail: parsed(words.bail, (text) => (text === '' ? 1 : parseCount('--bail', text))),
-		runTimeoutMs:
-			parsed(words['run-timeout'], (text) => parseDurationMs('--run-timeout', text)) ?? runTimeoutMsFor(budgetMs),
+		runTimeoutMs: parsed(words['run-timeout'], (text) => parseDurationMs('--run-timeout', text)) ?? runTimeoutMsDefault,
 		shard: parsed(words.shard, parseShard),
 		thresholds: {
 			...defaultThresholds,

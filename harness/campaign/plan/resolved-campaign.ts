@@ -22,13 +22,6 @@ export interface ResolvedCampaign {
 
 /** This is not virtual time, because a system that loops forever never ends in virtual time. */
 export const runTimeoutMsDefault = 600_000;
-/** A failing run of a small program may need a minute for its waits and control runs. */
-const runTimeoutMsMin = 180_000;
-
-/** The default of `--run-timeout`. A run may outlast the budget, so an infinite loop would otherwise delay a short campaign for long. */
-export function runTimeoutMsFor(budgetMs: number | null): number {
-	return Math.min(runTimeoutMsDefault, Math.max(runTimeoutMsMin, 2 * (budgetMs ?? runTimeoutMsDefault)));
-}
 
 /** The maximum number of parallel runs. */
 export const jobsMax = 1_000;

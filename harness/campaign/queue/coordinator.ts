@@ -15,7 +15,6 @@ import type { ProjectKey } from './project-key.ts';
 import { heartbeatMs, ProjectStore } from './project-store.ts';
 import {
 	type CampaignEntry,
-	type NumberedRun,
 	queueNameOf,
 	type RunResult,
 	releaseOf,
@@ -30,6 +29,8 @@ const batchMs = 1_000;
 const batchSizeMax = 50;
 /** How long to collect new runs for a batch. */
 const gatherMs = 2;
+/** The grace period for a simulation after the budget runs out, as without a queue. */
+const graceMs = 1_000;
 
 export interface CoordinatorOptions extends BundleParts {
 	/** The Redis URL. */
@@ -55,6 +56,7 @@ export class Coordinator implements Executor {
 	readonly #queue: Queue;
 	readonly #open = new OpenRuns();
 	readonly #heartbeat: Heartbeat;
+	readonly #budgetTimer = setInterval(() => this.#endLateSimulations(), 100);
 	/** Jobs that Redis did not have at the last heartbeat. Their results may still be in flight. */
 	#missingJobs = new Set<string>();
 	readonly #refusedWorkers = new Set<string>();
@@ -128,6 +130,7 @@ export class Coordinator implements Executor {
 		if (this.#isClosed) return;
 		this.#isClosed = true;
 		this.#heartbeat.stop();
+		clearInterval(this.#budgetTimer);
 		clearTimeout(this.#sending);
 		const { id, session } = this.#entry;
 		await withinMs(heartbeatMs, Promise.all([this.#store.withdraw('campaign', id), this.#store.dropReports(session)]));
@@ -155,7 +158,7 @@ export class Coordinator implements Executor {
 		const { id: campaign, session } = this.#entry;
 		const jobId = randomUUID();
 		for (const run of runs) run.job = jobId;
-		const batch = { campaign, session, runs: runs.map(numberedRunOf) };
+		const batch = { campaign, session, runs: runs.map(({ number, planned }) => ({ number, planned })) };
 		// After an error the job is missing, and a heartbeat sends its runs again.
 		this.#queue.add('batch', this.#store.seal(batch), { jobId }).catch((error) => this.#heartbeat.complain(error));
 	}
@@ -174,8 +177,6 @@ export class Coordinator implements Executor {
 				this.#runMs = 0.8 * (this.#runMs ?? millis) + 0.2 * millis;
 				this.#accept(result);
 			}
-		} else if (report.type === 'stopped') {
-			for (const number of report.numbers) this.#open.end(number, undefined);
 		} else {
 			for (const number of report.numbers)
 				this.#open.retry(number, report.type === 'failed' ? report.reason : undefined);
@@ -236,15 +237,19 @@ export class Coordinator implements Executor {
 		this.#missingJobs = missing;
 		if (!this.#isClosed) this.#sendSoon();
 	}
+
+	/** A run in another runtime is cancelled only if no worker has started it. */
+	#endLateSimulations(): void {
+		const now = performance.now();
+		for (const run of this.#open.all()) {
+			if (now > run.deadline + graceMs && isSimulation(run)) this.#open.end(run.number, undefined);
+		}
+	}
 }
 
 /** CI hosts may all have the same hostname and folders, but not the same addresses. */
 function idOf(out: string): string {
 	return sha256(JSON.stringify([hostname(), networkInterfaces(), resolve(out)])).slice(0, 16);
-}
-
-function numberedRunOf({ number, planned, deadline }: OpenRun): NumberedRun {
-	return { number, planned, ...(Number.isFinite(deadline) && { budgetMs: deadline - performance.now() }) };
 }
 
 function isSimulation({ planned }: OpenRun): boolean {

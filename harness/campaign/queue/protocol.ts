@@ -52,8 +52,6 @@ export interface QueueBatch {
 export interface NumberedRun {
 	readonly number: number;
 	readonly planned: PlannedRun;
-	/** What was left of the campaign's budget when the run was sent. Absent if the run has no limit. */
-	readonly budgetMs?: number;
 }
 
 /** The result of a run, and its packed folder if it has one. */
@@ -68,8 +66,6 @@ export type WorkerReport =
 	| { readonly type: 'results'; readonly results: readonly RunResult[] }
 	/** The worker cannot run these, or their process died. */
 	| { readonly type: 'failed'; readonly numbers: readonly number[]; readonly reason: string }
-	/** The budget has stopped these. */
-	| { readonly type: 'stopped'; readonly numbers: readonly number[] }
 	/** The worker is leaving. */
 	| { readonly type: 'returned'; readonly numbers: readonly number[] };
 

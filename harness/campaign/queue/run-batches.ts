@@ -46,13 +46,11 @@ export class BatchRunner {
 	async execute(runs: readonly NumberedRun[]): Promise<void> {
 		const { signal, report } = this.#environment;
 		const results: RunResult[] = [];
-		const receivedAt = performance.now();
-		for (const { number, planned, budgetMs = Number.POSITIVE_INFINITY } of runs) {
+		for (const { number, planned } of runs) {
 			if (signal.aborted) break;
 			try {
-				const result = await this.#run(number, planned, receivedAt + budgetMs);
-				if (result === undefined) report({ type: 'stopped', numbers: [number] });
-				else if (result.run.result === 'valid' && result.folder === undefined) results.push(result);
+				const result = await this.#run(number, planned);
+				if (result.run.result === 'valid' && result.folder === undefined) results.push(result);
 				else report({ type: 'results', results: [result] });
 			} catch (error) {
 				if (!signal.aborted) report({ type: 'failed', numbers: [number], reason: textOfError(error) });
@@ -61,17 +59,17 @@ export class BatchRunner {
 		if (results.length > 0) report({ type: 'results', results });
 	}
 
-	/** Returns undefined if the budget has stopped the run. The deadline is in the time of `performance.now()`. */
-	async #run(number: number, planned: PlannedRun, deadline: number): Promise<RunResult | undefined> {
+	async #run(number: number, planned: PlannedRun): Promise<RunResult> {
 		const { runtime } = planned.options;
 		this.#registry ??= this.#loadRegistry();
 		const registry = await this.#registry;
 		await this.#checkProgram(planned, registry);
-		const run = () => this.#executorOf(runtime, registry).run(planned, deadline - performance.now());
+		const run = () => this.#executorOf(runtime, registry).run(planned);
 		const running = traitsOf(runtime).deterministic ? run() : this.#realRun.then(run, run);
 		if (!traitsOf(runtime).deterministic) this.#realRun = running;
 		const executed = await running;
-		return executed && exportRun(number, executed, this.#setup.root);
+		if (executed === undefined) throw new Error('A run without a budget has no result');
+		return exportRun(number, executed, this.#setup.root);
 	}
 
 	get #configFile(): string | null {

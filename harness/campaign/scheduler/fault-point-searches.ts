@@ -110,25 +110,21 @@ export class FaultPointSearches implements Search {
 		return cpuMs;
 	}
 
-	/**
-	 * The search for the earliest fault point takes many runs. So the first failed trial of each type is announced before it. The budget
-	 * does not stop a batch after such a trial.
-	 */
+	/** The search for the earliest fault point takes many runs. So the first failed trial of each type is announced before it. */
 	async #try(search: FaultPointSearch, planned: PlannedRun, phase: CampaignJob['phase']): Promise<Partial<Tried>> {
 		const state = this.#state;
 		const suspects: CampaignRun[] = [];
-		for (let cpuMs = 0, budgetMs = state.leftMs; ;) {
+		for (let cpuMs = 0; ;) {
 			const announced = this.#announced.get(search) ?? [];
 			const batch = { ...planned.batch!, announced };
-			const executed = await state.execute(phase, { ...planned, batch }, budgetMs);
+			const executed = await state.execute(phase, { ...planned, batch }, state.leftMs);
 			const suspect = executed?.faultPointReport?.suspect;
 			cpuMs += executed?.cpuMs ?? 0;
 			if (suspect === undefined) return { executed, suspects, cpuMs };
-			budgetMs = Number.POSITIVE_INFINITY;
 			const { type, ...trial } = suspect;
 			if (this.#announced.get(search)?.includes(type)) continue;
 			this.#announced.set(search, [...(this.#announced.get(search) ?? []), type]);
-			const run = await state.execute(phase, { ...trial, project: planned.project, mix: planned.mix }, budgetMs);
+			const run = await state.execute(phase, { ...trial, project: planned.project, mix: planned.mix }, state.leftMs);
 			cpuMs += run?.cpuMs ?? 0;
 			if (run?.result !== 'invalid' || state.runs.some((one) => runKey(one) === runKey(run))) continue;
 			await state.keep(run);

@@ -88,7 +88,7 @@ test.each([
 		true,
 		['kept late', 'found late', 'withdrawn late', 'kept early', 'end early'],
 	],
-	['is the result if that search has none', false, ['kept late', 'found late', 'kept late', 'end late']],
+	['is the result if the budget ends that search', false, ['kept late', 'found late', 'kept late', 'end late']],
 ])('a failed trial is stored and announced at once, and %s', async (_, ends, expected) => {
 	const events: string[] = [];
 	const late = { ...options, schedule: 'late' };

@@ -14,8 +14,6 @@ export interface ThreadLink {
 	readonly lock: TerminationLock;
 	/** Its only element is 1 once the campaign is interrupted. */
 	readonly isInterrupted: Uint8Array;
-	/** Its only element is 1 once the task has called `outlastBudget`. */
-	readonly outlastsBudget: Uint8Array;
 }
 
 /** Enough for names like `4711/task/4712`. */
@@ -27,14 +25,6 @@ const checkMs = 50;
 export function linkThread(thread: ThreadLink | undefined): void {
 	useTerminationLock(thread?.lock);
 	thread?.name.set(new TextEncoder().encode(nameThread() ?? ''));
-}
-
-/**
- * Lets the task go on after the campaign's budget. A failing run takes longer than a valid one, because it waits for a recovery and has
- * control runs. So a budget that stopped it would hide failures above all.
- */
-export function outlastBudget(thread: ThreadLink | undefined): void {
-	if (thread !== undefined) Atomics.store(thread.outlastsBudget, 0, 1);
 }
 
 /** Runs a task of a worker with a signal that aborts when the campaign is interrupted. */
@@ -62,7 +52,6 @@ export class RunLimit implements Disposable {
 		name: new Uint8Array(new SharedArrayBuffer(nameLengthMax)),
 		lock: createTerminationLock(),
 		isInterrupted: new Uint8Array(new SharedArrayBuffer(1)),
-		outlastsBudget: new Uint8Array(new SharedArrayBuffer(1)),
 	};
 	/** Undefined while the run may continue, and after an interruption. */
 	reached: 'budget' | 'cpu' | undefined;
@@ -84,8 +73,7 @@ export class RunLimit implements Disposable {
 		this.#graceMs = graceMs;
 		const startedAt = performance.now();
 		this.#timer = setInterval(() => {
-			const isLate = performance.now() - startedAt > realMs;
-			if (isLate && Atomics.load(this.thread.outlastsBudget, 0) === 0) this.#end('budget');
+			if (performance.now() - startedAt > realMs) this.#end('budget');
 			else if (this.#usedMs() > cpuMs) this.#end('cpu');
 		}, checkMs);
 		this.#source = signal;

@@ -158,7 +158,6 @@ async function execute(planned: PlannedRun, environment: RunEnvironment): Promis
 		repeats !== undefined && repeats.result !== 'valid' && storedFindings === undefined
 			? await record()
 			: await search(planned, environment).catch(async (error) => {
-					environment.onConcluding?.();
 					// The logs of the nodes explain the error.
 					if (out !== undefined && !environment.signal?.aborted) await record();
 					throw error;

@@ -72,7 +72,7 @@ const campaignOptions = {
 	budget: text('Stop after this time: 10m'),
 	jobs: text('Parallel runs [default: one per core in sim, 1 elsewhere]'),
 	...queueOptions,
-	'run-timeout': text('CPU time limit per simulation [default: 10m; down to 3m with a short budget]'),
+	'run-timeout': text('CPU time limit per simulation [default: 10m]'),
 	// The value is optional and defaults to 1.
 	bail: { type: 'string', describe: 'Stop after the first run that is not valid, or after N such runs' } as TextOption,
 	'last-failed': flag('Rerun only the runs that were not valid in the last campaign in --out'),

@@ -40,13 +40,6 @@ export interface RunObservers {
 	onPlanned?(plan: TestPlan): void;
 	/** Called when every node is up, before the first operation. */
 	onDeployed?(cluster: Cluster, recording: RecordedEvents): void;
-	/**
-	 * Called when the rest of the run is short unless the system fails: after its faults, or from its first fault on if it has a size. It
-	 * may be called again.
-	 *
-	 * @internal
-	 */
-	onConcluding?(): void;
 	/** Called when the nodes are removed and the recording is stored. The checks follow. */
 	onRemoved?(): void;
 	/** Called with the path of the run's folder when it exists. */
@@ -74,7 +67,7 @@ export function unobserved(environment: RunEnvironment): RunEnvironment {
 	};
 }
 
-/** Whether a run has a folder or an observer, so that its result is not all that the caller gets. A cached run needs no `onConcluding`. */
+/** Whether a run has a folder or an observer, so that its result is not all that the caller gets. */
 function isObserved(environment: RunEnvironment): boolean {
 	const { out, faultPointObserver, diskObserver, onPlanned, onDeployed, onRemoved } = environment;
 	return [out, faultPointObserver, diskObserver, onPlanned, onDeployed, onRemoved].some(Boolean);

@@ -205,18 +205,12 @@ async function runOperations(
 				phases.saw(event.f);
 				recorder.recordEvent(event);
 			},
-			recordFault(event) {
-				recorder.recordFault(event);
-				if (plan.test.options.size !== undefined) run.environment.onConcluding?.();
-			},
+			recordFault: (event) => recorder.recordFault(event),
 			onDeployed: () => run.environment.onDeployed?.(cluster, recorder),
 			awaitedOutages: (homes) => awaitedOutagesOf(recovering, homes),
-			onHealed() {
-				phases.healed();
-				run.environment.onConcluding?.();
-			},
+			onHealed: () => phases.healed(),
 			afterSilence: () => checks.lookAfterSilence(),
-		}).finally(run.environment.onConcluding);
+		});
 		const isCutShort = plan.recordingRun?.isComplete === false || plan.endsWhenHealed;
 		if (isCutShort || repeatFinalOperations === undefined) return { end: driven, operator, continueWorkload };
 		const members = membership && (await awaitMembers(recovering, membership));

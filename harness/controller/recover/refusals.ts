@@ -47,11 +47,8 @@ export function lastingRefusals(
 	const unseen = unseenRefusals(settled, beforeFaults);
 	const isOdd = (one: RecoveryAttempt): boolean =>
 		mayBeRefusal(one) || isRefusedRegardlessOfData(one) || unseen.has(one);
-	// The clients are slower once they are served, so most of the attempts may be in the first part of the time.
-	const middle = (since + (settled.at(-1)?.from ?? since)) / 2;
-	const lasts = (part: SomeAttempts): boolean => part.at(-1)!.from >= middle || !areRuledOut(part, settled);
 	const parts = groupBy(betweenAnswers(settled).filter(isOdd), ({ kind }) => kind).filter(
-		(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && lasts(part),
+		(part) => (part.length >= refusalsMin || part.some(isRefusedRegardlessOfData)) && !haveEnded(part, settled, since),
 	);
 	const lasting = new Set([...final, ...parts.flat()]);
 	const refused = settled.filter((one) => lasting.has(one));
@@ -129,11 +126,21 @@ function lastingRedirects(attempts: readonly RecoveryAttempt[]): readonly Recove
 	});
 }
 
-/** Whether enough other attempts of their kind have followed these to show that they have ended. */
+/**
+ * Whether their kind has then been answered for as long as they had lasted, and often enough. The number of attempts alone does not tell,
+ * because the clients slow down once they are served.
+ */
+function haveEnded(refused: SomeAttempts, attempts: readonly RecoveryAttempt[], since: number): boolean {
+	const last = refused.at(-1)!;
+	const answeredUntil = attempts.findLast((one) => one.kind === last.kind && isAnswered(one))?.from ?? last.from;
+	return answeredUntil - last.from > last.from - since && areRuledOut(refused, attempts);
+}
+
+/** Whether so many answers of their kind have followed that their rate cannot have lasted. */
 function areRuledOut(failed: readonly RecoveryAttempt[], attempts: readonly RecoveryAttempt[]): boolean {
 	const ofKind = attempts.filter(({ kind }) => kind === failed[0]!.kind);
 	const until = ofKind.indexOf(failed.at(-1)!) + 1;
 	// One further success keeps the rate below 1.
 	const rate = { errors: failed.length, attempts: until - ofKind.indexOf(failed[0]!) + 1 };
-	return ofKind.length - until >= successesAgainst(rate);
+	return ofKind.slice(until).filter(isAnswered).length >= successesAgainst(rate);
 }
