@@ -29,8 +29,6 @@ const batchMs = 1_000;
 const batchSizeMax = 50;
 /** How long to collect new runs for a batch. */
 const gatherMs = 2;
-/** The grace period for a simulation after the budget runs out, as without a queue. */
-const graceMs = 1_000;
 
 export interface CoordinatorOptions extends BundleParts {
 	/** The Redis URL. */
@@ -56,7 +54,6 @@ export class Coordinator implements Executor {
 	readonly #queue: Queue;
 	readonly #open = new OpenRuns();
 	readonly #heartbeat: Heartbeat;
-	readonly #budgetTimer = setInterval(() => this.#endLateSimulations(), 100);
 	/** Jobs that Redis did not have at the last heartbeat. Their results may still be in flight. */
 	#missingJobs = new Set<string>();
 	readonly #refusedWorkers = new Set<string>();
@@ -120,6 +117,7 @@ export class Coordinator implements Executor {
 		return 2 * Math.max(this.#slots ?? 0, 1) * this.#batchSize;
 	}
 
+	/** The budget cancels a run only if no worker has started it. */
 	run(planned: PlannedRun, budgetMs: number = Number.POSITIVE_INFINITY): Promise<ExecutedRun | undefined> {
 		this.#sendSoon();
 		return this.#open.add(planned, budgetMs);
@@ -130,7 +128,6 @@ export class Coordinator implements Executor {
 		if (this.#isClosed) return;
 		this.#isClosed = true;
 		this.#heartbeat.stop();
-		clearInterval(this.#budgetTimer);
 		clearTimeout(this.#sending);
 		const { id, session } = this.#entry;
 		await withinMs(heartbeatMs, Promise.all([this.#store.withdraw('campaign', id), this.#store.dropReports(session)]));
@@ -236,14 +233,6 @@ export class Coordinator implements Executor {
 		await Promise.all([...jobs].map(([id, deadline]) => id && check(id, deadline)));
 		this.#missingJobs = missing;
 		if (!this.#isClosed) this.#sendSoon();
-	}
-
-	/** A run in another runtime is cancelled only if no worker has started it. */
-	#endLateSimulations(): void {
-		const now = performance.now();
-		for (const run of this.#open.all()) {
-			if (now > run.deadline + graceMs && isSimulation(run)) this.#open.end(run.number, undefined);
-		}
 	}
 }
 

@@ -5,7 +5,7 @@ import { Queue } from 'bullmq';
 import { execa } from 'execa';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { setUpCampaigns, short, slowAndWrongFrom, slowCampaign, unshrunk } from '../../cli/testing/campaigns.ts';
+import { setUpCampaigns, short, slowAndWrongIn, slowCampaign, unshrunk } from '../../cli/testing/campaigns.ts';
 import { type RunningCli, stderrOf } from '../../cli/testing/program.ts';
 import { secretsIn } from '../../controller/store/secrets/fixtures/find-leaks.ts';
 import { readRecord } from '../journal/read-record.ts';
@@ -111,13 +111,10 @@ describe.skipIf(!hasRedis)('a campaign with a queue', () => {
 		expect(texts.filter((text) => /swordfish|faultline-\w+\/queue\//.test(text))).toHaveLength(0);
 	});
 
-	it.each([
-		['stops a run during its faults', 0, 2],
-		['lets a run that is past its faults find its anomaly', 3_500, 1],
-	])('has a budget that %s', async (_, fromMs, exitCode) => {
-		const config = program.writeConfig(`slow-${fromMs}.config.ts`, slowAndWrongFrom(fromMs), "seeds: '1'");
+	it('lets a run find its anomaly after the end of the budget', async () => {
+		const config = program.writeConfig('slow.config.ts', slowAndWrongIn(2), '');
 		const args = [...short, ...unshrunk, ...slowCampaign, '--out', program.newOut(), '--queue', url];
-		expect(await program.start('campaign', config, ...args)).toMatchObject({ exitCode });
+		expect(await program.start('campaign', config, ...args)).toMatchObject({ exitCode: 1 });
 	});
 
 	it('drops a job that the key has not encrypted, and refuses another version of Node', async () => {

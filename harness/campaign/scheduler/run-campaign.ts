@@ -30,8 +30,8 @@ export interface CampaignLimits extends Pick<CampaignPlan, 'budgetMs'> {
 }
 
 /**
- * Executes the jobs of a campaign, as `scheduler.ts` describes. Started jobs finish, unless the signal aborts, or a simulation exceeds
- * the budget by more than a grace period. The results of an interrupted campaign are reused.
+ * Executes the jobs of a campaign, as `scheduler.ts` describes. Started jobs finish, unless the signal aborts, or the budget ends before
+ * any run has. The results of an interrupted campaign are reused.
  *
  * Runtimes take turns, so that they do not disturb each other. Each gets an equal part of the budget.
  */

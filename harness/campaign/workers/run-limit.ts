@@ -69,11 +69,10 @@ export class RunLimit implements Disposable {
 	};
 
 	/** @param graceMs the time in which an interrupted task may still return what it has */
-	constructor(cpuMs: number, realMs: number, signal: AbortSignal, graceMs = 0) {
+	constructor(cpuMs: number, isOverBudget: () => boolean, signal: AbortSignal, graceMs = 0) {
 		this.#graceMs = graceMs;
-		const startedAt = performance.now();
 		this.#timer = setInterval(() => {
-			if (performance.now() - startedAt > realMs) this.#end('budget');
+			if (isOverBudget()) this.#end('budget');
 			else if (this.#usedMs() > cpuMs) this.#end('cpu');
 		}, checkMs);
 		this.#source = signal;

@@ -25,6 +25,15 @@ it('gives no result of a run that the budget ended', async () => {
 	await pool.close();
 });
 
+it('lets a run outlast the budget if another one has ended, until it times out', async () => {
+	const file = join(folder, 'second-endless.mjs');
+	writeFileSync(file, "export default ({ out }) => { while (out === null); return 'ended'; };");
+	const pool = createWorkerPool(file, 1, 2_000);
+	onTestFinished(() => pool.close());
+	expect(await pool.run(task, signal)).toBe('ended');
+	expect(await pool.run({ ...task, out: null }, signal, 0)).toMatchObject({ result: 'error' });
+});
+
 it('lets an interrupted task return what it has, and terminates one that does not', async () => {
 	const file = join(folder, 'shrinking.mjs');
 	const marker = join(folder, 'shrinking');

@@ -27,7 +27,8 @@ export interface WorkerTask extends MeasuredTask {
 export interface WorkerPool {
 	/**
 	 * Rejects only if the signal aborts. If the thread ends for another reason, that is the result of its run. Returns
-	 * undefined if the budget ended the run.
+	 * undefined if the budget ended the run. It does so only while no run has ended, so that the campaign cannot pass: failing runs are
+	 * the slow ones.
 	 */
 	run(task: WorkerTask, signal: AbortSignal, budgetMs?: number): Promise<ExecutedRun | undefined>;
 	/** Calls a function that the worker exports under this name. Rejects with its error. */
@@ -52,7 +53,8 @@ export function createWorkerPool(file: string, jobs: number, runTimeoutMs: numbe
 			const startedAt = performance.now();
 			// Until a run has ended, an unfinished one is all that the user would get.
 			const keepsUnfinished = !hasEndedRun;
-			using limit = new RunLimit(runTimeoutMs, budgetMs + graceMs, signal, keepsUnfinished ? graceMs : 0);
+			const isOverBudget = () => !hasEndedRun && performance.now() - startedAt > budgetMs + graceMs;
+			using limit = new RunLimit(runTimeoutMs, isOverBudget, signal, keepsUnfinished ? graceMs : 0);
 			try {
 				const threads = await getPool();
 				const run = await threads.run({ ...task, keepsUnfinished, thread: limit.thread }, { signal: limit.signal });
@@ -66,7 +68,7 @@ export function createWorkerPool(file: string, jobs: number, runTimeoutMs: numbe
 			}
 		},
 		async call(name, task, signal) {
-			using limit = new RunLimit(runTimeoutMs, Number.POSITIVE_INFINITY, signal);
+			using limit = new RunLimit(runTimeoutMs, () => false, signal);
 			try {
 				const threads = await getPool();
 				return await threads.run({ ...task, thread: limit.thread }, { name, signal: limit.signal });
@@ -75,7 +77,7 @@ export function createWorkerPool(file: string, jobs: number, runTimeoutMs: numbe
 			}
 		},
 		async callUnlimited(name, task, signal) {
-			using limit = new RunLimit(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, signal, graceMs);
+			using limit = new RunLimit(Number.POSITIVE_INFINITY, () => false, signal, graceMs);
 			const threads = await getPool();
 			return await threads.run({ ...task, thread: limit.thread }, { name, signal: limit.signal });
 		},

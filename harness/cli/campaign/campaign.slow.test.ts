@@ -8,7 +8,7 @@ import {
 	outcomes,
 	setUpCampaigns,
 	short,
-	slowAndWrongFrom,
+	slowAndWrongIn,
 	slowCampaign,
 } from '../testing/campaigns.ts';
 
@@ -86,13 +86,13 @@ test('a system with an infinite loop is aborted, and the campaign goes on', asyn
 });
 
 test.each([
-	['stops a run during its faults', 0, 2, 'The budget ran out: stopped 1 simulation'],
-	['lets a run that is past its faults find its anomaly', 3_500, 1, '0 valid, 1 invalid, 0 unknown'],
-])('the budget %s', async (_, fromMs, expectedCode, text) => {
+	['stops a campaign in which no run has ended', 1, 2, 'The budget ran out: stopped 1 simulation'],
+	['lets a later run find its anomaly', 2, 1, '1 valid, 1 invalid, 0 unknown'],
+])('the budget %s', async (_, life, expectedCode, text) => {
 	const { stdout, stderr, exitCode } = await callWith(
 		createExecutor,
 		...campaignCommand(newOut()),
-		writeConfig(`slow-${fromMs}.config.ts`, slowAndWrongFrom(fromMs), "seeds: '1'"),
+		writeConfig(`slow-${life}.config.ts`, slowAndWrongIn(life), ''),
 		...slowCampaign,
 	);
 	expect(`${stdout}\n${stderr}`).toContain(text);

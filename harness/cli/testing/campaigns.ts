@@ -10,15 +10,13 @@ import { type CliProgram, setUpProgram } from './program.ts';
 
 export const short: readonly string[] = ['--time', '3s', '--recovery', '2s', '--rate', '30'];
 export const unshrunk: readonly string[] = ['--shrink-budget', '0s'];
-/** A campaign of a `slowAndWrongFrom` node has its faults within the budget, and its verdict after it. */
-export const slowCampaign: readonly string[] = ['--nemesis', 'pause', '--budget', '10s'];
+/** The budget of a campaign with `slowAndWrongIn` ends during the slow run. */
+export const slowCampaign: readonly string[] = ['--seeds', '1..2', '--nemesis', 'pause', '--budget', '10s'];
 
-/** A statement for `writeConfig`: from this virtual time on, the node forgets writes, and its first life needs real time for each request. */
-export function slowAndWrongFrom(fromMs: number): string {
-	return `if (node.now() >= ${fromMs}) {
-		value = -1;
-		if (lives === 1) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
-	}`;
+/** A statement for `writeConfig`: in this start within a process, the node needs real time for each request. From then on it forgets writes. */
+export function slowAndWrongIn(life: number): string {
+	return `if (lives >= ${life}) value = -1;
+		if (lives === ${life}) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 120);`;
 }
 
 /** The command line, with helpers for `faultline campaign`. */
