@@ -391,6 +391,27 @@ describe('timers and clocks', () => {
 		expect(error.message).toMatch(/`send n\d n\d`.*The last message was a `thanks`.*simulation\.test\.ts:\d+:\d+/s);
 	});
 
+	it.each([
+		['is no storm', { n1: 0, n2: 1 }, undefined],
+		['does not hide a storm', { n1: 2, n2: 2 }, 'event-storm'],
+	])('the backlog of a long pause %s', async (_, answers, reason) => {
+		const repeat = (context: NodeContext): void => {
+			context.send('n2', { type: 'again' });
+			context.setTimer('repeat', 10, () => repeat(context));
+		};
+		const answer = ({ id, send }: NodeContext, { src }: Message<Text>): void => {
+			for (let i = 0; i < answers[id as 'n1' | 'n2']; i++) send(src, { type: 'thanks' });
+		};
+		const cluster = await deploy(
+			node(answer, (context) => context.id === 'n1' && repeat(context)),
+			{ eventsPerSecondMax: 1_000 },
+		);
+		const resume = inject(cluster, { kind: 'pause', nodes: ['n2'] });
+		await pass(cluster, 30_000);
+		resume();
+		expect(await pass(cluster, 1_000).catch((error) => error.reason)).toBe(reason);
+	});
+
 	it('does not report busy clients as a storm', async () => {
 		const cluster = await deploy(
 			node(({ reply }, message) => reply(message, { type: 'ok' })),

@@ -216,7 +216,9 @@ export class SimulatedNode {
 
 	#updateDeferral(): void {
 		this.#defersEvents = this.#paused && (this.#freezes > 0 || this.#program?.setPaused === undefined);
-		if (!this.#defersEvents) for (const task of this.#deferred.splice(0)) task();
+		if (this.#defersEvents) return;
+		this.#environment.trace.expectBacklog(this.#deferred.length);
+		for (const task of this.#deferred.splice(0)) task();
 	}
 
 	setClock(condition: ClockCondition): void {

@@ -130,6 +130,11 @@ export class Trace {
 		if (this.#lines !== undefined) this.#lines.startsAt = time;
 	}
 
+	/** A node that resumes handles these events of its pause at once. That is no storm. */
+	expectBacklog(events: number): void {
+		this.#reviewLength += events * usualEventsPerRequest;
+	}
+
 	/** Keeps no further lines. The events are still hashed and counted. */
 	cutOff(): void {
 		if (this.#lines !== undefined) this.#lines.isCutOff = true;
@@ -168,7 +173,8 @@ export class Trace {
 	}
 }
 
-/** A request to a seven-node cluster causes about 50 events. */
+/** In a cluster of seven nodes. */
+const usualEventsPerRequest = 50;
 const eventsPerRequestMax = 1_000;
 /** The number of further events in which to wait for an action of the program. */
 const graceEvents = 1_000;
