@@ -2,6 +2,7 @@
 import type { RuntimeError } from '../../runtimes/runtime-error.ts';
 import type { ContinueWorkload, Driven } from '../drive/drive-test.ts';
 import type { Operator } from '../drive/faults/operator.ts';
+import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import { type ProgramFailure, programFailureOf } from '../drive/program-failure.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { attemptsIn, type RecoveryAttempt } from '../recover/attempts.ts';
@@ -88,7 +89,8 @@ export async function afterOperations(
 			}));
 		if (!isWhole) return { attempts, ...facts };
 		await observe('integrity', () => checkIntegrity(run, operator));
-		await observe('actions', () => retryActions(run, operator, spec.finalActions ?? operator.failing()));
+		const afterError = recovery?.hasRestartedAfterErrors ? [] : nodesAfterError(run.faults);
+		await observe('actions', () => retryActions(run, operator, spec.finalActions ?? operator.failing(), afterError));
 		// A restore may replace the data, so it comes last.
 		await observe('backups', () => restoreBackups(run, operator));
 		return { attempts, ...facts };

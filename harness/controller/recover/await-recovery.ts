@@ -47,6 +47,8 @@ export interface RecoveryFacts {
 	readonly notStarted: ReadonlyMap<NodeId, number>;
 	/** The damaged nodes that refused to start, and were started with empty disks. */
 	readonly emptied: readonly NodeId[];
+	/** Whether the nodes that had an injected error were restarted before the wait. */
+	readonly hasRestartedAfterErrors: boolean;
 	/** The nodes that were restarted after the deadline. */
 	readonly restarted: readonly NodeId[];
 	readonly restartedAt: number | undefined;
@@ -79,7 +81,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	const { cluster } = run;
 	const wait = new RecoveryWait(run, task);
 	if (!wait.isNeeded) return undefined;
-	await wait.restartAfterErrors();
+	const hasRestartedAfterErrors = await wait.restartAfterErrors();
 	await wait.untilDeadline();
 	const emptied = await wait.replaceDamagedNodes();
 	const logs = new Map(cluster.nodes.map((node) => [node, logExcerpt(cluster.logTail(node, logLinesRead), logLines)]));
@@ -94,7 +96,7 @@ export async function awaitRecovery(run: RecoveringRun, task: RecoveryTask): Pro
 	await wait.untilKeysAreRetried();
 	const facts = wait.facts(restarted);
 	if (facts.hasRecovered) await wait.repeatFinalOperation();
-	return { ...facts, emptied, endedAt, restartedAt, logs };
+	return { ...facts, hasRestartedAfterErrors, emptied, endedAt, restartedAt, logs };
 }
 
 /** The injections of the faults that were active at the last answer of these outages, or later. */
@@ -143,12 +145,13 @@ class RecoveryWait {
 		return this.#outages.length + this.#refusedKeys.length + this.#errors.length + this.#starting.size > 0;
 	}
 
-	/** A node may refuse to work from an injected error until its next start. */
-	async restartAfterErrors(): Promise<void> {
+	/** A node may refuse to work from an injected error until its next start. Returns whether it has restarted any. */
+	async restartAfterErrors(): Promise<boolean> {
 		const nodes = nodesAfterError(this.#run.faults);
-		if (nodes.length === 0 || this.#hasRecovered) return;
+		if (nodes.length === 0 || this.#hasRecovered) return false;
 		await restart(this.#run.cluster, nodes);
 		this.#countFromNow();
+		return true;
 	}
 
 	/** An operator would give an empty disk to a node that refuses its damaged files. Returns these nodes. */
@@ -234,7 +237,9 @@ class RecoveryWait {
 		return [...new Set(faultsBehind(this.#awaited, this.#run.faults).flatMap(restartedBy))];
 	}
 
-	facts(restarted: readonly NodeId[]): Omit<RecoveryFacts, 'emptied' | 'endedAt' | 'restartedAt' | 'logs'> {
+	facts(
+		restarted: readonly NodeId[],
+	): Omit<RecoveryFacts, 'hasRestartedAfterErrors' | 'emptied' | 'endedAt' | 'restartedAt' | 'logs'> {
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {

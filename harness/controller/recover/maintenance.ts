@@ -12,7 +12,7 @@ import { runOnHost } from '../../runtimes/shared/host/run-on-host.ts';
 import type { ClientScriptResult } from '../drive/clients/call-once.ts';
 import type { Waited } from '../drive/eventually.ts';
 import { type Operator, type Success, whyFailed } from '../drive/faults/operator.ts';
-import { assertComparable, eventually, type RecoveringRun } from './recovering-run.ts';
+import { assertComparable, eventually, type RecoveringRun, restart } from './recovering-run.ts';
 
 /** Only the newest backups of a run are restored. */
 const restoredMax = 10;
@@ -49,12 +49,18 @@ export interface RetriedAction {
 	readonly hasWorked: boolean;
 }
 
-/** Runs each action until it succeeds. Nodes take turns, because one may refuse for a reason of its own. */
+/**
+ * Runs each action until it succeeds. Nodes take turns, because one may refuse for a reason of its own.
+ *
+ * @param afterError the nodes that may refuse to work until their next start. They are restarted at the first failure
+ */
 export async function retryActions(
 	run: RecoveringRun,
 	operator: Operator,
 	faults: readonly ActionFault[],
+	afterError: readonly NodeId[],
 ): Promise<readonly RetriedAction[]> {
+	let toRestart = afterError;
 	const retried: RetriedAction[] = [];
 	for (const fault of faults) {
 		const { name, nodes } = fault;
@@ -68,6 +74,8 @@ export async function retryActions(
 			const result = await operator.call((context) => action.run(context), where);
 			if (result.type === 'returned') return 0;
 			error = whyFailed(result, action);
+			if (toRestart.length > 0) await restart(run.cluster, toRestart);
+			toRestart = [];
 			return 1;
 		};
 		const waited = await eventually(run, { what: `the action \`${name}\` to succeed`, look });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { run, type TestDefinition } from '../../../index.ts';
 import { registry } from '../../../registry.ts';
 import { candidateOf } from '../../campaign/shrink/trials/repeat.ts';
-import type { RunRecord } from '../../model/index.ts';
+import type { Action, RunRecord } from '../../model/index.ts';
 import { createSimulation } from '../../runtimes/index.ts';
 import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { runTest } from '../run-test.ts';
@@ -106,6 +106,25 @@ describe.skipIf(whyNoPython !== undefined)('a triggered fault', () => {
 		const schedule = 'when n1 reaches "serving write new" 2 times: fail ENOSPC';
 		const { verdict, faults } = await runWith('hangs', schedule, { recovery: '1s', operationTimeout: '5s' });
 		expect([verdict.valid, faults.at(-1)?.nemesis]).toEqual([true, 'restart-after-error']);
+	});
+
+	it.each([
+		['until the next start', 'correct', []],
+		['for good', 'never-compacts', ['failed-action']],
+	])('judges an action that fails after an injected error %s', async (_, mode, types) => {
+		const compact: Action = {
+			async run({ node, http }) {
+				const { status } = await http(node, 'GET', '/compact');
+				if (status !== 200) throw new Error(`status ${status}`);
+			},
+		};
+		const schedule = 'at 500ms compact n1; when n1 reaches "serving rename compacted": fail EIO';
+		const system = { ...counter(mode), actions: { compact } };
+		const { verdict } = await run({ system, runtime: 'sim', seed: 1, schedule });
+		expect(Object.values(verdict.checkers).flatMap(({ anomalies }) => anomalies.map(({ type }) => type))).toEqual(
+			types,
+		);
+		expect(verdict.valid).toBe(types.length === 0);
 	});
 
 	it.each(['aborts', 'read-only'])('is valid if an injected error leaves the server like this: %s', async (mode) => {
