@@ -15,6 +15,8 @@ export interface OutputReading {
 	readonly files: readonly OutputFile[];
 	/** Index of the operation's `invoke`. */
 	readonly operation: number;
+	/** Index of its completion. */
+	readonly completed: number;
 	readonly process: number | string;
 }
 
@@ -24,6 +26,8 @@ export interface MapReduceEvidence {
 	readonly readings: ReadonlyMap<string, readonly OutputReading[]>;
 	/** The operations that waited for all jobs, in order. */
 	readonly settled: readonly Operation[];
+	/** The reads that were refused, because there was no such job. */
+	readonly refused: readonly Operation[];
 }
 
 /** Collects the jobs and outputs of a history. Throws a `TypeError` if a result has another shape. */
@@ -44,10 +48,11 @@ export function gather({ history }: CheckerInput): MapReduceEvidence {
 		if (known === undefined) readings.set(reading.job, [reading]);
 		else known.push(reading);
 	}
-	return { specifications, readings, settled };
+	const refused = operations.filter(({ f, outcome }) => f === 'read' && outcome === 'refused');
+	return { specifications, readings, settled, refused };
 }
 
-function readingOf({ f, output, invoked, process }: Operation): OutputReading {
+function readingOf({ f, output, invoked, completed, process }: Operation): OutputReading {
 	const { job, state, files } = (output ?? {}) as { readonly [field: string]: JsonValue | undefined };
 	if (typeof job !== 'string' || (state !== 'running' && state !== 'done') || !Array.isArray(files)) {
 		throw new TypeError(
@@ -59,6 +64,7 @@ function readingOf({ f, output, invoked, process }: Operation): OutputReading {
 		isDone: state === 'done',
 		files: files as readonly OutputFile[],
 		operation: invoked,
+		completed,
 		process,
 	};
 }

@@ -42,6 +42,13 @@ class Story {
 		return this.#operation('read', { job: 'j' }, this.#output('j', state, output));
 	}
 
+	refusedRead(): this {
+		const event = { process: 0, f: 'read', value: { job: 'j' } };
+		this.history.append({ ...event, type: 'invoke', time: this.#time++ });
+		this.history.append({ ...event, type: 'fail', outcome: 'refused', time: this.#time++ });
+		return this;
+	}
+
 	settle(...unfinished: readonly string[]): this {
 		return this.#operation('settle', null, { unfinished });
 	}
@@ -207,4 +214,9 @@ describe('mapreduce', () => {
 		const documents = lines.flatMap((line, number) => (line.split(' ').includes(word) ? [number] : []));
 		expect(execute({ ...specification, kind: 'inverted-index' }).get(word)).toEqual(documents);
 	});
+});
+
+it('a job may be missing only before it is done', async () => {
+	expect(await typesOf(new Story().refusedRead().run(specification, files()))).toEqual([]);
+	expect(await typesOf(new Story().run(specification, files()).refusedRead())).toEqual(['changed-output']);
 });

@@ -13,13 +13,13 @@ const keysNamed = 3;
 
 /** Compares the output of jobs with a sequential execution, and checks intermediate outputs. */
 export function brokenRules(
-	{ specifications, readings, settled }: MapReduceEvidence,
+	{ specifications, readings, settled, refused }: MapReduceEvidence,
 	jobs: SequentialJobs,
 ): readonly Anomaly[] {
 	const anomalies: Anomaly[] = [];
 	for (const [job, seen] of readings) {
 		const specification = specifications.get(job);
-		anomalies.push(...changes(seen));
+		anomalies.push(...changes(seen), ...vanished(seen, refused));
 		if (specification !== undefined) anomalies.push(...wrongOutput(specification, jobOf(specification, jobs), seen));
 	}
 	anomalies.push(...unfinished(settled));
@@ -47,6 +47,22 @@ function changes(readings: readonly OutputReading[]): readonly Anomaly[] {
 		}
 	}
 	return [];
+}
+
+/** A job that is done must not disappear. */
+function vanished(readings: readonly OutputReading[], refused: readonly Operation[]): readonly Anomaly[] {
+	const done = readings.find(({ isDone }) => isDone);
+	if (done === undefined) return [];
+	const later = refused.find(({ input, invoked }) => invoked > done.completed && isSameJson(input, { job: done.job }));
+	if (later === undefined) return [];
+	return [
+		{
+			type: 'changed-output',
+			message: `${done.job} was done in one read, and a later one was refused: a visible output must not disappear.`,
+			operations: [done.operation, later.invoked],
+			details: { job: done.job },
+		},
+	];
 }
 
 function change(before: OutputFile, then: OutputReading, after: OutputFile, now: OutputReading): Anomaly | undefined {

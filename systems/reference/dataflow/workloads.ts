@@ -7,6 +7,8 @@ const [small] = workloadsOf(kinds, 'dataflow') as readonly [Workload];
 export const jobs: Workload = {
 	...small,
 	name: 'jobs',
+	// A job takes longer than the time between two faults, so few end before the healing.
+	successMin: 0.1,
 	checkers: [
 		{ checker: 'dataflow' },
 		{ checker: 'progress', options: { boundMs: 10_000 } },

@@ -7,6 +7,8 @@ const fileCount = 12;
 const openFiles = 3;
 /** After this many operations, a new file replaces the oldest one. */
 const operationsPerFile = 40;
+/** After this many operations, the clients move on to new logs. A read fetches each block, so its cost would grow without a limit. */
+const operationsPerSetOfLogs = 3600;
 /** Missing replicas are replaced in this time. */
 const settlingMs = 3000;
 /** Few names, so that clients contend. */
@@ -66,7 +68,7 @@ const directory: Workload = {
 export const workloads: readonly Workload[] = [logs, replacements, directory];
 
 function onLog(random: Random, index: number): Invocation {
-	const key = `log${nth(index, random)}`;
+	const key = `log${fileCount * Math.floor(index / operationsPerSetOfLogs) + nth(index, random)}`;
 	return random.chance(0.5) ? { f: 'read', key, value: null } : { f: 'append', key, value: index };
 }
 

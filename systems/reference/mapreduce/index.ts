@@ -25,6 +25,8 @@ export const mapReduce: System = {
 	workloads: workloadsOf(Object.keys(builtInJobs), 'mapreduce'),
 	defaultWorkload: 'small',
 	nemeses: ['partition', 'crash', 'pause'],
+	// The final reads may ask for jobs that nobody has submitted. The checker finds a job that has disappeared.
+	allow: ['errors of read without end: refused'],
 	forbid: ['exit'],
 	mutants,
 	invariants,
