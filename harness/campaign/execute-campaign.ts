@@ -70,8 +70,8 @@ export async function executeCampaign(
 				signal,
 				earlier,
 				async run(planned, leftMs) {
-					// See `WorkerPool`. It does not know the runs of an earlier session or of another runtime.
-					const limitMs = ended.size === 0 ? leftMs : Number.POSITIVE_INFINITY;
+					// A run may be stopped only if the campaign then fails for a lack of runs. A shard does not.
+					const limitMs = ended.size === 0 && thresholds.runsMin > 0 ? leftMs : Number.POSITIVE_INFINITY;
 					const executed = await (queue?.run(planned, leftMs) ??
 						executors.of(planned.options.runtime).run(planned, limitMs));
 					if (executed === undefined && (planned.batch ?? planned.repeats) === undefined) stopped.push(planned);

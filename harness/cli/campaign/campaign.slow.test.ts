@@ -86,14 +86,17 @@ test('a system with an infinite loop is aborted, and the campaign goes on', asyn
 });
 
 test.each([
-	['stops a campaign in which no run has ended', 1, 2, 'The budget ran out: stopped 1 simulation'],
-	['lets a later run find its anomaly', 2, 1, '1 valid, 1 invalid, 0 unknown'],
-])('the budget %s', async (_, life, expectedCode, text) => {
+	['stops a campaign in which no run has ended', 1, [], 2, 'The budget ran out: stopped 1 simulation'],
+	['lets a later run find its anomaly', 2, [], 1, '1 valid, 1 invalid, 0 unknown'],
+	['lets the first run of a shard find its anomaly', 1, ['--shard', '1/2'], 1, '0 valid, 1 invalid, 0 unknown'],
+])('the budget %s', async (_, life, shard, expectedCode, text) => {
+	const out = newOut();
 	const { stdout, stderr, exitCode } = await callWith(
 		createExecutor,
-		...campaignCommand(newOut()),
-		writeConfig(`slow-${life}.config.ts`, slowAndWrongIn(life), ''),
+		...campaignCommand(out),
+		writeConfig(`slow-${out}.config.ts`, slowAndWrongIn(life), ''),
 		...slowCampaign,
+		...shard,
 	);
 	expect(`${stdout}\n${stderr}`).toContain(text);
 	expect(exitCode).toBe(expectedCode);
