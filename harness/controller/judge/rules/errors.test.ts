@@ -119,6 +119,16 @@ describe('errors that are no finding', () => {
 		expect(await outcomeOf(errorOf, { successMin: 0.2 })).toEqual([true]);
 	});
 
+	it.each([
+		[6, [true]],
+		[11, ['unknown', 'errors of add without end: status 429']],
+		[1_000, ['unknown', 'errors of add without end: status 429']],
+	])('refusals that outlast the history, only if they end in time: after %d s', async (seconds, outcome) => {
+		const warmsUp = ({ type, since, chance }: Request) =>
+			type === 'add' && between(0, seconds, since) && chance(0.5) && 'status 429';
+		expect(await outcomeOf(warmsUp, { time: '5s', recovery: '2s' })).toEqual(outcome);
+	});
+
 	it('in maintenance windows, of which one ends the run', async () => {
 		const inWindows = ({ now }: Request) => (between(4, 5.5, now) || between(8.7, 10.2, now)) && 'status 503';
 		expect(await outcomeOf(inWindows, { successMin: 0 })).toEqual([true]);

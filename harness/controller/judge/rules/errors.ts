@@ -6,7 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
+import { isServed, mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
 import { ErrorBaseline, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
@@ -16,7 +16,14 @@ import {
 	hasWorkedAtFirst,
 	type SuspectErrors,
 } from '../../recover/suspect-errors.ts';
-import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withoutFaults } from '../control-runs.ts';
+import {
+	attemptsOf,
+	furtherLoadMsOf,
+	isRepeatable,
+	sharedControlRun,
+	withFurtherProbes,
+	withoutFaults,
+} from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { unlessOnlyDuplicatesFail } from './duplicates.ts';
@@ -221,11 +228,26 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 	const [slowest] = further.filter((errors) => isSlow(errors, run)).sort((a, b) => lastedMs(b) - lastedMs(a));
 	const others = further
 		.filter((errors) => !isSlow(errors, run))
-		.map((errors) => itemOf(errors, run, ofKeys.includes(errors) ? mayBeLeases : undefined));
+		.map((errors) => unlessWarmUp(errors, itemOf(errors, run, ofKeys.includes(errors) ? mayBeLeases : undefined), run));
 	if (slowest === undefined) return others;
 	const tookMs = lastedMs(slowest);
 	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(slowest) };
 	return [...others, late(checker, 'recovery', waited, anomalyOf(slowest, run))];
+}
+
+/** Refusals get no probes. If the history has ended within the time that a recovery may take, a longer run shows whether they do too. */
+function unlessWarmUp({ type, kind, failed, period }: SuspectErrors, item: RunFinding, run: RecordedRun): RunFinding {
+	const dueAt = period.from + expectedRecoveryMsOf(run, period.from) * 1e6;
+	const furtherLoadMs = furtherLoadMsOf(run);
+	if (type !== 'refused' || furtherLoadMs === undefined || failed.at(-1)!.from >= dueAt) return item;
+	const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
+		if (longer instanceof Error) return [item];
+		const whenDue = longer.attempts.filter((one) => one.kind === kind && one.from >= dueAt);
+		const hasEnded =
+			whenDue.length > 0 && whenDue.every(isServed) && !suspectsOf(longer).some((one) => one.kind === kind);
+		return hasEnded ? [] : [item];
+	};
+	return { checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude };
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
