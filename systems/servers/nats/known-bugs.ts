@@ -22,10 +22,12 @@ export const natsBugs: readonly KnownBug[] = [
 		),
 	},
 	{
-		title: 'a server serves without a stream whose folder it could not write to at its start',
+		title: 'a server serves without a stream after an error of the disk at its start',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
-		explains: skippedStream((line, stream) =>
-			line.includes(`Error recreating stream "${stream}": storage directory is not writable`),
+		explains: skippedStream(
+			(line, stream) =>
+				line.includes(`Error recreating stream "${stream}": `) &&
+				/is not writable|input\/output error|no space left/.test(line),
 		),
 	},
 	{
