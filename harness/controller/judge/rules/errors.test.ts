@@ -126,7 +126,7 @@ describe('errors that are no finding', () => {
 	])('refusals that outlast the history, only if they end in time: after %d s', async (seconds, outcome) => {
 		const warmsUp = ({ type, since, chance }: Request) =>
 			type === 'add' && between(0, seconds, since) && chance(0.5) && 'status 429';
-		expect(await outcomeOf(warmsUp, { time: '5s', recovery: '2s' })).toEqual(outcome);
+		expect(await outcomeOf(warmsUp, { time: '2s', recovery: '2s' })).toEqual(outcome);
 	});
 
 	it('in maintenance windows, of which one ends the run', async () => {

@@ -7,7 +7,14 @@ import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts'
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { isServed, mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
+import {
+	ErrorBaseline,
+	hasSymptom,
+	isMoreFrequent,
+	rateOf,
+	significance,
+	successesAgainst,
+} from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
 import {
@@ -236,18 +243,21 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 }
 
 /** Refusals get no probes. If the history has ended within the time that a recovery may take, a longer run shows whether they do too. */
-function unlessWarmUp({ type, kind, failed, period }: SuspectErrors, item: RunFinding, run: RecordedRun): RunFinding {
-	const dueAt = period.from + expectedRecoveryMsOf(run, period.from) * 1e6;
-	const furtherLoadMs = furtherLoadMsOf(run);
-	if (type !== 'refused' || furtherLoadMs === undefined || failed.at(-1)!.from >= dueAt) return item;
+function unlessWarmUp(errors: SuspectErrors, item: RunFinding, run: RecordedRun): RunFinding {
+	const { type, kind, symptom, failed, among, period } = errors;
+	const recoveryMs = expectedRecoveryMsOf(run, period.from);
+	const dueAt = period.from + recoveryMs * 1e6;
+	if (type !== 'refused' || failed.at(-1)!.from >= dueAt || furtherLoadMsOf(run) === undefined) return item;
 	const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
 		if (longer instanceof Error) return [item];
 		const whenDue = longer.attempts.filter((one) => one.kind === kind && one.from >= dueAt);
-		const hasEnded =
-			whenDue.length > 0 && whenDue.every(isServed) && !suspectsOf(longer).some((one) => one.kind === kind);
+		// One further success keeps the rate below 1.
+		const needed = successesAgainst({ errors: failed.length, attempts: among + 1 });
+		const hasEnded = whenDue.filter(isServed).length >= needed && !whenDue.some((one) => hasSymptom(one, symptom));
 		return hasEnded ? [] : [item];
 	};
-	return { checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude };
+	// The clients go on until the recovery is due, and for as long again.
+	return { checker, level: 'open', control: { ...run.spec, furtherLoadMs: 2 * Math.ceil(recoveryMs) }, conclude };
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
