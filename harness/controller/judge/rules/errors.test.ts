@@ -129,6 +129,15 @@ describe('errors that are no finding', () => {
 		expect(await outcomeOf(warmsUp, { time: '2s', recovery: '2s' })).toEqual(outcome);
 	});
 
+	it('refusals that outlast the history and end in time, of a kind that rarely succeeds', async () => {
+		const warmsUp = ({ type, since, value }: Request) => {
+			if (type !== 'add') return false;
+			if (between(0, 6, since) && value % 8 === 4) return 'status 429';
+			return value % 100 !== 2 && 'status 404';
+		};
+		expect(await outcomeOf(warmsUp, { time: '2s', recovery: '2s', successMin: 0 })).toEqual([true]);
+	});
+
 	it('in maintenance windows, of which one ends the run', async () => {
 		const inWindows = ({ now }: Request) => (between(4, 5.5, now) || between(8.7, 10.2, now)) && 'status 503';
 		expect(await outcomeOf(inWindows, { successMin: 0 })).toEqual([true]);

@@ -248,16 +248,20 @@ function unlessWarmUp(errors: SuspectErrors, item: RunFinding, run: RecordedRun)
 	const recoveryMs = expectedRecoveryMsOf(run, period.from);
 	const dueAt = period.from + recoveryMs * 1e6;
 	if (type !== 'refused' || failed.at(-1)!.from >= dueAt || furtherLoadMsOf(run) === undefined) return item;
-	const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
-		if (longer instanceof Error) return [item];
-		const whenDue = longer.attempts.filter((one) => one.kind === kind && one.from >= dueAt);
-		// One further success keeps the rate below 1.
-		const needed = successesAgainst({ errors: failed.length, attempts: among + 1 });
-		const hasEnded = whenDue.filter(isServed).length >= needed && !whenDue.some((one) => hasSymptom(one, symptom));
-		return hasEnded ? [] : [item];
+	// One further success keeps the rate below 1.
+	const needed = successesAgainst({ errors: failed.length, attempts: among + 1 });
+	// A rare kind of operation needs more time for its successes, so the load doubles while that brings further ones.
+	const byLongerRun = (furtherLoadMs: number, earlierSuccesses: number): RunFinding => {
+		const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
+			const whenDue = attemptsOf(longer).filter((one) => one.kind === kind && one.from >= dueAt);
+			const successes = whenDue.filter(isServed).length;
+			if (whenDue.some((one) => hasSymptom(one, symptom)) || successes <= earlierSuccesses) return [item];
+			return successes >= needed ? [] : [byLongerRun(2 * furtherLoadMs, successes)];
+		};
+		return { checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude };
 	};
 	// The clients go on until the recovery is due, and for as long again.
-	return { checker, level: 'open', control: { ...run.spec, furtherLoadMs: 2 * Math.ceil(recoveryMs) }, conclude };
+	return byLongerRun(2 * Math.ceil(recoveryMs), 0);
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
