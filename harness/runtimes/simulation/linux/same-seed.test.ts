@@ -46,7 +46,7 @@ describe.skipIf(whyNot !== undefined)('the same seed gives the same run', () => 
 		expect(linesOf(first.stdout)).toEqual(
 			expect.arrayContaining([
 				...['carry: 1', 'upper half after 32 bits: 0', 'cleared upper bits after 16 bits: 0'],
-				...['rdpid: 0', 'APIC ID: 0', 'has rdrand: 0', 'has rdrand after a jump: 0'],
+				...['rdpid: 0', 'APIC ID: 0', 'has rdrand: 0', 'has rdrand after a jump: 0', 'has AVX-512: 0'],
 			]),
 		);
 		const onLinux = await execa(program, [data]);

@@ -5,12 +5,15 @@ import { readCpuid } from '../../../shared/linux-abi/stubs/code.generated.ts';
 export type CpuidResult = readonly number[];
 
 const all = 0xffff_ffff;
-/** By leaf, the bits that programs do not see: those that identify the core, and the features that return host randomness. */
+const bits = (...numbers: readonly number[]): number => numbers.reduce((mask, bit) => mask | (1 << bit), 0);
+/** In leaf 7. With these, glibc's loader looks for libraries in further folders, and its syscalls would shift the run. */
+const avx512 = { ebx: bits(16, 17, 21, 26, 27, 28, 30, 31), ecx: bits(1, 6, 11, 12, 14), edx: bits(2, 3, 8, 23) };
+/** By leaf, the bits that programs do not see: those that identify the core, the features that return host randomness, and AVX-512. */
 const hiddenBits: Readonly<Record<number, CpuidResult>> = {
 	// The APIC ID; rdrand.
 	[0x1]: [0, 0xff00_0000, 1 << 30, 0],
 	// rdseed; rdpid; transactional memory, which interrupts abort, and a hybrid CPU.
-	[0x7]: [0, (1 << 18) | (1 << 11) | (1 << 4), 1 << 22, 1 << 15],
+	[0x7]: [0, bits(18, 11, 4) | avx512.ebx, bits(22) | avx512.ecx, bits(15) | avx512.edx],
 	// The x2APIC ID.
 	[0xb]: [0, 0, 0, all],
 	[0x1f]: [0, 0, 0, all],
