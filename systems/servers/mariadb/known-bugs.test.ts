@@ -15,12 +15,14 @@ const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuri
 	'power during a sync of the log': { fault: power, lostDuringSync: ['ib_logfile0#12'] },
 	'an error of InnoDB': { fault: errorAt('server/ibdataN') },
 	'an error of Aria': { fault: errorAt('server/aria_log_control') },
+	optimize: { fault: { kind: 'action', name: 'optimize', nodes: ['n1'] } },
 	kill: { fault: { kind: 'crash', nodes: ['n1'] } },
 };
 const corrupt = "[ERROR] InnoDB: File './ibdata1' is corrupted";
 const mismatch = 'Table test/items contains 3 user defined columns in InnoDB, but 2 columns in MariaDB';
 const failedRename = "InnoDB: Full disk prevents renaming file './test/items.ibd' to './test/#sql-alter-55e-7.ibd'";
 const missingFile = 'InnoDB: Tablespace 8 was not found at ./test/items.ibd.';
+const missingName = 'InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY before FILE_CHECKPOINT for tablespace 6';
 
 it.each([
 	['power', [corrupt], undefined],
@@ -34,6 +36,9 @@ it.each([
 	['kill', [mismatch], undefined],
 	['kill', [failedRename, missingFile], 'a rename has failed'],
 	['kill', [missingFile], undefined],
+	['optimize, power', [missingName], 'undone the renames'],
+	['optimize, kill', [missingName], undefined],
+	['power, optimize', [missingName], undefined],
 ])('explains a failed start after "%s" with the log %j by: %s', (names, lines, title) => {
 	const faults = names
 		.split(', ')

@@ -31,6 +31,11 @@ export const mariadbBugs: readonly KnownBug[] = [
 		explains: lacksFileAfterRollback,
 	},
 	{
+		title: 'the recovery fails after a power failure has undone the renames of a rebuilt table',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: hasLostRenames,
+	},
+	{
 		title: 'a client reads a commit before it is in the log, and a crash loses that commit',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: hasReadBeforeLog,
@@ -44,6 +49,13 @@ function lacksFileAfterRollback({ type }: Anomaly, { logs }: BugEvidence): boole
 	];
 	const isLogged = [...logs().values()].some((lines) => signs.every((sign) => lines.some((line) => sign.test(line))));
 	return ['failed-action', 'failed-start', 'node-crashed'].includes(type) && isLogged;
+}
+
+function hasLostRenames(anomaly: Anomaly, run: BugEvidence): boolean {
+	const faults = run.faults.map(({ fault }) => fault);
+	const rebuild = faults.findIndex((one) => one.kind === 'action' && ['optimize', 'alter-table'].includes(one.name));
+	const lacksName = failedStartWith(/InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY/);
+	return rebuild !== -1 && faults.slice(rebuild).some(isPowerFailure) && lacksName(anomaly, run);
 }
 
 /** An error that was injected into a file of InnoDB would be another cause. */
