@@ -25,7 +25,8 @@ export async function installFromDebian(folder: string, ...specs: readonly strin
 
 /** Makes the folder a virtual environment, so `python` is its interpreter. @param specs such as `duckdb==1.5.2` */
 export async function installFromPypi(folder: string, ...specs: readonly string[]): Promise<void> {
-	await runIn(folder, 'python3', '-m', 'venv', '.');
+	// The project's `.python-version` does not apply in a folder outside it.
+	await runIn('.', 'python3', '-m', 'venv', folder);
 	await runIn(folder, 'bin/pip', 'install', '--quiet', ...specs);
 }
 
