@@ -6,6 +6,7 @@ import { sharedRunOf } from '../execute/learning-run.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { operationOf } from '../plan/scenario/record-scenario.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
+import { hasFailed } from '../recover/attempts.ts';
 import type { Results } from './check.ts';
 import type { RuleContext, RunFinding } from './finding.ts';
 
@@ -42,6 +43,15 @@ export function withoutFaults({ spec, end }: RecordedRun): RunSpec {
 	return options.pace === 'long'
 		? { options: { ...options, timeMs: Math.ceil(faultsEndAt / 1e6) } }
 		: { options, faultsEndAt };
+}
+
+/**
+ * The same, with the load under which these attempts were made. Errors keep the clients of a run with a `pace` at their full rate. Those
+ * of its control run may slow down, and then have no conflicts.
+ */
+export function withLoadOf(attempts: RecordedRun['attempts'], run: RecordedRun): RunSpec {
+	const keepsRate = run.spec.options.pace !== undefined && attempts.some(hasFailed);
+	return { ...withoutFaults(run), ...(keepsRate && { keepsRate }) };
 }
 
 /** A run without faults that all seeds share. It shows what the system does at all, but not how often. */

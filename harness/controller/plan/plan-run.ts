@@ -51,6 +51,7 @@ export interface RunPlan extends TestPlan {
 export function planRun(spec: RunSpec, test: PreparedTest, patience: Patience | undefined): RunPlan {
 	const whole = planOperations(spec, test, patience);
 	if (spec.faultsEndAt !== undefined) whole.pace?.endFaultsAt(spec.faultsEndAt);
+	if (spec.keepsRate) whole.pace?.keepRate();
 	const milder = spec.without === undefined ? whole : withoutFaults(whole, spec.without);
 	const plan = withChange(spec.restartsOnly ? withRestartsOnly(milder) : milder, spec.change);
 	return spec.openLoop === undefined ? plan : { ...plan, endsWhenHealed: true };

@@ -35,6 +35,8 @@ export interface RunSpec {
 	readonly furtherSilenceMs?: number;
 	/** How much longer the clients go on, in milliseconds. Unlike a longer `recoveryMs`, it does not change the pace. */
 	readonly furtherLoadMs?: number;
+	/** The clients of a run with a `pace` keep their full rate during the recovery time. */
+	readonly keepsRate?: true;
 	/** In a run without faults, the recovery time begins at this time, in nanoseconds: see `Verdict.faultsEndedAt`. */
 	readonly faultsEndAt?: number;
 	readonly change?: RunChange;

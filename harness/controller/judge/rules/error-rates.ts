@@ -24,7 +24,7 @@ import {
 	UsualRate,
 } from '../../recover/baseline.ts';
 import type { SuspectErrors } from '../../recover/suspect-errors.ts';
-import { furtherLoadMsOf, withoutFaults } from '../control-runs.ts';
+import { furtherLoadMsOf, withLoadOf } from '../control-runs.ts';
 import type { RunFinding } from '../finding.ts';
 
 const checker = 'recovery';
@@ -81,7 +81,14 @@ export function ifRateHasRisen(
 			const lasting = new ErrorRates(errors, further, new ErrorBaseline(control.attempts)).aboveBursts();
 			return lasting.length > 0 ? [report(errors, reasons.lasting)] : untestedBy(further);
 		};
-		return [{ checker, level: 'open', control: { ...withoutFaults(run), furtherLoadMs }, conclude: byLongerControl }];
+		return [
+			{
+				checker,
+				level: 'open',
+				control: { ...withLoadOf(errors.failed, run), furtherLoadMs },
+				conclude: byLongerControl,
+			},
+		];
 	};
 	return [{ checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude }];
 }

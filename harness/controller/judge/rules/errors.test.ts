@@ -17,6 +17,8 @@ interface Request {
 	/** The seconds since the node's restart; undefined before it. */
 	readonly since: number | undefined;
 	readonly now: number;
+	/** The seconds since the node's previous request. */
+	readonly idle: number;
 	chance(probability: number): boolean;
 }
 
@@ -42,6 +44,7 @@ function failing(errorOf: (request: Request) => string | false, errorType: 'fail
 			const startedAt = node.monotonic();
 			const served = new Set<unknown>();
 			const responses = new Map<number, string | false>();
+			let askedAt = Number.NEGATIVE_INFINITY;
 			return {
 				start() {
 					node.storage.replace('started', [true]);
@@ -60,8 +63,10 @@ function failing(errorOf: (request: Request) => string | false, errorType: 'fail
 						firstResponse: responses.get(value),
 						since,
 						now: now / 1000,
+						idle: (now - askedAt) / 1000,
 						chance,
 					});
+					askedAt = now;
 					if (!error || errorType === 'info') served.add(value);
 					if (!responses.has(value)) responses.set(value, error);
 					node.log(error ? `ERROR ${type}: ${error}` : 'ERROR an ordinary complaint');
@@ -810,6 +815,20 @@ describe('the run without faults is the standard', () => {
 			const outcome = await outcomeOf(({ node, since }) => node !== leaderAt(since) && 'busy', settings);
 			expect(outcome).toEqual(['unknown', expect.stringMatching(/^recovery within/)]);
 		}
+	});
+
+	it.each([
+		['progress', 17, 0.3, true],
+		['progress', 25, 0.3, true],
+		['progress', 32, 0.3, true],
+		['long', 13, 0.3, true],
+		['progress', 17, 0.9, 'unknown'],
+		['progress', 25, 0.9, 'unknown'],
+	] as const)('for conflicts under load (--pace %s, seed %i, %d after a restart)', async (pace, seed, share, valid) => {
+		const conflicts = ({ idle, since, chance }: Request) =>
+			idle < 0.03 && chance(since === undefined ? 0.3 : share) && 'status 500';
+		const settings = { pace, seed, schedule: undefined, nemesis: 'crash-all', successMin: 0.2 };
+		expect(await verdictOf(conflicts, settings)).toMatchObject({ valid });
 	});
 
 	it('for standbys that refuse what the leader serves', async () => {

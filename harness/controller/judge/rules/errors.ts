@@ -29,7 +29,7 @@ import {
 	isRepeatable,
 	sharedControlRun,
 	withFurtherProbes,
-	withoutFaults,
+	withLoadOf,
 } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
@@ -80,7 +80,8 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		return [withFurtherProbes(run, { probesAllErrors: true }, afterProbes, findings)];
 	};
 	const steps = suspects.some(isEndless) ? [checker] : [];
-	return [{ checker, level: 'open', control: withoutFaults(run), steps, conclude }];
+	const failed = suspects.flatMap((errors) => errors.failed);
+	return [{ checker, level: 'open', control: withLoadOf(failed, run), steps, conclude }];
 }
 
 /**

@@ -42,6 +42,7 @@ export abstract class Pace {
 	#healedAt = never;
 	#waitsUntil = 0;
 	#furtherLoadMs = 0;
+	#keepsRate = false;
 
 	/** @param contacts the nodes that clients contact */
 	constructor(options: TestOptions, system: System, workload: Workload, contacts: readonly NodeId[]) {
@@ -76,6 +77,11 @@ export abstract class Pace {
 	/** See `RunSpec.furtherLoadMs`. */
 	prolong(furtherLoadMs: number): void {
 		this.#furtherLoadMs = furtherLoadMs;
+	}
+
+	/** See `RunSpec.keepsRate`. */
+	keepRate(): void {
+		this.#keepsRate = true;
 	}
 
 	/** Call it before the run. The function tells whether a node is still to answer after the last healing, and may do so in time. */
@@ -138,14 +144,16 @@ export abstract class Pace {
 				this.size?.begin();
 				this.rateFactor = context.rateFactor ?? 1;
 				if (context.time >= this.recoveryFrom) this.evidence.begin();
-				const until = this.evidence.hasBegun
-					? this.evidence.restsUntil(this.size?.isUsedUp ?? false)
-					: this.restsUntil(context.time);
+				const until = this.evidence.hasBegun ? this.#restsInRecoveryUntil() : this.restsUntil(context.time);
 				return until > context.time ? pending(self, Math.ceil(until)) : rewrap(generator.next(context), wrap);
 			},
 			update: (context, event) => updateInner(self, generator, wrap, context, event),
 		};
 		return self;
+	}
+
+	#restsInRecoveryUntil(): number {
+		return this.#keepsRate ? 0 : this.evidence.restsUntil(this.size?.isUsedUp ?? false);
 	}
 }
 
