@@ -2,7 +2,7 @@ import type { NatsError } from 'nats';
 import { type Completion, type OperationOutcome, textOfError } from '../../../harness/model/index.ts';
 
 /** Codes (`err_code`) with which JetStream refuses a message before it stores it. README.md says when each of them occurs. */
-const refusals: readonly number[] = [10_054, 10_071];
+const refusals: readonly number[] = [10_054, 10_071, 10_164];
 /** The server's answer when nobody subscribes to the subject, not even a stream. */
 export const noResponders = '503';
 /** The `err_code`s of requests about a stream, a consumer or a message that does not exist. */

@@ -14,6 +14,14 @@ describeInSimulation(nats, () => {
 		expect((await judge()).traceHash).toBe(first.traceHash);
 	});
 
+	it('does not store a message that it refuses because another one is being replicated', async () => {
+		const load = { nodes: 3, workload: 'register', nemesis: 'none', time: '300ms', recovery: '0s', rate: 1_000 };
+		const { verdict, history } = await run({ ...options, ...load });
+		const refused = [...history.operations()].filter(({ f, error }) => f === 'cas' && error?.startsWith('10164'));
+		expect(new Set(refused.map(({ type }) => type))).toEqual(new Set(['fail']));
+		expect(verdict.valid).toBe(true);
+	});
+
 	it('loses messages with the default settings', async () => {
 		const { verdict } = await run({ ...options, schedule, recoveryLimit: '5s', mutant: 'sync-interval-2m' });
 		expect(verdict.checkers['set-full']?.anomalies?.[0]).toMatchObject({ type: 'lost-element' });
