@@ -36,7 +36,7 @@ export function describeResult({
 	];
 	const words = result === 'invalid' && found.length > 0 ? found.join(', ') : (reason ?? '').split('\n', 1).join('');
 	const error = nondeterministic === true ? 'not deterministic' : 'could not run';
-	const name = result === 'error' ? error : knownBug === undefined ? result : 'invalid, a known bug';
+	const name = result === 'error' ? error : knownBug === undefined ? result : `${result}, a known bug`;
 	const cause = fault === undefined ? '' : `, after ${describeTriggeredFault(fault)}`;
 	return escapeControl(`${words === '' ? name : `${name}: ${words}`}${cause}`);
 }

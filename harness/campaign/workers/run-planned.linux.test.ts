@@ -6,7 +6,7 @@ import { registry as builtIn } from '../../../registry.ts';
 import { resolveOptions } from '../../controller/prepare/resolve-options.ts';
 import { versions } from '../../controller/store/versions.ts';
 import { repeat } from '../../generator/index.ts';
-import { asyncClient, defineSystem, findingKeysOf } from '../../model/index.ts';
+import { asyncClient, defineSystem, findingKeysOf, type KnownBug } from '../../model/index.ts';
 import { simulation } from '../../runtimes/index.ts';
 import { python, whyNoPython } from '../../runtimes/simulation/linux/fixtures/python.ts';
 import { repetitionOf, runPlanned } from './run-planned.ts';
@@ -63,5 +63,39 @@ describe('a finding in a Linux program', () => {
 	it('stays a finding if its folder cannot be written', async () => {
 		const run = await runPlanned(planned, { ...environment, out: '/dev/null/runs' });
 		expect(run).toMatchObject({ result: 'invalid', directory: null });
+	});
+});
+
+describe('a behavior to review', () => {
+	if (whyNoPython !== undefined) return it.skip(whyNoPython);
+
+	const slowRestart = `[ -e started ] && sleep 30; touch started; exec ${python} -m http.server 8080`;
+	const resultWith = (explains: KnownBug['explains']) => {
+		let next = 0;
+		const slow = defineSystem({
+			name: 'slow',
+			program: {
+				command: () => ['sh', '-c', slowRestart],
+				port: 8080,
+				knownBugs: [{ title: 'it starts slowly', link: 'https://example.com', explains }],
+			},
+			nodeCount: 1,
+			createClient: asyncClient(({ home, http }) => ({
+				invoke: () => http(home, 'HEAD', '/').then(() => ({ type: 'ok', value: next++ })),
+			})),
+			operations: () => repeat({ f: 'generate', value: null }),
+			check: [{ checker: 'unique-ids' }],
+		});
+		const own = { ...registry, systems: [slow] };
+		const test = { ...given, system: slow.name, nemeses: [], schedule: 'at 300ms crash n1 for 10ms' };
+		const options = resolveOptions(test, own, () => '1');
+		return runPlanned({ ...planned, options }, { ...environment, registry: own });
+	};
+
+	it('is the finding of a known bug that explains it, and otherwise its own', async () => {
+		const known = await resultWith(() => true);
+		expect([known.result, known.toReview]).toEqual(['unknown', undefined]);
+		expect(findingKeysOf(known)).toEqual([expect.stringContaining('it starts slowly')]);
+		expect(findingKeysOf(await resultWith(() => false))).toEqual([expect.stringContaining('recovery within')]);
 	});
 });

@@ -277,6 +277,8 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 	);
 	const toReview = reviewItemsOf(verdict);
 	const reason = toReview.length > 0 ? reviewReason(toReview) : undecided?.reason;
+	// A known bug leaves the user nothing to decide, and other runs may have the same behavior for another reason.
+	const isExplained = verdict.valid === 'unknown' && verdict.knownBug !== undefined;
 	const triedFaults = triedFaultsIn(run);
 	return {
 		result: resultOf(verdict.valid),
@@ -286,7 +288,7 @@ function judge(run: RunRecord, { registry }: RunEnvironment): Judgement {
 		traceHash: verdict.traceHash,
 		anomalies: anomaliesOf(verdict),
 		...(verdict.knownBug && { knownBug: verdict.knownBug }),
-		...(toReview.length > 0 && { toReview }),
+		...(toReview.length > 0 && !isExplained && { toReview }),
 		...(verdict.unsimulated && { unsimulated: verdict.unsimulated }),
 		...(run.assertions && { assertions: run.assertions }),
 		...(triedFaults.length > 0 && { triedFaults }),

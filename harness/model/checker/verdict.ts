@@ -193,7 +193,7 @@ export interface Verdict {
 	readonly checkers: { readonly [name: string]: CheckerResult };
 	/** If the run is not valid: the first logged error that ordinary operation does not have, and the most frequent one, as sentences. */
 	readonly loggedErrors?: readonly string[];
-	/** Set if known bugs of a built-in server explain all anomalies. */
+	/** Set if known bugs of a built-in server explain all anomalies or, without any, all behaviors to review. */
 	readonly knownBug?: KnownBugReference;
 	readonly millis: number;
 }

@@ -18,3 +18,17 @@ it.each([
 		knownBugOf(bugs, checkers, { workload: 'set', history: History.of([]), faults: [], logs: () => new Map() })?.title,
 	).toBe(title);
 });
+
+it.each([
+	[[], ['lost-write'], 'lost-write'],
+	[[], ['lost-write', 'no-progress'], undefined],
+	[['stale-value'], ['lost-write'], undefined],
+	[['failed-start'], ['no-progress'], 'failed-start'],
+])('explains the anomalies %j and the behaviors %j by the known bug %s', (found, suspected, title) => {
+	const anomalyOf = (type: string) => ({ type, message: '', operations: [] });
+	const toReview = suspected.map((type) => ({ behavior: type, anomaly: anomalyOf(type), reason: '', count: 1 }));
+	const checkers = { store: { valid: 'unknown' as const, anomalies: found.map(anomalyOf), toReview, millis: 0 } };
+	expect(
+		knownBugOf(bugs, checkers, { workload: 'set', history: History.of([]), faults: [], logs: () => new Map() })?.title,
+	).toBe(title);
+});

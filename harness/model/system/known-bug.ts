@@ -1,4 +1,4 @@
-import type { Anomaly, KnownBugReference, Verdict } from '../checker/verdict.ts';
+import { type Anomaly, type KnownBugReference, reviewItemsOf, type Verdict } from '../checker/verdict.ts';
 import type { FaultEvent } from '../fault/fault.ts';
 import type { History } from '../history/history.ts';
 import type { NodeId } from '../node/message.ts';
@@ -19,15 +19,18 @@ export interface BugEvidence {
 	logs(): ReadonlyMap<NodeId, readonly string[]>;
 }
 
-/** The bug that explains the first anomaly. Undefined if any anomaly has no explanation, so that a known bug hides no other one. */
+/**
+ * The bug that explains the first anomaly. Undefined if any anomaly has no explanation, so that a known bug hides no other one. In a run
+ * without anomalies, the same holds for the behaviors to review.
+ */
 export function knownBugOf(
 	bugs: readonly KnownBug[],
 	checkers: Verdict['checkers'],
 	run: BugEvidence,
 ): KnownBugReference | undefined {
-	const explanations = Object.values(checkers)
-		.flatMap(({ anomalies }) => anomalies)
-		.map((anomaly) => bugs.find((bug) => bug.explains(anomaly, run)));
+	const found = Object.values(checkers).flatMap(({ anomalies }) => anomalies);
+	const symptoms = found.length > 0 ? found : reviewItemsOf({ checkers }).map(({ anomaly }) => anomaly);
+	const explanations = symptoms.map((anomaly) => bugs.find((bug) => bug.explains(anomaly, run)));
 	const [first] = explanations;
 	return first === undefined || explanations.includes(undefined) ? undefined : { title: first.title, link: first.link };
 }
