@@ -1,5 +1,6 @@
 import type { DocumentedDelay, ServerContext, ServerProgram } from '../../../harness/model/index.ts';
 import { connect } from './connection.ts';
+import { rabbitmqBugs } from './known-bugs.ts';
 
 /** The secret that the brokers and their tools share. */
 export const cookie = 'faultline';
@@ -66,6 +67,7 @@ export const rabbitmqServer: ServerProgram = {
 	dataFolder: '/data',
 	// A restarted broker gives up if it cannot reach its last known peer: https://www.rabbitmq.com/docs/3.13/clustering#restarting
 	documentedExits: ['timeout_waiting_for_tables'],
+	knownBugs: rabbitmqBugs,
 	documentedDelays: [autoheal],
 	files: (context) => ({
 		[files.configuration]: `${settings(context).join('\n')}\n`,
