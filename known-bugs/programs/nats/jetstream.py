@@ -8,13 +8,13 @@ def serve(store, prefix="", settings=""):
     with open("conf", "w") as conf:
         conf.write(f"listen: 127.0.0.1:{port}\njetstream {{ store_dir: {store}, sync_interval: always }}\n{settings}")
     server, ask = start(f"{prefix} nats-server -c conf"), connect(port)
-    ask('CONNECT {"verbose":false}\r\nSUB in 1')
+    ask(f'CONNECT {{"verbose":false}}\r\nSUB in{port} 1')
 
     def request(subject, body):
         text = body if isinstance(body, str) else json.dumps(body)
-        line = ask(f"PUB {subject} in {len(text)}\r\n{text}")
+        line = ask(f"PUB {subject} in{port} {len(text)}\r\n{text}")
         while line.startswith("PING"):
             line = ask("PONG")
-        return json.loads(ask())
+        return json.loads(ask() or "null")
 
     return server, request

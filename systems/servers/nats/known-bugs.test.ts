@@ -43,3 +43,20 @@ it.each([
 		expect(natsBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
 	},
 );
+
+it.each([
+	['queue', ['0 messages up to 33', '7 messages up to 33'], 7, true],
+	['queue', ['7 messages up to 33', '0 messages up to 33'], 7, true],
+	['queue', ['0 messages up to 33', '7 messages up to 33'], 0, false],
+	['queue', ['0 messages up to 33', '7 messages up to 12'], 7, false],
+	['queue', ['3 messages up to 33', '7 messages up to 33'], 7, false],
+	['queue', ['0 messages up to 33', null], 7, false],
+	['set', ['0 messages up to 33', '7 messages up to 33'], 7, false],
+])('knows replicas of `%s` with %j after a start with %i messages: %s', (workload, values, restored, isKnown) => {
+	const details = { nodes: ['n1', 'n2'], key: 'jobs-explicit', values };
+	const anomaly = { type: 'diverged-replicas', message: '', operations: [], details };
+	const log = [`[INF]   Restored ${restored} messages for stream '$G > jobs-explicit' in 0s`];
+	const logs = () => new Map(details.nodes.map((node) => [node, log]));
+	const run = { workload, history: History.of([]), faults: [], logs };
+	expect(natsBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
+});

@@ -36,6 +36,11 @@ export const natsBugs: readonly KnownBug[] = [
 		explains: isOrphanedAfterUpdate,
 	},
 	{
+		title: 'replicas of a work queue keep acknowledged messages that the leader has removed at its start',
+		link: 'docs/bugs-found.md#bugs-of-replication',
+		explains: keepsAcknowledged,
+	},
+	{
 		title: 'a single server loses later messages in a power failure after a sync has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: lostAfterFailedSync(/\/msgs\/N\.blk$/),
@@ -61,6 +66,15 @@ function isOrphanedAfterUpdate({ type }: Anomaly, { faults, logs }: BugEvidence)
 		const log = (logs().get(node) ?? []).join('\n');
 		return log.includes(`Detected orphaned stream '$G > ${streamName}'`) && !log.includes('Snapshot corrupt');
 	});
+}
+
+/** Both replicas have got all messages. One is empty after the drain, and each has restarted with messages. */
+function keepsAcknowledged({ type, details = {} }: Anomaly, { workload, logs }: BugEvidence): boolean {
+	if (type !== 'diverged-replicas' || workload !== 'queue') return false;
+	const { key, nodes, values } = details as { key: string; nodes: readonly string[]; values: readonly unknown[] };
+	const [empty, other] = values.map(String).toSorted();
+	const isRestored = (line: string): boolean => /Restored [1-9]/.test(line) && line.includes(`'$G > ${key}'`);
+	return empty === other?.replace(/^\d+/, '0') && nodes.every((node) => logs().get(node)?.some(isRestored));
 }
 
 /** Each server has logged that it skips the stream. A cluster repairs it from any server that still has it. */
