@@ -5,7 +5,13 @@ import { run } from '../../../library/run.ts';
 
 describeWithEngine('ZooKeeper', () => {
 	it('is linearizable with a write before each read, while a server is cut off', async () => {
-		const schedule = 'at 2s cut n2 from others for 3s';
-		expectSurvived(await run({ system: 'zookeeper', runtime: 'docker', time: '8s', recovery: '5s', schedule }));
+		// A follower of Debian's 3.8.0 can diverge if it catches up under load (ZOOKEEPER-4394), so the cut lasts as long as the load.
+		const test = {
+			time: '8s',
+			schedule: 'at 2s cut n2 from others for 6s',
+			recovery: '5s',
+			recoveryLoad: 'off',
+		} as const;
+		expectSurvived(await run({ system: 'zookeeper', runtime: 'docker', ...test }));
 	});
 });
