@@ -14,7 +14,7 @@ const test = {
 	recovery: '10s',
 	operationTimeout: '5s',
 	nodes: 3,
-	seed: 2077,
+	seed: 2078,
 } as const;
 
 it('allows lock timeouts that stay frequent after a crash', async () => {

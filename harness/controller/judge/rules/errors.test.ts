@@ -827,8 +827,8 @@ describe('the run without faults is the standard', () => {
 	] as const)('for conflicts under load (--pace %s, seed %i, %d after a restart)', async (pace, seed, share, valid) => {
 		const conflicts = ({ idle, since, chance }: Request) =>
 			idle < 0.03 && chance(since === undefined ? 0.3 : share) && 'status 500';
-		const settings = { pace, seed, schedule: undefined, nemesis: 'crash-all', successMin: 0.2 };
-		expect(await verdictOf(conflicts, settings)).toMatchObject({ valid });
+		const { verdict } = await run({ system: failing(conflicts), pace, seed, nemesis: 'crash-all', successMin: 0.2 });
+		expect(verdict.valid).toBe(valid);
 	});
 
 	it('for standbys that refuse what the leader serves', async () => {
