@@ -60,3 +60,33 @@ it.each([
 	const run = { workload, history: History.of([]), faults: [], logs };
 	expect(natsBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
 });
+
+it.each([
+	['write', 'k1', 15, false, true],
+	['write', 'k1', 15, true, false],
+	['write', 'k1', 25, false, false],
+	['write', 'k2', 15, false, false],
+	['read', 'k1', 15, false, false],
+])('knows a backup from 10 to 20 with a %s of %s at %i, if it has k1 (%s): %s', (f, key, time, hasKey, isKnown) => {
+	const operations = [
+		{ f: 'write', key: 'k1', time: 0 },
+		{ f, key, time },
+	];
+	const history = History.of(
+		operations.flatMap((one) => (['invoke', 'ok'] as const).map((type) => ({ ...one, process: 0, type, value: 1 }))),
+	);
+	const event = { id: 0, nemesis: 'backup', fault: { kind: 'action', name: 'backup', nodes: ['n1'] } } as const;
+	const faults: FaultEvent[] = [
+		{ ...event, type: 'inject', time: 10 },
+		{ ...event, type: 'heal', time: 20 },
+	];
+	const anomaly = {
+		type: 'incomplete-backup',
+		message: '',
+		operations: [0],
+		at: { timeNanos: 10 },
+		details: { hasKey },
+	};
+	const run = { workload: 'register', history, faults, logs: () => new Map() };
+	expect(natsBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
+});

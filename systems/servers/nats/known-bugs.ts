@@ -41,6 +41,11 @@ export const natsBugs: readonly KnownBug[] = [
 		explains: keepsAcknowledged,
 	},
 	{
+		title: 'a backup lacks a subject whose message is replaced during the backup',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: isReplacedDuringBackup,
+	},
+	{
 		title: 'a single server loses later messages in a power failure after a sync has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: lostAfterFailedSync(/\/msgs\/N\.blk$/),
@@ -75,6 +80,17 @@ function keepsAcknowledged({ type, details = {} }: Anomaly, { workload, logs }: 
 	const [empty, other] = values.map(String).toSorted();
 	const isRestored = (line: string): boolean => /Restored [1-9]/.test(line) && line.includes(`'$G > ${key}'`);
 	return empty === other?.replace(/^\d+/, '0') && nodes.every((node) => logs().get(node)?.some(isRestored));
+}
+
+/** The backup has no value at all for the key, and the key was written while the backup ran. */
+function isReplacedDuringBackup({ type, operations, at, details }: Anomaly, { history, faults }: BugEvidence): boolean {
+	if (type !== 'incomplete-backup' || details?.['hasKey'] !== false || at === undefined) return false;
+	const { key } = history.operation(operations[0]!);
+	const backups = faults.filter(({ fault }) => fault.kind === 'action' && fault.name === 'backup');
+	const endedAt = backups.find((event) => event.type === 'heal' && event.time >= at.timeNanos)?.time ?? 0;
+	return [...history.operations()]
+		.filter((one) => one.key === key && one.f !== 'read' && one.type !== 'fail')
+		.some(({ invokedAt, completedAt }) => invokedAt <= endedAt && completedAt >= at.timeNanos);
 }
 
 /** Each server has logged that it skips the stream. A cluster repairs it from any server that still has it. */

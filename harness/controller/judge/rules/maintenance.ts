@@ -221,6 +221,8 @@ function judgeBackup(
 		message: `The backup ${which} lacks ${JSON.stringify(lost.value)}${where}, which had been acknowledged before.`,
 		meaning: 'A restored backup lacks a write that was acknowledged before the backup began.',
 		operations: [lost.operation.invoked],
+		at: { timeNanos: beganAt, node: nodes[0]! },
+		...(lost.key !== undefined && { details: { hasKey: Object.hasOwn(result.value, lost.key) } }),
 	});
 }
 
