@@ -36,6 +36,22 @@ it.each([
 	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
 });
 
+const led = 'Peer state changed: leading - broadcast';
+
+it.each([
+	['corrupt-storage', [mismatch, led], true],
+	['nonlinearizable', [mismatch, led], true],
+	['corrupt-storage', [led, mismatch, joined], false],
+	['failed-start', [mismatch, led], false],
+])('tells whether %s at n2 is the known gap, if n1 logs %j: %s', (type, lines, isKnown) => {
+	const faults = ['sync', 'power'].map(
+		(step, id): FaultEvent => ({ time: id, type: 'inject', id, nemesis: step, fault: faultsByName[step]! }),
+	);
+	const anomaly = { type, message: '', operations: [], details: { node: 'n2' } };
+	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', lines]]) };
+	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
+});
+
 const interrupted = 'java.lang.NullPointerException: Cannot read field "hdr" because "pif" is null';
 const repeated = 'Current zxid 8589934597 is <= 8589934781 for setData';
 

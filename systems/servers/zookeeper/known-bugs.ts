@@ -7,9 +7,11 @@ import {
 	type NodeId,
 } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
+import { losses } from '../shared/losses.ts';
 
 /** Version 3.9 refuses the gap, and 3.8 only logs that its tree has another digest. */
 const gap = /Committed proposal cached out of order|CRC check failed|expected digest is/;
+const leading = /Peer state changed: leading - broadcast/;
 
 export const zookeeperBugs: readonly KnownBug[] = [
 	{
@@ -57,15 +59,21 @@ function hasRepeatedTransactions(anomaly: Anomaly, { logs }: BugEvidence): boole
 	);
 }
 
-/** @param isCause gets the faults that have hit the node with the gap, and its log */
+/**
+ * A server with a gap that becomes the leader spreads its data to the others.
+ *
+ * @param isCause gets the faults that have hit the node with the gap, and its log
+ */
 function hasGapAfter(isCause: (faults: readonly Fault[], log: readonly string[]) => boolean): KnownBug['explains'] {
 	return (anomaly, { faults, logs }) => {
-		if (!['failed-start', 'node-crashed', 'corrupt-storage', 'diverged-replicas'].includes(anomaly.type)) return false;
+		const isOfData = ['corrupt-storage', 'diverged-replicas', ...losses].includes(anomaly.type);
+		if (!isOfData && !['failed-start', 'node-crashed'].includes(anomaly.type)) return false;
 		const injected = faults.filter(({ type }) => type === 'inject').map(({ fault }) => fault);
-		return nodesOf(anomaly).some((node) => {
+		return [...logs()].some(([node, log]) => {
 			const own = injected.filter((fault) => 'nodes' in fault && fault.nodes.includes(node));
-			const log = logs().get(node) ?? [];
-			return isCause(own, log) && log.some((line) => gap.test(line));
+			const gapAt = log.findIndex((line) => gap.test(line));
+			if (gapAt === -1 || !isCause(own, log)) return false;
+			return nodesOf(anomaly).includes(node) || (isOfData && log.slice(gapAt).some((line) => leading.test(line)));
 		});
 	};
 }
