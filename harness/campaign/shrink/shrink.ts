@@ -276,7 +276,7 @@ async function notReproducedError(
 		return new UsageError(
 			`The run does not reproduce \`${type}\` when its operations and faults are repeated individually. ` +
 				(changes === undefined
-					? 'Was it recorded with another version of Faultline, or of the system?'
+					? 'If `replay` reproduces it, it needs the timing of the whole run. Otherwise, Faultline or the system has changed'
 					: `Since the run, ${changes}`),
 		);
 	return new UsageError(
