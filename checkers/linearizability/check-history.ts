@@ -33,7 +33,7 @@ export interface CheckHistoryOptions {
 
 /** The time budget for explaining violations. It grows if the search took long and the timeout allows. */
 const explanationLimitMs = 3000;
-/** Only this many violations are explained. */
+/** Only this many violations are listed. */
 const explainedMax = 3;
 /** The maximum number of configurations in one search for a smaller witness. */
 const witnessSteps = 300_000;
@@ -95,17 +95,17 @@ function conclude(question: RemainingWork, solved: readonly SolvedPart[]): Check
 	const undecided = solved.filter(({ outcome }) => outcome !== 'ok' && outcome !== 'illegal');
 	const violations = refused.length + illegal.length;
 	const open = left.length - parts.length + undecided.length;
-	const anomalies = explainAll(
-		[
-			...refused.map((one) => (own: SolveLimits) => explainEvidence(history, one, model, own)),
-			...illegal.map((one) => (own: SolveLimits) => explainOne(history, one, model, own)),
-		],
-		limits,
-		started,
-	);
+	const explanations = [
+		...refused.map((one) => (own: SolveLimits) => explainEvidence(history, one, model, own)),
+		...illegal.map((one) => (own: SolveLimits) => explainOne(history, one, model, own)),
+	];
+	const anomalies = explainAll(explanations.slice(0, explainedMax), limits, started);
+	const omitted = () =>
+		explainAll(explanations.slice(explainedMax), { ...limits, deadline: Infinity }, performance.now());
 	return {
 		valid: violations > 0 ? false : open > 0 ? 'unknown' : true,
 		anomalies,
+		...(violations > explainedMax && { omitted }),
 		millis: performance.now() - started,
 		...(violations === 0 &&
 			open > 0 && { reason: undecided.length > 0 ? reasonOf(undecided, options) : `not decided: ${because}` }),
@@ -133,10 +133,9 @@ function explainAll(
 	// exceed the time limit a little.
 	const explanationMs = explanationLimitMs + 5 * (now - started);
 	const end = Math.max(now + 200, Math.min(limits.deadline, now + explanationMs));
-	const explained = explanations.slice(0, explainedMax);
-	return explained.map((explanation, i) => {
+	return explanations.map((explanation, i) => {
 		const left = Math.max(100, end - performance.now());
-		return explanation({ ...limits, deadline: performance.now() + left / (explained.length - i) });
+		return explanation({ ...limits, deadline: performance.now() + left / (explanations.length - i) });
 	});
 }
 

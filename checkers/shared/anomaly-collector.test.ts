@@ -16,5 +16,8 @@ test('lists the first anomalies of each type, and counts all of them', () => {
 		...Array.from({ length: 10 }, (_, i) => `Lost ${i}.`),
 		'Stale.',
 	]);
+	expect(verdict.omitted?.().map(({ operations }) => operations[0])).toEqual(
+		Array.from({ length: 446 }, (_, i) => i + 10),
+	);
 	expect(collector.counts).toEqual({ lost: 456, stale: 1 });
 });

@@ -6,6 +6,7 @@ const listedMax = 10;
 /** Anomalies by type. A broken system can have millions of them, so the first of each type are listed, and all are counted. */
 export class AnomalyCollector {
 	readonly #byType = new Map<string, { count: number; readonly listed: Anomaly[] }>();
+	readonly #omitted: (() => Anomaly)[] = [];
 
 	static of(anomalies: readonly Anomaly[]): AnomalyCollector {
 		const collector = new AnomalyCollector();
@@ -13,7 +14,7 @@ export class AnomalyCollector {
 		return collector;
 	}
 
-	/** @param describe makes the anomaly, if it is listed */
+	/** @param describe makes the anomaly. If it is not listed, the call comes after the check, or never */
 	add(type: string, describe: () => Omit<Anomaly, 'type'>): void {
 		let found = this.#byType.get(type);
 		if (found === undefined) {
@@ -22,6 +23,7 @@ export class AnomalyCollector {
 		}
 		found.count++;
 		if (found.listed.length < listedMax) found.listed.push({ type, ...describe() });
+		else this.#omitted.push(() => ({ type, ...describe() }));
 	}
 
 	/** Adds an anomaly for each item, all of one type. */
@@ -34,6 +36,11 @@ export class AnomalyCollector {
 	/** The listed anomalies. */
 	get anomalies(): readonly Anomaly[] {
 		return [...this.#byType.values()].flatMap(({ listed }) => listed);
+	}
+
+	/** Makes the anomalies that are not listed. */
+	omitted(): readonly Anomaly[] {
+		return this.#omitted.map((describe) => describe());
 	}
 
 	/** The number of anomalies of each type. */

@@ -9,9 +9,11 @@ import type { AnomalyCollector } from './anomaly-collector.ts';
 export function verdictOf(
 	collector: AnomalyCollector,
 	unknown: string | undefined,
-): Pick<CheckerResult, 'valid' | 'reason' | 'anomalies' | 'anomalyCount'> {
+): Pick<CheckerResult, 'valid' | 'reason' | 'anomalies' | 'anomalyCount' | 'omitted'> {
 	const { anomalies, count } = collector;
-	if (count > 0) return { valid: false, anomalies, ...(count > anomalies.length && { anomalyCount: count }) };
+	if (count > anomalies.length)
+		return { valid: false, anomalies, anomalyCount: count, omitted: () => collector.omitted() };
+	if (count > 0) return { valid: false, anomalies };
 	if (unknown === undefined) return { valid: true, anomalies };
 	return { valid: 'unknown', reason: unknown, anomalies };
 }

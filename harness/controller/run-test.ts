@@ -2,6 +2,7 @@ import { nameAnsweringNodes } from '../explain/nodes/answering-nodes.ts';
 import { firstFailureOf, type StorySetup } from '../explain/subject.ts';
 import { storyOf } from '../explain/tell-story.ts';
 import {
+	type CheckerResult,
 	contactsOf,
 	hasFailure,
 	knownBugOf,
@@ -208,15 +209,24 @@ function verdictOf(run: RecordedRun, checkers: Results, startedAt: number): Verd
 		...('idle' in end && end.faultsEndedAt !== undefined && { faultsEndedAt: end.faultsEndedAt }),
 		...('idle' in end && end.idle.length > 0 && { nemesesWithoutTarget: end.idle }),
 		...(unsimulated.length > 0 && { unsimulated }),
-		checkers,
+		checkers: mapResults(checkers, ({ omitted: _, ...listed }) => listed),
 		...(knownBug && { knownBug }),
 		millis: Math.round(performance.now() - startedAt),
 	};
 }
 
-function knownBugIn({ test, history, faults, logs }: RecordedRun, checkers: Results): Verdict['knownBug'] {
+/** The anomalies that a checker has omitted may have another cause. They are expensive, so they come last. */
+function knownBugIn({ test, history, faults, logs, trace }: RecordedRun, checkers: Results): Verdict['knownBug'] {
 	const bugs = serversOf(test.program).flatMap(({ knownBugs = [] }) => knownBugs);
-	return knownBugOf(bugs, checkers, { workload: test.options.workload, history, faults, logs });
+	const evidence = { workload: test.options.workload, history, faults, logs };
+	const bug = knownBugOf(bugs, checkers, evidence);
+	if (bug === undefined || Object.values(checkers).every(({ omitted }) => omitted === undefined)) return bug;
+	const others = mapResults(checkers, (result) => ({ ...result, anomalies: result.omitted?.() ?? [] }));
+	return knownBugOf(bugs, nameAnsweringNodes(others, history, trace), evidence) && bug;
+}
+
+function mapResults(results: Results, map: (result: CheckerResult) => CheckerResult): Results {
+	return Object.fromEntries(Object.entries(results).map(([name, result]) => [name, map(result)]));
 }
 
 function recordOf(run: RecordedRun, verdict: Verdict, { versions, callOf }: RunEnvironment): RunRecord {

@@ -127,12 +127,13 @@ function resultOf(findings: readonly DecidedFinding[]): CheckerResult {
 	const remarks = new Set(notes.flatMap(({ remark }) => remark ?? []));
 	if (validity === false && undecided !== undefined) remarks.add(`Not part of the verdict: ${undecided}`);
 	const checked = notes.find((note) => note.checked !== undefined)?.checked;
-	const { millis = 0, anomalyCount, unconfirmed, coverage, statistics } = checked ?? {};
-	const isWhole = anomalyCount !== undefined && checked!.anomalies.every((anomaly) => anomalies.includes(anomaly));
+	const { millis = 0, anomalyCount, omitted, unconfirmed, coverage, statistics } = checked ?? {};
+	const isWhole = checked?.anomalies.every((anomaly) => anomalies.includes(anomaly));
 	return {
 		valid: validity,
 		anomalies,
-		...(isWhole && { anomalyCount: anomalyCount - checked!.anomalies.length + anomalies.length }),
+		...(isWhole && anomalyCount && { anomalyCount: anomalyCount - checked!.anomalies.length + anomalies.length }),
+		...(isWhole && omitted && { omitted }),
 		...(validity === 'unknown' && { reason: undecided ?? reviewReason(items) }),
 		...(items.length > 0 && { toReview: items }),
 		...(unconfirmed && { unconfirmed }),

@@ -86,6 +86,8 @@ export interface CheckerResult {
 	readonly anomalies: readonly Anomaly[];
 	/** The number of anomalies, if there are more than the listed ones. */
 	readonly anomalyCount?: number;
+	/** Makes the anomalies that are not listed, which may take long. The verdict of a run does not have it. */
+	readonly omitted?: () => readonly Anomaly[];
 	/** A checker does not count these in `valid`. The judge does, after it has applied `allow` and `forbid`. */
 	readonly toReview?: readonly ReviewItem[];
 	/** Anomalies by learned rules that still need a control run. The result is `unknown` until the checker gets one. */
