@@ -14,6 +14,10 @@ interface End {
 	next: number;
 	/** The same without its FIN, which may overtake data. */
 	dataEnd: number;
+	/** All its bytes below this sequence number have come. */
+	completeUpTo: number;
+	/** The packets that have overtaken others, as ranges of sequence numbers. */
+	early: (readonly [from: number, to: number])[];
 	window: number;
 	hasClosed: boolean;
 }
@@ -28,8 +32,8 @@ export class Flow {
 	readonly #insert: InsertPacket;
 
 	constructor(src: string, dest: string, syn: Packet, insert: InsertPacket) {
-		this.client = { machine: src, address: syn.from, next: syn.seq + 1, dataEnd: 0, window: 0, hasClosed: false };
-		this.server = { machine: dest, address: syn.to, next: 0, dataEnd: 0, window: 0, hasClosed: false };
+		this.client = endOf(src, syn.from, syn.seq + 1);
+		this.server = endOf(dest, syn.to, 0);
 		this.firstSeq = syn.seq;
 		this.answeredUpTo = syn.seq + 1;
 		this.#insert = insert;
@@ -53,6 +57,8 @@ export class Flow {
 		const after = packet.seq + lengthOf(packet);
 		end.next = Math.max(end.next, after);
 		if (packet.kind === 'data') end.dataEnd = Math.max(end.dataEnd, after);
+		if (packet.kind === 'syn-ack') end.completeUpTo = Math.max(end.completeUpTo, after);
+		if (packet.kind === 'data') noteRange(end, packet.seq, after);
 		end.window = packet.window;
 		end.hasClosed ||= packet.kind === 'fin';
 	}
@@ -71,6 +77,17 @@ export class Flow {
 		const header = { from: from.address, to: to.address, seq: seq ?? from.next, ack: to.next, window: from.window };
 		this.resend({ type, kind, ...header, ...payload });
 	}
+}
+
+function endOf(machine: string, address: string, next: number): End {
+	return { machine, address, next, dataEnd: 0, completeUpTo: next, early: [], window: 0, hasClosed: false };
+}
+
+function noteRange(end: End, from: number, to: number): void {
+	end.early.push([from, to]);
+	end.early.sort(([a], [b]) => b - a);
+	while (end.early.length > 0 && end.early.at(-1)![0] <= end.completeUpTo)
+		end.completeUpTo = Math.max(end.completeUpTo, end.early.pop()![1]);
 }
 
 /** The sequence numbers that a packet takes up. */

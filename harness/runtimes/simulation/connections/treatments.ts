@@ -119,12 +119,19 @@ function holdBack(first: Packet, { flow, hit }: TreatmentContext): void {
 	});
 }
 
-/** Passes on the start of a packet, and closes the connection as a proxy does that has lost the sender. Half of the cuts are near the end. */
+/**
+ * Passes on the start of a packet, and closes the connection as a proxy does that has lost the sender. Half of the cuts are near the end.
+ * If earlier data is missing, the cut is there: nobody sends it again, so the receiver would never get to the FIN.
+ */
 function truncate(packet: Packet, context: TreatmentContext): void {
 	const { flow, random } = context;
 	const bytes = bytesOf(packet);
 	const length = random.integer(random.chance(1 / 2) ? Math.floor(bytes.length * 0.9) : 0, bytes.length - 1);
-	closeAfter(flow.senderOf(packet) === 'client' ? 'server' : 'client', packet.seq, bytes.subarray(0, length), context);
+	const sender = flow.senderOf(packet);
+	const receiver = sender === 'client' ? 'server' : 'client';
+	const { completeUpTo } = flow[sender];
+	if (completeUpTo < packet.seq) closeAfter(receiver, completeUpTo, new Uint8Array(), context);
+	else closeAfter(receiver, packet.seq, bytes.subarray(0, length), context);
 }
 
 /** Splits the request, and then the start of its answer. */
