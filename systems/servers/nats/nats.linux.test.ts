@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { fromFunction, limit } from '../../../harness/generator/index.ts';
 import { describeInSimulation } from '../../../harness/runtimes/fixtures/installed-server.ts';
 import { run } from '../../../library/run.ts';
 import { nats } from './index.ts';
@@ -20,6 +21,18 @@ describeInSimulation(nats, () => {
 		const refused = [...history.operations()].filter(({ f, error }) => f === 'cas' && error?.startsWith('10164'));
 		expect(new Set(refused.map(({ type }) => type))).toEqual(new Set(['fail']));
 		expect(verdict.valid).toBe(true);
+	});
+
+	it('drains a queue that has one value twice', async () => {
+		const operations = () =>
+			limit(
+				2,
+				fromFunction(() => ({ f: 'enqueue', value: 7 })),
+			);
+		const workloads = nats.workloads.map((workload) => ({ ...workload, operations, checkers: [] }));
+		const system = { ...nats, workloads };
+		const { history } = await run({ ...options, system, workload: 'queue', nemesis: 'none', time: '1s' });
+		expect([...history.operations()].find(({ f }) => f === 'drain')).toMatchObject({ type: 'ok', output: [7, 7] });
 	});
 
 	it('loses messages with the default settings', async () => {

@@ -77,20 +77,20 @@ export class WorkQueue {
 	 */
 	async drain(isLate: () => boolean): Promise<readonly number[]> {
 		const manager = await this.#manager();
-		/** Keyed by value, because a message is redelivered if the drain takes too long. */
-		const taken = new Map<number, Msg>();
+		/** Keyed by sequence number. A message is redelivered if the drain takes too long, and probes enqueue a value again. */
+		const taken = new Map<string, Msg>();
 		for (;;) {
 			// If a request times out, the consumer's state tells whether it took a message.
 			const messages = await Promise.all(Array.from({ length: drainersAtOnce }, () => this.#next().catch(() => null)));
 			const found = messages.filter((message) => message !== null);
-			for (const message of found) taken.set(message.json(), message);
+			for (const message of found) taken.set(sequenceOf(message), message);
 			if (found.length === 0 && (await this.#isEmptyExcept(taken.size, manager))) break;
 			if (isLate()) throw new Error(`the queue was not empty in time: ${await this.#describe(manager)}`);
 			if (found.length === 0) await new Promise((resolve) => setTimeout(resolve, pauseMs));
 		}
 		// If an acknowledgement is lost, the message is redelivered.
 		for (const message of taken.values()) message.respond('+ACK');
-		return [...taken.keys()];
+		return [...taken.values()].map((message) => message.json());
 	}
 
 	/**
@@ -123,4 +123,13 @@ export class WorkQueue {
 	#manager(): Promise<JetStreamManager> {
 		return this.#connection.jetstreamManager({ checkAPI: false, timeout: this.#timeoutMs });
 	}
+}
+
+/**
+ * The place of a message in its stream, from the subject for its acknowledgement. The later form of that subject has a domain and an
+ * account too: https://github.com/nats-io/nats-architecture-and-design/blob/main/adr/ADR-15.md.
+ */
+function sequenceOf({ reply }: Msg): string {
+	const tokens = reply!.split('.');
+	return tokens[tokens.length === 9 ? 5 : 7]!;
 }
