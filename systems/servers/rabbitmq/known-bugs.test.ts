@@ -19,3 +19,17 @@ it.each([
 	const run = { workload: 'queue', history: History.of([]), faults: [], logs: () => new Map([['n1', lines]]) };
 	expect(rabbitmqBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
 });
+
+const repaired = 'dets: file "/data/coordination/meta.dets" not properly closed, repairing ...';
+const refused = (file: string): string => `{badmatch,{error,{not_a_dets_file,"/data/coordination/${file}"}}}`;
+
+it.each([
+	[[repaired, refused('meta.dets')], true],
+	[[repaired, refused('names.dets')], false],
+	[[refused('meta.dets')], false],
+	[[repaired], false],
+])('knows a failed start with the log %j: %s', (lines, isKnown) => {
+	const anomaly = { type: 'failed-start', message: '', operations: [], at: { timeNanos: 0, node: 'n1' } };
+	const run = { workload: 'queue', history: History.of([]), faults: [], logs: () => new Map([['n1', lines]]) };
+	expect(rabbitmqBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
+});

@@ -1,5 +1,6 @@
 import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
 import { timeOfLine } from '../../../harness/model/support/log-excerpt.ts';
+import { failedStartWith } from '../shared/failed-start.ts';
 
 /** The boot looks this often whether it has finished (`rabbit_boot_state:wait_for`). */
 const bootPollNanos = 200e6;
@@ -9,6 +10,11 @@ export const rabbitmqBugs: readonly KnownBug[] = [
 		title: 'a broker stays down if autoheal restarts it right after its boot',
 		link: 'docs/bugs-found.md#bugs-of-replication',
 		explains: isDownAfterAutoheal,
+	},
+	{
+		title: 'a broker never starts again after a power failure, because it has not synced a repaired DETS file',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: failedStartWith(/meta\.dets" not properly closed, repairing/, /not_a_dets_file,\s*"[^"]*\/meta\.dets/),
 	},
 ];
 
