@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 import { type FaultEvent, History } from '../../../harness/model/index.ts';
 import { mariadbBugs } from './known-bugs.ts';
 
-const errorAt = (target: string): FaultEvent['fault'] => ({
+const errorAt = (target: string, call: 'allocate' | 'write' = 'write'): FaultEvent['fault'] => ({
 	kind: 'syscall-error',
 	nodes: ['n1'],
 	error: 'EIO',
-	at: { phase: 'serving', call: 'write', target, occurrence: 1 },
+	at: { phase: 'serving', call, target, occurrence: 1 },
 });
 const power = { kind: 'crash', nodes: ['n1'], unsynced: 'lost' } as const;
 const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuringSync'>>> = {
@@ -14,6 +14,7 @@ const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuri
 	'power during a sync of pages': { fault: power, lostDuringSync: ['ibdata1#11'] },
 	'power during a sync of the log': { fault: power, lostDuringSync: ['ib_logfile0#12'] },
 	'an error of InnoDB': { fault: errorAt('server/ibdataN') },
+	'a failed allocation': { fault: errorAt('server/test/items.ibd', 'allocate') },
 	'an error of Aria': { fault: errorAt('server/aria_log_control') },
 	optimize: { fault: { kind: 'action', name: 'optimize', nodes: ['n1'] } },
 	kill: { fault: { kind: 'crash', nodes: ['n1'] } },
@@ -29,6 +30,7 @@ it.each([
 	['power during a sync of pages', [corrupt], 'a checkpoint'],
 	['power during a sync of pages', [], undefined],
 	['an error of Aria, power during a sync of pages', [corrupt], 'a checkpoint'],
+	['a failed allocation, power during a sync of pages', [corrupt], 'a checkpoint'],
 	['an error of InnoDB, power during a sync of pages', [corrupt], undefined],
 	['power during a sync of the log', [corrupt], undefined],
 	['kill', [corrupt], undefined],

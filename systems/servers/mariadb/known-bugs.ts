@@ -58,13 +58,10 @@ function hasLostRenames(anomaly: Anomaly, run: BugEvidence): boolean {
 	return rebuild !== -1 && faults.slice(rebuild).some(isPowerFailure) && lacksName(anomaly, run);
 }
 
-/** An error that was injected into a file of InnoDB would be another cause. */
+/** An error that was injected into a file of InnoDB would be another cause, unless it has only kept the file from growing. */
 function isCorruptAfterCheckpoint(anomaly: Anomaly, run: BugEvidence): boolean {
-	if (
-		run.faults.some(
-			({ fault }) => fault.kind === 'syscall-error' && /\/ib(data|_logfile)N$|\.ibd$/.test(fault.at.target),
-		)
-	)
+	const failedCalls = run.faults.flatMap(({ fault }) => (fault.kind === 'syscall-error' ? fault.at : []));
+	if (failedCalls.some(({ call, target }) => call !== 'allocate' && /\/ib(data|_logfile)N$|\.ibd$/.test(target)))
 		return false;
 	const files = run.faults.flatMap(({ lostDuringSync = [] }) => lostDuringSync);
 	const isCorrupt = failedStartWith(/InnoDB: .*(is corrupted|Data structure corruption|Assertion failure)/);
