@@ -29,8 +29,11 @@ describeInSimulation(nats, () => {
 		]);
 	});
 
-	it('does not compare a damaged replica whose Raft node it has not started', async () => {
-		const system = damagedAtStart(nats, 'n3', 'truncate -c -s -1 /data/jetstream/*SYS/_js_/S-*/snapshots/snap.*');
+	it.each([
+		['whose Raft node it has not started', '*SYS/_js_/S-*/snapshots/snap.*'],
+		['that it has not created', '*SYS/_js_/S-*/snapshots/snap.* *G/streams/store/meta.inf'],
+	])('does not compare a damaged replica %s', async (_, files) => {
+		const system = damagedAtStart(nats, 'n3', `cd /data/jetstream && truncate -c -s -1 ${files}`);
 		const schedule = 'at 500ms disk-truncate n3 for 100ms; at 1500ms stop n3 for 100ms';
 		const { verdict } = await run({ ...options, system, schedule, time: '2s', recovery: '12s', rate: 10 });
 		expect(verdict.checkers['replicas']).toMatchObject({ valid: true, remark: expect.stringContaining('n3 refused') });

@@ -1,29 +1,48 @@
-import type { ReplicaData } from '../../../harness/model/index.ts';
+import type { ActionContext, NodeId, ReplicaData } from '../../../harness/model/index.ts';
 import { monitoringPort } from './program.ts';
 
+interface Stream {
+	readonly name: string;
+	readonly cluster?: { readonly replicas?: readonly object[] };
+	readonly state: { readonly messages: number; readonly last_seq: number };
+}
+
 interface Report {
-	readonly account_details?: readonly {
-		readonly stream_detail?: readonly {
-			readonly name: string;
-			readonly cluster?: { readonly replicas?: readonly object[] };
-			readonly state: { readonly messages: number; readonly last_seq: number };
-		}[];
-	}[];
+	readonly account_details?: readonly { readonly stream_detail?: readonly Stream[] }[];
 }
 
 /**
  * The state of a server's own copy of each stream: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring#jetstream-information-jsz.
  * The last sequence number is no position, because a deletion does not change it. A server does not start the Raft node of a stream whose
- * snapshot is corrupt: https://github.com/nats-io/nats-server/releases/tag/v2.14.0.
+ * snapshot is corrupt: https://github.com/nats-io/nats-server/releases/tag/v2.14.0. If its metadata is corrupt too, it lacks the stream.
  */
 export const natsReplicas: ReplicaData = {
-	async read({ http, node }) {
-		const { status, json } = await http(node, 'GET', '/jsz?streams=true', undefined, { port: monitoringPort });
-		if (status !== 200) throw new Error(`/jsz has the status ${status}`);
-		const streams = (json() as Report).account_details?.flatMap(({ stream_detail = [] }) => stream_detail) ?? [];
+	async read(context) {
+		const streams = await streamsOn(context.node, context);
 		const stopped = streams.find(({ cluster }) => cluster !== undefined && cluster.replicas === undefined);
 		if (stopped !== undefined) throw new Error(`it runs no Raft node for the stream ${stopped.name}`);
+		if ((await lacksStream(streams, context)) && (await hasRefusedSnapshot(context)))
+			throw new Error('it has refused the corrupt snapshot of a stream');
 		const entries = streams.map(({ name, state }) => [name, `${state.messages} messages up to ${state.last_seq}`]);
 		return { data: Object.fromEntries(entries) };
 	},
 };
+
+async function streamsOn(node: NodeId, { http }: ActionContext): Promise<readonly Stream[]> {
+	const { status, json } = await http(node, 'GET', '/jsz?streams=true', undefined, { port: monitoringPort });
+	if (status !== 200) throw new Error(`/jsz has the status ${status}`);
+	return (json() as Report).account_details?.flatMap(({ stream_detail = [] }) => stream_detail) ?? [];
+}
+
+async function lacksStream(own: readonly Stream[], context: ActionContext): Promise<boolean> {
+	const others = context.nodes.filter((node) => node !== context.node);
+	const streams = await Promise.all(others.map((node) => streamsOn(node, context).catch(() => [])));
+	return streams.flat().some(({ name }) => !own.some((stream) => stream.name === name));
+}
+
+/** A health check makes version 2.10 restart its broken streams, so a server that has all streams is not asked. */
+async function hasRefusedSnapshot({ http, node }: ActionContext): Promise<boolean> {
+	const { json } = await http(node, 'GET', '/healthz?details=true', undefined, { port: monitoringPort });
+	const { errors = [] } = json() as { readonly errors?: readonly { readonly error?: string }[] };
+	return errors.some(({ error }) => error?.includes('raft: snapshot corrupt'));
+}
