@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type FaultEvent, History } from '../../../harness/model/index.ts';
 import { mariadbBugs } from './known-bugs.ts';
 
-const errorAt = (target: string, call: 'allocate' | 'write' = 'write'): FaultEvent['fault'] => ({
+const errorAt = (target: string, call: 'allocate' | 'sync' | 'write' = 'write'): FaultEvent['fault'] => ({
 	kind: 'syscall-error',
 	nodes: ['n1'],
 	error: 'EIO',
@@ -15,6 +15,7 @@ const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuri
 	'power during a sync of the log': { fault: power, lostDuringSync: ['ib_logfile0#12'] },
 	'an error of InnoDB': { fault: errorAt('server/ibdataN') },
 	'a failed allocation': { fault: errorAt('server/test/items.ibd', 'allocate') },
+	'a failed sync of the log': { fault: errorAt('server/ib_logfileN', 'sync') },
 	'an error of Aria': { fault: errorAt('server/aria_log_control') },
 	optimize: { fault: { kind: 'action', name: 'optimize', nodes: ['n1'] } },
 	kill: { fault: { kind: 'crash', nodes: ['n1'] } },
@@ -24,6 +25,8 @@ const mismatch = 'Table test/items contains 3 user defined columns in InnoDB, bu
 const failedRename = "InnoDB: Full disk prevents renaming file './test/items.ibd' to './test/#sql-alter-55e-7.ibd'";
 const missingFile = 'InnoDB: Tablespace 8 was not found at ./test/items.ibd.';
 const missingName = 'InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY before FILE_CHECKPOINT for tablespace 6';
+const shortLog =
+	'InnoDB: The log was only scanned up to 57195, while the current LSN at the time of the latest checkpoint';
 
 it.each([
 	['power', [corrupt], undefined],
@@ -38,6 +41,9 @@ it.each([
 	['kill', [mismatch], undefined],
 	['kill', [failedRename, missingFile], 'a rename has failed'],
 	['kill', [missingFile], undefined],
+	['a failed sync of the log, kill, power', [shortLog], 'a sync of its log has failed'],
+	['power, a failed sync of the log, kill', [shortLog], undefined],
+	['a failed sync of the log, kill, power', [], undefined],
 	['optimize, power', [missingName], 'undone the renames'],
 	['optimize, kill', [missingName], undefined],
 	['power, optimize', [missingName], undefined],

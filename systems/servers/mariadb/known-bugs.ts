@@ -1,7 +1,7 @@
 import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
 import { isPowerFailure } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
-import { lostAfterFailedSync } from '../shared/failed-sync.ts';
+import { lostAfterFailedSync, periodsAfterFailedSync } from '../shared/failed-sync.ts';
 import { hasReadBeforeLog } from './early-read.ts';
 
 export const mariadbBugs: readonly KnownBug[] = [
@@ -18,7 +18,7 @@ export const mariadbBugs: readonly KnownBug[] = [
 	{
 		title: 'the server loses later commits in a power failure after a sync of its log has failed',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
-		explains: lostAfterFailedSync(/\/ib_logfileN$/),
+		explains: hasGapInLog,
 	},
 	{
 		title: 'a checkpoint drops the log of a page that was written during a sync of its file',
@@ -41,6 +41,14 @@ export const mariadbBugs: readonly KnownBug[] = [
 		explains: hasReadBeforeLog,
 	},
 ];
+
+/** The recovery ends at the gap. It refuses to start if a checkpoint shows that the log was longer. */
+function hasGapInLog(anomaly: Anomaly, run: BugEvidence): boolean {
+	const log = /\/ib_logfileN$/;
+	const endsEarly = failedStartWith(/InnoDB: The log was only scanned up to/);
+	if (endsEarly(anomaly, run)) return periodsAfterFailedSync(log, run.faults).length > 0;
+	return lostAfterFailedSync(log)(anomaly, run);
+}
 
 function lacksFileAfterRollback({ type }: Anomaly, { logs }: BugEvidence): boolean {
 	const signs = [

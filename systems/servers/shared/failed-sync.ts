@@ -1,4 +1,4 @@
-import type { KnownBug } from '../../../harness/model/index.ts';
+import type { FaultEvent, KnownBug } from '../../../harness/model/index.ts';
 import { isPowerFailure } from '../../../harness/model/index.ts';
 import { losses } from './losses.ts';
 
@@ -9,17 +9,26 @@ import { losses } from './losses.ts';
 export function lostAfterFailedSync(file: RegExp): KnownBug['explains'] {
 	return ({ type, operations }, { history, faults, logs }) => {
 		if (!losses.includes(type) || logs().size !== 1) return false;
-		const injected = faults.filter((event) => event.type === 'inject');
-		const failedSyncs = injected.filter(
-			({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'sync' && file.test(fault.at.target),
-		);
-		const powerFailures = injected.filter(({ fault }) => isPowerFailure(fault));
 		const involved = operations.map((index) => history.operation(index));
-		return failedSyncs.some(({ time: from }) => {
-			const to = powerFailures.find(({ time }) => time > from)?.time;
-			if (to === undefined) return false;
+		return periodsAfterFailedSync(file, faults).some(({ from, to }) => {
 			const hasLostOne = involved.some(({ invokedAt, completedAt }) => completedAt >= from && invokedAt <= to);
 			return hasLostOne && involved.some(({ invokedAt }) => invokedAt > to);
 		});
 	};
+}
+
+/** The times from each failed sync of a file until the next power failure, in nanoseconds. */
+export function periodsAfterFailedSync(
+	file: RegExp,
+	faults: readonly FaultEvent[],
+): readonly { from: number; to: number }[] {
+	const injected = faults.filter((event) => event.type === 'inject');
+	const failedSyncs = injected.filter(
+		({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'sync' && file.test(fault.at.target),
+	);
+	const powerFailures = injected.filter(({ fault }) => isPowerFailure(fault));
+	return failedSyncs.flatMap(({ time: from }) => {
+		const to = powerFailures.find(({ time }) => time > from)?.time;
+		return to === undefined ? [] : { from, to };
+	});
 }
