@@ -54,11 +54,15 @@ it.each([
 
 const interrupted = 'java.lang.NullPointerException: Cannot read field "hdr" because "pif" is null';
 const repeated = 'Current zxid 8589934597 is <= 8589934781 for setData';
+const mismatchAt = (zxid: number): string =>
+	`First digest mismatch on txn: 72057659617378306,5,${zxid},1767225601058,5`;
 
 it.each([
 	['n3', [interrupted, repeated], true],
 	['n3', [interrupted], false],
 	['n3', [repeated], false],
+	['n3', [repeated, mismatchAt(8589934597)], true],
+	['n3', [repeated, mismatchAt(8589934590)], false],
 	['n1', [interrupted, repeated], false],
 ])('tells whether a stale read at %s is the known repetition, if n3 logs %j: %s', (node, lines, isKnown) => {
 	const anomaly = { type: 'nonlinearizable', message: '', operations: [0], answeredBy: { 0: { node } } };

@@ -41,22 +41,23 @@ export const zookeeperBugs: readonly KnownBug[] = [
 		),
 	},
 	{
-		title: 'a follower logs transactions twice after a commit has interrupted its synchronization',
+		title: 'a follower logs transactions twice after its synchronization was interrupted',
 		link: 'https://github.com/apache/zookeeper/pull/2152',
 		explains: hasRepeatedTransactions,
 	},
 ];
 
-/** The follower goes back to the election with the transactions in its log, but not in its tree, and gets them again. */
+/**
+ * The follower goes back to the election with the transactions in its log, but not in its tree, and gets them again. A commit interrupts
+ * it with an exception. After a lost connection, the evidence is that the first wrong digest is that of a repeated transaction.
+ */
 function hasRepeatedTransactions(anomaly: Anomaly, { logs }: BugEvidence): boolean {
-	const signs = [/NullPointerException: .*"pif" is null/, /Current zxid \d+ is <= \d+/];
-	return nodesOf(anomaly).some((node) =>
-		signs.every((sign) =>
-			logs()
-				.get(node)
-				?.some((line) => sign.test(line)),
-		),
-	);
+	return nodesOf(anomaly).some((node) => {
+		const log = (logs().get(node) ?? []).join('\n');
+		if (/NullPointerException: .*"pif" is null/.test(log)) return /Current zxid \d+ is <= /.test(log);
+		const [, zxid] = /First digest mismatch on txn: -?\d+,-?\d+,(\d+),/.exec(log) ?? [];
+		return zxid !== undefined && log.includes(`Current zxid ${zxid} is <= `);
+	});
 }
 
 /**
