@@ -21,19 +21,23 @@ interface Case {
 	readonly logs: readonly (readonly string[])[];
 }
 
-function levelOf({ behavior, faultAt, periods, logs }: Case, isWait: boolean): string {
+function runOf({ faultAt, logs }: Case): Parameters<typeof unlessDocumented>[1] {
 	const program: ServerProgram = { kind: 'server', port: 1, documentedDelays: [delay] };
-	const run = {
+	return {
 		test: { program, expectedRecoveryMs: 10_000 },
 		faults: [{ time: faultAt * 1e9 }],
 		logs: () => new Map(logs.map((lines, i) => [`n${i + 1}`, lines])),
 	};
+}
+
+function levelOf(one: Case, isWait: boolean): string {
+	const { behavior, periods } = one;
 	const finding = {
 		...toReview('replicas', { behavior, reason: '', anomaly: { type: 'late-work', message: '', operations: [] } }),
 		...(isWait && { late: { subject: 'replicas', unmetMs: 0 } }),
 		periods: periods.map(([from, to]) => ({ from: from * 1e9, to: to * 1e9 })),
 	};
-	return unlessDocumented(finding, run).level;
+	return unlessDocumented(finding, runOf(one)).level;
 }
 
 const wait: Case = { behavior: 'replicas within 95s', faultAt: 5, periods: [[8, 70]], logs: [[connecting, timedOut]] };
@@ -81,4 +85,13 @@ it.each<[string, string, Case['periods']]>([
 	],
 ])('errors %s are %s', (_, level, periods) => {
 	expect(levelOf({ ...wait, behavior: 'errors of read: unavailable', faultAt: 4, periods }, false)).toBe(level);
+});
+
+it.each([
+	[70, 'valid'],
+	[80, 'review'],
+])('an outage that a checker reports from 8 s to %i s is %s', (to, level) => {
+	const anomaly = { type: 'no-progress', message: '', operations: [], at: { timeNanos: 8e9, toNanos: to * 1e9 } };
+	const finding = toReview('progress', { behavior: wait.behavior, reason: '', anomaly });
+	expect(unlessDocumented(finding, runOf(wait)).level).toBe(level);
 });
