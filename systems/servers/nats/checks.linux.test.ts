@@ -39,6 +39,14 @@ describeInSimulation(nats, () => {
 		expect(verdict.checkers['replicas']).toMatchObject({ valid: true, remark: expect.stringContaining('n3 refused') });
 	});
 
+	it('may refuse connections for long after it has refused its damaged metadata', async () => {
+		const system = damagedAtStart(nats, 'n3', 'truncate -c -s -1 /data/jetstream/*SYS/_js_/_meta_/snapshots/snap.*');
+		const schedule = 'at 500ms disk-truncate n3 for 100ms; at 1500ms stop n3 for 100ms';
+		const { verdict } = await run({ ...options, system, schedule, time: '2s', recovery: '60s', rate: 2 });
+		const recovery = { remark: expect.stringContaining('n3 refused its damaged files') };
+		expect(verdict).toMatchObject({ valid: true, checkers: { recovery } });
+	});
+
 	it('is judged after a power failure in the middle of an action', async () => {
 		const schedule = 'when n1 reaches "serving write jetstream/$G/streams/store/meta.sum.tmp": power-failure lost';
 		const { verdict, faults } = await run({ runtime: 'sim', seed: 1, system: nats, nodes: 1, steps: 10, schedule });

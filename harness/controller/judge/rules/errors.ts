@@ -6,7 +6,7 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { isServed, mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
+import { isAnswered, isServed, mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
 import {
 	ErrorBaseline,
 	hasSymptom,
@@ -148,7 +148,8 @@ export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
 
 /** Unfinished errors count unless the probes have seen them end in time. An endless outage has its own rule. */
 function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
-	const { test, attempts, faults, exits, recovery } = run;
+	const { test, faults, exits, recovery } = run;
+	const attempts = withoutRefusedStarts(run);
 	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
 	const probed = recovery?.notStarted.size === 0 ? recovery.errors : [];
 	const unprobed = run.spec.probesAllErrors ? [] : errorsLikeStart(found, run);
@@ -159,6 +160,13 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
 		...found.filter((errors) => (errors.type !== 'unfinished' || unprobed.includes(errors)) && !endsInOutage(errors)),
 	];
+}
+
+/** A node that has refused its damaged files gives no answer until it gets an empty disk, which is after the last operation. */
+function withoutRefusedStarts({ attempts, recovery }: RecordedRun): RecordedRun['attempts'] {
+	const lastAnswerOf = (node: string): number => attempts.findLastIndex((one) => one.node === node && isAnswered(one));
+	const lastAnswers = new Map(recovery?.emptied.map((node) => [node, lastAnswerOf(node)]));
+	return attempts.filter(({ node }, index) => index <= (lastAnswers.get(node) ?? index));
 }
 
 /** Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone. */
