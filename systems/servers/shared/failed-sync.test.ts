@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type FaultEvent, History } from '../../../harness/model/index.ts';
+import { type Anomaly, type FaultEvent, History } from '../../../harness/model/index.ts';
 import { lostAfterFailedSync } from './failed-sync.ts';
 
 const failing = (target: string) =>
@@ -34,7 +34,10 @@ it.each([
 		const fault = faultsByName[step];
 		return fault === undefined ? [] : [{ time: id, type: 'inject', id, nemesis: step, fault }];
 	});
-	const anomaly = { type: 'lost-write', message: '', operations: [0, 2] };
-	const logs = () => new Map([['n1', []]]);
-	expect(lostAfterFailedSync(/\.wal$/)(anomaly, { workload: 'store', history, faults, logs })).toBe(isKnown);
+	const run = { workload: 'store', history, faults, logs: () => new Map([['n1', []]]) };
+	const explains = (anomaly: Pick<Anomaly, 'type' | 'cycle'>): boolean =>
+		lostAfterFailedSync(/\.wal$/)({ ...anomaly, message: '', operations: [0, 2] }, run);
+	expect(explains({ type: 'lost-write' })).toBe(isKnown);
+	expect(explains({ type: 'G-single', cycle: [] })).toBe(isKnown);
+	expect(explains({ type: 'corrupt-value' })).toBe(false);
 });

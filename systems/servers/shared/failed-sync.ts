@@ -7,8 +7,10 @@ import { losses } from './losses.ts';
  * next power failure, so the anomaly must have an operation from that time, and a later one.
  */
 export function lostAfterFailedSync(file: RegExp): KnownBug['explains'] {
-	return ({ type, operations }, { history, faults, logs }) => {
-		if (!losses.includes(type) || logs().size !== 1) return false;
+	return ({ type, operations, cycle }, { history, faults, logs }) => {
+		// A lost transaction also shows as a cycle, of any type, with a later one.
+		const isLoss = losses.includes(type) || cycle !== undefined;
+		if (!isLoss || logs().size !== 1) return false;
 		const involved = operations.map((index) => history.operation(index));
 		return periodsAfterFailedSync(file, faults).some(({ from, to }) => {
 			const hasLostOne = involved.some(({ invokedAt, completedAt }) => completedAt >= from && invokedAt <= to);
