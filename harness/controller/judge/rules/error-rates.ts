@@ -78,8 +78,7 @@ export function ifRateHasRisen(
 		if (!new ErrorRates(errors, further, baseline).areSuspect()) return untestedBy(further);
 		const byLongerControl = (control: RecordedRun | Error): readonly RunFinding[] => {
 			if (control instanceof Error) return [report(errors, 'A longer run without faults has ended with an error')];
-			const lasting = new ErrorRates(errors, further, new ErrorBaseline(control.attempts)).aboveBursts();
-			return lasting.length > 0 ? [report(errors, reasons.lasting)] : untestedBy(further);
+			return exceedBurstsOf(control, errors, further) ? [report(errors, reasons.lasting)] : untestedBy(further);
 		};
 		return [
 			{
@@ -93,7 +92,12 @@ export function ifRateHasRisen(
 	return [{ checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude }];
 }
 
-function attemptsFrom(time: number, kind: string, { attempts }: RecordedRun): Attempts {
+/** Whether the symptom of some errors is more frequent among these attempts than in the worst burst of a control run. */
+export function exceedBurstsOf(control: RecordedRun, errors: SuspectErrors, attempts: Attempts): boolean {
+	return new ErrorRates(errors, attempts, new ErrorBaseline(control.attempts)).aboveBursts().length > 0;
+}
+
+export function attemptsFrom(time: number, kind: string, { attempts }: RecordedRun): Attempts {
 	return attempts.filter((one) => one.kind === kind && one.from >= time);
 }
 

@@ -763,6 +763,24 @@ describe.each([
 	});
 });
 
+describe.each([0, 0.02])('errors that only the load brings, with a share of %d without faults,', (usual) => {
+	const outcomesUntil = async (seconds: number) => {
+		const conflicts = ({ idle, since, chance }: Request) =>
+			idle < 0.004 && chance(between(0, seconds, since) ? 0.9 : usual) && 'status 500';
+		const outcomes = [];
+		for (const seed of [1, 2, 3]) outcomes.push(await outcomeOf(conflicts, { seed, rate: 300, recovery: '2s' }));
+		return outcomes;
+	};
+
+	it('are not valid if a crash has made them more frequent for good', async () => {
+		expect((await outcomesUntil(1_000)).map(([valid]) => valid)).toEqual(['unknown', 'unknown', 'unknown']);
+	});
+
+	it.each([4, 9])('are valid if they end after %d s', async (seconds) => {
+		expect(await outcomesUntil(seconds)).toEqual([[true], [true], [true]]);
+	});
+});
+
 describe('an overload that serves some operations', () => {
 	/** After its restart, a node fails most operations until it has had a rest, or until `end`. */
 	function outcomeWith(end: number, settings: Partial<TestDefinition>) {

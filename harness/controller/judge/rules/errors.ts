@@ -6,16 +6,10 @@ import { type Anomaly, changeOf } from '../../../model/index.ts';
 import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts';
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
-import { isAnswered, isServed, mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import {
-	ErrorBaseline,
-	hasSymptom,
-	isMoreFrequent,
-	rateOf,
-	significance,
-	successesAgainst,
-} from '../../recover/baseline.ts';
+import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
+import { ErrorBaseline, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
+import { withoutRefusedStarts } from '../../recover/damaged-nodes.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
 import {
 	errorsLikeStart,
@@ -23,20 +17,14 @@ import {
 	hasWorkedAtFirst,
 	type SuspectErrors,
 } from '../../recover/suspect-errors.ts';
-import {
-	attemptsOf,
-	furtherLoadMsOf,
-	isRepeatable,
-	sharedControlRun,
-	withFurtherProbes,
-	withLoadOf,
-} from '../control-runs.ts';
+import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withLoadOf } from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { unlessOnlyDuplicatesFail } from './duplicates.ts';
 import { ifRateHasRisen } from './error-rates.ts';
 import { FreshStart } from './fresh-start.ts';
 import { late } from './late.ts';
+import { ifOnlyUnderLoad, unlessWarmUp } from './longer-load.ts';
 import { accusationOf } from './outages.ts';
 import { Replay } from './replay.ts';
 
@@ -48,6 +36,21 @@ const mayBeLeases = 'They are outages of single keys that end and come back, as 
 export function furtherErrors(run: RecordedRun, context: RuleContext): readonly RunFinding[] {
 	const suspects = suspectsOf(run);
 	if (run.faults.length === 0) return suspects.filter(isProbed).map((errors) => beyondStart(errors, run));
+	return [...beyondControlRuns(suspects, run, context), ...endedByProbes(suspects, run)];
+}
+
+/** Probes are less load than the clients were, so errors that they have seen end may last under load. */
+function endedByProbes(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	const ended =
+		run.recovery?.errors.filter((errors) => errors.endedAt !== undefined && !suspects.includes(errors)) ?? [];
+	return ended.flatMap((errors) => ifOnlyUnderLoad(errors, run, (reason) => itemOf(errors, run, reason)));
+}
+
+function beyondControlRuns(
+	suspects: readonly SuspectErrors[],
+	run: RecordedRun,
+	context: RuleContext,
+): readonly RunFinding[] {
 	if (!suspects.some(({ isOrdinaryAtAnyRate }) => isOrdinaryAtAnyRate)) return byControlRun(suspects, run);
 	const conclude = (shared: RecordedRun | Error): readonly RunFinding[] =>
 		byControlRun(withoutKnownRefusals(baselineOf(shared), suspects), run);
@@ -149,7 +152,7 @@ export function ordinaryErrors(run: RecordedRun): readonly RunFinding[] {
 /** Unfinished errors count unless the probes have seen them end in time. An endless outage has its own rule. */
 function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 	const { test, faults, exits, recovery } = run;
-	const attempts = withoutRefusedStarts(run);
+	const attempts = withoutRefusedStarts(run.attempts, recovery?.emptied ?? [], run);
 	const found = findSuspectErrors(test, { attempts, faults, exitTimes: exits.map(({ time }) => time) });
 	const probed = recovery?.notStarted.size === 0 ? recovery.errors : [];
 	const unprobed = run.spec.probesAllErrors ? [] : errorsLikeStart(found, run);
@@ -160,13 +163,6 @@ function suspectsOf(run: RecordedRun): readonly SuspectErrors[] {
 		...probed.filter((errors) => errors.endedAt === undefined || isSlow(errors, run)),
 		...found.filter((errors) => (errors.type !== 'unfinished' || unprobed.includes(errors)) && !endsInOutage(errors)),
 	];
-}
-
-/** A node that has refused its damaged files gives no answer until it gets an empty disk, which is after the last operation. */
-function withoutRefusedStarts({ attempts, recovery }: RecordedRun): RecordedRun['attempts'] {
-	const lastAnswerOf = (node: string): number => attempts.findLastIndex((one) => one.node === node && isAnswered(one));
-	const lastAnswers = new Map(recovery?.emptied.map((node) => [node, lastAnswerOf(node)]));
-	return attempts.filter(({ node }, index) => index <= (lastAnswers.get(node) ?? index));
 }
 
 /** Without faults, a fresh start is the standard. It has little data and one client, so it cannot accuse alone. */
@@ -249,28 +245,6 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 	const tookMs = lastedMs(slowest);
 	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(slowest) };
 	return [...others, late(checker, 'recovery', waited, anomalyOf(slowest, run))];
-}
-
-/** Refusals get no probes. If the history has ended within the time that a recovery may take, a longer run shows whether they do too. */
-function unlessWarmUp(errors: SuspectErrors, item: RunFinding, run: RecordedRun): RunFinding {
-	const { type, kind, symptom, failed, among, period } = errors;
-	const recoveryMs = expectedRecoveryMsOf(run, period.from);
-	const dueAt = period.from + recoveryMs * 1e6;
-	if (type !== 'refused' || failed.at(-1)!.from >= dueAt || furtherLoadMsOf(run) === undefined) return item;
-	// One further success keeps the rate below 1.
-	const needed = successesAgainst({ errors: failed.length, attempts: among + 1 });
-	// A rare kind of operation needs more time for its successes, so the load doubles while that brings further ones.
-	const byLongerRun = (furtherLoadMs: number, earlierSuccesses: number): RunFinding => {
-		const conclude = (longer: RecordedRun | Error): readonly RunFinding[] => {
-			const whenDue = attemptsOf(longer).filter((one) => one.kind === kind && one.from >= dueAt);
-			const successes = whenDue.filter(isServed).length;
-			if (whenDue.some((one) => hasSymptom(one, symptom)) || successes <= earlierSuccesses) return [item];
-			return successes >= needed ? [] : [byLongerRun(2 * furtherLoadMs, successes)];
-		};
-		return { checker, level: 'open', control: { ...run.spec, furtherLoadMs }, conclude };
-	};
-	// The clients go on until the recovery is due, and for as long again.
-	return byLongerRun(2 * Math.ceil(recoveryMs), 0);
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
