@@ -309,6 +309,7 @@ export type { FolderHashes, Hashes, ProcessorIdentity, ProgramIdentity } from '.
 export {
 	allowedDelayMs,
 	backoffMsOf,
+	delayOf,
 	lateItem,
 	longFaultPeriodsOf,
 	usualDeadlineMs,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { DocumentedDelay, ServerProgram } from '../../model/index.ts';
 import { unlessDocumented } from './documented-delays.ts';
-import { toReview } from './finding.ts';
+import { findingsIn, toReview } from './finding.ts';
 
 const delay: DocumentedDelay = {
 	title: 'a replica waits',
@@ -92,6 +92,7 @@ it.each([
 	[80, 'review'],
 ])('an outage that a checker reports from 8 s to %i s is %s', (to, level) => {
 	const anomaly = { type: 'no-progress', message: '', operations: [], at: { timeNanos: 8e9, toNanos: to * 1e9 } };
-	const finding = toReview('progress', { behavior: wait.behavior, reason: '', anomaly });
+	const items = [{ behavior: wait.behavior, reason: '', anomaly, count: 1 }];
+	const finding = findingsIn('progress', { valid: true, anomalies: [], toReview: items, millis: 0 }).at(-1)!;
 	expect(unlessDocumented(finding, runOf(wait)).level).toBe(level);
 });

@@ -2,7 +2,7 @@
  * A built-in server may be slow or unavailable after a fault if its log shows a delay that its manual describes. The log may be that of
  * any node, because nodes forward and redirect requests. It excuses only errors within the time in which an outage would be valid too.
  */
-import { type Anomaly, type DocumentedDelay, type FaultEvent, serversOf } from '../../model/index.ts';
+import { type DocumentedDelay, type FaultEvent, serversOf } from '../../model/index.ts';
 import { timeOfLine } from '../../model/support/log-excerpt.ts';
 import type { RecordedRun } from '../execute/execute.ts';
 import { type DecidedFinding, type ReviewFinding, valid } from './finding.ts';
@@ -16,10 +16,9 @@ interface Evidence extends Pick<RecordedRun, 'logs'> {
 
 /** Only the simulation has the times of log lines, so the finding stays in other runtimes. */
 export function unlessDocumented(finding: DecidedFinding, run: Evidence): DecidedFinding {
-	if (finding.level !== 'review') return finding;
-	const { checker, item, periods = outageOf(item.anomaly), late } = finding;
-	if (periods === undefined) return finding;
-	const explains = finding.periods !== undefined && late === undefined ? explainsError : explainsWait;
+	if (finding.level !== 'review' || finding.periods === undefined) return finding;
+	const { checker, item, periods, late } = finding;
+	const explains = late === undefined ? explainsError : explainsWait;
 	const isCause = (delay: DocumentedDelay): boolean => {
 		const logged = [...run.logs().values()].flatMap((lines) => periodsIn(lines, delay));
 		return periods.every((period) => logged.some((one) => explains(one, period, run)));
@@ -30,11 +29,6 @@ export function unlessDocumented(finding: DecidedFinding, run: Evidence): Decide
 		.find(isCause);
 	if (delay === undefined) return finding;
 	return valid(checker, `Documented: ${item.behavior}, because ${delay.title} (${delay.link})`);
-}
-
-/** A checker has no findings of its own, so its anomaly says when nothing has worked. */
-function outageOf({ type, at }: Anomaly): readonly Period[] | undefined {
-	return type === 'no-progress' && at?.toNanos !== undefined ? [{ from: at.timeNanos, to: at.toNanos }] : undefined;
 }
 
 function periodsIn(log: readonly string[], { firstLine, lastLine }: DocumentedDelay): readonly Period[] {

@@ -2,6 +2,7 @@
 import {
 	type Anomaly,
 	type CheckerResult,
+	delayOf,
 	type Registry,
 	type ReviewItem,
 	reviewReason,
@@ -103,8 +104,16 @@ export function findingsIn(checker: string, checked: CheckerResult): readonly De
 		{ ...valid(checker, remark), checked },
 		...(checked.valid === false ? proofs.map((anomaly) => invalid(checker, anomaly)) : []),
 		...(checked.valid === 'unknown' ? [unknown(checker, reason)] : []),
-		...(checked.toReview ?? []).map((item) => toReview(checker, item)),
+		...(checked.toReview ?? []).map((item) => ({ ...toReview(checker, item), ...waitOf(item) })),
 	];
+}
+
+/** The anomaly of a `lateItem` spans the wait. */
+function waitOf({ behavior, anomaly: { at } }: ReviewItem): Pick<ReviewFinding, 'late' | 'periods'> {
+	const delay = delayOf(behavior);
+	if (delay === undefined || at?.toNanos === undefined) return {};
+	const { timeNanos: from, toNanos: to } = at;
+	return { late: { subject: delay.subject, unmetMs: (to - from) / 1e6 }, periods: [{ from, to }] };
 }
 
 const validities = { invalid: false, review: 'unknown', unknown: 'unknown', valid: true } as const;
