@@ -11,6 +11,10 @@ interface Report {
 	readonly account_details?: readonly { readonly stream_detail?: readonly Stream[] }[];
 }
 
+interface Health {
+	readonly errors?: readonly { readonly stream?: string; readonly error?: string }[];
+}
+
 /**
  * The state of a server's own copy of each stream: https://docs.nats.io/running-a-nats-service/nats_admin/monitoring#jetstream-information-jsz.
  * The last sequence number is no position, because a deletion does not change it. A server does not start the Raft node of a stream whose
@@ -21,8 +25,9 @@ export const natsReplicas: ReplicaData = {
 		const streams = await streamsOn(context.node, context);
 		const stopped = streams.find(({ cluster }) => cluster !== undefined && cluster.replicas === undefined);
 		if (stopped !== undefined) throw new Error(`it runs no Raft node for the stream ${stopped.name}`);
-		if ((await lacksStream(streams, context)) && (await hasRefusedSnapshot(context)))
-			throw new Error('it has refused the corrupt snapshot of a stream');
+		const missing = await missingStreams(streams, context);
+		if (missing.length > 0 && (await hasRefusedSnapshotsOf(missing, context)))
+			throw new Error(`it has refused the corrupt snapshot of the stream ${missing[0]}`);
 		const entries = streams.map(({ name, state }) => [name, `${state.messages} messages up to ${state.last_seq}`]);
 		return { data: Object.fromEntries(entries) };
 	},
@@ -34,15 +39,20 @@ async function streamsOn(node: NodeId, { http }: ActionContext): Promise<readonl
 	return (json() as Report).account_details?.flatMap(({ stream_detail = [] }) => stream_detail) ?? [];
 }
 
-async function lacksStream(own: readonly Stream[], context: ActionContext): Promise<boolean> {
+/** The names of the streams that only other servers have. */
+async function missingStreams(own: readonly Stream[], context: ActionContext): Promise<readonly string[]> {
 	const others = context.nodes.filter((node) => node !== context.node);
 	const streams = await Promise.all(others.map((node) => streamsOn(node, context).catch(() => [])));
-	return streams.flat().some(({ name }) => !own.some((stream) => stream.name === name));
+	return streams
+		.flat()
+		.map(({ name }) => name)
+		.filter((name) => !own.some((stream) => stream.name === name));
 }
 
 /** A health check makes version 2.10 restart its broken streams, so a server that has all streams is not asked. */
-async function hasRefusedSnapshot({ http, node }: ActionContext): Promise<boolean> {
+async function hasRefusedSnapshotsOf(streams: readonly string[], { http, node }: ActionContext): Promise<boolean> {
 	const { json } = await http(node, 'GET', '/healthz?details=true', undefined, { port: monitoringPort });
-	const { errors = [] } = json() as { readonly errors?: readonly { readonly error?: string }[] };
-	return errors.some(({ error }) => error?.includes('raft: snapshot corrupt'));
+	const { errors = [] } = json() as Health;
+	const refused = errors.filter(({ error }) => error?.includes('raft: snapshot corrupt'));
+	return streams.every((name) => refused.some(({ stream }) => stream === name));
 }
