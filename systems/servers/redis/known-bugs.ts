@@ -2,7 +2,7 @@ import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/inde
 import { isPowerFailure } from '../../../harness/model/index.ts';
 import { timeOfLine } from '../../../harness/model/support/log-excerpt.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
-import { losses } from '../shared/losses.ts';
+import { mayBeLoss } from '../shared/losses.ts';
 
 const promoted = /MASTER MODE enabled/;
 const demoted = /Before turning into a replica/;
@@ -37,9 +37,9 @@ export const redisBugs: readonly KnownBug[] = [
  * A failover loses only what was acknowledged between the last synchronization of the promoted replica and the demotion of the old primary.
  * So the anomaly must have an operation from that time, and one after the promotion.
  */
-function isLostInFailover({ type, operations }: Anomaly, { history, logs }: BugEvidence): boolean {
-	if (!losses.includes(type)) return false;
-	const involved = operations.map((index) => history.operation(index));
+function isLostInFailover(anomaly: Anomaly, { history, logs }: BugEvidence): boolean {
+	if (!mayBeLoss(anomaly)) return false;
+	const involved = anomaly.operations.map((index) => history.operation(index));
 	const all = [...logs().values()];
 	return all.some((own) =>
 		timesIn(own, promoted).some((promotedAt) => {

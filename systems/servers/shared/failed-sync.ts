@@ -1,17 +1,15 @@
 import type { FaultEvent, KnownBug } from '../../../harness/model/index.ts';
 import { isPowerFailure } from '../../../harness/model/index.ts';
-import { losses } from './losses.ts';
+import { mayBeLoss } from './losses.ts';
 
 /**
  * Recognizes the bug of a single server that goes on with a file whose sync has failed. It loses what it acknowledges from then until the
  * next power failure, so the anomaly must have an operation from that time, and a later one.
  */
 export function lostAfterFailedSync(file: RegExp): KnownBug['explains'] {
-	return ({ type, operations, cycle }, { history, faults, logs }) => {
-		// A lost transaction also shows as a cycle, of any type, with a later one.
-		const isLoss = losses.includes(type) || cycle !== undefined;
-		if (!isLoss || logs().size !== 1) return false;
-		const involved = operations.map((index) => history.operation(index));
+	return (anomaly, { history, faults, logs }) => {
+		if (!mayBeLoss(anomaly) || logs().size !== 1) return false;
+		const involved = anomaly.operations.map((index) => history.operation(index));
 		return periodsAfterFailedSync(file, faults).some(({ from, to }) => {
 			const hasLostOne = involved.some(({ invokedAt, completedAt }) => completedAt >= from && invokedAt <= to);
 			return hasLostOne && involved.some(({ invokedAt }) => invokedAt > to);

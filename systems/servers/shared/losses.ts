@@ -1,10 +1,8 @@
-/** The types of anomalies that a lost suffix of a log causes. */
-export const losses: readonly string[] = [
-	'lost-write',
-	'lost-element',
-	'stale-value',
-	'nonlinearizable',
-	'version-went-back',
-	'reused-version',
-	'G0-realtime',
-];
+import type { Anomaly } from '../../../harness/model/index.ts';
+
+const types = ['lost-write', 'lost-element', 'stale-value', 'nonlinearizable', 'version-went-back', 'reused-version'];
+
+/** Whether a lost suffix of a log can cause an anomaly. A lost transaction shows as a cycle, of any type, with a later one. */
+export function mayBeLoss({ type, cycle }: Anomaly): boolean {
+	return types.includes(type) || cycle !== undefined;
+}

@@ -7,7 +7,7 @@ import {
 	type NodeId,
 } from '../../../harness/model/index.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
-import { losses } from '../shared/losses.ts';
+import { mayBeLoss } from '../shared/losses.ts';
 
 /** Version 3.9 refuses the gap, and 3.8 only logs that its tree has another digest. */
 const gap = /Committed proposal cached out of order|CRC check failed|expected digest is/;
@@ -67,7 +67,7 @@ function hasRepeatedTransactions(anomaly: Anomaly, { logs }: BugEvidence): boole
  */
 function hasGapAfter(isCause: (faults: readonly Fault[], log: readonly string[]) => boolean): KnownBug['explains'] {
 	return (anomaly, { faults, logs }) => {
-		const isOfData = ['corrupt-storage', 'diverged-replicas', ...losses].includes(anomaly.type);
+		const isOfData = ['corrupt-storage', 'diverged-replicas'].includes(anomaly.type) || mayBeLoss(anomaly);
 		if (!isOfData && !['failed-start', 'node-crashed'].includes(anomaly.type)) return false;
 		const injected = faults.filter(({ type }) => type === 'inject').map(({ fault }) => fault);
 		return [...logs()].some(([node, log]) => {
