@@ -37,7 +37,7 @@ const java =
 const archiveClasses = `${findJava}
 mkdir /tmp/state
 echo 1 >/tmp/state/myid
-printf '%s\\n' initLimit=20 syncLimit=4 dataDir=/tmp/state clientPort=2181 admin.enableServer=false standaloneEnabled=false \\
+printf '%s\\n' initLimit=10 syncLimit=4 dataDir=/tmp/state clientPort=2181 admin.enableServer=false standaloneEnabled=false \\
 	server.1=127.0.0.1:${peerPort}:${electionPort} >/tmp/zoo.cfg
 timeout 3 ${java} -XX:DumpLoadedClassList=/tmp/classes ${mainClass} /tmp/zoo.cfg
 ${java} -Xshare:dump -XX:SharedClassListFile=/tmp/classes -XX:SharedArchiveFile=${classArchive}`;
@@ -93,7 +93,7 @@ function startScript(context: ServerContext): string {
 function settings({ nodes, address }: ServerContext): readonly string[] {
 	return [
 		'tickTime=500',
-		'initLimit=20',
+		'initLimit=10',
 		'syncLimit=4',
 		'dataDir=/data/state',
 		// A snapshot and a new log after every 100 to 200 transactions. The default is 100,000.
