@@ -14,7 +14,8 @@ const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuri
 	'power during a sync of pages': { fault: power, lostDuringSync: ['ibdata1#11'] },
 	'power during a sync of the log': { fault: power, lostDuringSync: ['ib_logfile0#12'] },
 	'an error of InnoDB': { fault: errorAt('server/ibdataN') },
-	'a failed allocation': { fault: errorAt('server/test/items.ibd', 'allocate') },
+	'an error of a table': { fault: errorAt('server/test/items.ibd') },
+	'a failed allocation': { fault: errorAt('server/ibdataN', 'allocate') },
 	'a failed sync of the log': { fault: errorAt('server/ib_logfileN', 'sync') },
 	'an error of Aria': { fault: errorAt('server/aria_log_control') },
 	optimize: { fault: { kind: 'action', name: 'optimize', nodes: ['n1'] } },
@@ -25,6 +26,8 @@ const mismatch = 'Table test/items contains 3 user defined columns in InnoDB, bu
 const failedRename = "InnoDB: Full disk prevents renaming file './test/items.ibd' to './test/#sql-alter-55e-7.ibd'";
 const missingFile = 'InnoDB: Tablespace 8 was not found at ./test/items.ibd.';
 const missingName = 'InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY before FILE_CHECKPOINT for tablespace 6';
+const takenName =
+	"InnoDB: Cannot rename './test/#sql-alter-5a8-63.ibd' to './test/items.ibd' because the target file exists.";
 const shortLog =
 	'InnoDB: The log was only scanned up to 57195, while the current LSN at the time of the latest checkpoint';
 
@@ -35,6 +38,7 @@ it.each([
 	['an error of Aria, power during a sync of pages', [corrupt], 'a checkpoint'],
 	['a failed allocation, power during a sync of pages', [corrupt], 'a checkpoint'],
 	['an error of InnoDB, power during a sync of pages', [corrupt], undefined],
+	['an error of a table, power during a sync of pages', [corrupt], 'a checkpoint'],
 	['power during a sync of the log', [corrupt], undefined],
 	['kill', [corrupt], undefined],
 	['power', [mismatch], 'old definition'],
@@ -45,6 +49,7 @@ it.each([
 	['power, a failed sync of the log, kill', [shortLog], undefined],
 	['a failed sync of the log, kill, power', [], undefined],
 	['optimize, power', [missingName], 'undone the renames'],
+	['optimize, power', [takenName], 'undone the renames'],
 	['optimize, kill', [missingName], undefined],
 	['power, optimize', [missingName], undefined],
 ])('explains a failed start after "%s" with the log %j by: %s', (names, lines, title) => {
@@ -55,4 +60,14 @@ it.each([
 	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', lines]]) };
 	const bug = mariadbBugs.find(({ explains }) => explains(anomaly, run));
 	expect(bug?.title).toEqual(title && expect.stringContaining(title));
+});
+
+it.each([
+	['corrupt-storage', true],
+	['no-recovery', true],
+	['lost-write', false],
+])('takes %s for a symptom of a deleted file: %s', (type, isKnown) => {
+	const logs = () => new Map([['n1', [failedRename, missingFile]]]);
+	const run = { workload: 'register', history: History.of([]), faults: [], logs };
+	expect(mariadbBugs.some(({ explains }) => explains({ type, message: '', operations: [] }, run))).toBe(isKnown);
 });

@@ -50,35 +50,47 @@ function hasGapInLog(anomaly: Anomaly, run: BugEvidence): boolean {
 	return lostAfterFailedSync(log)(anomaly, run);
 }
 
-function lacksFileAfterRollback({ type }: Anomaly, { logs }: BugEvidence): boolean {
-	const signs = [
+function lacksFileAfterRollback(anomaly: Anomaly, run: BugEvidence): boolean {
+	return breaksTableWith(
 		/(prevents renaming|Cannot rename) file '\S+\.ibd' to '\S+#sql-alter/,
 		/\.ibd' because the source file does not exist|Tablespace \d+ was not found at/,
-	];
-	const isLogged = [...logs().values()].some((lines) => signs.every((sign) => lines.some((line) => sign.test(line))));
-	return ['failed-action', 'failed-start', 'node-crashed'].includes(type) && isLogged;
+	)(anomaly, run);
 }
 
+/** The recovery finds the old file under the table's name. What it then logs depends on the renames that its log has. */
 function hasLostRenames(anomaly: Anomaly, run: BugEvidence): boolean {
 	const faults = run.faults.map(({ fault }) => fault);
 	const rebuild = faults.findIndex((one) => one.kind === 'action' && ['optimize', 'alter-table'].includes(one.name));
-	const lacksName = failedStartWith(/InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY/);
-	return rebuild !== -1 && faults.slice(rebuild).some(isPowerFailure) && lacksName(anomaly, run);
+	const signs = [
+		/InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY/,
+		/InnoDB: Cannot rename '\S+#sql-\S+\.ibd' to '\S+' because the target file exists/,
+		/InnoDB: Expected tablespace id \d+ but found/,
+	];
+	const isLogged = signs.some((sign) => breaksTableWith(sign)(anomaly, run));
+	return rebuild !== -1 && faults.slice(rebuild).some(isPowerFailure) && isLogged;
 }
 
-/** An error that was injected into a file of InnoDB would be another cause, unless it has only kept the file from growing. */
+/** An error that was injected into the same kind of file would be another cause, unless it has only kept the file from growing. */
 function isCorruptAfterCheckpoint(anomaly: Anomaly, run: BugEvidence): boolean {
-	const failedCalls = run.faults.flatMap(({ fault }) => (fault.kind === 'syscall-error' ? fault.at : []));
-	if (failedCalls.some(({ call, target }) => call !== 'allocate' && /\/ib(data|_logfile)N$|\.ibd$/.test(target)))
-		return false;
-	const files = run.faults.flatMap(({ lostDuringSync = [] }) => lostDuringSync);
+	const failed = run.faults.flatMap(({ fault }) =>
+		fault.kind === 'syscall-error' && fault.at.call !== 'allocate' ? fault.at.target : [],
+	);
+	const lost = run.faults.flatMap(({ lostDuringSync = [] }) => lostDuringSync);
+	const isOnlyLost = (kind: RegExp): boolean =>
+		lost.some((file) => kind.test(file)) && !failed.some((file) => kind.test(file));
 	const isCorrupt = failedStartWith(/InnoDB: .*(is corrupted|Data structure corruption|Assertion failure)/);
-	return files.some((file) => /(^ibdata\d+|\.ibd)#/.test(file)) && isCorrupt(anomaly, run);
+	return [/\bibdata/, /\.ibd\b/].some(isOnlyLost) && isCorrupt(anomaly, run);
 }
 
-function hasOldDefinition({ type }: Anomaly, { faults, logs }: BugEvidence): boolean {
-	const hasLostPower = faults.some(({ fault }) => isPowerFailure(fault));
+function hasOldDefinition(anomaly: Anomaly, run: BugEvidence): boolean {
 	const mismatch = /user defined columns in InnoDB|indexes inside InnoDB, which is different/;
-	const isLogged = [...logs().values()].flat().some((line) => mismatch.test(line));
-	return ['failed-action', 'failed-start', 'no-recovery', 'corrupt-storage'].includes(type) && hasLostPower && isLogged;
+	return run.faults.some(({ fault }) => isPowerFailure(fault)) && breaksTableWith(mismatch)(anomaly, run);
+}
+
+/** Recognizes a bug that makes a table unusable by a server that has logged all these errors. Whoever needs the table first shows it. */
+function breaksTableWith(...errors: readonly RegExp[]): KnownBug['explains'] {
+	const types = ['failed-action', 'failed-start', 'node-crashed', 'no-recovery', 'corrupt-storage'];
+	return ({ type }, { logs }) =>
+		types.includes(type) &&
+		[...logs().values()].some((lines) => errors.every((error) => lines.some((line) => error.test(line))));
 }
