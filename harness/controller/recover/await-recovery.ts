@@ -8,7 +8,7 @@ import { deadlineMsOf, expectedRecoveryMsOf } from '../drive/deadline.ts';
 import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
-import { groupBy, isServed, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
+import { groupBy, isRefusedRegardlessOfData, isServed, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
 import { healedAtOf } from './calm-periods.ts';
 import { expendableNodes } from './damaged-nodes.ts';
 import { findKeyOutages, findRefusedKeys, wasRetried } from './key-outages.ts';
@@ -289,26 +289,46 @@ class RecoveryWait {
 		return failedStarts === 0 || exit === undefined ? this.#lookedAt : Math.max(this.#from, exit.time);
 	}
 
-	/** Probes that are sent together may fail because of each other, as in a service that sheds load. */
+	/**
+	 * Probes that are sent together may fail because of each other, as in a service that sheds load. So an error confirms no outage that
+	 * ends when it is repeated among fewer probes.
+	 */
 	async #probeUntilNoneEnds(outages: readonly OutageProbes[]): Promise<void> {
 		const open = outages.filter(isOpen);
+		const earlier = new Map(open.map((one) => [one, one.result]));
 		await this.#probe(open);
 		if (open.every(isOpen)) return;
-		// The awaited ones get further looks anyway.
-		await this.#probeUntilNoneEnds(open.filter(({ result }) => !result.isAwaited));
+		const withErrors = open.filter((one) => isOpen(one) && !hasNoReply(one.result.last));
+		await this.#probeUntilNoneEnds(open);
+		for (const one of withErrors.filter((each) => !isOpen(each))) {
+			const { seenAt, isConfirmed } = earlier.get(one)!;
+			one.result = { ...one.result, seenAt, isConfirmed };
+		}
 	}
 
 	async #probe(all: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
 		const open = all.filter(isOpen);
 		const ofKeys = this.#outages.filter((one) => one.result.scope === 'key' && open.includes(one));
-		for (let first = 0; first < open.length; first += probedAtOnceMax) {
-			const batch = open.slice(first, first + probedAtOnceMax);
-			let left = batch.length;
-			await this.#prober.drive((finish) => {
-				for (const one of batch) one.round(this.#prober, this.#run.cluster.clock, () => --left === 0 && finish());
-			});
-		}
+		for (let first = 0; first < open.length; first += probedAtOnceMax)
+			await this.#roundOf(open.slice(first, first + probedAtOnceMax));
 		this.#suspectKeysOf(ofKeys.flatMap(({ result }) => result.refusal ?? []));
+	}
+
+	/** The probes begin at once, except for those that may have met a rate limit. They keep to the rate of the test. */
+	#roundOf(batch: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
+		const { clock } = this.#run.cluster;
+		const interval = Math.ceil(1e9 / this.#run.test.options.rate);
+		let left = batch.length;
+		let delay = 0;
+		return this.#prober.drive((finish) => {
+			for (const one of batch) {
+				const begin = (): void => one.round(this.#prober, clock, () => --left === 0 && finish());
+				if (one instanceof OutageProbes && isRefusedRegardlessOfData(one.result.last)) {
+					delay += interval;
+					clock.setTimer(delay, begin);
+				} else begin();
+			}
+		});
 	}
 
 	/** A probe that ends the failures of a key with a refusal may have met a lock. It counts like a refusal in the history. */

@@ -989,6 +989,25 @@ describe('a key that the clients have left behind', () => {
 		expect(await until(3)).toEqual([true]);
 	});
 
+	describe.each([
+		['status 503', 0.002],
+		['status 429', 0.005],
+	])('at nodes that answer `%s` if their requests are less than %d s apart', (error, gap) => {
+		it.each([1, 2, 3])('is valid, unless it fails for good (seed %d)', async (seed) => {
+			const schedule = 'at 200ms crash all for 3s';
+			const withBroken = (broken?: number) =>
+				outcomeWith((key, { since, idle }) => (idle < gap || (key === broken && since !== undefined)) && error, {
+					seed,
+					schedule,
+					time: '4s',
+					recovery: '12s',
+					rate: 200,
+				});
+			expect(await withBroken()).toEqual([true]);
+			expect(await withBroken(40)).not.toEqual([true]);
+		});
+	});
+
 	it('is invalid if it hangs for good, although a fault hides its last attempts', async () => {
 		const schedule = 'at 100ms crash all for 10ms; at 1s clock-skew';
 		const afterwards = (error: string | false) =>
