@@ -32,6 +32,8 @@ interface Errors {
 	readonly isAtServingNode?: boolean;
 	/** See `SuspectErrors`. */
 	readonly scope?: 'cluster' | 'new keys';
+	/** See `SuspectErrors`. */
+	readonly period?: { readonly from: number };
 }
 
 /** How many of some attempts have failed. */
@@ -222,11 +224,21 @@ export class ErrorBaseline {
 		return attempts.filter((one) => one.kind === kind && (!hasWorkingKeys || this.#onWorkingKeys.has(one)));
 	}
 
-	/** A warm-up explains a slow recovery, but no errors of a node that has served since. */
-	#comparableWith({ type, symptom, isAtServingNode, scope }: Errors): readonly RecoveryAttempt[] {
+	/** A warm-up explains a slow recovery, but no errors that come back or go on when it would be over. */
+	#comparableWith(errors: Errors): readonly RecoveryAttempt[] {
+		const { type, symptom, isAtServingNode, scope } = errors;
 		if (scope === 'new keys') return onNewKeys(this.#attempts);
 		if (type !== 'returned' && type !== 'unfinished') return this.#attempts;
+		if (type === 'returned' && this.#mayBeWarmUp(errors)) return this.#sinceFirstAnswers;
 		return isAtServingNode ? this.whileServing(symptom) : afterWarmUp(this.#sinceFirstAnswers, symptom);
+	}
+
+	/** Whether they have ended as soon after the healing as its warm-up has after the start. */
+	#mayBeWarmUp({ symptom, failed, period }: Errors): boolean {
+		const [first] = this.#sinceFirstAnswers;
+		const [warm] = afterWarmUp(this.#sinceFirstAnswers, symptom);
+		if (period === undefined || first === undefined || warm === undefined) return false;
+		return failed.at(-1)!.from - period.from < warm.from - first.from + recoveredNanos;
 	}
 }
 

@@ -295,6 +295,16 @@ describe('errors that end', () => {
 		expect(await outcomeOf(warmsUp, settings)).toEqual([true]);
 	});
 
+	it('are valid if they come back after a pause, but no later than the warm-up has them', async () => {
+		const warmsUp = ({ now, since, chance }: Request) => {
+			const isCold = since === undefined ? now < 4 : since < 2 || between(3.5, 3.8, since);
+			return isCold && chance(0.5) && 'status 500';
+		};
+		expect(await outcomeOf(warmsUp, { time: '6s', schedule: 'at 5s crash n1 for 200ms', successMin: 0 })).toEqual([
+			true,
+		]);
+	});
+
 	it.each([1, 2, 3])('are not taken for endless because ordinary errors hit the probes (seed %d)', async (seed) => {
 		const until = (end: number) =>
 			outcomeOf(({ since, chance }) => chance(between(0, end, since) ? 0.8 : 0.12) && 'status 503', { seed });
