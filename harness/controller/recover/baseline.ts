@@ -1,3 +1,4 @@
+import { type FaultEvent, restartedBy } from '../../model/index.ts';
 import {
 	type AttemptEnd,
 	betweenAnswers,
@@ -34,6 +35,8 @@ interface Errors {
 	readonly scope?: 'cluster' | 'new keys';
 	/** See `SuspectErrors`. */
 	readonly period?: { readonly from: number };
+	/** See `SuspectErrors`. */
+	readonly causes?: readonly FaultEvent[];
 }
 
 /** How many of some attempts have failed. */
@@ -233,11 +236,12 @@ export class ErrorBaseline {
 		return isAtServingNode ? this.whileServing(symptom) : afterWarmUp(this.#sinceFirstAnswers, symptom);
 	}
 
-	/** Whether they have ended as soon after the healing as its warm-up has after the start. */
-	#mayBeWarmUp({ symptom, failed, period }: Errors): boolean {
+	/** Whether they have ended as soon after a restart as its warm-up has after the start. */
+	#mayBeWarmUp({ symptom, failed, period, causes = [] }: Errors): boolean {
+		if (period === undefined || causes.flatMap(restartedBy).length === 0) return false;
 		const [first] = this.#sinceFirstAnswers;
 		const [warm] = afterWarmUp(this.#sinceFirstAnswers, symptom);
-		if (period === undefined || first === undefined || warm === undefined) return false;
+		if (first === undefined || warm === undefined) return false;
 		return failed.at(-1)!.from - period.from < warm.from - first.from + recoveredNanos;
 	}
 }

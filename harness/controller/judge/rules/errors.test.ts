@@ -305,6 +305,16 @@ describe('errors that end', () => {
 		]);
 	});
 
+	it('are not hidden by a warm-up if no node has restarted', async () => {
+		let wasPaused = false;
+		const errorOf = ({ node, now, idle, chance }: Request) => {
+			wasPaused = now > 1 && (wasPaused || (node === 'n1' && idle > 0.9));
+			return (now < 4 || (wasPaused && between(10.5, 10.8, now))) && chance(0.5) && 'status 500';
+		};
+		const verdict = await verdictOf(errorOf, { time: '9s', schedule: 'at 7s pause n1 for 1s', successMin: 0 });
+		expect(verdict.valid).toBe('unknown');
+	});
+
 	it.each([1, 2, 3])('are not taken for endless because ordinary errors hit the probes (seed %d)', async (seed) => {
 		const until = (end: number) =>
 			outcomeOf(({ since, chance }) => chance(between(0, end, since) ? 0.8 : 0.12) && 'status 503', { seed });
