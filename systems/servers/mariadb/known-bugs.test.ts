@@ -71,3 +71,17 @@ it.each([
 	const run = { workload: 'register', history: History.of([]), faults: [], logs };
 	expect(mariadbBugs.some(({ explains }) => explains({ type, message: '', operations: [] }, run))).toBe(isKnown);
 });
+
+it.each([
+	[2, true],
+	[4, false],
+])('takes a crash at %i s for that of an aborted start at 2 s: %s', (seconds, isKnown) => {
+	const lines = [
+		'1000.000 ms Starting MariaDB',
+		'2000.000 ms mariadbd(_ZN17Master_info_indexD1Ev+0x18)',
+		'3000.000 ms Starting MariaDB',
+	];
+	const anomaly = { type: 'node-crashed', message: '', operations: [], at: { timeNanos: seconds * 1e9, node: 'n1' } };
+	const run = { workload: 'register', history: History.of([]), faults: [], logs: () => new Map([['n1', lines]]) };
+	expect(mariadbBugs.some(({ explains }) => explains(anomaly, run))).toBe(isKnown);
+});

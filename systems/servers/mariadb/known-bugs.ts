@@ -1,5 +1,6 @@
 import type { Anomaly, BugEvidence, KnownBug } from '../../../harness/model/index.ts';
 import { isPowerFailure } from '../../../harness/model/index.ts';
+import { timeOfLine } from '../../../harness/model/support/log-excerpt.ts';
 import { failedStartWith } from '../shared/failed-start.ts';
 import { lostAfterFailedSync, periodsAfterFailedSync } from '../shared/failed-sync.ts';
 import { hasReadBeforeLog } from './early-read.ts';
@@ -39,6 +40,11 @@ export const mariadbBugs: readonly KnownBug[] = [
 		title: 'a client reads a commit before it is in the log, and a crash loses that commit',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: hasReadBeforeLog,
+	},
+	{
+		title: 'the server crashes while it gives up its start after an error of `multi-master.info`',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: hasCrashedInAbort,
 	},
 ];
 
@@ -80,6 +86,14 @@ function isCorruptAfterCheckpoint(anomaly: Anomaly, run: BugEvidence): boolean {
 		lost.some((file) => kind.test(file)) && !failed.some((file) => kind.test(file));
 	const isCorrupt = failedStartWith(/InnoDB: .*(is corrupted|Data structure corruption|Assertion failure)/);
 	return [/\bibdata/, /\.ibd\b/].some(isOnlyLost) && isCorrupt(anomaly, run);
+}
+
+/** The process that has crashed has logged the destructor in its stack. The times of the log are rounded. */
+function hasCrashedInAbort({ type, at }: Anomaly, { logs }: BugEvidence): boolean {
+	if (type !== 'node-crashed' || at?.node === undefined) return false;
+	const untilCrash = (logs().get(at.node) ?? []).filter((line) => (timeOfLine(line) ?? 0) <= at.timeNanos + 1e3);
+	const stack = untilCrash.slice(untilCrash.findLastIndex((line) => line.includes('Starting MariaDB')));
+	return stack.some((line) => line.includes('Master_info_indexD'));
 }
 
 function hasOldDefinition(anomaly: Anomaly, run: BugEvidence): boolean {

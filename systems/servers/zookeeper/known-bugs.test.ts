@@ -69,3 +69,18 @@ it.each([
 	const run = { workload: 'register', history: History.of([]), faults: [], logs: () => new Map([['n3', lines]]) };
 	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
 });
+
+const loaded = 'FileTxnSnapLog - 12 txns loaded in 0 ms';
+const exited = 'CommitProcessor - CommitProcessor exited loop!';
+const began = 'CommitProcessor - Configuring CommitProcessor with 2 worker threads.';
+
+it.each([
+	[[loaded, mismatchAt(5), exited], true],
+	[[loaded, exited, mismatchAt(5)], false],
+	[[loaded, began, mismatchAt(5), exited], false],
+	[[loaded, exited], false],
+])('tells whether wrong digests are the known late commit, with the log %j: %s', (lines, isKnown) => {
+	const anomaly = { type: 'corrupt-storage', message: '', operations: [], details: { node: 'n1' } };
+	const run = { workload: 'register', history: History.of([]), faults: [], logs: () => new Map([['n1', lines]]) };
+	expect(zookeeperBugs.some((bug) => bug.explains(anomaly, run))).toBe(isKnown);
+});

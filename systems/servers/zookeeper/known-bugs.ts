@@ -45,7 +45,21 @@ export const zookeeperBugs: readonly KnownBug[] = [
 		link: 'https://github.com/apache/zookeeper/pull/2152',
 		explains: hasRepeatedTransactions,
 	},
+	{
+		title: 'a follower applies a commit again after it has left its leader',
+		link: 'docs/bugs-found.md#bugs-of-replication',
+		explains: hasLateCommit,
+	},
 ];
+
+/** The wrong digest is that of the last commit of a thread that ends only after the follower has applied the rest of its log. */
+function hasLateCommit(anomaly: Anomaly, { logs }: BugEvidence): boolean {
+	const steps = /txns loaded|First digest mismatch|CommitProcessor exited loop|Configuring CommitProcessor/g;
+	return nodesOf(anomaly).some((node) => {
+		const sequence = (logs().get(node) ?? []).join('\n').match(steps) ?? [];
+		return sequence.join(', ').includes('txns loaded, First digest mismatch, CommitProcessor exited loop');
+	});
+}
 
 /**
  * The follower goes back to the election with the transactions in its log, but not in its tree, and gets them again. A commit interrupts
