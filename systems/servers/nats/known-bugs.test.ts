@@ -49,7 +49,7 @@ it.each([
 	['queue', ['7 messages up to 33', '0 messages up to 33'], 7, true],
 	['queue', ['0 messages up to 33', '7 messages up to 33'], 0, false],
 	['queue', ['0 messages up to 33', '7 messages up to 12'], 7, false],
-	['queue', ['3 messages up to 33', '7 messages up to 33'], 7, true],
+	['queue', ['3 messages up to 33', '7 messages up to 33'], 7, false],
 	['queue', ['0 messages up to 33', null], 7, false],
 	['set', ['0 messages up to 33', '7 messages up to 33'], 7, false],
 ])('knows replicas of `%s` with %j after a start with %i messages: %s', (workload, values, restored, isKnown) => {

@@ -73,13 +73,13 @@ function isOrphanedAfterUpdate({ type }: Anomaly, { faults, logs }: BugEvidence)
 	});
 }
 
-/** Both replicas have got all messages. The drain has acknowledged those that they still have, and each has restarted with messages. */
+/** Both replicas have got all messages. One is empty after the drain, and each has restarted with messages. */
 function keepsAcknowledged({ type, details = {} }: Anomaly, { workload, logs }: BugEvidence): boolean {
 	if (type !== 'diverged-replicas' || workload !== 'queue') return false;
 	const { key, nodes, values } = details as { key: string; nodes: readonly string[]; values: readonly unknown[] };
-	const [first, second] = values.map((value) => String(value).replace(/^\d+/, ''));
+	const [empty, other] = values.map(String).toSorted();
 	const isRestored = (line: string): boolean => /Restored [1-9]/.test(line) && line.includes(`'$G > ${key}'`);
-	return first === second && nodes.every((node) => logs().get(node)?.some(isRestored));
+	return empty === other?.replace(/^\d+/, '0') && nodes.every((node) => logs().get(node)?.some(isRestored));
 }
 
 /** The backup has no value at all for the key, and the key was written while the backup ran. */
