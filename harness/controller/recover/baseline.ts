@@ -236,9 +236,10 @@ export class ErrorBaseline {
 		return isAtServingNode ? this.whileServing(symptom) : afterWarmUp(this.#sinceFirstAnswers, symptom);
 	}
 
-	/** Whether they have ended as soon after a restart as its warm-up has after the start. */
+	/** Whether they have ended as soon after a restart of their nodes as its warm-up has after the start. */
 	#mayBeWarmUp({ symptom, failed, period, causes = [] }: Errors): boolean {
-		if (period === undefined || causes.flatMap(restartedBy).length === 0) return false;
+		const restarted = causes.flatMap(restartedBy);
+		if (period === undefined || !failed.every(({ node }) => restarted.includes(node))) return false;
 		const [first] = this.#sinceFirstAnswers;
 		const [warm] = afterWarmUp(this.#sinceFirstAnswers, symptom);
 		if (first === undefined || warm === undefined) return false;

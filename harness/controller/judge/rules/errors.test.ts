@@ -305,6 +305,17 @@ describe('errors that end', () => {
 		]);
 	});
 
+	it('are not hidden by a warm-up if only another node has restarted', async () => {
+		let hasRestarted = false;
+		const errorOf = ({ node, now, since, chance }: Request) => {
+			hasRestarted = now > 1 && (hasRestarted || since !== undefined);
+			const isCold = since === undefined && now < 4;
+			return (isCold || (hasRestarted && node === 'n2' && between(10.5, 10.8, now))) && chance(0.5) && 'status 500';
+		};
+		const verdict = await verdictOf(errorOf, { time: '9s', schedule: 'at 7s crash n1 for 1s', successMin: 0 });
+		expect(verdict.valid).toBe('unknown');
+	});
+
 	it('are not hidden by a warm-up if no node has restarted', async () => {
 		let wasPaused = false;
 		const errorOf = ({ node, now, idle, chance }: Request) => {
