@@ -3,25 +3,10 @@
 It is for Debian's ZooKeeper. `txnLogSizeLimitInKb` begins a new log without a snapshot, as a snapshot during a synchronization also does.
 """
 import re, resource, socket, struct
-from linux import free_port, kill, sh, start, wait_until
+from ensemble import framed, ports, start_server, status
+from linux import kill, wait_until
 
-classes = "/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar"
-ports = {node: free_port() for node in (1, 2, 3)}
-members = "".join(f"server.{node}=127.0.0.1:{free_port()}:{free_port()}\n" for node in ports)
-framed = lambda content: struct.pack(">i", len(content)) + content
-
-
-def start_server(node):
-    sh(f"mkdir -p data{node}; echo {node} >data{node}/myid")
-    with open(f"zoo{node}.cfg", "w") as file:
-        file.write(f"initLimit=20\nsyncLimit=20\npreAllocSize=64\ntxnLogSizeLimitInKb=1000\ndataDir=data{node}\nclientPort={ports[node]}\n{members}")
-    return start(f"java -Dzookeeper.admin.enableServer=false -cp {classes} org.apache.zookeeper.server.quorum.QuorumPeerMain zoo{node}.cfg")
-
-
-def status(node):
-    with socket.create_connection(("127.0.0.1", ports[node]), 5) as connection:
-        connection.sendall(b"srvr")
-        return connection.makefile().read()
+small_logs = "preAllocSize=64\ntxnLogSizeLimitInKb=1000\n"
 
 
 def node_count(node):
@@ -42,7 +27,7 @@ def is_logged(text):
         return text in log.read()
 
 
-servers = {node: start_server(node) for node in ports}
+servers = {node: start_server(node, small_logs) for node in ports}
 wait_until(lambda: all("Mode: " in status(node) for node in ports))
 (leader,) = [node for node in ports if "Mode: leader" in status(node)]
 victim = next(node for node in ports if node != leader)
@@ -66,7 +51,7 @@ for path in (b"/large", b"/next", b"/last"):
 wait_until(lambda: node_count(victim) == node_count(leader))
 
 kill(servers[victim])
-start_server(victim)
+start_server(victim, small_logs)
 wait_until(lambda: "Mode: follower" in status(victim))
 print("Znodes of the follower and the leader:", node_count(victim), node_count(leader))
 assert node_count(victim) != node_count(leader)

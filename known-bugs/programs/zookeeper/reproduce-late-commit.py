@@ -3,27 +3,11 @@
 It is for Debian's ZooKeeper, and needs `jdb`, which only delays that thread.
 """
 import socket, struct, subprocess
-from linux import free_port, kill, sh, start, wait_until
+from ensemble import framed, ports, start_server, status
+from linux import free_port, kill, sh, wait_until
 
-classes = "/usr/share/java/slf4j-simple.jar:/usr/share/java/zookeeper.jar"
-ports = {node: free_port() for node in (1, 2, 3)}
 debug_ports = {node: free_port() for node in ports}
-members = "".join(f"server.{node}=127.0.0.1:{free_port()}:{free_port()}\n" for node in ports)
-framed = lambda content: struct.pack(">i", len(content)) + content
-
-
-def start_server(node):
-    sh(f"mkdir -p data{node}; echo {node} >data{node}/myid")
-    with open(f"zoo{node}.cfg", "w") as file:
-        file.write(f"initLimit=20\nsyncLimit=20\ndataDir=data{node}\nclientPort={ports[node]}\n{members}")
-    options = f"-Dzookeeper.admin.enableServer=false -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:{debug_ports[node]}"
-    return start(f"java {options} -cp {classes} org.apache.zookeeper.server.quorum.QuorumPeerMain zoo{node}.cfg")
-
-
-def status(node):
-    with socket.create_connection(("127.0.0.1", ports[node]), 5) as connection:
-        connection.sendall(b"srvr")
-        return connection.makefile().read()
+agent = "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1"
 
 
 def open_session(node):
@@ -48,7 +32,7 @@ def debug(command, expected):
     next(line for line in debugger.stdout if expected in line)
 
 
-servers = {node: start_server(node) for node in ports}
+servers = {node: start_server(node, options=f"{agent}:{debug_ports[node]}") for node in ports}
 wait_until(lambda: all("Mode: " in status(node) for node in ports))
 (leader,) = [node for node in ports if "Mode: leader" in status(node)]
 victim, other = set(ports) - {leader}

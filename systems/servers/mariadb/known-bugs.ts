@@ -101,7 +101,7 @@ function hasOldDefinition(anomaly: Anomaly, run: BugEvidence): boolean {
 	return run.faults.some(({ fault }) => isPowerFailure(fault)) && breaksTableWith(mismatch)(anomaly, run);
 }
 
-/** Recognizes a bug that makes a table unusable by a server that has logged all these errors. Whoever needs the table first shows it. */
+/** Recognizes a missing or corrupt table by these errors in the log of one server. */
 function breaksTableWith(...errors: readonly RegExp[]): KnownBug['explains'] {
 	const types = ['failed-action', 'failed-start', 'node-crashed', 'no-recovery', 'corrupt-storage'];
 	return ({ type }, { logs }) =>

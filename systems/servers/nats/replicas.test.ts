@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import type { ActionContext } from '../../../harness/model/index.ts';
 import { natsReplicas } from './replicas.ts';
 
 /** Reads n1, which has no stream and has refused the snapshots of these. The other node has `bucket` and `store`. */
@@ -10,7 +9,7 @@ function readWithRefused(streams: readonly string[]) {
 		const report = node === 'n1' ? {} : { account_details: [{ stream_detail }] };
 		return { status: 200, json: () => (path.startsWith('/healthz') ? { errors } : report) };
 	};
-	return natsReplicas.read({ node: 'n1', nodes: ['n1', 'n2'], http } as unknown as ActionContext);
+	return natsReplicas.read({ node: 'n1', nodes: ['n1', 'n2'], http });
 }
 
 it('refuses a replica that lacks only the streams whose snapshots are corrupt', async () => {

@@ -1,5 +1,9 @@
-import type { ActionContext, NodeId, ReplicaData } from '../../../harness/model/index.ts';
+import type { ActionContext, NodeId, ReplicaState } from '../../../harness/model/index.ts';
 import { monitoringPort } from './program.ts';
+
+interface Context extends Pick<ActionContext, 'node' | 'nodes'> {
+	http(...request: Parameters<ActionContext['http']>): Promise<{ readonly status: number; json(): unknown }>;
+}
 
 interface Stream {
 	readonly name: string;
@@ -20,7 +24,7 @@ interface Health {
  * The last sequence number is no position, because a deletion does not change it. A server does not start the Raft node of a stream whose
  * snapshot is corrupt: https://github.com/nats-io/nats-server/releases/tag/v2.14.0. If its metadata is corrupt too, it lacks the stream.
  */
-export const natsReplicas: ReplicaData = {
+export const natsReplicas: { read(context: Context): Promise<ReplicaState> } = {
 	async read(context) {
 		const streams = await streamsOn(context.node, context);
 		const stopped = streams.find(({ cluster }) => cluster !== undefined && cluster.replicas === undefined);
@@ -33,14 +37,14 @@ export const natsReplicas: ReplicaData = {
 	},
 };
 
-async function streamsOn(node: NodeId, { http }: ActionContext): Promise<readonly Stream[]> {
+async function streamsOn(node: NodeId, { http }: Context): Promise<readonly Stream[]> {
 	const { status, json } = await http(node, 'GET', '/jsz?streams=true', undefined, { port: monitoringPort });
 	if (status !== 200) throw new Error(`/jsz has the status ${status}`);
 	return (json() as Report).account_details?.flatMap(({ stream_detail = [] }) => stream_detail) ?? [];
 }
 
 /** The names of the streams that only other servers have. */
-async function missingStreams(own: readonly Stream[], context: ActionContext): Promise<readonly string[]> {
+async function missingStreams(own: readonly Stream[], context: Context): Promise<readonly string[]> {
 	const others = context.nodes.filter((node) => node !== context.node);
 	const streams = await Promise.all(others.map((node) => streamsOn(node, context).catch(() => [])));
 	return streams
@@ -50,7 +54,7 @@ async function missingStreams(own: readonly Stream[], context: ActionContext): P
 }
 
 /** A health check makes version 2.10 restart its broken streams, so a server that has all streams is not asked. */
-async function hasRefusedSnapshotsOf(streams: readonly string[], { http, node }: ActionContext): Promise<boolean> {
+async function hasRefusedSnapshotsOf(streams: readonly string[], { http, node }: Context): Promise<boolean> {
 	const { json } = await http(node, 'GET', '/healthz?details=true', undefined, { port: monitoringPort });
 	const { errors = [] } = json() as Health;
 	const refused = errors.filter(({ error }) => error?.includes('raft: snapshot corrupt'));
