@@ -137,7 +137,7 @@ export function hasWorkedAtFirst(
 }
 
 /** A cluster may change its leader at any time. */
-function isError(attempt: RecoveryAttempt): boolean {
+export function isError(attempt: RecoveryAttempt): boolean {
 	return hasFailed(attempt) && attempt.outcome !== 'redirected';
 }
 

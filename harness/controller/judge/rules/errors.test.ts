@@ -812,6 +812,37 @@ describe.each([0, 0.02])('errors that only the load brings, with a share of %d w
 	});
 });
 
+describe('errors that only the load brings after a crash', () => {
+	const lasting = ['unknown', 'errors of add without end: status 500'];
+	// Only the clients use `n2`. A probe goes to the node that has failed.
+	const outcomeUnderLoad = (errorOf: (since: number) => string | false, recovery = '2s') => {
+		let loadAt = 0;
+		const errorUnderLoad = ({ node, type, now, since, chance }: Request) => {
+			if (node === 'n2') loadAt = now;
+			return now - loadAt < 0.02 && type === 'add' && since !== undefined && chance(0.5) && errorOf(since);
+		};
+		return outcomeOf(errorUnderLoad, { rate: 300, recovery });
+	};
+
+	it('are to review if they come in bursts for good, and valid if the bursts end', async () => {
+		const burstsUntil = (end: number) => (since: number) => since < end && since % 1.5 < 0.6 && 'status 500';
+		expect(await outcomeUnderLoad(burstsUntil(1_000))).toEqual(lasting);
+		expect(await outcomeUnderLoad(burstsUntil(2.5))).toEqual([true]);
+	});
+
+	it('are to review if another error takes their place for good', async () => {
+		const changesUntil = (end: number) => (since: number) => since < end && (since < 3 ? 'status 500' : 'status 502');
+		expect(await outcomeUnderLoad(changesUntil(1_000))).toEqual(lasting);
+		expect(await outcomeUnderLoad(changesUntil(6))).toEqual([true]);
+	});
+
+	it('are a slow recovery only if they end under load', async () => {
+		const until = (end: number) => (since: number) => since < end && 'status 500';
+		expect(await outcomeUnderLoad(until(1_000), '12s')).toEqual(lasting);
+		expect(await outcomeUnderLoad(until(15), '12s')).toEqual(['unknown', 'recovery within 20s']);
+	});
+});
+
 describe('an overload that serves some operations', () => {
 	/** After its restart, a node fails most operations until it has had a rest, or until `end`. */
 	function outcomeWith(end: number, settings: Partial<TestDefinition>) {

@@ -7,7 +7,7 @@ import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts'
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline, isMoreFrequent, rateOf, significance } from '../../recover/baseline.ts';
+import { ErrorBaseline, isMoreFrequent, rateOf, recoveredNanos, significance } from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import { withoutRefusedStarts } from '../../recover/damaged-nodes.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
@@ -241,10 +241,16 @@ function findingsOf(further: readonly SuspectErrors[], run: RecordedRun): readon
 	const others = further
 		.filter((errors) => !isSlow(errors, run))
 		.map((errors) => unlessWarmUp(errors, itemOf(errors, run, ofKeys.includes(errors) ? mayBeLeases : undefined), run));
-	if (slowest === undefined) return others;
-	const tookMs = lastedMs(slowest);
-	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(slowest) };
-	return [...others, late(checker, 'recovery', waited, anomalyOf(slowest, run))];
+	return slowest === undefined ? others : [...others, ...slowRecoveryOf(slowest, run)];
+}
+
+/** Errors that have ended together with the clients may need their load. */
+function slowRecoveryOf(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
+	const tookMs = lastedMs(errors);
+	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(errors) };
+	const slow = [late(checker, 'recovery', waited, anomalyOf(errors, run))];
+	if (!isProbed(errors) || errors.seenAt >= run.attempts.at(-1)!.from + recoveredNanos) return slow;
+	return ifOnlyUnderLoad(errors, run, (reason) => itemOf(errors, run, reason), slow);
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {
