@@ -45,6 +45,8 @@ export interface RecoveryFacts {
 	readonly startingUntil: ReadonlyMap<NodeId, number>;
 	/** The nodes that have not come up, with the number of their starts. */
 	readonly notStarted: ReadonlyMap<NodeId, number>;
+	/** In the simulation: why the last readiness check of each node has failed, if it has. */
+	readonly whyNotReady: ReadonlyMap<NodeId, string | undefined>;
 	/** The damaged nodes that refused to start, and were started with empty disks. */
 	readonly emptied: readonly NodeId[];
 	/** Whether the nodes that had an injected error were restarted before the wait. */
@@ -240,6 +242,7 @@ class RecoveryWait {
 	facts(
 		restarted: readonly NodeId[],
 	): Omit<RecoveryFacts, 'hasRestartedAfterErrors' | 'emptied' | 'endedAt' | 'restartedAt' | 'logs'> {
+		const { cluster } = this.#run;
 		const starts = (node: NodeId): number => (restarted.includes(node) ? 2 : 1);
 		const stillStarting = [...this.#starting.keys()].map((node) => [node, this.#lookedAt] as const);
 		return {
@@ -250,6 +253,9 @@ class RecoveryWait {
 			servedProbes: [...this.#prober.served],
 			startingUntil: new Map([...this.#startingUntil, ...stillStarting]),
 			notStarted: new Map([...this.#starting].map(([node, failed]) => [node, Math.max(failed, starts(node))])),
+			whyNotReady: new Map(
+				isDeterministic(cluster) ? cluster.nodes.map((node) => [node, cluster.whyNotReady(node)]) : [],
+			),
 			restarted,
 			limitMs: this.#limitMs,
 			from: this.#from,

@@ -38,6 +38,8 @@ export interface DeterministicCluster extends Cluster {
 	haltAfter(time: number, visit: () => Promise<void>): void;
 	/** The nodes that are down, or have not become ready since their last start. Requires `pollsEachStart`. */
 	unreadyNodes(): readonly NodeId[];
+	/** Undefined unless the last readiness check of the node has failed. */
+	whyNotReady(node: NodeId): string | undefined;
 	/** What a node does at this moment. */
 	view(node: NodeId): NodeView;
 	/** The files of a node in a halted run. Dispose of them before the run continues. */

@@ -25,7 +25,9 @@ export function failedStart(node: NodeId, { test, faults, recovery }: RecoveredR
 	const starts = notStarted.get(node)!;
 	const waited = (startingUntil.get(node) ?? from) - from;
 	const hasMissedLimit = limitMs !== undefined && waited >= limitMs * 1e6;
-	const attempts = `did not come up in ${countOf(starts, 'start')}, within ${formatSeconds(waited)} without faults.${limitOf(recovery)}${logsOf([node], recovery)}`;
+	const why = recovery.whyNotReady.get(node);
+	const check = why === undefined ? '' : ` Its last readiness check did not pass: ${why}.`;
+	const attempts = `did not come up in ${countOf(starts, 'start')}, within ${formatSeconds(waited)} without faults.${check}${limitOf(recovery)}${logsOf([node], recovery)}`;
 	return {
 		// A node that is only slower than the limit may still start.
 		type: hasMissedLimit && starts < failedStartsMin ? 'no-progress' : 'failed-start',

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { run, shrink, type TestDefinition } from '../../../../index.ts';
-import type { RunRecord } from '../../../model/index.ts';
+import type { RunRecord, ServerContext } from '../../../model/index.ts';
 import { whyNoPython } from '../../../runtimes/simulation/linux/fixtures/python.ts';
 import { serverWith } from '../../recover/fixtures/systems.ts';
 import { recordScenario } from '../scenario/record-scenario.ts';
@@ -98,6 +98,20 @@ describe.skipIf(whyNoPython !== undefined)('--steps with a server', () => {
 
 	it('finds a server that hangs before it listens', async () => {
 		expect(resultOf(await runSteps('hangs'))).toBe('failed-start');
+	});
+
+	it('gives the error of an `isReady` that fails after a restart', async () => {
+		const isReady = async ({ node, http }: ServerContext): Promise<boolean> => {
+			if ((await http(node, 'GET', '/read')).status !== 200) throw new Error('the table is missing');
+			return true;
+		};
+		const { verdict } = await runSteps('half-broken', { system: serverWith('half-broken', { program: { isReady } }) });
+		expect(verdict.checkers['recovery']?.anomalies).toMatchObject([
+			{
+				type: 'failed-start',
+				message: expect.stringMatching(/`isReady` of its program fails: .*the table is missing/),
+			},
+		]);
 	});
 
 	it('finds a kind of operation that never works again', async () => {

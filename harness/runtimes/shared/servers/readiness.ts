@@ -65,10 +65,16 @@ export function readinessOf(
 	return { isReady, server };
 }
 
+/** Why a readiness check has not passed, from its answer or its error. It has neither after a timeout. */
+export function readinessFailureOf(answer?: boolean, error?: unknown): string {
+	if (error !== undefined) return `\`isReady\` of its program fails: ${textOfError(error)}`;
+	return answer === undefined ? 'it does not answer' : '`isReady` of its program returns false';
+}
+
 /** Polls a server until it is ready. */
 class ReadinessCheck {
 	/** Why the last check did not pass. */
-	failure = 'it does not answer';
+	failure = readinessFailureOf();
 	readonly #ask: NonNullable<ServerProgram['isReady']>;
 	readonly #context: ServerContext;
 
@@ -93,12 +99,12 @@ class ReadinessCheck {
 	async #answer(signal: AbortSignal): Promise<boolean> {
 		try {
 			const isReady = await this.#ask(this.#context, signal);
-			if (!isReady) this.failure = '`isReady` of its program returns false';
+			if (!isReady) this.failure = readinessFailureOf(isReady);
 			return isReady;
 		} catch (error) {
 			// Retrying does not help if the client library is missing.
 			if (error instanceof UsageError) throw error;
-			if (!signal.aborted) this.failure = `\`isReady\` of its program fails: ${textOfError(error)}`;
+			if (!signal.aborted) this.failure = readinessFailureOf(undefined, error);
 			return false;
 		}
 	}

@@ -96,26 +96,30 @@ export class ServerMonitor {
 		this.#dialer.pump();
 	}
 
-	/** Calls `then` with undefined on a timeout. Does not call it once the node is down. */
-	ask<Answer>(question: ServerQuestion<Answer>, limitMs: number, then: (answer: Answer | undefined) => void): void {
+	/** Calls `then` without an answer after a timeout or an error. Does not call it once the node is down. */
+	ask<Answer>(
+		question: ServerQuestion<Answer>,
+		limitMs: number,
+		then: (answer?: Answer, error?: unknown) => void,
+	): void {
 		const { loop, later } = this.#options;
 		const limit = new AbortController();
 		this.#asking.add(limit);
-		const end = (answer: Answer | undefined): void => {
+		const end = (answer?: Answer, error?: unknown): void => {
 			if (!this.#asking.delete(limit)) return;
 			cancel();
-			outside(() => then(answer));
+			outside(() => then(answer, error));
 		};
 		const cancel = later(limitMs, () => {
 			this.#abort(limit);
-			end(undefined);
+			end();
 		});
 		this.#world
 			.enter(() => question(this.serverContext, limit.signal))
 			.then(end, (error) => {
 				if (error instanceof UsageError) loop.fail(error);
 				// The server is starting or busy.
-				end(undefined);
+				end(undefined, error);
 			});
 		loop.expect({
 			isMet: () => !this.#asking.has(limit) || this.#world.hasTimers || this.#dialer.openCount > this.#kept.idleCount,

@@ -17,6 +17,7 @@ import { RuntimeError } from '../../runtime-error.ts';
 import { absoluteCommand } from '../../shared/host/executable.ts';
 import { type Unreachable, whyUnreachable } from '../../shared/open-ports.ts';
 import { filesOf } from '../../shared/server-files.ts';
+import { readinessFailureOf } from '../../shared/servers/readiness.ts';
 import { portlessStartMs, restartDelayMs, Supervisor } from '../../shared/supervisor.ts';
 import { ConnectionStalls } from './connection-stalls.ts';
 import { endOfLog } from './end-of-log.ts';
@@ -50,8 +51,8 @@ export interface ServerEnvironment extends RestartEnvironment {
 	readonly pollsEachStart?: boolean | undefined;
 	/** The node can serve clients. */
 	ready(node: NodeId): void;
-	/** Called while the node is not ready, with the reason if clients cannot reach its port. */
-	notReady(node: NodeId, unreachable: Unreachable | undefined): void;
+	/** Called after each readiness check that has not passed. */
+	notReady(node: NodeId, why: Unreachable): void;
 }
 
 export interface SimulatedServerNodeOptions
@@ -428,13 +429,14 @@ class ServerNode implements NodeProgram {
 	#askWhetherReady(then: (isReady: boolean) => void): void {
 		const { program, ready, notReady, firstStarts } = this.#options;
 		const byDefault = this.#port === 0 ? async () => this.#keepsRunning : acceptsConnections;
-		this.#monitor.ask(program.isReady ?? byDefault, readinessLimitMs, (isReady) => {
+		this.#monitor.ask(program.isReady ?? byDefault, readinessLimitMs, (isReady, error) => {
 			if (isReady === true) {
 				firstStarts.worked(this.#context.id);
 				if (this.#listens) firstStarts.listeners.add(this.#context.id);
 				ready(this.#context.id);
 			} else if (this.#port !== 0) {
-				notReady(this.#context.id, whyUnreachable(this.#context.id, program.port, this.#network.openPorts));
+				const unreachable = whyUnreachable(this.#context.id, program.port, this.#network.openPorts);
+				notReady(this.#context.id, unreachable ?? { reason: readinessFailureOf(isReady, error), otherPorts: [] });
 			}
 			then(isReady === true);
 		});
