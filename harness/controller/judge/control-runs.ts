@@ -54,6 +54,12 @@ export function withLoadOf(attempts: RecordedRun['attempts'], run: RecordedRun):
 	return { ...withoutFaults(run), ...(keepsRate && { keepsRate }) };
 }
 
+/** The start of a run without its faults, and without the rests that a `pace` gives its clients. */
+export function startAtFullRate({ spec }: RecordedRun, timeMs: number, recoveryMs: number): RunSpec {
+	const { pace: _, ...options } = optionsWithoutFaults(spec.options);
+	return { options: { ...options, timeMs, recoveryMs } };
+}
+
 /** A run without faults that all seeds share. It shows what the system does at all, but not how often. */
 export function sharedControlRun({ test }: RecordedRun, { registry }: RuleContext): RunSpec {
 	const own = { pace: 'progress', concurrency: 2 * contactsOf(test.program, test.nodes).length } as const;

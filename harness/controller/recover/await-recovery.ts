@@ -9,6 +9,7 @@ import { nodesAfterError } from '../drive/faults/refusal-watch.ts';
 import type { RunSpec } from '../plan/run-spec.ts';
 import { isQuiet } from '../prepare/recovery-limit.ts';
 import { groupBy, isRefusedRegardlessOfData, isServed, type NewAttempt, type RecoveryAttempt } from './attempts.ts';
+import { recoveredNanos } from './baseline.ts';
 import { healedAtOf } from './calm-periods.ts';
 import { expendableNodes } from './damaged-nodes.ts';
 import { findKeyOutages, findRefusedKeys, wasRetried } from './key-outages.ts';
@@ -284,7 +285,7 @@ class RecoveryWait {
 		await this.#probe(this.#refusedKeys.filter(({ result }) => result.rounds === 0));
 		while (this.#keysToRetry.length > 0) {
 			if (this.#run.cluster.clock.now() < this.#expectedAt) return 1;
-			await this.#probe(this.#keysToRetry);
+			await this.#probeUntilNoneEnds(this.#keysToRetry);
 		}
 		return 0;
 	}
@@ -320,7 +321,7 @@ class RecoveryWait {
 		this.#suspectKeysOf(ofKeys.flatMap(({ result }) => result.refusal ?? []));
 	}
 
-	/** The probes begin at once, except for those that may have met a rate limit. They keep to the rate of the test. */
+	/** The probes begin at once, except for those that may have met a rate limit. They back off, and keep to the rate of the test. */
 	#roundOf(batch: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
 		const { clock } = this.#run.cluster;
 		const interval = Math.ceil(1e9 / this.#run.test.options.rate);
@@ -330,7 +331,7 @@ class RecoveryWait {
 			for (const one of batch) {
 				const begin = (): void => one.round(this.#prober, clock, () => --left === 0 && finish());
 				if (one instanceof OutageProbes && isRefusedRegardlessOfData(one.result.last)) {
-					delay += interval;
+					delay = Math.max(delay + interval, Math.min(recoveredNanos, interval * 2 ** one.result.rounds));
 					clock.setTimer(delay, begin);
 				} else begin();
 			}

@@ -232,19 +232,25 @@ export class ErrorBaseline {
 		const { type, symptom, isAtServingNode, scope } = errors;
 		if (scope === 'new keys') return onNewKeys(this.#attempts);
 		if (type !== 'returned' && type !== 'unfinished') return this.#attempts;
-		if (type === 'returned' && this.#mayBeWarmUp(errors)) return this.#sinceFirstAnswers;
+		if (this.#mayBeWarmUp(errors)) return this.#sinceFirstAnswers;
 		return isAtServingNode ? this.whileServing(symptom) : afterWarmUp(this.#sinceFirstAnswers, symptom);
 	}
 
 	/** Whether they have ended as soon after a restart of their nodes as its warm-up has after the start. */
-	#mayBeWarmUp({ symptom, failed, period, causes = [] }: Errors): boolean {
-		const restarted = causes.flatMap(restartedBy);
-		if (period === undefined || !failed.every(({ node }) => restarted.includes(node))) return false;
+	#mayBeWarmUp(errors: Errors): boolean {
+		const lasted = nanosAfterRestart(errors);
 		const [first] = this.#sinceFirstAnswers;
-		const [warm] = afterWarmUp(this.#sinceFirstAnswers, symptom);
-		if (first === undefined || warm === undefined) return false;
-		return failed.at(-1)!.from - period.from < warm.from - first.from + recoveredNanos;
+		const [warm] = afterWarmUp(this.#sinceFirstAnswers, errors.symptom);
+		if (lasted === undefined || first === undefined || warm === undefined) return false;
+		return lasted < warm.from - first.from + recoveredNanos;
 	}
+}
+
+/** The time from the restart of their nodes until the last of some errors that have come back. Undefined for other errors. */
+export function nanosAfterRestart({ type, failed, period, causes = [] }: Errors): number | undefined {
+	const restarted = causes.flatMap(restartedBy);
+	const isAfterRestart = type === 'returned' && failed.every(({ node }) => restarted.includes(node));
+	return isAfterRestart && period !== undefined ? failed.at(-1)!.from - period.from : undefined;
 }
 
 export function rateOf(symptom: string, attempts: readonly AttemptEnd[]): ErrorCount {

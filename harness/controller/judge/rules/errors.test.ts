@@ -316,6 +316,25 @@ describe('errors that end', () => {
 		expect(verdict.valid).toBe('unknown');
 	});
 
+	it.each([1, 2, 3])('are valid within a warm-up in which the clients of a paced run rest (seed %d)', async (seed) => {
+		const outcomeWithErrorsUntil = (end: number) =>
+			outcomeOf(
+				({ now, since, idle }) =>
+					idle < 0.02 && (since === undefined ? now < 4 : between(end - 2, end, since)) && 'status 503',
+				{
+					seed,
+					pace: 'progress',
+					rate: 200,
+					time: '60s',
+					recovery: '60s',
+					schedule: 'every 9s crash all for 200ms',
+					successMin: 0,
+				},
+			);
+		expect(await outcomeWithErrorsUntil(4)).toEqual([true]);
+		expect(await outcomeWithErrorsUntil(7)).toContain('errors of add: status 503');
+	});
+
 	it('are not hidden by a warm-up if no node has restarted', async () => {
 		let wasPaused = false;
 		const errorOf = ({ node, now, idle, chance }: Request) => {
@@ -1050,6 +1069,25 @@ describe('a key that the clients have left behind', () => {
 		expect(await until(Infinity)).toEqual([false, 'no-recovery']);
 		expect(await until(3)).toEqual([true]);
 	});
+
+	it.each([1, 2, 3])(
+		'is valid at a rate limit far below the load, unless it fails for good (seed %d)',
+		async (seed) => {
+			const withBroken = (broken?: number) => {
+				const servedAt = new Map<string, number>();
+				const errorOf = (key: number, { node, now, since }: Request): string | false => {
+					const last = servedAt.get(node) ?? 0;
+					if ((now >= last && now < last + 0.2) || (key === broken && since !== undefined)) return 'status 429';
+					servedAt.set(node, now);
+					return false;
+				};
+				const schedule = 'at 1s crash all for 200ms';
+				return outcomeWith(errorOf, { seed, schedule, time: '2s', recovery: '12s', rate: 200, successMin: 0 });
+			};
+			expect(await withBroken()).toEqual([true]);
+			expect(await withBroken(40)).not.toEqual([true]);
+		},
+	);
 
 	describe.each([
 		['status 503', 0.002],

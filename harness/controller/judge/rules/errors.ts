@@ -7,7 +7,14 @@ import { countOf, formatSeconds, listOf } from '../../../model/support/words.ts'
 import { expectedRecoveryMsOf } from '../../drive/deadline.ts';
 import type { RecordedRun } from '../../execute/execute.ts';
 import { mayBeRefusal, onWorkingKeys, symptomOf } from '../../recover/attempts.ts';
-import { ErrorBaseline, isMoreFrequent, rateOf, recoveredNanos, significance } from '../../recover/baseline.ts';
+import {
+	ErrorBaseline,
+	isMoreFrequent,
+	nanosAfterRestart,
+	rateOf,
+	recoveredNanos,
+	significance,
+} from '../../recover/baseline.ts';
 import { firstFaultAt } from '../../recover/calm-periods.ts';
 import { withoutRefusedStarts } from '../../recover/damaged-nodes.ts';
 import type { ProbedErrors, ProbedOutage } from '../../recover/probe-series.ts';
@@ -17,7 +24,14 @@ import {
 	hasWorkedAtFirst,
 	type SuspectErrors,
 } from '../../recover/suspect-errors.ts';
-import { attemptsOf, isRepeatable, sharedControlRun, withFurtherProbes, withLoadOf } from '../control-runs.ts';
+import {
+	attemptsOf,
+	isRepeatable,
+	sharedControlRun,
+	startAtFullRate,
+	withFurtherProbes,
+	withLoadOf,
+} from '../control-runs.ts';
 import { type RuleContext, type RunFinding, toReview, valid } from '../finding.ts';
 import { causeOf, errorsOf, evidenceOf } from './describe-outage.ts';
 import { unlessOnlyDuplicatesFail } from './duplicates.ts';
@@ -68,7 +82,8 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 		const further = beyond(baseline, suspects).filter((errors) => !needNoFault.some((one) => one === errors));
 		const aroundChanges = further.filter(({ type }) => type === 'change');
 		const unproven = further.filter((errors) => isUnprobed(errors) || hasOrdinaryProbes(errors, baseline));
-		const proven = further.filter((errors) => !aroundChanges.includes(errors) && !unproven.includes(errors));
+		const afterRestarts = further.filter((errors) => nanosAfterRestart(errors) !== undefined);
+		const proven = further.filter((errors) => ![aroundChanges, afterRestarts, unproven].flat().includes(errors));
 		const findings = [
 			...unlessInputsCauseThem(proven, baseline, run),
 			...unproven.map((errors) => ofUnknownLength(errors, run)),
@@ -76,6 +91,7 @@ function byControlRun(suspects: readonly SuspectErrors[], run: RecordedRun): rea
 				ifRateHasRisen(errors, run, baseline, (risen, reason) => itemOf(risen, run, reason)),
 			),
 			...beyondRestarts(aroundChanges, run),
+			...beyondWarmUp(afterRestarts, run),
 			...needNoFault.map((errors) => beyondStart({ ...errors, causes: [] }, run)),
 		];
 		if (!further.some(isUnprobed) || !isRepeatable(run)) return findings;
@@ -199,6 +215,15 @@ function beyondRestarts(suspects: readonly SuspectErrors[], run: RecordedRun): r
 	return suspects.length === 0
 		? []
 		: [{ checker, level: 'open', control: { ...run.spec, restartsOnly: true }, conclude }];
+}
+
+/** The clients of a run with a `pace` may rest during the warm-up of its control run, so that one does not show how long it is. */
+function beyondWarmUp(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
+	if (suspects.length === 0 || run.spec.options.pace === undefined) return findingsOf(suspects, run);
+	const lastedNanos = Math.max(...suspects.flatMap((errors) => nanosAfterRestart(errors) ?? []));
+	const control = startAtFullRate(run, Math.ceil(lastedNanos / 1e6), (2 * recoveredNanos) / 1e6);
+	const conclude = (start: RecordedRun | Error) => findingsOf(beyond(baselineOf(start), suspects), run);
+	return [{ checker, level: 'open', control, conclude }];
 }
 
 function baselineOf(control: RecordedRun | Error): ErrorBaseline {
