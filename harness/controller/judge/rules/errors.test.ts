@@ -855,6 +855,15 @@ describe('errors that only the load brings after a crash', () => {
 		expect(await outcomeUnderLoad(changesUntil(6))).toEqual([true]);
 	});
 
+	it('are to review if that other error had also occurred once during the recovery', async () => {
+		const changesUntil = (end: number) => {
+			let errors = 0;
+			return (since: number) => since < end && (since < 3 && ++errors !== 5 ? 'status 500' : 'status 502');
+		};
+		expect(await outcomeUnderLoad(changesUntil(1_000))).toEqual(lasting);
+		expect(await outcomeUnderLoad(changesUntil(6))).toEqual([true]);
+	});
+
 	it('are a slow recovery only if they end under load', async () => {
 		const until = (end: number) => (since: number) => since < end && 'status 500';
 		expect(await outcomeUnderLoad(until(1_000), '12s')).toEqual(lasting);

@@ -57,7 +57,16 @@ export function furtherErrors(run: RecordedRun, context: RuleContext): readonly 
 function endedByProbes(suspects: readonly SuspectErrors[], run: RecordedRun): readonly RunFinding[] {
 	const ended =
 		run.recovery?.errors.filter((errors) => errors.endedAt !== undefined && !suspects.includes(errors)) ?? [];
-	return ended.flatMap((errors) => ifOnlyUnderLoad(errors, run, (reason) => itemOf(errors, run, reason)));
+	return ended.flatMap((errors) => byLongerLoad(errors, run));
+}
+
+function byLongerLoad(
+	errors: SuspectErrors,
+	run: RecordedRun,
+	otherwise?: readonly RunFinding[],
+): readonly RunFinding[] {
+	const judged = [...suspectsOf(run), ...(run.recovery?.errors ?? [])].filter(lastUntilEnd);
+	return ifOnlyUnderLoad(errors, judged, run, (reason) => itemOf(errors, run, reason), otherwise);
 }
 
 function beyondControlRuns(
@@ -275,7 +284,7 @@ function slowRecoveryOf(errors: SuspectErrors, run: RecordedRun): readonly RunFi
 	const waited = { unmetMs: tookMs, tookMs, unmetSince: beganAt(errors) };
 	const slow = [late(checker, 'recovery', waited, anomalyOf(errors, run))];
 	if (!isProbed(errors) || errors.seenAt >= run.attempts.at(-1)!.from + recoveredNanos) return slow;
-	return ifOnlyUnderLoad(errors, run, (reason) => itemOf(errors, run, reason), slow);
+	return byLongerLoad(errors, run, slow);
 }
 
 function accuseErrors(errors: SuspectErrors, run: RecordedRun): readonly RunFinding[] {

@@ -35,16 +35,18 @@ export function unlessWarmUp(errors: SuspectErrors, item: RunFinding, run: Recor
  * Reports errors that have ended with the clients if they go on for as long as the clients do. Most errors of a recovery end soon, so a
  * short prolongation comes first.
  *
+ * @param judged the errors that last until the end of the history, and have their own findings
  * @param otherwise the findings if they end under load too
  */
 export function ifOnlyUnderLoad(
 	errors: SuspectErrors,
+	judged: readonly SuspectErrors[],
 	run: RecordedRun,
 	report: (reason: string) => RunFinding,
 	otherwise: readonly RunFinding[] = [],
 ): readonly RunFinding[] {
 	const shortLoadMs = furtherLoadMsOf(run);
-	const isFailure = failureTestOf(errors, run);
+	const isFailure = failureTestOf(errors, judged);
 	if (shortLoadMs === undefined || haveEnded(streamOf(errors, run), isFailure)) return otherwise;
 	const { dueAt, furtherLoadMs } = recoveryOf(errors, run);
 	const byLongerRun = (loadMs: number): RunFinding => {
@@ -76,10 +78,13 @@ function recoveryOf({ period }: SuspectErrors, run: RecordedRun): { dueAt: numbe
 	return { dueAt: period.from + recoveryMs * 1e6, furtherLoadMs: 2 * Math.ceil(recoveryMs) };
 }
 
-/** A node may go on to fail in a new way. The other errors of the run have their own findings. */
-function failureTestOf(errors: SuspectErrors, run: RecordedRun): (attempt: RecoveryAttempt) => boolean {
-	const known = new Set(streamOf(errors, run).filter(isError).map(symptomOf));
-	return (attempt) => hasSymptom(attempt, errors.symptom) || (isError(attempt) && !known.has(symptomOf(attempt)));
+/** A node may go on to fail in another way. */
+function failureTestOf(errors: SuspectErrors, judged: readonly SuspectErrors[]): (attempt: RecoveryAttempt) => boolean {
+	const ofStream = judged.filter(({ failed }) =>
+		failed.some((one) => kindAtNode(one) === kindAtNode(errors.failed[0])),
+	);
+	const others = new Set(ofStream.map(({ symptom }) => symptom));
+	return (attempt) => hasSymptom(attempt, errors.symptom) || (isError(attempt) && !others.has(symptomOf(attempt)));
 }
 
 /** The attempts of their kind at their node since the healing. The errors before the first answer are an outage, and are left out. */
