@@ -26,6 +26,8 @@ const startFactor = 20;
 const logLines = 10;
 /** The probes for each failure need a client for each node. */
 const probedAtOnceMax = 30;
+/** The status with which a node asks its clients to slow down (RFC 6585, section 4). */
+const tooManyRequests = 429;
 
 /** What the wait has seen. Times are in nanoseconds. */
 export interface RecoveryFacts {
@@ -321,7 +323,10 @@ class RecoveryWait {
 		this.#suspectKeysOf(ofKeys.flatMap(({ result }) => result.refusal ?? []));
 	}
 
-	/** The probes begin at once, except for those that may have met a rate limit. They back off, and keep to the rate of the test. */
+	/**
+	 * The probes begin at once, except for those that may have met a rate limit. They keep to the rate of the test. They back off only
+	 * if the node asks for that, because a lock must not get more time.
+	 */
 	#roundOf(batch: readonly (OutageProbes | ErrorProbes)[]): Promise<void> {
 		const { clock } = this.#run.cluster;
 		const interval = Math.ceil(1e9 / this.#run.test.options.rate);
@@ -331,7 +336,9 @@ class RecoveryWait {
 			for (const one of batch) {
 				const begin = (): void => one.round(this.#prober, clock, () => --left === 0 && finish());
 				if (one instanceof OutageProbes && isRefusedRegardlessOfData(one.result.last)) {
-					delay = Math.max(delay + interval, Math.min(recoveredNanos, interval * 2 ** one.result.rounds));
+					const { last, rounds } = one.result;
+					const backoff = last.status === tooManyRequests ? Math.min(recoveredNanos, interval * 2 ** rounds) : 0;
+					delay = Math.max(delay + interval, backoff);
 					clock.setTimer(delay, begin);
 				} else begin();
 			}

@@ -1079,6 +1079,12 @@ describe('a key that the clients have left behind', () => {
 		expect(await until(3)).toEqual([true]);
 	});
 
+	it.each(['status 403', 'status 423'])('is to review if its `%s` outlasts the recovery time', async (error) => {
+		const lockedUntil = (end: number) => outcomeWith((key, { since }) => key === 17 && between(0, end, since) && error);
+		expect(await lockedUntil(12)).toEqual(['unknown', expect.stringContaining(error)]);
+		expect(await lockedUntil(9.5)).toEqual([true]);
+	});
+
 	it.each([1, 2, 3])(
 		'is valid at a rate limit far below the load, unless it fails for good (seed %d)',
 		async (seed) => {
