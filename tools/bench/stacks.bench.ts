@@ -18,8 +18,8 @@ import { type Measurement, median } from './measurement.ts';
 const folder = resolve('tools/bench/stacks');
 const operationsPerSecond = 50;
 const timeMs = 4_000;
-/** The run whose ptrace stops are counted. Its restarts cause most of them. */
-const fixedRun = { nemeses: ['crash', 'pause'], timeMs: 3_000, recoveryMs: 2_000, rate: 20 };
+/** The run whose ptrace stops are counted. Restarts cause most of them, and a nemesis would vary their number with the checkout's path. */
+const fixedRun = { schedule: 'every 700ms crash all for 200ms', timeMs: 3_000, recoveryMs: 2_000, rate: 20 };
 
 const words = (line: string): readonly string[] => line.split(' ');
 const web = (line: string, ...dependsOn: string[]) => ({ command: words(line), port: 8080, dependsOn });
