@@ -86,14 +86,33 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 	});
 
 	it('finds a success without the result once, and gives each run the same input', async () => {
-		const report = await check('read -r line || exit; echo $line >value; exit 0', { check: 'true', stdin: 'new\n' });
+		const options = { check: 'true', result: 'grep -q new value', stdin: 'new\n' };
+		const report = await check('read -r line || exit; echo $line >value; exit 0', options);
 		expect(summaryOf(report)).toEqual([expect.stringMatching(/^result-missing create value #1: fail /)]);
 		expect(report.findings[0]!.others).toContain('write value #1: fail ENOSPC');
 	});
 
+	it('accuses a command that ignores the failure of its only write only if the user expects a result', async () => {
+		const only = 'create cache #1: fail ENOSPC';
+		const verdictWith = (options: ExecOptions) =>
+			check('wc -c <value >cache; exit 0', { check: 'true', only, ...options });
+		expect(await verdictWith({})).toMatchObject({ valid: 'unknown', findings: [], undecided: [only] });
+		expect(await verdictWith({ result: 'true' })).toMatchObject({ valid: true });
+		for (const options of [{ durable: true }, { result: 'test -s cache' }])
+			expect(summaryOf(await verdictWith(options))).toEqual([`result-missing ${only}`]);
+	});
+
+	it.skipIf(whyNoPython)('names the syscall without which the command fails', async () => {
+		const exchange = "import ctypes; assert ctypes.CDLL(None).renameat2(-100, b'next', -100, b'value', 2) == 0";
+		await expect(check(`: >next; ${python} -S -c "${exchange}"`, { check: 'true' })).rejects.toThrow(
+			'Not simulated: renameat2',
+		);
+	});
+
 	it('does not accuse a command whose result may be in another file', async () => {
 		const only = 'create value #1: fail EIO';
-		const report = await check('echo new >value || echo pending new >log', { data: 'value', check: 'true', only });
+		const options = { data: 'value', check: 'true', durable: true, only };
+		const report = await check('echo new >value || echo pending new >log', options);
 		expect(report).toMatchObject({ valid: 'unknown', findings: [], undecided: [only] });
 	});
 
@@ -137,7 +156,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 
 	it('rejects scripts that cannot judge, and a fault that is not reached', async () => {
 		await expect(check('rm value', isOldOrNew)).rejects.toThrow('the check to pass after the command');
-		await expect(check('rm value', { check: 'true', result: 'true' })).rejects.toThrow('to fail before the command');
+		for (const options of [{ result: 'test -d .' }, { result: 'true', durable: true }])
+			await expect(check('rm value', { check: 'true', ...options })).rejects.toThrow('to fail before the command');
 		await expect(check('rm value', { durable: true })).rejects.toThrow('Expected `check` with `durable`');
 		await expect(check('rm value', { check: 'true', only: 'unlink value #2: kill' })).rejects.toThrow(
 			'did not reach `unlink value #2`',

@@ -17,7 +17,7 @@ export interface CheckOptions {
 	readonly data?: string | readonly string[] | undefined;
 	/** Whether the result must survive a power failure once the command has exited with 0. */
 	readonly durable?: boolean | undefined;
-	/** A shell command that exits with 0 if the result is there. Default: the data equals that after the command. */
+	/** A shell command that exits with 0 if the result is there, or `true` if the changes are optional. Default: the data equals that after the command. */
 	readonly result?: string | undefined;
 	/** It decides what a power failure can leave. Default: `ext4-or-xfs`. */
 	readonly fileSystem?: FileSystemName | 'ext4-or-xfs' | undefined;

@@ -67,6 +67,7 @@ function failedCheck({ state }: RecordedTrial): CommandFinding | undefined {
 	return failure(check.hang === undefined ? 'check-fails' : 'check-hangs', `The check ${describeEnd(check)}.`, check);
 }
 
+/** Only the user knows whether the changed files are the result, and says so with `durable` or `result`. They may be a cache or a log. */
 function missingResult({ test, baseline, command, state }: RecordedTrial): CommandFinding | undefined {
 	if (state === undefined || command?.exitCode !== 0) return undefined;
 	const missing = failure('result-missing', 'The command exits with code 0, but its result is missing.', command);
@@ -74,7 +75,7 @@ function missingResult({ test, baseline, command, state }: RecordedTrial): Comma
 	const comparisons = test.data.map((root) => compareResult(state.files, baseline.final, root));
 	if (comparisons.every((one) => one === 'there')) return undefined;
 	const isMissing = comparisons.includes('untouched') || (comparisons.includes('wrong') && baseline.isRepeatable);
-	return isMissing ? missing : unclearResult;
+	return isMissing && test.durable ? missing : unclearResult;
 }
 
 function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial): CommandFinding | undefined {

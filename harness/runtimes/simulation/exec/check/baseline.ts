@@ -1,7 +1,10 @@
-import { UsageError } from '../../../../model/index.ts';
+import { describeUnsimulated, UsageError } from '../../../../model/index.ts';
 import type { CrashTest } from './crash-test.ts';
 import { changesIn, differingPaths, type FileChanges, noChanges } from './file-changes.ts';
 import type { CommandHooks, CommandRun, CommandRuns } from './runs.ts';
+
+/** The `result` of a command whose changes are optional. */
+const noResult = 'true';
 
 /** The runs without a fault. */
 export interface CommandBaseline {
@@ -11,7 +14,7 @@ export interface CommandBaseline {
 	/** The slower of its runs before and after the command. */
 	readonly check: CommandRun;
 	readonly result: CommandRun | undefined;
-	/** Without `result`: whether the command leaves the same data with another seed, and so with other times and random numbers. */
+	/** With `durable` and without `result`: whether the command leaves the same data with another seed, and so with other times and random numbers. */
 	readonly isRepeatable?: boolean;
 }
 
@@ -21,6 +24,10 @@ export async function runBaseline(
 	runs: CommandRuns,
 	visit: CommandHooks['visit'],
 ): Promise<CommandBaseline> {
+	const expectSuccess = (what: string, run: CommandRun): CommandRun => {
+		if (run.exitCode !== 0) throw unexpectedFailure(what, run, runs);
+		return run;
+	};
 	const before = expectSuccess('the check to pass before the command', await runs.script(test.check, noChanges));
 	let final = noChanges;
 	const exited: CommandHooks['exited'] = (moment, disk) => {
@@ -33,10 +40,13 @@ export async function runBaseline(
 		virtualMs: Math.max(before.virtualMs, after.virtualMs),
 		cpuMs: Math.max(before.cpuMs, after.cpuMs),
 	};
-	if (test.result === undefined)
-		return { final, command, check, result: undefined, isRepeatable: await repeats(test, runs, command, final) };
+	if (test.result === undefined) {
+		const isRepeatable = test.durable && (await repeats(test, runs, command, final));
+		return { final, command, check, result: undefined, isRepeatable };
+	}
 	const result = expectSuccess('the result command to pass after the command', await runs.script(test.result, final));
-	if ((await runs.script(test.result, noChanges, result)).exitCode === 0)
+	const needsResult = test.durable || test.result !== noResult;
+	if (needsResult && (await runs.script(test.result, noChanges, result)).exitCode === 0)
 		throw new UsageError(
 			'Expected the result command to fail before the command, but it passes, so it cannot recognise the result',
 		);
@@ -58,10 +68,10 @@ async function repeats(
 	return isSame;
 }
 
-function expectSuccess(what: string, run: CommandRun): CommandRun {
-	if (run.exitCode === 0) return run;
-	const lines = [...run.output, ...run.threads].map((line) => `\n  ${line}`).join('');
-	throw new UsageError(`Expected ${what}, but it ${describeEnd(run)}${lines === '' ? '' : ':'}${lines}`);
+function unexpectedFailure(what: string, run: CommandRun, { unsimulated }: CommandRuns): UsageError {
+	const details = [...run.output, ...run.threads, describeUnsimulated(unsimulated) ?? []].flat();
+	const lines = details.map((line) => `\n  ${line}`).join('');
+	return new UsageError(`Expected ${what}, but it ${describeEnd(run)}${lines === '' ? '' : ':'}${lines}`);
 }
 
 /** `exits with code 1`, `is deadlocked` */
