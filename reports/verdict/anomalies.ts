@@ -120,7 +120,7 @@ const anomalies: ReadonlyMap<string, string> = new Map([
 	['incompatible-order', 'Two reads of the same list show its elements in contradictory orders.'],
 	['duplicate-elements', 'An element that was appended once appears twice in a list.'],
 	['no-progress', 'No fault was active and clients sent operations, but none succeeded for too long.'],
-	['no-recovery', 'Operations that had worked before failed until the end of a long wait without faults.'],
+	['no-recovery', 'Operations failed until the end of a long wait without faults.'],
 	['further-errors', 'Without an active fault, the system must serve its clients as it does in a run without faults.'],
 	['failed-start', 'A program must be able to restart after each fault that it promises to survive.'],
 	['too-many-messages', 'The cluster sends far more messages than its operations need.'],

@@ -58,7 +58,7 @@ const accusations: Readonly<Record<Basis, string>> = {
 	hint: 'The service did what a hint forbids.',
 	'failed-start': 'A node that starts normally failed to restart after a fault.',
 	crash: 'A node crashed.',
-	'no-recovery': 'The system failed operations that it had served, and did not recover although no fault was active.',
+	'no-recovery': 'The system did not recover, although no fault was active.',
 	'failed-action': 'An action that works without faults did not work again after them.',
 	forbidden: 'The system did what this test forbids.',
 	limit: 'The system exceeded a limit of this test.',
