@@ -102,6 +102,17 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 			expect(summaryOf(await verdictWith(options))).toEqual([`result-missing ${only}`]);
 	});
 
+	it.each([
+		['rm other', 'unknown'],
+		[': >other', 'unknown'],
+		['chmod 600 other', 'unknown'],
+		[': >leftover', true],
+	])('judges a success that has its result and has also run `%s` as %s', async (onError, valid) => {
+		writeFileSync('other', 'precious\n');
+		const script = `cat other || ${onError}; echo new >value`;
+		expect(await check(script, { check: 'true', only: 'open other #1: fail EIO' })).toMatchObject({ valid });
+	});
+
 	it.skipIf(whyNoPython)('names the syscall without which the command fails', async () => {
 		const exchange = "import ctypes; assert ctypes.CDLL(None).renameat2(-100, b'next', -100, b'value', 2) == 0";
 		await expect(check(`: >next; ${python} -S -c "${exchange}"`, { check: 'true' })).rejects.toThrow(

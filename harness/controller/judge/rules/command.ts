@@ -140,7 +140,7 @@ function failure(type: CrashFinding['type'], message: string, run: CommandRun | 
  * - `untouched`: the result is missing, and the data is as before the command.
  * - `wrong`: no file of the result is right.
  * - `unclear`: other bytes may be a timestamp or an optional file, the result may be in a log that was not merged, or a
- *   mode or an owner may not matter.
+ *   further change may not matter.
  */
 type Comparison = 'there' | 'untouched' | 'wrong' | 'unclear';
 
@@ -153,11 +153,19 @@ function compareResult(state: FileChanges, final: FileChanges, root: string): Co
 	const expected = [...contentsOf(changesIn(final, [root]))];
 	const actual = contentsOf(changesIn(state, [root]));
 	const isThere = ([path, content]: readonly [string, string]): boolean => actual.get(path) === content;
-	if (expected.every(isThere)) return otherOwnerships(state, changesIn(final, [root])).length > 0 ? 'unclear' : 'there';
+	if (expected.every(isThere))
+		return hasSideEffects(changesIn(state, [root]), changesIn(final, [root])) ? 'unclear' : 'there';
 	const hasSomeResult = expected.some((change) => isThere(change) && !change[1].startsWith('directory'));
 	if (hasSomeResult || mayBeInLog(state, final)) return 'unclear';
 	const further = furtherFiles(state, final);
 	return [...actual.keys()].every((path) => further.has(path)) ? 'untouched' : 'wrong';
+}
+
+/** Whether a mode or an owner differs, or a file that had existed and is no part of the result. An error may leave new files behind. */
+function hasSideEffects(state: FileChanges, final: FileChanges): boolean {
+	const created = new Set(state.written.filter(({ before }) => before === undefined).map(({ path }) => path));
+	const hasOtherOwnership = otherOwnerships(state, final).length > 0 || otherOwnerships(final, state).length > 0;
+	return hasOtherOwnership || differingPaths(state, final).some((path) => !created.has(path));
 }
 
 function mayBeInLog(state: FileChanges, final: FileChanges): boolean {
