@@ -49,6 +49,17 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(summaryOf(await check('rm value', durable))).toEqual([`not-durable ${durable.only}`]);
 	});
 
+	it('asks for --result if a power failure loses only some of the changed files', async () => {
+		const durable = { check: 'true', durable: true, only: 'exit: power-failure lost' };
+		const script = 'echo new >next && sync next && mv next value && sync . && echo done >log';
+		expect(await check(script, durable)).toMatchObject({ valid: 'unknown', findings: [] });
+		expect(await check(script, { ...durable, result: 'grep -q new value' })).toMatchObject({ valid: true });
+		const lost = [`not-durable ${durable.only}`];
+		expect(summaryOf(await check(script, { ...durable, result: 'grep -q done log' }))).toEqual(lost);
+		expect(summaryOf(await check(script, { ...durable, data: ['value', 'log'] }))).toEqual(lost);
+		expect(summaryOf(await check('mkdir new && sync . && echo new >new/value', durable))).toEqual(lost);
+	});
+
 	it('asks for --result if a synced log may have what a power failure has taken from a file', async () => {
 		const script = 'echo "new entry" >log && sync log . && echo new >value && rm log';
 		const report = await check(script, { check: 'true', durable: true, only: 'exit: power-failure lost' });

@@ -8,6 +8,7 @@ import {
 	contentsOf,
 	differingPaths,
 	type FileChanges,
+	noChanges,
 	otherOwnerships,
 } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
@@ -78,18 +79,20 @@ function missingResult({ test, baseline, command, state }: RecordedTrial): Comma
 	return isMissing && test.durable ? missing : unclearResult;
 }
 
+/** Any one of the changed files may be the result, and the others a cache or a log. So the result is only known to be lost if all are. */
 function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial): CommandFinding | undefined {
 	if (!test.durable || state === undefined || atExit === undefined) return undefined;
 	const lost = failure('not-durable', 'The command has succeeded, but a power failure loses its result.', undefined);
 	if (state.result !== undefined) return unlessItPasses(state.result, lost);
-	const actual = changesIn(state.files, test.data);
-	const expected = changesIn(atExit, test.data);
-	const paths = differingPaths(actual, expected);
-	if (paths.length === 0) return otherOwnerships(actual, expected).length > 0 ? lost : undefined;
-	const result = contentsOf(final);
-	if (paths.some((path) => result.has(path))) return mayBeInLog(state.files, final) ? unclearResult : lost;
+	const undone = pathsUnlike(changesIn(state.files, test.data), changesIn(atExit, test.data));
+	if (undone.length === 0) return undefined;
+	const results = test.data.map((root) => pathsUnlike(noChanges, changesIn(final, [root])));
+	const hit = results.filter((paths) => paths.some((path) => undone.includes(path)));
 	// An error may leave files behind that are no part of the result. One that comes back may be a lock, or a journal that undoes the result.
-	return atExit.hash === final.hash ? unclearResult : undefined;
+	if (hit.length === 0) return atExit.hash === final.hash ? unclearResult : undefined;
+	const directories = final.written.filter(({ kind }) => kind === 'directory').map(({ path }) => path);
+	const isAllLost = hit.some((paths) => paths.every((path) => undone.includes(path) || directories.includes(path)));
+	return isAllLost && !mayBeInLog(state.files, final) ? lost : unclearResult;
 }
 
 /** As in a recovery, a long wait may be intended. The user's limit decides that. */
@@ -166,6 +169,11 @@ function hasSideEffects(state: FileChanges, final: FileChanges): boolean {
 	const created = new Set(state.written.filter(({ before }) => before === undefined).map(({ path }) => path));
 	const hasOtherOwnership = otherOwnerships(state, final).length > 0 || otherOwnerships(final, state).length > 0;
 	return hasOtherOwnership || differingPaths(state, final).some((path) => !created.has(path));
+}
+
+/** The paths with another content, mode or owner. */
+function pathsUnlike(actual: FileChanges, expected: FileChanges): readonly string[] {
+	return [...differingPaths(actual, expected), ...otherOwnerships(actual, expected).map(({ path }) => path)];
 }
 
 function mayBeInLog(state: FileChanges, final: FileChanges): boolean {
