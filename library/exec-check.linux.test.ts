@@ -56,8 +56,23 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(await check(script, { ...durable, result: 'grep -q new value' })).toMatchObject({ valid: true });
 		const lost = [`not-durable ${durable.only}`];
 		expect(summaryOf(await check(script, { ...durable, result: 'grep -q done log' }))).toEqual(lost);
-		expect(summaryOf(await check(script, { ...durable, data: ['value', 'log'] }))).toEqual(lost);
+		expect(await check(script, { ...durable, data: ['value', 'log'] })).toMatchObject({ valid: 'unknown' });
 		expect(summaryOf(await check('mkdir new && sync . && echo new >new/value', durable))).toEqual(lost);
+	});
+
+	it('asks for --result if a journal beside the data comes back', async () => {
+		const durable = { check: 'true', data: 'value', durable: true, only: 'exit: power-failure lost' };
+		const script = 'echo undo >journal && sync journal . && echo new >value && sync value && rm journal';
+		expect(await check(script, durable)).toMatchObject({ valid: 'unknown', findings: [] });
+		expect(await check(`${script} && sync .`, durable)).toMatchObject({ valid: true });
+	});
+
+	it('asks for --result if a retry gives a new file another name, but not if a replacement lacks its rename', async () => {
+		const durable = { check: 'true', durable: true };
+		const retried = 'w() { echo new >$1 && sync $1 .; }; w first || { rm -f first; w second; }';
+		expect(await check(retried, durable)).toMatchObject({ valid: 'unknown', findings: [] });
+		const ignored = 'echo new >next && sync next && { mv next value; sync .; }';
+		expect(summaryOf(await check(ignored, durable))).toEqual([expect.stringMatching(/^result-missing rename/)]);
 	});
 
 	it('asks for --result if a synced log may have what a power failure has taken from a file', async () => {

@@ -10,6 +10,7 @@ import {
 	type FileChanges,
 	noChanges,
 	otherOwnerships,
+	type WrittenEntry,
 } from '../../../runtimes/simulation/exec/check/file-changes.ts';
 import type { CrashFinding } from '../../../runtimes/simulation/exec/check/report.ts';
 import { type CommandRun, slowdownMax } from '../../../runtimes/simulation/exec/check/runs.ts';
@@ -73,9 +74,9 @@ function missingResult({ test, baseline, command, state }: RecordedTrial): Comma
 	if (state === undefined || command?.exitCode !== 0) return undefined;
 	const missing = failure('result-missing', 'The command exits with code 0, but its result is missing.', command);
 	if (state.result !== undefined) return unlessItPasses(state.result, missing);
-	const comparisons = test.data.map((root) => compareResult(state.files, baseline.final, root));
-	if (comparisons.every((one) => one === 'there')) return undefined;
-	const isMissing = comparisons.includes('untouched') || (comparisons.includes('wrong') && baseline.isRepeatable);
+	const comparison = compareResult(state.files, baseline.final, test.data);
+	if (comparison === 'there') return undefined;
+	const isMissing = comparison === 'untouched' || (comparison === 'wrong' && baseline.isRepeatable);
 	return isMissing && test.durable ? missing : unclearResult;
 }
 
@@ -85,14 +86,15 @@ function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial)
 	const lost = failure('not-durable', 'The command has succeeded, but a power failure loses its result.', undefined);
 	if (state.result !== undefined) return unlessItPasses(state.result, lost);
 	const undone = pathsUnlike(changesIn(state.files, test.data), changesIn(atExit, test.data));
-	if (undone.length === 0) return undefined;
-	const results = test.data.map((root) => pathsUnlike(noChanges, changesIn(final, [root])));
-	const hit = results.filter((paths) => paths.some((path) => undone.includes(path)));
-	// An error may leave files behind that are no part of the result. One that comes back may be a lock, or a journal that undoes the result.
-	if (hit.length === 0) return atExit.hash === final.hash ? unclearResult : undefined;
-	const directories = final.written.filter(({ kind }) => kind === 'directory').map(({ path }) => path);
-	const isAllLost = hit.some((paths) => paths.every((path) => undone.includes(path) || directories.includes(path)));
-	return isAllLost && !mayBeInLog(state.files, final) ? lost : unclearResult;
+	const changed = pathsUnlike(noChanges, changesIn(atExit, test.data));
+	const hasLog = furtherFiles(state.files, atExit, atExit.written).used.length > 0;
+	if (!changed.some((path) => undone.includes(path))) {
+		// A file that comes back may be a lock, or a journal that undoes the result. After an error, it may be any leftover.
+		return (undone.length > 0 || hasLog) && atExit.hash === final.hash ? unclearResult : undefined;
+	}
+	const directories = atExit.written.filter(({ kind }) => kind === 'directory').map(({ path }) => path);
+	const isAllLost = changed.every((path) => undone.includes(path) || directories.includes(path));
+	return isAllLost && !hasLog ? lost : unclearResult;
 }
 
 /** As in a recovery, a long wait may be intended. The user's limit decides that. */
@@ -148,20 +150,22 @@ function failure(type: CrashFinding['type'], message: string, run: CommandRun | 
 type Comparison = 'there' | 'untouched' | 'wrong' | 'unclear';
 
 /**
- * Compares the data below one path after an error with that of the run without a fault.
+ * Compares the data after an error with that of the run without a fault.
  *
  * @param final the state after the run without a fault
  */
-function compareResult(state: FileChanges, final: FileChanges, root: string): Comparison {
-	const expected = [...contentsOf(changesIn(final, [root]))];
-	const actual = contentsOf(changesIn(state, [root]));
+function compareResult(state: FileChanges, final: FileChanges, data: readonly string[]): Comparison {
+	const expected = [...contentsOf(changesIn(final, data))];
+	const actual = contentsOf(changesIn(state, data));
 	const isThere = ([path, content]: readonly [string, string]): boolean => actual.get(path) === content;
 	if (expected.every(isThere))
-		return hasSideEffects(changesIn(state, [root]), changesIn(final, [root])) ? 'unclear' : 'there';
+		return hasSideEffects(changesIn(state, data), changesIn(final, data)) ? 'unclear' : 'there';
 	const hasSomeResult = expected.some((change) => isThere(change) && !change[1].startsWith('directory'));
-	if (hasSomeResult || mayBeInLog(state, final)) return 'unclear';
-	const further = furtherFiles(state, final);
-	return [...actual.keys()].every((path) => further.has(path)) ? 'untouched' : 'wrong';
+	// A retry may give a new file another name, so only the replacement of an existing file is known to need a rename.
+	const replacements = final.written.filter(({ before }) => before !== undefined);
+	const { used, unused } = furtherFiles(state, final, replacements);
+	if (hasSomeResult || used.length > 0) return 'unclear';
+	return [...actual.keys()].every((path) => unused.includes(path)) ? 'untouched' : 'wrong';
 }
 
 /** Whether a mode or an owner differs, or a file that had existed and is no part of the result. An error may leave new files behind. */
@@ -176,19 +180,21 @@ function pathsUnlike(actual: FileChanges, expected: FileChanges): readonly strin
 	return [...differingPaths(actual, expected), ...otherOwnerships(actual, expected).map(({ path }) => path)];
 }
 
-function mayBeInLog(state: FileChanges, final: FileChanges): boolean {
-	return [...furtherFiles(state, final).values()].includes('used');
-}
-
-/** The files that only this state has written. One that is empty, or has the very bytes of a result, still waits for its rename. */
-function furtherFiles(state: FileChanges, final: FileChanges): ReadonlyMap<string, 'used' | 'unused'> {
-	const expected = contentsOf(final);
-	const contents = new Set(expected.values());
+/**
+ * The paths of the files that only this state has written, also outside the data. A file is unused if it is empty, or has the very bytes
+ * of one of the `targets` and so still waits for its rename. A used one may be a log that has the result.
+ */
+function furtherFiles(
+	state: FileChanges,
+	usual: FileChanges,
+	targets: readonly WrittenEntry[],
+): Record<'used' | 'unused', readonly string[]> {
+	const expected = contentsOf(usual);
 	const further = state.written.filter(({ path, kind }) => kind === 'file' && !expected.has(path));
-	return new Map(
-		further.map(({ path, content, records }) => [
-			path,
-			contents.has(`file ${content}`) || fileOf(records).size === 0 ? 'unused' : 'used',
-		]),
-	);
+	const isUnused = ({ content, records }: WrittenEntry): boolean =>
+		fileOf(records).size === 0 || targets.some((target) => target.content === content);
+	return {
+		used: further.filter((file) => !isUnused(file)).map(({ path }) => path),
+		unused: further.filter(isUnused).map(({ path }) => path),
+	};
 }
