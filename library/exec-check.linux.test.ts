@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
@@ -73,6 +73,18 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(await check(retried, durable)).toMatchObject({ valid: 'unknown', findings: [] });
 		const ignored = 'echo new >next && sync next && { mv next value; sync .; }';
 		expect(summaryOf(await check(ignored, durable))).toEqual([expect.stringMatching(/^result-missing rename/)]);
+	});
+
+	it('takes both a symlink and its target for data', async () => {
+		symlinkSync('value', 'link');
+		const durable = { check: 'true', data: 'link', durable: true, only: 'exit: power-failure lost' };
+		for (const script of ['echo new >link', 'ln -s other next && mv next link'])
+			expect(summaryOf(await check(script, durable))).toEqual([`not-durable ${durable.only}`]);
+		expect(await check('echo new >link && sync link', durable)).toMatchObject({ valid: true });
+	});
+
+	it('asks for --result if a command changes only a modification time', async () => {
+		expect(await check('touch value', { check: 'true', durable: true })).toMatchObject({ valid: 'unknown' });
 	});
 
 	it('asks for --result if a synced log may have what a power failure has taken from a file', async () => {

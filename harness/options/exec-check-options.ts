@@ -61,7 +61,7 @@ export function parseCheckOptions(given: Given, nameOf: (name: Name) => string):
 	return {
 		check,
 		result,
-		data: (paths.length === 0 ? ['.'] : paths).map((path) => withoutSymlinks(resolve(path))),
+		data: [...new Set((paths.length === 0 ? ['.'] : paths).flatMap((path) => nameAndTarget(resolve(path))))],
 		durable: given.durable === true,
 		fileSystem: chosen === 'ext4-or-xfs' ? undefined : chosen,
 		sectorSize: Number(parseChoice(nameOf('sectorSize'), String(sectorSize), ['4096', '512'])),
@@ -69,6 +69,11 @@ export function parseCheckOptions(given: Given, nameOf: (name: Name) => string):
 		only: only === undefined ? undefined : parseCommandFault(only),
 		out: resolve(given.out ?? tmpdir()),
 	};
+}
+
+/** A command may write through a symlink, or replace it. */
+function nameAndTarget(path: string): readonly string[] {
+	return [join(withoutSymlinks(dirname(path)), basename(path)), withoutSymlinks(path)];
 }
 
 function withoutSymlinks(path: string): string {

@@ -15,7 +15,8 @@ export function describeReport(
 	const { valid, coverage, findings, undecided } = report;
 	const verdict = describeVerdict(report, test.durable, chalk);
 	if (valid === 'unknown' && undecided.length === 0) return [verdict];
-	const doubt = `After ${count(undecided.length, 'fault')} the command had succeeded with other data than usual. Add --result to tell whether its result is there, or --result true if its changes are optional:`;
+	const optional = test.durable ? '' : ', or --result true if its changes are optional';
+	const doubt = `After ${count(undecided.length, 'fault')} the command had succeeded with other data than usual. Add --result to tell whether its result is there${optional}:`;
 	return [
 		...findings.flatMap((finding, i) => [
 			chalk.bold(`${i + 1}. ${finding.fault}`),

@@ -87,6 +87,8 @@ function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial)
 	if (state.result !== undefined) return unlessItPasses(state.result, lost);
 	const undone = pathsUnlike(changesIn(state.files, test.data), changesIn(atExit, test.data));
 	const changed = pathsUnlike(noChanges, changesIn(atExit, test.data));
+	// Modification times are not compared.
+	if (changed.length === 0 && atExit.hash === final.hash) return unclearResult;
 	const hasLog = furtherFiles(state.files, atExit, atExit.written).used.length > 0;
 	if (!changed.some((path) => undone.includes(path))) {
 		// A file that comes back may be a lock, or a journal that undoes the result. After an error, it may be any leftover.

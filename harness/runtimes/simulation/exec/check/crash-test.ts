@@ -6,7 +6,7 @@ import type { CommandFault } from './command-fault.ts';
 export interface CrashTest extends Pick<SimulatedCommand, 'args' | 'seed' | 'env' | 'signal'> {
 	/** A shell command that exits with 0 if the files are acceptable. */
 	readonly check: string;
-	/** The files and folders with the command's data. The paths are absolute, and have no symlinks. */
+	/** The files and folders with the command's data. The paths are absolute, and only their last part may be a symlink. */
 	readonly data: readonly string[];
 	/** Whether the result must survive a power failure after a successful exit. */
 	readonly durable: boolean;
