@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type FaultEvent, History } from '../../../harness/model/index.ts';
 import { mariadbBugs } from './known-bugs.ts';
 
-const errorAt = (target: string, call: 'allocate' | 'sync' | 'write' = 'write'): FaultEvent['fault'] => ({
+const errorAt = (target: string, call: 'allocate' | 'rename' | 'sync' | 'write' = 'write'): FaultEvent['fault'] => ({
 	kind: 'syscall-error',
 	nodes: ['n1'],
 	error: 'EIO',
@@ -17,10 +17,14 @@ const faultsByName: Readonly<Record<string, Pick<FaultEvent, 'fault' | 'lostDuri
 	'an error of a table': { fault: errorAt('server/test/items.ibd') },
 	'a failed allocation': { fault: errorAt('server/ibdataN', 'allocate') },
 	'a failed sync of the log': { fault: errorAt('server/ib_logfileN', 'sync') },
+	'a failed rename of a definition': { fault: errorAt('server/test/items.frm', 'rename') },
 	'an error of Aria': { fault: errorAt('server/aria_log_control') },
 	optimize: { fault: { kind: 'action', name: 'optimize', nodes: ['n1'] } },
+	alter: { fault: { kind: 'action', name: 'alter-table', nodes: ['n1'] } },
 	kill: { fault: { kind: 'crash', nodes: ['n1'] } },
 };
+const faultsNamed = (names: string): readonly FaultEvent[] =>
+	names.split(', ').map((name, id) => ({ time: id, type: 'inject', id, nemesis: name, ...faultsByName[name]! }));
 const corrupt = "[ERROR] InnoDB: File './ibdata1' is corrupted";
 const mismatch = 'Table test/items contains 3 user defined columns in InnoDB, but 2 columns in MariaDB';
 const failedRename = "InnoDB: Full disk prevents renaming file './test/items.ibd' to './test/#sql-alter-55e-7.ibd'";
@@ -43,6 +47,9 @@ it.each([
 	['kill', [corrupt], undefined],
 	['power', [mismatch], 'old definition'],
 	['kill', [mismatch], undefined],
+	['a failed rename of a definition', [mismatch], 'keeps its old definition'],
+	['a failed rename of a definition', [corrupt], undefined],
+	['an error of a table', [mismatch], undefined],
 	['kill', [failedRename, missingFile], 'a rename has failed'],
 	['kill', [missingFile], undefined],
 	['a failed sync of the log, kill, power', [shortLog], 'a sync of its log has failed'],
@@ -53,9 +60,7 @@ it.each([
 	['optimize, kill', [missingName], undefined],
 	['power, optimize', [missingName], undefined],
 ])('explains a failed start after "%s" with the log %j by: %s', (names, lines, title) => {
-	const faults = names
-		.split(', ')
-		.map((name, id): FaultEvent => ({ time: id, type: 'inject', id, nemesis: name, ...faultsByName[name]! }));
+	const faults = faultsNamed(names);
 	const anomaly = { type: 'failed-start', message: '', operations: [], at: { timeNanos: 0, node: 'n1' } };
 	const run = { workload: 'register', history: History.of([]), faults, logs: () => new Map([['n1', lines]]) };
 	const bug = mariadbBugs.find(({ explains }) => explains(anomaly, run));
@@ -63,8 +68,22 @@ it.each([
 });
 
 it.each([
+	['alter, power', "1146 Table 'test.items' doesn't exist", true],
+	['alter, power', "Table '`test`.`items`' already exists", true],
+	['alter, power', 'no answer within 2000 ms', false],
+	['alter, kill', "1146 Table 'test.items' doesn't exist", false],
+	['power, alter', "1146 Table 'test.items' doesn't exist", false],
+])('takes an outage after "%s" with "%s" for a lost definition: %s', (names, message, isKnown) => {
+	const run = { workload: 'register', history: History.of([]), faults: faultsNamed(names), logs: () => new Map() };
+	expect(mariadbBugs.some(({ explains }) => explains({ type: 'no-recovery', message, operations: [] }, run))).toBe(
+		isKnown,
+	);
+});
+
+it.each([
 	['corrupt-storage', true],
 	['no-recovery', true],
+	['no-progress', true],
 	['lost-write', false],
 ])('takes %s for a symptom of a deleted file: %s', (type, isKnown) => {
 	const logs = () => new Map([['n1', [failedRename, missingFile]]]);

@@ -5,11 +5,18 @@ import { failedStartWith } from '../shared/failed-start.ts';
 import { lostAfterFailedSync, periodsAfterFailedSync } from '../shared/failed-sync.ts';
 import { hasReadBeforeLog } from './early-read.ts';
 
+const otherDefinition = /user defined columns in InnoDB|indexes inside InnoDB, which is different/;
+
 export const mariadbBugs: readonly KnownBug[] = [
 	{
 		title: 'a power failure brings back the old definition of an altered table',
 		link: 'https://jira.mariadb.org/browse/MDEV-20677',
 		explains: hasOldDefinition,
+	},
+	{
+		title: 'an altered table keeps its old definition after the rename of the new one has failed',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: hasKeptOldDefinition,
 	},
 	{
 		title: 'a power failure brings back the old log after the log was resized',
@@ -35,6 +42,11 @@ export const mariadbBugs: readonly KnownBug[] = [
 		title: 'the recovery fails after a power failure has undone the renames of a rebuilt table',
 		link: 'docs/bugs-found.md#bugs-of-one-node',
 		explains: hasLostRenames,
+	},
+	{
+		title: 'a power failure after `ALTER TABLE` leaves the table without a definition',
+		link: 'docs/bugs-found.md#bugs-of-one-node',
+		explains: lacksDefinition,
 	},
 	{
 		title: 'a client reads a commit before it is in the log, and a crash loses that commit',
@@ -65,15 +77,24 @@ function lacksFileAfterRollback(anomaly: Anomaly, run: BugEvidence): boolean {
 
 /** The recovery finds the old file under the table's name. What it then logs depends on the renames that its log has. */
 function hasLostRenames(anomaly: Anomaly, run: BugEvidence): boolean {
-	const faults = run.faults.map(({ fault }) => fault);
-	const rebuild = faults.findIndex((one) => one.kind === 'action' && ['optimize', 'alter-table'].includes(one.name));
 	const signs = [
 		/InnoDB: Missing FILE_CREATE, FILE_DELETE or FILE_MODIFY/,
 		/InnoDB: Cannot rename '\S+#sql-\S+\.ibd' to '\S+' because the target file exists/,
 		/InnoDB: Expected tablespace id \d+ but found/,
 	];
 	const isLogged = signs.some((sign) => breaksTableWith(sign)(anomaly, run));
-	return rebuild !== -1 && faults.slice(rebuild).some(isPowerFailure) && isLogged;
+	return isLogged && hasPowerFailureAfter(['optimize', 'alter-table'], run);
+}
+
+/** The server logs nothing. It answers that the table does not exist, and refuses to create it because its data file does. */
+function lacksDefinition({ message }: Anomaly, run: BugEvidence): boolean {
+	const isMissing = /Table 'test\.items' doesn't exist|Table '`test`\.`items`' already exists/.test(message);
+	return isMissing && hasPowerFailureAfter(['alter-table'], run);
+}
+
+function hasPowerFailureAfter(actions: readonly string[], { faults }: BugEvidence): boolean {
+	const first = faults.findIndex(({ fault }) => fault.kind === 'action' && actions.includes(fault.name));
+	return first !== -1 && faults.slice(first).some(({ fault }) => isPowerFailure(fault));
 }
 
 /** An error that was injected into the same kind of file would be another cause, unless it has only kept the file from growing. */
@@ -97,13 +118,19 @@ function hasCrashedInAbort({ type, at }: Anomaly, { logs }: BugEvidence): boolea
 }
 
 function hasOldDefinition(anomaly: Anomaly, run: BugEvidence): boolean {
-	const mismatch = /user defined columns in InnoDB|indexes inside InnoDB, which is different/;
-	return run.faults.some(({ fault }) => isPowerFailure(fault)) && breaksTableWith(mismatch)(anomaly, run);
+	return run.faults.some(({ fault }) => isPowerFailure(fault)) && breaksTableWith(otherDefinition)(anomaly, run);
+}
+
+function hasKeptOldDefinition(anomaly: Anomaly, run: BugEvidence): boolean {
+	const hasFailedRename = run.faults.some(
+		({ fault }) => fault.kind === 'syscall-error' && fault.at.call === 'rename' && fault.at.target.endsWith('.frm'),
+	);
+	return hasFailedRename && breaksTableWith(otherDefinition)(anomaly, run);
 }
 
 /** Recognizes a missing or corrupt table by these errors in the log of one server. */
 function breaksTableWith(...errors: readonly RegExp[]): KnownBug['explains'] {
-	const types = ['failed-action', 'failed-start', 'node-crashed', 'no-recovery', 'corrupt-storage'];
+	const types = ['failed-action', 'failed-start', 'node-crashed', 'no-recovery', 'no-progress', 'corrupt-storage'];
 	return ({ type }, { logs }) =>
 		types.includes(type) &&
 		[...logs().values()].some((lines) => errors.every((error) => lines.some((line) => error.test(line))));
