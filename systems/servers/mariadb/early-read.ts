@@ -11,12 +11,16 @@ export function hasReadBeforeLog({ operations }: Anomaly, { history, faults }: B
 	const involved = operations.map((index) => history.operation(index));
 	const crashes = faults
 		.filter(({ type, fault }) => type === 'inject' && fault.kind === 'crash')
-		.map(({ time }) => time);
+		.map(({ id, time }) => ({
+			time,
+			healedAt: faults.find((one) => one.type === 'heal' && one.id === id)?.time ?? Number.POSITIVE_INFINITY,
+		}));
 	const writers = [...history.operations()].filter((one) => writesOf(one).length > 0);
 	return involved.some((reader) => {
-		const crashAt = crashes.find((time) => time > reader.completedAt);
+		// The answer may have been on its way during the crash.
+		const crashAt = crashes.find(({ healedAt }) => healedAt > reader.completedAt)?.time;
 		if (crashAt === undefined || !involved.some(({ invokedAt }) => invokedAt > crashAt)) return false;
-		const startedAt = crashes.findLast((time) => time < reader.invokedAt) ?? Number.NEGATIVE_INFINITY;
+		const startedAt = crashes.findLast(({ time }) => time < reader.invokedAt)?.time ?? Number.NEGATIVE_INFINITY;
 		const unacknowledged = writers.filter(
 			({ type, invokedAt }) => type === 'info' && invokedAt > startedAt && invokedAt < reader.completedAt,
 		);

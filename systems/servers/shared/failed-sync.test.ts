@@ -39,5 +39,6 @@ it.each([
 		lostAfterFailedSync(/\.wal$/)({ ...anomaly, message: '', operations: [0, 2] }, run);
 	expect(explains({ type: 'lost-write' })).toBe(isKnown);
 	expect(explains({ type: 'G-single', cycle: [] })).toBe(isKnown);
+	expect(explains({ type: 'incompatible-order' })).toBe(isKnown);
 	expect(explains({ type: 'corrupt-value' })).toBe(false);
 });
