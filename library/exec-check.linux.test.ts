@@ -83,6 +83,16 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(await check('echo new >link && sync link', durable)).toMatchObject({ valid: true });
 	});
 
+	it('takes each symlink on the way for data, and the target of a dangling one', async () => {
+		symlinkSync('.', 'current');
+		symlinkSync('absent', 'dangling');
+		symlinkSync('loop', 'loop');
+		const durable = { check: 'true', data: 'current/dangling', durable: true, only: 'exit: power-failure lost' };
+		for (const script of ['echo new >dangling', 'ln -s other next && mv -T next current'])
+			expect(summaryOf(await check(script, durable))).toEqual([`not-durable ${durable.only}`]);
+		await expect(check('true', { ...durable, data: 'loop' })).rejects.toThrow('too many levels of symbolic links');
+	});
+
 	it('asks for --result if a command changes only a modification time', async () => {
 		expect(await check('touch value', { check: 'true', durable: true })).toMatchObject({ valid: 'unknown' });
 	});

@@ -1,10 +1,13 @@
-import { existsSync, realpathSync } from 'node:fs';
+import { readlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, dirname, join, resolve } from 'node:path';
+import { isAbsolute, join, resolve } from 'node:path';
 import { type FileSystemName, UsageError } from '../model/index.ts';
 import { parseCommandFault } from '../runtimes/simulation/exec/check/command-fault.ts';
 import type { CrashTest } from '../runtimes/simulation/exec/check/crash-test.ts';
 import { expected, parseChoice, parseCount } from './parse.ts';
+
+/** Linux follows this many symlinks in one path. */
+const linksMax = 40;
 
 /** The options of `exec` that test the files of a command. All but `check` need `check`. */
 export interface CheckOptions {
@@ -61,7 +64,7 @@ export function parseCheckOptions(given: Given, nameOf: (name: Name) => string):
 	return {
 		check,
 		result,
-		data: [...new Set((paths.length === 0 ? ['.'] : paths).flatMap((path) => nameAndTarget(resolve(path))))],
+		data: [...new Set((paths.length === 0 ? ['.'] : paths).flatMap((path) => linksAndTarget(resolve(path))))],
 		durable: given.durable === true,
 		fileSystem: chosen === 'ext4-or-xfs' ? undefined : chosen,
 		sectorSize: Number(parseChoice(nameOf('sectorSize'), String(sectorSize), ['4096', '512'])),
@@ -71,11 +74,33 @@ export function parseCheckOptions(given: Given, nameOf: (name: Name) => string):
 	};
 }
 
-/** A command may write through a symlink, or replace it. */
-function nameAndTarget(path: string): readonly string[] {
-	return [join(withoutSymlinks(dirname(path)), basename(path)), withoutSymlinks(path)];
+/**
+ * The symlinks on the way to an absolute path, and the file at its end, which need not exist. A command may change any of them.
+ * See path_resolution(7).
+ */
+function linksAndTarget(path: string): readonly string[] {
+	const links: string[] = [];
+	const names = path.split('/');
+	let reached = '/';
+	while (names.length > 0) {
+		const next = join(reached, names.shift()!);
+		const target = targetOf(next);
+		if (target === undefined) {
+			reached = next;
+			continue;
+		}
+		if (links.push(next) > linksMax) throw new UsageError(`Cannot resolve ${path}: too many levels of symbolic links`);
+		if (isAbsolute(target)) reached = '/';
+		names.unshift(...target.split('/'));
+	}
+	return [...links, reached];
 }
 
-function withoutSymlinks(path: string): string {
-	return existsSync(path) ? realpathSync(path) : join(withoutSymlinks(dirname(path)), basename(path));
+/** Undefined if the path is no symlink. */
+function targetOf(path: string): string | undefined {
+	try {
+		return readlinkSync(path);
+	} catch {
+		return undefined;
+	}
 }
