@@ -58,6 +58,8 @@ describe.skipIf(whyNoLinuxSimulation() !== undefined)('exec with a check', () =>
 		expect(summaryOf(await check(script, { ...durable, result: 'grep -q done log' }))).toEqual(lost);
 		expect(await check(script, { ...durable, data: ['value', 'log'] })).toMatchObject({ valid: 'unknown' });
 		expect(summaryOf(await check('mkdir new && sync . && echo new >new/value', durable))).toEqual(lost);
+		const directory = await check('mkdir new && sync . && { echo done >log; true; }', { check: 'true', durable: true });
+		expect(directory).toMatchObject({ valid: 'unknown', findings: [] });
 	});
 
 	it('asks for --result if a journal beside the data comes back', async () => {

@@ -1,4 +1,5 @@
 /** The rules of `exec --check`: what a command may leave after a crash or a failed syscall. */
+import { posix } from 'node:path';
 import { usualRecoveryMs } from '../../../model/index.ts';
 import { formatSeconds, listOf } from '../../../model/support/words.ts';
 import { type CommandBaseline, describeEnd } from '../../../runtimes/simulation/exec/check/baseline.ts';
@@ -94,8 +95,7 @@ function lostResult({ test, baseline: { final }, state, atExit }: RecordedTrial)
 		// A file that comes back may be a lock, or a journal that undoes the result. After an error, it may be any leftover.
 		return (undone.length > 0 || hasLog) && atExit.hash === final.hash ? unclearResult : undefined;
 	}
-	const directories = atExit.written.filter(({ kind }) => kind === 'directory').map(({ path }) => path);
-	const isAllLost = changed.every((path) => undone.includes(path) || directories.includes(path));
+	const isAllLost = leavesOf(changed).every((path) => undone.includes(path));
 	return isAllLost && !hasLog ? lost : unclearResult;
 }
 
@@ -157,12 +157,12 @@ type Comparison = 'there' | 'untouched' | 'wrong' | 'unclear';
  * @param final the state after the run without a fault
  */
 function compareResult(state: FileChanges, final: FileChanges, data: readonly string[]): Comparison {
-	const expected = [...contentsOf(changesIn(final, data))];
+	const expected = contentsOf(changesIn(final, data));
+	const paths = [...expected.keys()];
 	const actual = contentsOf(changesIn(state, data));
-	const isThere = ([path, content]: readonly [string, string]): boolean => actual.get(path) === content;
-	if (expected.every(isThere))
-		return hasSideEffects(changesIn(state, data), changesIn(final, data)) ? 'unclear' : 'there';
-	const hasSomeResult = expected.some((change) => isThere(change) && !change[1].startsWith('directory'));
+	const isThere = (path: string): boolean => actual.get(path) === expected.get(path);
+	if (paths.every(isThere)) return hasSideEffects(changesIn(state, data), changesIn(final, data)) ? 'unclear' : 'there';
+	const hasSomeResult = leavesOf(paths).some(isThere);
 	// A retry may give a new file another name, so only the replacement of an existing file is known to need a rename.
 	const replacements = final.written.filter(({ before }) => before !== undefined);
 	const { used, unused } = furtherFiles(state, final, replacements);
@@ -175,6 +175,12 @@ function hasSideEffects(state: FileChanges, final: FileChanges): boolean {
 	const created = new Set(state.written.filter(({ before }) => before === undefined).map(({ path }) => path));
 	const hasOtherOwnership = otherOwnerships(state, final).length > 0 || otherOwnerships(final, state).length > 0;
 	return hasOtherOwnership || differingPaths(state, final).some((path) => !created.has(path));
+}
+
+/** A directory alone is no result if the command has also changed what is in it. */
+function leavesOf(paths: readonly string[]): readonly string[] {
+	const parents = new Set(paths.map((path) => posix.dirname(path)));
+	return paths.filter((path) => !parents.has(path));
 }
 
 /** The paths with another content, mode or owner. */
