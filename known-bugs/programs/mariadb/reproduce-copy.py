@@ -1,12 +1,6 @@
 """The power fails when `ALTER TABLE` has swapped the files of a table in the log, but not on the disk. Needs root."""
 from linux import kill, sh
-from server import ask, disk, serve
-
-
-def shut_down(server):
-    ask("SHUTDOWN")
-    server.wait(60)
-
+from server import ask, disk, serve, shut_down
 
 server = serve()
 ask("CREATE TABLE test.items (id int PRIMARY KEY); INSERT INTO test.items VALUES (1)").check_returncode()

@@ -1,12 +1,11 @@
 """The file system commits its journal between two renames of `ALTER TABLE`, and a later power failure loses the table. Needs root."""
 import subprocess
 from linux import kill, sh, wait_until
-from server import ask, disk, serve
+from server import ask, disk, serve, shut_down
 
 server = serve()
 ask("CREATE TABLE test.items (id int PRIMARY KEY); INSERT INTO test.items VALUES (1)").check_returncode()
-ask("SHUTDOWN")
-server.wait(60)
+shut_down(server)
 
 # The fourth rename gives the table's name to the new definition.
 server = serve(prefix="strace -f --quiet=all -o /dev/null -e inject=rename,renameat,renameat2:delay_enter=2s:when=4")

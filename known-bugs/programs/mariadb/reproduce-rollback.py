@@ -1,13 +1,12 @@
 """The server is killed while it swaps the files of a rebuilt table, and a rename of its recovery fails. Needs root."""
 import subprocess
 from linux import inject, kill, sh, wait_until
-from server import ask, serve
+from server import ask, serve, shut_down
 
 renames = "rename,renameat,renameat2"
 server = serve()
 ask("CREATE TABLE test.items (id int PRIMARY KEY); INSERT INTO test.items SELECT seq FROM test.seq_1_to_10").check_returncode()
-ask("SHUTDOWN")
-server.wait(60)
+shut_down(server)
 
 # The second rename gives the table's name to the new file. The delay keeps the server there.
 server = serve(prefix=f"strace -f --quiet=all -o /dev/null -e inject={renames}:delay_exit=60s:when=2")

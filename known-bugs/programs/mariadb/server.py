@@ -17,3 +17,8 @@ def serve(more="", prefix=""):
     server = start(f"{prefix} mariadbd {options} --user=root --skip-networking --skip-grant-tables --socket={folder}/socket {more}")
     wait_until(lambda: server.poll() is not None or ask("SELECT 1").returncode == 0)
     return server
+
+
+def shut_down(server):
+    ask("SHUTDOWN")
+    server.wait(60)
