@@ -52,8 +52,7 @@ export function storeRowsWorkload<Connection extends object>({
 		// A recording would repeat all its rows for each trial.
 		hasOwnFaultPoints: false,
 		isInBackups: false,
-		// A put can take seconds, and first waits for the puts of all other clients on its key.
-		defaults: { concurrency: 3, rate: 8, timeMs: 10_000, recoveryMs: 5_000, operationTimeoutMs: 30_000 },
+		defaults: { concurrency: 3, rate: 8, timeMs: 10_000, recoveryMs: 5_000, operationTimeoutMs: 10_000 },
 	};
 }
 
